@@ -26,13 +26,17 @@ from pathlib import Path
 from secretariat.core.system_language import detect_default_language
 
 ROOT = Path(__file__).resolve().parent
-PROJECT = ROOT / "pyproject.toml"
-TRIED = ROOT / "constraints.txt"
-OLDEST = tuple(int(part) for part in re.findall(r'\nrequires-python = ">=(\d+)\.(\d+)"', PROJECT.read_text("utf-8"))[0])
-FOLDER = ROOT / ".run"
-VENV = FOLDER / "venv"
-READY = FOLDER / "ready"
-PYTHON = VENV / ("Scripts/python.exe" if os.name == "nt" else "bin/python")
+PYPROJECT = ROOT / "pyproject.toml"
+CONSTRAINTS = ROOT / "constraints.txt"
+
+RUN_FOLDER = ROOT / ".run"
+VENV = RUN_FOLDER / "venv"
+VENV_PYTHON = VENV / ("Scripts/python.exe" if os.name == "nt" else "bin/python")
+# Written at the end of a setup. Holds the fingerprint of its inputs, followed by the extra that was installed.
+STAMP_FILE = RUN_FOLDER / "ready"
+DEV_EXTRA = "[dev]"
+
+APT_INSTALL = "apt-get install -y --no-install-recommends"
 # Debian packages that the Qt wheels need.
 QT_LIBRARIES = (
     "libglib2.0-0 libgl1 libegl1 libxkbcommon0 libfontconfig1 libdbus-1-3 "
@@ -40,12 +44,14 @@ QT_LIBRARIES = (
 )
 BROWSERS = ("chromium", "chromium-browser", "google-chrome")
 
+SIGTERM_EXIT_CODE = 128 + signal.SIGTERM  # as shells report it
 
-def main(words: "list[str]") -> None:
+
+def main(arguments: "list[str]") -> None:
     """Set up the environment, then run the program or the tests."""
-    words = take_language(words)
+    arguments = apply_language_option(arguments)
     check_python()
-    if words[:1] not in ([], ["test"]):
+    if arguments and arguments[0] != "test":
         sys.exit(
             translate(
                 "“python run.py” opens the demonstration; “python run.py test” runs the tests. "
@@ -55,34 +61,47 @@ def main(words: "list[str]") -> None:
             )
         )
 
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # also stops child processes
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(SIGTERM_EXIT_CODE))  # also stops child processes
     os.chdir(ROOT)
     os.environ["PYTHONPATH"] = str(ROOT)  # ignore any inherited path
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)  # cache bytecode on first import
 
-    if words:
-        prepare("[dev]")
-        need_qt("offscreen")
-        if "--all" in words:
-            need_server()
-            need_browser()
-            need_print_server()
-        hand_over("-m", "pytest", *words[1:])
+    if arguments:
+        run_tests(arguments[1:])
+    else:
+        open_demonstration()
 
-    prepare("")
+
+def run_tests(pytest_arguments: "list[str]") -> None:
+    """Install what the tests need, then run pytest."""
+    ensure_environment(DEV_EXTRA)
+    ensure_qt_libraries("offscreen")
+    if "--all" in pytest_arguments:
+        ensure_postgresql()
+        ensure_browser()
+        ensure_cups()
+
+    exec_in_venv("-m", "pytest", *pytest_arguments)
+
+
+def open_demonstration() -> None:
+    """Install what the program needs, then open the demo club."""
+    ensure_environment("")
     if os.environ.get("DISPLAY") or os.environ.get("WAYLAND_DISPLAY"):
-        need_qt("xcb")
-    hand_over("-m", "secretariat", "demo", "--club", "--keep")
+        ensure_qt_libraries("xcb")
+
+    exec_in_venv("-m", "secretariat", "demo", "--club", "--keep")
 
 
-def take_language(words: "list[str]") -> "list[str]":
+def apply_language_option(arguments: "list[str]") -> "list[str]":
     """Apply ``--language`` to this script and to the program, and return the other arguments."""
     parser = argparse.ArgumentParser(add_help=False, allow_abbrev=False)
     parser.add_argument("--language", choices=("en", "fr"))
-    options, others = parser.parse_known_args(words)
+    options, other_arguments = parser.parse_known_args(arguments)
+
     if options.language:
         os.environ["SECRETARIAT_LANGUAGE"] = options.language
-    return others
+    return other_arguments
 
 
 def translate(english: str, french: str) -> str:
@@ -93,8 +112,10 @@ def translate(english: str, french: str) -> str:
 
 def check_python() -> None:
     """Exit if this Python is too old."""
-    if sys.version_info < OLDEST:
-        wanted, installed = (".".join(map(str, version[:2])) for version in (OLDEST, sys.version_info))
+    minimum = read_minimum_python()
+    if sys.version_info < minimum:
+        wanted = "{}.{}".format(*minimum)
+        installed = "{}.{}".format(*sys.version_info)
         sys.exit(
             translate(
                 f"Secrétariat needs Python {wanted} or later; this is Python {installed}.",
@@ -103,59 +124,77 @@ def check_python() -> None:
         )
 
 
-def prepare(extra: str) -> None:
-    """Create the virtual environment unless a complete one matches this Python and the current requirements."""
-    with alone():
-        stamp_inputs = (sys.version, sys.base_prefix, str(ROOT), PROJECT.read_text("utf-8"), TRIED.read_text("utf-8"))
-        stamp = hashlib.sha256("\0".join(stamp_inputs).encode()).hexdigest()
-        there = READY.read_text("utf-8") if READY.exists() else ""
-        if there in (stamp + extra, stamp + "[dev]"):
+def read_minimum_python() -> "tuple[int, int]":
+    """Return the oldest supported version as (major, minor). Old Pythons have no TOML parser, hence the pattern."""
+    major, minor = re.findall(r'\nrequires-python = ">=(\d+)\.(\d+)"', PYPROJECT.read_text("utf-8"))[0]
+    return int(major), int(minor)
+
+
+def ensure_environment(extra: str) -> None:
+    """Create the virtual environment unless a complete one matches this Python and the current requirements.
+
+    ``extra`` is ``DEV_EXTRA`` for the tests, and empty for the program alone.
+    """
+    with hold_setup_lock():
+        fingerprint = compute_setup_fingerprint()
+        stamp = STAMP_FILE.read_text("utf-8") if STAMP_FILE.exists() else ""
+        if stamp in (fingerprint + extra, fingerprint + DEV_EXTRA):  # the tests' environment also runs the program
             return
 
-        say(
+        print_message(
             translate(
                 "Setting up, only once; this takes a few minutes, depending on the connection.",
                 "Préparation, une seule fois ; quelques minutes selon la connexion.",
             )
         )
-        READY.unlink(missing_ok=True)  # an interrupted setup restarts from scratch
-        if there != stamp:
-            if importlib.util.find_spec("ensurepip") is None:
-                add_to_system(
-                    translate(
-                        "Python is installed without its venv module", "Python est installé sans ses environnements"
-                    ),
-                    "python{}.{}-venv".format(*sys.version_info),
-                )
-            say(translate("  Creating the environment in .run…", "  Création de l’environnement dans .run…"))
-            step(sys.executable, "-m", "venv", "--clear", str(VENV))
+        STAMP_FILE.unlink(missing_ok=True)  # an interrupted setup restarts from scratch
 
-        say(
-            translate(
-                "  Downloading and installing the libraries…", "  Téléchargement et installation des bibliothèques…"
-            )
+        lacks_only_extra = stamp == fingerprint
+        if not lacks_only_extra:
+            create_venv()
+        install_project(extra)
+
+        STAMP_FILE.write_text(fingerprint + extra, "utf-8")
+        print_message(translate("Setup is complete.", "La préparation est terminée."))
+
+
+def compute_setup_fingerprint() -> str:
+    """Hash what the environment depends on: this Python, the project's folder and the requirements."""
+    inputs = (sys.version, sys.base_prefix, str(ROOT), PYPROJECT.read_text("utf-8"), CONSTRAINTS.read_text("utf-8"))
+    return hashlib.sha256("\0".join(inputs).encode()).hexdigest()
+
+
+def create_venv() -> None:
+    """Create an empty virtual environment, in place of any earlier one."""
+    if importlib.util.find_spec("ensurepip") is None:
+        install_required_packages(
+            translate("Python is installed without its venv module", "Python est installé sans ses environnements"),
+            "python{}.{}-venv".format(*sys.version_info),
         )
-        quickly = ("--disable-pip-version-check", "--no-compile")  # most library modules are never imported
-        step(
-            str(PYTHON),
-            "-m",
-            "pip",
-            "install",
-            *quickly,
-            "--no-input",
-            "--only-binary=:all:",
-            "--editable",
-            f".{extra}",
-        )
-        READY.write_text(stamp + extra, "utf-8")
-        say(translate("Setup is complete.", "La préparation est terminée."))
+
+    print_message(translate("  Creating the environment in .run…", "  Création de l’environnement dans .run…"))
+    run_setup_command(sys.executable, "-m", "venv", "--clear", str(VENV))
+
+
+def install_project(extra: str) -> None:
+    """Install the project and its libraries in the virtual environment."""
+    print_message(
+        translate("  Downloading and installing the libraries…", "  Téléchargement et installation des bibliothèques…")
+    )
+    options = (
+        "--disable-pip-version-check",
+        "--no-compile",  # most library modules are never imported
+        "--no-input",
+        "--only-binary=:all:",
+    )
+    run_setup_command(str(VENV_PYTHON), "-m", "pip", "install", *options, "--editable", f".{extra}")
 
 
 @contextlib.contextmanager
-def alone() -> "Iterator[None]":
+def hold_setup_lock() -> "Iterator[None]":
     """Hold the setup lock. An SQLite lock is portable and is released when its process exits."""
-    FOLDER.mkdir(exist_ok=True)
-    with contextlib.closing(sqlite3.connect(str(FOLDER / "lock"), timeout=0.2, isolation_level=None)) as lock:
+    RUN_FOLDER.mkdir(exist_ok=True)
+    with contextlib.closing(sqlite3.connect(str(RUN_FOLDER / "lock"), timeout=0.2, isolation_level=None)) as lock:
         is_waiting = False
         while not lock.in_transaction:
             try:
@@ -164,24 +203,27 @@ def alone() -> "Iterator[None]":
                 if error.sqlite_errorcode != sqlite3.SQLITE_BUSY:
                     raise
                 if not is_waiting:
-                    say(
+                    print_message(
                         translate(
                             "Another setup is running: waiting for it to finish.",
                             "Une préparation est déjà en cours ailleurs : la suite vient après elle.",
                         )
                     )
                 is_waiting = True
+
         yield
 
 
-def step(*command: str) -> None:
+def run_setup_command(*command: str) -> None:
     """Run a setup command with pinned install and build versions; on failure, show its output and exit."""
-    tried = dict.fromkeys(("PIP_CONSTRAINT", "PIP_BUILD_CONSTRAINT"), TRIED.name)  # pip splits paths on spaces
+    # The path is relative to the project's folder, because pip splits paths on spaces.
+    environment = {**os.environ, "PIP_CONSTRAINT": CONSTRAINTS.name, "PIP_BUILD_CONSTRAINT": CONSTRAINTS.name}
     result = subprocess.run(
-        command, env={**os.environ, **tried}, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, errors="replace"
+        command, env=environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, errors="replace"
     )
-    if result.returncode:
-        say(result.stdout)
+
+    if result.returncode != 0:
+        print_message(result.stdout)
         sys.exit(
             translate(
                 "Setup stopped; the reason is above. "
@@ -192,26 +234,26 @@ def step(*command: str) -> None:
         )
 
 
-def need_qt(platform: str) -> None:
+def ensure_qt_libraries(platform: str) -> None:
     """Install the system libraries for a Qt platform plug-in if it fails to load (Linux only)."""
     for plugin in VENV.glob(f"lib/python*/site-packages/PySide6/Qt/plugins/platforms/libq{platform}.so"):
         try:
             ctypes.CDLL(str(plugin))
-        except OSError as missing:
-            add_to_system(
+        except OSError as error:
+            install_required_packages(
                 translate(
-                    f"Qt lacks some system libraries ({missing})",
-                    f"Il manque à Qt des bibliothèques du système ({missing})",
+                    f"Qt lacks some system libraries ({error})",
+                    f"Il manque à Qt des bibliothèques du système ({error})",
                 ),
                 QT_LIBRARIES,
             )
 
 
-def need_server() -> None:
+def ensure_postgresql() -> None:
     """Install PostgreSQL for the multi-workstation tests if it is missing, or print how to."""
-    is_there = shutil.which("initdb") or any(Path("/usr/lib/postgresql").glob("*/bin/initdb"))
-    if not is_there:
-        add_for_tests(
+    is_installed = shutil.which("initdb") or any(Path("/usr/lib/postgresql").glob("*/bin/initdb"))
+    if not is_installed:
+        install_optional_packages(
             translate(
                 "The tests with several computers need PostgreSQL",
                 "PostgreSQL manque pour les essais à plusieurs postes",
@@ -220,10 +262,10 @@ def need_server() -> None:
         )
 
 
-def need_browser() -> None:
+def ensure_browser() -> None:
     """Install Chromium for the mobile check-in tests if it is missing, or print how to."""
-    if not any(map(shutil.which, BROWSERS)):
-        add_for_tests(
+    if not any(shutil.which(browser) for browser in BROWSERS):
+        install_optional_packages(
             translate(
                 "The tests of check-in by phone need Chromium",
                 "Chromium manque pour les essais de la porte sur téléphone",
@@ -232,61 +274,69 @@ def need_browser() -> None:
         )
 
 
-def need_print_server() -> None:
+def ensure_cups() -> None:
     """Install CUPS for the printing tests if it is missing, or print how to."""
     if not (shutil.which("cupsd") or shutil.which("/usr/sbin/cupsd")):
-        add_for_tests(translate("The printing tests need CUPS", "CUPS manque pour les essais d’impression"), "cups")
+        install_optional_packages(
+            translate("The printing tests need CUPS", "CUPS manque pour les essais d’impression"), "cups"
+        )
 
 
-def add_for_tests(reason: str, packages: str) -> None:
+def install_optional_packages(reason: str, packages: str) -> None:
     """Install optional test packages on Linux, or print the install command and continue."""
-    line = line_to_add(reason, packages) if sys.platform == "linux" else ""
-    if line:
-        say(
+    if sys.platform == "linux" and not try_apt_install(reason, packages):
+        command = format_manual_install_command(packages)
+        print_message(
             translate(
-                f"These tests are skipped. On Debian and Ubuntu, this line installs it:\n\n    {line}\n",
-                f"Ces essais sont laissés de côté. Sous Debian et Ubuntu, cette ligne l’installe :\n\n    {line}\n",
+                f"These tests are skipped. On Debian and Ubuntu, this line installs it:\n\n    {command}\n",
+                f"Ces essais sont laissés de côté. Sous Debian et Ubuntu, cette ligne l’installe :\n\n    {command}\n",
             )
         )
 
 
-def add_to_system(reason: str, packages: str) -> None:
+def install_required_packages(reason: str, packages: str) -> None:
     """Install required packages, or exit with the install command."""
-    line = line_to_add(reason, packages)
-    if line:
+    if not try_apt_install(reason, packages):
+        command = format_manual_install_command(packages)
         sys.exit(
             translate(
-                f"On Debian and Ubuntu, type this line, then try again:\n\n    {line}\n",
-                f"Sous Debian et Ubuntu, tapez cette ligne, puis recommencez :\n\n    {line}\n",
+                f"On Debian and Ubuntu, type this line, then try again:\n\n    {command}\n",
+                f"Sous Debian et Ubuntu, tapez cette ligne, puis recommencez :\n\n    {command}\n",
             )
         )
 
 
-def line_to_add(reason: str, packages: str) -> str:
-    """Try apt-get if running as root; return an empty string on success, else the command for the user to run."""
-    say(f"{reason}.")
-    install = f"apt-get install -y --no-install-recommends {packages}"
-    if shutil.which("apt-get") and os.geteuid() == 0:
-        os.environ["DEBIAN_FRONTEND"] = "noninteractive"
-        subprocess.run(["apt-get", "update", "-qq"])
-        if subprocess.run(install.split()).returncode == 0:
-            return ""
-    return f'{"sudo sh -c" if shutil.which("sudo") else "su -c"} "apt-get update; {install}"'
+def try_apt_install(reason: str, packages: str) -> bool:
+    """Print why packages are needed, install them if running as root with apt-get, and return whether that worked."""
+    print_message(f"{reason}.")
+    if not shutil.which("apt-get") or os.geteuid() != 0:
+        return False
+
+    os.environ["DEBIAN_FRONTEND"] = "noninteractive"
+    subprocess.run(["apt-get", "update", "-qq"])
+    return subprocess.run(f"{APT_INSTALL} {packages}".split()).returncode == 0
 
 
-def hand_over(*arguments: str) -> None:
+def format_manual_install_command(packages: str) -> str:
+    """Return the shell command with which the user can install packages."""
+    as_root = "sudo sh -c" if shutil.which("sudo") else "su -c"
+    return f'{as_root} "apt-get update; {APT_INSTALL} {packages}"'
+
+
+def exec_in_venv(*arguments: str) -> None:
     """Replace this process with the environment's Python; on Windows, run it as a child and wait."""
-    command = [str(PYTHON), *arguments]
+    command = [str(VENV_PYTHON), *arguments]
     if os.name == "posix":
         os.execv(command[0], command)
-    program = subprocess.Popen(command)
+
+    child = subprocess.Popen(command)
     while True:
         with contextlib.suppress(KeyboardInterrupt):  # the child also receives Ctrl+C and handles it
-            sys.exit(program.wait())
+            sys.exit(child.wait())
 
 
-def say(sentence: str) -> None:
-    print(sentence, file=sys.stderr, flush=True)
+def print_message(message: str) -> None:
+    print(message, file=sys.stderr, flush=True)
 
 
 if __name__ == "__main__":

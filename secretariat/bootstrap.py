@@ -69,8 +69,10 @@ def open_association(
         if shared is not None:
             shared.close()
         raise
+
     store.is_shared = any(link.local_file == store.target for link in list_links())
     application = _build_application(store, settings)
+
     if shared is not None:
         application.follow_shared_folder(shared)
     if takes_over:
@@ -81,23 +83,38 @@ def open_association(
             server=format_recent_target(server),
         )
 
-    def catch_up() -> None:
-        other_files = find_other_database_files(store.file) if store.file is not None and not shared else None
-        # a moved or new file keeps sending this workstation's mail
-        is_behind = store.was_copy or (shared is not None and shared.link.has_diverged)
-        if is_behind or other_files is not None:
-            application.outbox.mark_queued_uncertain(except_own=not (is_behind or other_files))
-        application.recover_sent_mail()
-        if shared is not None:
-            shared.update_link(has_diverged=False)
-        application.mail_accounts.adopt_workstation_accounts()
-        freeze_missing_rolls(store)
-        apply_scheduled_states(store)
-        record_latest_fingerprint(store)
-
-    application.users.recognise(settings, catch_up)
+    # Catching up writes to the association, so it waits for a user who may write.
+    application.users.recognise(settings, catch_up=lambda: _catch_up(application, shared))
     application.release_shared_folder_if_reader()
     return application
+
+
+def _catch_up(application: Application, shared: SharedFolder | None) -> None:
+    """Bring the association up to date with what happened while it was closed."""
+    _mark_doubtful_mail(application, shared)
+    application.recover_sent_mail()
+    if shared is not None:
+        shared.update_link(has_diverged=False)
+    application.mail_accounts.adopt_workstation_accounts()
+
+    freeze_missing_rolls(application.store)
+    apply_scheduled_states(application.store)
+    record_latest_fingerprint(application.store)
+
+
+def _mark_doubtful_mail(application: Application, shared: SharedFolder | None) -> None:
+    """Mark as uncertain the queued e-mails that another copy of the association may have sent already."""
+    store = application.store
+    other_files = None  # stays None for a file that this workstation has backed up before
+    if store.file is not None and shared is None:
+        other_files = find_other_database_files(store.file)
+    is_behind = store.was_copy or (shared is not None and shared.link.has_diverged)
+
+    if is_behind or other_files:
+        application.outbox.mark_queued_uncertain(except_own=False)
+    elif other_files is not None:
+        # The file is new here, or was moved: it keeps sending this workstation's mail.
+        application.outbox.mark_queued_uncertain(except_own=True)
 
 
 def _prepare_file(file: Path, settings: Settings, clock: Clock | None, takes_over: bool) -> SharedFolder | None:
@@ -106,6 +123,7 @@ def _prepare_file(file: Path, settings: Settings, clock: Clock | None, takes_ove
     if (link := find_link(file)) is None:
         confirm_file_protection(file, now=now(), actor=get_actor_name(settings), workstation=settings.seat)
         return None
+
     shared = SharedFolder(link, workstation=settings.seat, name=get_actor_name(settings), now=now)
     shared.open(takes_over=takes_over)
     return shared
@@ -125,10 +143,12 @@ def new_association(target: str | Path, settings: Settings, *, clock: Clock | No
     """Create an empty association database; the caller then names the association."""
     store = Store.create(target, clock=clock, actor=get_actor_name(settings), workstation=settings.seat)
     application = _build_application(store, settings)
+
     if store.file is not None:
         remember_file_key(store.file)  # a protected file may have had this name
     if settings.moved_files.pop(store.target, None):  # another association takes the old file's name
         settings.save()
+
     application.users.recognise(settings)
     return application
 

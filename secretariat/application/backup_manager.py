@@ -50,6 +50,7 @@ if TYPE_CHECKING:
 
 _MIN_BACKUP_INTERVAL = timedelta(minutes=5)
 _IDLE_DELAY_S = 20.0
+_COPY_NAME = "copy"  # stands for any file of a mirror, since ``unsafe_locations`` judges files and not folders
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -66,12 +67,12 @@ class BackupStatus:
     @property
     def is_mirror_synchronised(self) -> bool:
         """Return whether the mirror is in OneDrive or a similar service."""
-        return self.mirror is not None and unsafe_locations.is_synchronised(self.mirror / "copy")
+        return self.mirror is not None and unsafe_locations.is_synchronised(self.mirror / _COPY_NAME)
 
     @property
     def cloud_name(self) -> str:
         """Return the name of the synchronised folder that holds the mirror, such as « OneDrive »; else empty."""
-        root = unsafe_locations.find_synchronised_root(self.mirror / "copy") if self.mirror else None
+        root = unsafe_locations.find_synchronised_root(self.mirror / _COPY_NAME) if self.mirror else None
         return root.name if root else ""
 
     @property
@@ -103,10 +104,11 @@ class BackupManager:
         self._exists = exists
         self._zone = zone
         self._name = name
+
         store.run_when_idle(_IDLE_DELAY_S, self._on_idle)
-        store.run_when_idle(
-            _MIN_BACKUP_INTERVAL.total_seconds(), self.back_up_if_due
-        )  # covers changes made just after a backup
+        # The longer delay covers changes made just after a backup.
+        store.run_when_idle(_MIN_BACKUP_INTERVAL.total_seconds(), self.back_up_if_due)
+
         self._server: ServerDatabase | None = None
         self._daily_lock = threading.Lock()  # closing waits for the copy that is being made, instead of making another
         if store.is_server and not store.is_read_only:  # others may have worked since yesterday's copy
@@ -133,7 +135,7 @@ class BackupManager:
 
     def has_been_online(self) -> bool:
         """Return whether the file, its shared copy or a mirror, even a former one, is in a synchronised folder."""
-        files = [mirror / "copy" for mirror in backup_mirror.list_known_mirrors(self._source)]
+        files = [mirror / _COPY_NAME for mirror in backup_mirror.list_known_mirrors(self._source)]
         if self._store.file is not None:
             files.append(self._store.file)
             if link := find_local_link(self._store.file):
@@ -180,20 +182,26 @@ class BackupManager:
 
     def status(self) -> BackupStatus:
         """Return the backup status for the dashboard."""
-        file = self._source
+        source = self._source
         known = self.list_local() or self.list_mirrored()  # a new computer has only those of the mirror
         backups = [backup for backup in known if not backup.is_other_version]
-        last_verified = next((backup for backup in backups if backup.is_verified), None)
-        mirror = backup_mirror.get_backup_mirror(file)
-        mirrored_at = backup_mirror.get_last_mirrored_time(file)
+
+        verified_at = None
+        is_damaged = False
+        for backup in backups:  # newest first
+            if backup.is_verified:
+                verified_at = backup.created_at
+                break
+            if backup.is_damaged:
+                is_damaged = True
+
+        mirror = backup_mirror.get_backup_mirror(source)
+        mirrored_at = backup_mirror.get_last_mirrored_time(source)
         return BackupStatus(
-            created_at=last_verified.created_at if last_verified is not None else None,
-            is_damaged=any(
-                backup.is_damaged
-                for backup in backups[: backups.index(last_verified) if last_verified is not None else None]
-            ),
+            created_at=verified_at,
+            is_damaged=is_damaged,
             mirror=mirror,
-            is_on_same_disk=mirror is not None and self.is_on_same_disk(mirror / "copy"),
+            is_on_same_disk=mirror is not None and self.is_on_same_disk(mirror / _COPY_NAME),
             is_mirror_available=mirror is None or os.path.isdir(mirror),
             mirrored_at=mirrored_at.astimezone(self._zone()) if mirrored_at is not None else None,
         )
@@ -201,7 +209,7 @@ class BackupManager:
     def create_backup(self, *, is_manual: bool = False) -> Backup:
         """Create a verified local backup and copy it to the backup mirror, if available.
 
-        A failed backup is due again at the next closing.
+        Raises ``InfrastructureError`` if the backup fails; it is then due again at the next closing.
         """
         try:
             self._store.check_file_exists()
@@ -213,6 +221,7 @@ class BackupManager:
         except InfrastructureError:
             self._update_folder_metadata(owed="yes")
             raise
+
         self._update_folder_metadata(owed="")
         if self._store.file is not None:
             drop_backed_up_actions(self._store.file, backup.last)
@@ -222,7 +231,8 @@ class BackupManager:
     def back_up_if_due(self) -> None:
         """Create a backup if one is due, otherwise only update the backup mirror.
 
-        Called on closing and after a long idle time. Does nothing if the association is read-only.
+        Called on closing and after a long idle time. Does nothing if the association is read-only. Raises
+        ``InfrastructureError`` if the file is missing or damaged, or if the backup fails.
         """
         file = self._store.file
         if self._store.is_read_only:
@@ -230,6 +240,7 @@ class BackupManager:
         if file is None:
             self._back_up_server_if_due()
             return
+
         self._store.check_file_exists()  # the drive holding the file may have been unplugged
         collect_upgrade_copies(file, self._store.clock.now())
         try:
@@ -272,6 +283,7 @@ class BackupManager:
             export_database_copy(file, target)
 
     def _sync_mirror(self) -> Backup | None:
+        """Update the mirror, and the details of the association that are recorded there."""
         mirrored = backup_mirror.sync_backup_mirror(self._source)
         if self._store.file is not None:
             link = find_local_link(self._store.file)
@@ -294,20 +306,23 @@ class BackupManager:
         now = self._store.clock.now()
         if any(backup.created_at.date() == now.astimezone(backup.created_at.tzinfo).date() for backup in verified):
             return False
+
         with self._store.read() as unit:
             last = read_last_server_entry(unit.session.connection())
         return self._exists() and all(backup.last != last for backup in verified)
 
     def _is_due(self, file: Path) -> bool:
+        """Return whether the file's last action has no verified backup, and there is a reason to make one now."""
         with raw_connection(file) as connection:
             last = read_last_entry_key(connection)
+
         local_backups = self.list_local()
         verified = [backup for backup in local_backups if backup.is_verified]
         if any(backup.last == last for backup in verified):
             return False
-        is_owed = bool(read_backup_folder_info(find_backup_folder(file)).get("owed")) or any(
-            backup.is_damaged for backup in local_backups
-        )
+
+        has_failed = bool(read_backup_folder_info(find_backup_folder(file)).get("owed"))
+        is_owed = has_failed or any(backup.is_damaged for backup in local_backups)
         is_replaced = bool(verified) and verified[0].is_other_version
         return self._store.has_written or is_owed or is_replaced or self._are_old(verified)
 
@@ -327,6 +342,7 @@ class BackupManager:
         if self._store.is_server:
             self.back_up_if_due()
             return
+
         verified = [backup for backup in self._list_own_backups() if backup.is_verified]
         if (not verified or self._are_old(verified)) and self._exists():
             self.create_backup()
@@ -339,8 +355,10 @@ class BackupManager:
 
     @property
     def _source(self) -> BackupSource:
+        """Return the file, or the identity of the server, under which the backups are filed."""
         if known := self._store.file or self._server:
             return known
+
         with self._store.read() as unit:
             is_started = read_last_server_entry(unit.session.connection()) is not None
             server = identify_server(unit.session.connection(), self._store.target)

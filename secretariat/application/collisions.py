@@ -1,4 +1,4 @@
-"""Decide who enters lost actions again, store that she has, and warn of numbers that may clash (decision 075)."""
+"""Decide who enters lost actions again, record that it is done, and warn of clashing numbers (decision 075)."""
 
 from __future__ import annotations
 
@@ -28,15 +28,19 @@ def select_reports(
 
 
 def _is_own(store: Store, action: JournalAction) -> bool:
-    if action.workstation.partition(" ")[0] == store.workstation:
+    if action.host_workstation == store.workstation:
         return True
     return bool(store.person) and action.actor == store.person  # she may have changed computers
 
 
 def mark_reentered(store: Store, reports: Sequence[MissingActionsReport]) -> None:
-    """Store in the association that these actions were entered again. Raises ``ReadOnlyError`` out of turn."""
+    """Store in the association that these actions were entered again.
+
+    Raises ``ReadOnlyError`` while this computer may not write.
+    """
     assert store.file is not None
     store.check_permission(Permission.COMMON)
+
     keys = [hash_name(action.key) for report in reports for action in report.actions]
     with store.write_upkeep(REENTERED_MESSAGE, entries=keys) as unit:
         unit.is_undoable = False
@@ -45,10 +49,14 @@ def mark_reentered(store: Store, reports: Sequence[MissingActionsReport]) -> Non
 
 
 def confirm_numbered_documents(unit: WriteUnit) -> None:
-    """Ask before an invoice or a tax receipt is issued while somebody else may be giving the same number."""
+    """Ask before an invoice or a tax receipt is issued while somebody else may be giving the same number.
+
+    Raises ``OperationCancelledError`` if the user prefers to wait.
+    """
     tables = list_legally_numbered_tables()
     if not any(change.table in tables and change.operation == "insert" for change in unit.row_changes):
         return
+
     question = ActionQuestion(
         title=_("This number may be given twice"),
         text=_(

@@ -88,16 +88,19 @@ class Application:
         store.notice_hooks = tuple(NOTICES.all())
         store.before_commit_hooks = tuple(BEFORE_COMMIT.all())
         store.commit_validators = tuple(COMMIT_VALIDATORS.all())
+
         self.backup_manager = BackupManager(
             store,
-            count_members=self._member_count,
+            count_members=self._count_active_members,
             exists=lambda: self.association.exists(),
             zone=lambda: self.zone,
             name=lambda: self.association.detail().name,
         )
+
         self._services: dict[object, Any] = {}
         self.mail_accounts = self.service(MailAccountStorage)
         self.accounts: Callable[[], Sequence[MailAccount]] = self.mail_accounts.list_confirmed  # those usable here
+
         self._is_closed = False
         self.shared_folder: SharedFolder | None = None
         self.users = self.service(UserAccountsService)  # created now, to follow role changes before any screen
@@ -123,6 +126,8 @@ class Application:
         """Return who the members are; each access reads the database."""
         with self.store.read() as unit:
             return load_member_kind(unit.session)
+
+    # Each service is imported on first use, which keeps the start fast.
 
     @cached_property
     def association(self) -> AssociationService:
@@ -310,7 +315,7 @@ class Application:
 
         return self.service(MemberLettersService)
 
-    def _member_count(self) -> int:
+    def _count_active_members(self) -> int:
         from secretariat.features.members.queries.members import count_active_members
 
         today = self.today
@@ -356,11 +361,13 @@ class Application:
     def recover_sent_mail(self) -> None:
         """Record the mail that left from the other versions kept on this computer, unless the file is read-only."""
         file = self.store.file
-        if file is not None and not self.store.is_read_only:
-            # The store reports a damaged file.
-            with suppress_and_log("the mail sent from kept versions was not recovered", sqlite3.Error):
-                for version in list_version_files(file):
-                    self.outbox.recover_sent_mail(version)
+        if file is None or self.store.is_read_only:
+            return
+
+        # The store reports a damaged file.
+        with suppress_and_log("the mail sent from kept versions was not recovered", sqlite3.Error):
+            for version in list_version_files(file):
+                self.outbox.recover_sent_mail(version)
 
     def deliver(self, progress: Progress | None = None) -> DeliveryResult:
         """Send the e-mails that are due from this workstation; cancelling stops after the current message."""
@@ -421,7 +428,10 @@ class Application:
         start_cell: int = 1,
         progress: Progress | None = None,
     ) -> PrintedCards:
-        """Write a PDF with one membership card per active member, sorted by name."""
+        """Write a PDF with the membership cards of a season, sorted by name.
+
+        ``year`` is the season's starting year (default: the current season).
+        """
         draft = self.cards.draft(year=year)
         return self.cards.print_cards(draft, target, sheet=sheet, start_cell=start_cell, progress=progress)
 
@@ -471,6 +481,7 @@ class Application:
         self.shared_folder = shared
         shared.on_stopped = partial(setattr, store, "read_only_error")
         store.run_when_idle(_PUBLICATION_DELAY_S, shared.publish)
+
         if not shared.is_writer:
             store.read_only_error = shared.obstacle
         elif shared.link.is_restored:
@@ -492,11 +503,13 @@ class Application:
         """
         if self._is_closed:
             return
+
         self._stop_background_work()
         try:
             self.backup_manager.back_up_if_due()
         finally:
             is_published = self._close_file()
+
         if self.store.has_written and not is_published:
             raise NotPublishedError(
                 N_(
@@ -518,6 +531,12 @@ class Application:
     def _stop_background_work(self) -> None:
         """Stop the work in other threads and wait for it to end."""
         self._is_closed = True
-        for name in {"mail_sender", "mail_reader", "search"} & vars(self).keys():
-            getattr(self, name).stop()
+
+        # A cached property is in ``vars(self)`` once it has been used. Do not create a service only to stop it.
+        if "mail_sender" in vars(self):
+            self.mail_sender.stop()
+        if "mail_reader" in vars(self):
+            self.mail_reader.stop()
+        if "search" in vars(self):
+            self.search.stop()
         self.store.stop_background_checkpoints()

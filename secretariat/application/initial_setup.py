@@ -36,8 +36,8 @@ class InitialSetup:
     rates: tuple[Rate, ...] = ()
 
     def __post_init__(self) -> None:
-        for error in find_rate_errors(self.rates).values():
-            raise error
+        if errors := list(find_rate_errors(self.rates).values()):
+            raise errors[0]
         if not self.association.member_kind.has_persons and any(rate.is_per_household for rate in self.rates):
             raise UserError(N_("A rate per household is only possible when some members are individuals."))
 
@@ -76,6 +76,7 @@ class InitialSetup:
         if self.rates:
             app.dues.save_rates(self.rates)
             return
+
         app.members.save_category(SaveCategory(name=_("Member"), position=1))
         if self.association.member_kind.has_organisations:
             honorary = SaveCategory(name=_("Honorary member"), position=2, is_voting=False, is_honorary=True)

@@ -11,16 +11,16 @@ if TYPE_CHECKING:
 
 
 def build_integrity_report(app: Application) -> dict[str, Any]:
-    """Build the report of the ``check`` command: integrity, schema, key figures and minute book
-    status.
+    """Build the report of the ``check`` command: integrity, schema, key figures and state of the minute book.
 
     ``integrity`` is ``ok``, ``altered`` if the file was modified outside the program, or the database's error.
     ``register`` is ``ok``, or a description of the first broken link of the minute book.
     ``unbalanced_transactions`` counts those whose splits do not add up, which only a repair can leave.
     """
     counts = app.overview.counts()
-    broken = app.minute_book.verify()
+    broken_link = app.minute_book.verify()
     events = app.events.counts(app.association.period().year)
+
     return {
         "integrity": app.store.check_integrity(),
         "schema": get_head_revision(),
@@ -35,5 +35,5 @@ def build_integrity_report(app: Application) -> dict[str, Any]:
         "unbalanced_transactions": app.ledger.count_unbalanced(),
         "meetings": len(app.meetings.meetings()),
         "register_sealed": len(app.minute_book.entries()),
-        "register": "ok" if broken is None else str(broken),
+        "register": "ok" if broken_link is None else str(broken_link),
     }

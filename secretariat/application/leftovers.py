@@ -13,17 +13,18 @@ from secretariat.db.raw_sqlite import read_file_key
 
 
 def remove_opened_documents() -> None:
-    """Delete the plain copies made for other programs. One that is still locked there goes at the next start."""
+    """Delete the unencrypted copies made for other programs. A locked copy is deleted at the next start."""
     for name in ("records", "drafts", "letters"):
         shutil.rmtree(cache_folder() / name, ignore_errors=True)
 
 
 def convert_leftovers(file: Path) -> None:
-    """Put a file's drafts under its key and, if it has one, delete the documents that may quote it."""
+    """Rewrite a file's drafts with its current key and, if it has one, delete the documents that may quote it."""
     key = read_file_key(file)
     for path in {str(file), *(backup.original for backup in list_backups(file))}:
         if drafts := read_drafts(drafts_file(path)):
             write_drafts(drafts_file(path), drafts, key)
+
     if key is not None:
         remove_opened_documents()
 

@@ -29,7 +29,7 @@ def list_report_actions(reports: Sequence[MissingActionsReport]) -> list[Journal
 def format_headline(reports: Sequence[MissingActionsReport], workstation: str) -> str:
     """Count the missing actions, and say so if all were made on this computer."""
     actions = list_report_actions(reports)
-    if all(action.workstation.partition(" ")[0] == workstation for action in actions):
+    if all(action.host_workstation == workstation for action in actions):
         return ngettext(
             "{count} action made on this computer is not in this file",
             "{count} actions made on this computer are not in this file",
@@ -66,18 +66,21 @@ def format_origin(report: MissingActionsReport) -> str:
     """Say where the other version was found, and whether it is kept."""
     if report.version_file is None:
         return _("No backup holds this work: only this list is left.")
+
+    # The origin is either the time of a backup or the name of a file.
     with suppress(ValueError):
         made_at = datetime.strptime(report.origin, BACKUP_TIME_FORMAT)
         when = format_date_and_time(made_at.date(), made_at.time())
         return _("The other version is the backup of {when}. It is kept on this computer.", when=when)
+
     if report.origin:
         return _("The other version is “{name}”. It is kept on this computer.", name=report.origin + SUFFIX)
     return _("The other version is kept on this computer.")
 
 
 def format_action_time(action: JournalAction, zone: tzinfo) -> str:
-    at = action.at.astimezone(zone)
-    return _("{date} at {time}", date=format_short_date(at.date()), time=format_time(at.time()))
+    made_at = action.at.astimezone(zone)
+    return _("{date} at {time}", date=format_short_date(made_at.date()), time=format_time(made_at.time()))
 
 
 def format_cause(report: MissingActionsReport) -> str:
@@ -85,6 +88,7 @@ def format_cause(report: MissingActionsReport) -> str:
     cause = _("There are two versions of the association’s file.")
     if report.current_actors and report.current_actors[0] not in {action.actor for action in report.actions}:
         cause = _("{name} worked at the same time, and that version was kept.", name=report.current_actors[0])
+
     counts = ngettext(
         "The current file has {count} new action, and the other version has {other}.",
         "The current file has {count} new actions, and the other version has {other}.",
@@ -122,13 +126,13 @@ def list_action_details(action: JournalAction, reports: Sequence[MissingActionsR
         return [_("The current file is not protected. Choose File › Protect with a password.")]
     if action.sent_emails or action.sent_letters:
         return list(_iter_sent_mail_lines(action))
-    mark = _("✓ Probably entered again already")
-    return [
-        join_details(
-            mark if any(record in report.reentered for report in reports) else "", record.title, record.description
-        )
-        for record in action.records
-    ]
+
+    lines = []
+    for record in action.records:
+        is_reentered = any(record in report.reentered for report in reports)
+        mark = _("✓ Probably entered again already") if is_reentered else ""
+        lines.append(join_details(mark, record.title, record.description))
+    return lines
 
 
 def _iter_sent_mail_lines(action: JournalAction) -> Iterator[str]:
@@ -174,11 +178,13 @@ def format_reports(reports: Sequence[MissingActionsReport], workstation: str, zo
     lines = [f"{format_headline(reports, workstation)}."]
     for heading, sentences in iter_clashing_numbers(reports):
         lines += ["", heading, *(f"- {sentence}" for sentence in sentences), ""]
+
     for report in reports:
         lines.append(format_origin(report))
         for action in report.actions:
             lines.append(f"- {join_details(format_action_time(action, zone), action.actor, action.sentence)}")
             lines += [f"    {detail}" for detail in list_action_lines(action, reports)]
+
     for heading, sentences in iter_reusable_numbers(reports):
         lines += ["", heading, *(f"- {sentence}" for sentence in sentences)]
     return "\n".join(lines)

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_date_and_time, format_list, format_number
 from secretariat.core.registry import import_models
@@ -20,16 +22,23 @@ def format_repair_losses(repaired: RepairResult) -> str:
         )
     if not lost:
         return ""
-    import_models()
-    kinds = sorted(Record.__subclasses__(), key=lambda kind: (-lost.get(kind.__tablename__, 0), kind.__tablename__))
-    counts = {
-        _(kind.__label__): lost[kind.__tablename__] for kind in kinds if kind.__label__ and kind.__tablename__ in lost
-    }
-    labels = format_list([f"{label} ({format_number(count)})" if count else label for label, count in counts.items()])
-    if all(lost.values()):
+
+    labels = _format_lost_records(lost)
+    if all(lost.values()):  # a count of 0 means that the loss cannot be counted
         summary = _("Lines lost, at most: {count}", count=format_number(sum(lost.values())))
     else:
         summary = _("Some data may be lost")
+
     if not labels:
         return f"{summary}."
     return _("{said}. Check this data against your paper records: {named}.", said=summary, named=labels)
+
+
+def _format_lost_records(lost: Mapping[str, int]) -> str:
+    """Name the kinds of records that were lost, the most affected first. Tables without a label are left out."""
+    import_models()
+    models = [model for model in Record.__subclasses__() if model.__tablename__ in lost]
+    models.sort(key=lambda model: (-lost[model.__tablename__], model.__tablename__))
+
+    counts = {_(model.__label__): lost[model.__tablename__] for model in models if model.__label__}
+    return format_list([f"{label} ({format_number(count)})" if count else label for label, count in counts.items()])

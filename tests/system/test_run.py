@@ -23,11 +23,11 @@ Steps = list[tuple[str, ...]]
 def steps(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Steps:
     """Point ``run`` at a fresh folder and record setup commands instead of running them."""
     taken: Steps = []
-    for name in ("FOLDER", "VENV", "READY", "TRIED"):
+    for name in ("RUN_FOLDER", "VENV", "STAMP_FILE", "CONSTRAINTS"):
         monkeypatch.setattr(run, name, tmp_path / "mes programmes été" / getattr(run, name).name)
     (tmp_path / "mes programmes été").mkdir()
-    run.TRIED.write_text("babel==2.18.0", "utf-8")
-    monkeypatch.setattr(run, "step", lambda *command: taken.append(command))
+    run.CONSTRAINTS.write_text("babel==2.18.0", "utf-8")
+    monkeypatch.setattr(run, "run_setup_command", lambda *command: taken.append(command))
     return taken
 
 
@@ -38,30 +38,30 @@ def _taken(steps: Steps) -> list[str]:
 
 
 def test_a_second_start_prepares_nothing(steps: Steps) -> None:
-    run.prepare("[dev]")
+    run.ensure_environment("[dev]")
     assert _taken(steps) == ["venv --clear", ".[dev]"]
-    run.prepare("[dev]")
-    run.prepare("")  # the program needs less than the tests
+    run.ensure_environment("[dev]")
+    run.ensure_environment("")  # the program needs less than the tests
     assert _taken(steps) == []
 
 
 def test_the_tests_add_to_what_the_program_has(steps: Steps) -> None:
-    run.prepare("")
+    run.ensure_environment("")
     assert _taken(steps) == ["venv --clear", "."]
-    run.prepare("[dev]")
+    run.ensure_environment("[dev]")
     assert _taken(steps) == [".[dev]"]
 
 
 def test_another_set_of_versions_or_another_python_is_prepared_anew(
     steps: Steps, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    run.prepare("")
+    run.ensure_environment("")
     _taken(steps)
-    run.TRIED.write_text("babel==2.19.0", "utf-8")
-    run.prepare("")
+    run.CONSTRAINTS.write_text("babel==2.19.0", "utf-8")
+    run.ensure_environment("")
     assert _taken(steps) == ["venv --clear", "."]
     monkeypatch.setattr(sys, "version", "3.99.0")
-    run.prepare("")
+    run.ensure_environment("")
     assert _taken(steps) == ["venv --clear", "."]
 
 
@@ -72,21 +72,21 @@ def test_an_interrupted_preparation_is_begun_again(steps: Steps, extra: str, mon
             raise KeyboardInterrupt
 
     if extra:
-        run.prepare("")
+        run.ensure_environment("")
     with monkeypatch.context() as patch:
-        patch.setattr(run, "step", interrupted)
+        patch.setattr(run, "run_setup_command", interrupted)
         with pytest.raises(KeyboardInterrupt):
-            run.prepare(extra)
+            run.ensure_environment(extra)
     _taken(steps)
-    run.prepare(extra)
+    run.ensure_environment(extra)
     assert _taken(steps) == ["venv --clear", f".{extra}"]
 
 
 def test_two_starts_at_once_prepare_one_after_the_other(steps: Steps, monkeypatch: pytest.MonkeyPatch) -> None:
     notified = threading.Event()
-    monkeypatch.setattr(run, "say", lambda sentence: notified.set() if "en cours" in sentence else None)
-    second = threading.Thread(target=run.prepare, args=("",))
-    with run.alone():
+    monkeypatch.setattr(run, "print_message", lambda sentence: notified.set() if "en cours" in sentence else None)
+    second = threading.Thread(target=run.ensure_environment, args=("",))
+    with run.hold_setup_lock():
         second.start()
         assert notified.wait(60)
         assert steps == []
@@ -99,9 +99,9 @@ def test_a_step_uses_the_versions_that_were_tried_for_building_too_and_says_when
 ) -> None:
     monkeypatch.chdir(ROOT)
     look = "import os, sys; sys.exit(not all(os.path.exists(os.environ[n]) for n in sys.argv[1:]))"
-    run.step(sys.executable, "-c", look, "PIP_CONSTRAINT", "PIP_BUILD_CONSTRAINT")
+    run.run_setup_command(sys.executable, "-c", look, "PIP_CONSTRAINT", "PIP_BUILD_CONSTRAINT")
     with pytest.raises(SystemExit, match="recommencez"):
-        run.step(sys.executable, "-c", "raise SystemExit(3)")
+        run.run_setup_command(sys.executable, "-c", "raise SystemExit(3)")
 
 
 def test_a_python_that_is_too_old_is_told_in_one_sentence(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -139,9 +139,9 @@ def test_libraries_of_the_system_are_installed_where_that_is_allowed(
     missing_libraries: list[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(os, "geteuid", lambda: 0)
-    run.need_qt("offscreen")
+    run.ensure_qt_libraries("offscreen")
     assert missing_libraries == []
-    run.need_qt("xcb")
+    run.ensure_qt_libraries("xcb")
     assert missing_libraries[0].startswith("apt-get update")
     assert "libxcb-cursor0" in missing_libraries[1]
 
@@ -150,7 +150,7 @@ def test_libraries_of_the_system_are_installed_where_that_is_allowed(
 def test_elsewhere_the_one_line_to_type_is_told(missing_libraries: list[str], monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(os, "geteuid", lambda: 1000)
     with pytest.raises(SystemExit, match=r'(?m)^    sudo sh -c "apt-get update; apt-get install .*libegl1.*"$'):
-        run.need_qt("xcb")
+        run.ensure_qt_libraries("xcb")
     assert missing_libraries == []
 
 
@@ -164,11 +164,11 @@ def test_the_server_of_the_tests_is_installed_or_they_go_on_without_it(
     installed: bool,
 ) -> None:
     monkeypatch.setattr(os, "geteuid", lambda: user)
-    run.need_server()
+    run.ensure_postgresql()
     assert missing_libraries == []  # it is there
     monkeypatch.setattr(run.shutil, "which", lambda name: None if name == "initdb" else f"/usr/bin/{name}")
     monkeypatch.setattr(run.Path, "glob", lambda *_: iter(()))
-    run.need_server()
+    run.ensure_postgresql()
     assert any(line.endswith(" postgresql") for line in missing_libraries) == installed
     assert ("laissés de côté" in capsys.readouterr().err) != installed
 
@@ -178,19 +178,20 @@ def test_the_browser_of_the_tests_is_seen_to_in_the_same_way(
     missing_libraries: list[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(os, "geteuid", lambda: 0)
-    run.need_browser()
+    run.ensure_browser()
     assert missing_libraries == []  # it is there
     monkeypatch.setattr(run.shutil, "which", lambda name: None if name in run.BROWSERS else f"/usr/bin/{name}")
-    run.need_browser()
+    run.ensure_browser()
     assert missing_libraries[-1].endswith(" chromium")
 
 
 @pytest.mark.parametrize(("options", "expected"), [([], []), (["--all"], ["postgresql", "chromium", "cups"])])
 def test_only_the_full_level_installs_postgresql_chromium_and_cups(options: list[str], expected: list[str]) -> None:
     script = (
-        "import run, sys; run.prepare = run.need_qt = str; run.hand_over = lambda *_: sys.exit();"
-        "run.need_server = lambda: print('postgresql'); run.need_browser = lambda: print('chromium');"
-        "run.need_print_server = lambda: print('cups');"
+        "import run, sys; run.ensure_environment = run.ensure_qt_libraries = str;"
+        "run.exec_in_venv = lambda *_: sys.exit();"
+        "run.ensure_postgresql = lambda: print('postgresql'); run.ensure_browser = lambda: print('chromium');"
+        "run.ensure_cups = lambda: print('cups');"
         "run.main(sys.argv[1:])"
     )
     output = subprocess.check_output([sys.executable, "-c", script, "test", *options], cwd=ROOT, text=True)
@@ -203,12 +204,12 @@ def test_a_python_without_environments_tells_its_package(
     monkeypatch.setattr(os, "geteuid", lambda: 1000, raising=False)
     monkeypatch.setattr(run.importlib.util, "find_spec", lambda name: None)
     with pytest.raises(SystemExit, match=r"python3\.\d+-venv"):
-        run.prepare("")
+        run.ensure_environment("")
     assert steps == []
 
 
 def test_the_exit_code_is_that_of_the_program() -> None:
-    script = "import run, sys; run.PYTHON = sys.executable; run.hand_over('-c', 'raise SystemExit(3)')"
+    script = "import run, sys; run.VENV_PYTHON = sys.executable; run.exec_in_venv('-c', 'raise SystemExit(3)')"
     assert subprocess.run([sys.executable, "-c", script], cwd=ROOT).returncode == 3
 
 
@@ -216,23 +217,23 @@ def test_without_arguments_the_club_is_opened(steps: Steps, monkeypatch: pytest.
     monkeypatch.chdir(ROOT)
     monkeypatch.setattr(os, "environ", {})
     monkeypatch.setattr("signal.signal", lambda *_: None)
-    monkeypatch.setattr(run, "hand_over", lambda *command: steps.append(command))
+    monkeypatch.setattr(run, "exec_in_venv", lambda *command: steps.append(command))
     run.main([])
     assert steps[-1] == ("-m", "secretariat", "demo", "--club", "--keep")
 
 
 def test_no_library_is_compiled(steps: Steps) -> None:
-    run.prepare("")
+    run.ensure_environment("")
     assert "--only-binary=:all:" in steps[-1]
 
 
 def test_a_step_shows_its_output_only_on_failure(capfd: pytest.CaptureFixture[str]) -> None:
     script = "import sys; print('Collecting', flush=True); print('Warning', file=sys.stderr)"
-    run.step(sys.executable, "-c", script)
+    run.run_setup_command(sys.executable, "-c", script)
     assert capfd.readouterr() == ("", "")
 
     with pytest.raises(SystemExit):
-        run.step(sys.executable, "-c", f"{script}; sys.exit(1)")
+        run.run_setup_command(sys.executable, "-c", f"{script}; sys.exit(1)")
     assert capfd.readouterr().err.split() == ["Collecting", "Warning"]
 
 
@@ -243,7 +244,7 @@ def test_the_language_option_reaches_the_messages_and_the_program(
     monkeypatch.chdir(ROOT)
     monkeypatch.setattr(os, "environ", {"SECRETARIAT_LANGUAGE": "fr"})
     monkeypatch.setattr("signal.signal", lambda *_: None)
-    monkeypatch.setattr(run, "hand_over", lambda *command: sys.exit(" ".join(command)))
+    monkeypatch.setattr(run, "exec_in_venv", lambda *command: sys.exit(" ".join(command)))
 
     with pytest.raises(SystemExit, match=r"^-m pytest -k dues$"):
         run.main(line.split())

@@ -18,11 +18,14 @@ from secretariat.pdf.styles import MM, PAGE_HEIGHT, PAGE_WIDTH, UNPRINTABLE_MARG
 from secretariat.pdf.text_wrapping import fit_line
 from secretariat.pdf.writer import NothingToPrintError, create_pdf
 
+# Lengths are in millimetres, and font sizes in points.
 _INNER_MARGIN = 3.0
-# Some glyphs overhang their position a little.
-_PAGE_MARGIN = UNPRINTABLE_MARGIN + 0.3
-_SIZE = 9.0
-_PITCH = 4.1
+_PAGE_MARGIN = UNPRINTABLE_MARGIN + 0.3  # some glyphs overhang their position a little
+_FONT_SIZE = 9.0
+_LINE_PITCH = 4.1
+_MAX_SIZE_TO_PITCH = 0.85
+_SHRUNK_SIZE_RATIO = 0.89  # for a line that is too long
+_BASELINE_DROP_PER_POINT = 0.12  # from the middle of a line to its baseline
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -53,23 +56,27 @@ def write_labels(
     label_sheet = get_label_sheet(sheet)
     check_label_placement(label_sheet, start_cell, offset_mm)
     total = len(labels) if isinstance(labels, Sized) else 0
+
     with create_pdf(target, title=_("Address labels"), author=author, invariant=invariant) as pdf:
         canvas = pdf.new_canvas()
-        current = 1
+        current_page = 1
         count = 0
         if outlines:
             draw_outlines(canvas, label_sheet, offset_mm)
+
         for count, label in enumerate(labels, start=1):
             page, x, y = locate_cell(label_sheet, count, start_cell)
-            if page != current:
+            if page != current_page:
                 pdf.add_page(canvas)
                 canvas = pdf.new_canvas()
-                current = page
+                current_page = page
                 if outlines:
                     draw_outlines(canvas, label_sheet, offset_mm)
+
             _draw_label(canvas, label_sheet, label, x, y, offset_mm, is_demonstration)
             if progress is not None:
                 progress.update(count, total)
+
         if not count:
             raise NothingToPrintError
         pdf.add_page(canvas)
@@ -90,19 +97,23 @@ def _draw_label(
         return
 
     # On edge-to-edge sheets, the outer labels extend beyond what a printer can reach.
-    inner = min(_INNER_MARGIN, sheet.height / 8)
-    left = max(x + inner, _PAGE_MARGIN) + offset_mm[0]
-    right = min(x + sheet.width - inner, PAGE_WIDTH - _PAGE_MARGIN) + offset_mm[0]
-    top = max(y + inner, _PAGE_MARGIN) + offset_mm[1]
-    bottom = min(y + sheet.height - inner, PAGE_HEIGHT - _PAGE_MARGIN) + offset_mm[1]
+    offset_x, offset_y = offset_mm
+    margin = min(_INNER_MARGIN, sheet.height / 8)
+    left = max(x + margin, _PAGE_MARGIN) + offset_x
+    right = min(x + sheet.width - margin, PAGE_WIDTH - _PAGE_MARGIN) + offset_x
+    top = max(y + margin, _PAGE_MARGIN) + offset_y
+    bottom = min(y + sheet.height - margin, PAGE_HEIGHT - _PAGE_MARGIN) + offset_y
 
-    pitch = min(_PITCH, (bottom - top) / len(lines))
-    size = min(_SIZE, pitch * MM * 0.85)
-    first = (top + bottom - pitch * len(lines)) / 2 + pitch / 2 + size * 0.12
+    # The lines are centred vertically, and tightened if they do not fit.
+    pitch = min(_LINE_PITCH, (bottom - top) / len(lines))
+    size = min(_FONT_SIZE, pitch * MM * _MAX_SIZE_TO_PITCH)
+    text_top = (top + bottom - pitch * len(lines)) / 2
+    baseline = text_top + pitch / 2 + size * _BASELINE_DROP_PER_POINT
     for rank, text in enumerate(lines):
-        face = Face.REGULAR if rank else Face.SEMIBOLD
-        fitted = fit_line(text, face, (size, size * 0.89), right - left)
+        face = Face.SEMIBOLD if rank == 0 else Face.REGULAR
+        fitted = fit_line(text, face, (size, size * _SHRUNK_SIZE_RATIO), right - left)
         canvas.tag(PARAGRAPH)
-        canvas.draw_spans(left, first + rank * pitch, fitted.lines[0], size=fitted.size, scale=fitted.scale)
+        canvas.draw_spans(left, baseline + rank * pitch, fitted.lines[0], size=fitted.size, scale=fitted.scale)
+
     if is_demonstration:
-        draw_demonstration_tag(canvas, x=right, y=max(y + 0.8, _PAGE_MARGIN) + offset_mm[1], size=3.4, align="right")
+        draw_demonstration_tag(canvas, x=right, y=max(y + 0.8, _PAGE_MARGIN) + offset_y, size=3.4, align="right")

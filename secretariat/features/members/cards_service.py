@@ -69,13 +69,14 @@ class CardsService(BaseService):
     ) -> CardsDraft:
         """Load one card per member, sorted by name, or one per contact if ``with_contacts``.
 
-        ``year`` is the membership year (default: the current one). Without ``party_ids``, the cards are for those
-        enrolled in that year, or for all current members if nobody is; ``listed_ids`` narrows that default.
+        ``year`` is the season's starting year (default: the current season). Without ``party_ids``, the cards are for
+        those enrolled in that season, or for all current members if nobody is; ``listed_ids`` narrows that default.
         """
         with self._store.read() as unit:
             association = association_queries.load_association_detail(unit.session)
             today = self._store.clock.today(association.time_zone)
-            day = today if year is None else _compute_year_start(association, year)
+            day = today if year is None else _compute_season_start(association, year)
+
             if party_ids is None:
                 default_ids = load_default_card_ids(unit.session, day)
                 party_ids = default_ids if listed_ids is None else default_ids.intersection(listed_ids)
@@ -99,6 +100,8 @@ class CardsService(BaseService):
     ) -> PrintedCards:
         """Write the membership cards to a PDF, and return the card and page counts.
 
+        Raises the same errors as ``write_cards``.
+
         Args:
             sheet: Product code of the pre-cut card sheet.
             start_cell: First cell to use on the first sheet, from 1.
@@ -117,6 +120,6 @@ class CardsService(BaseService):
         return PrintedCards(cards=len(cards), pages=pages)
 
 
-def _compute_year_start(association: AssociationDetail, year: int) -> date:
+def _compute_season_start(association: AssociationDetail, year: int) -> date:
     month = association.year_start_month if association.year_kind is MembershipYearKind.FIXED else 1
     return date(year, month, 1)

@@ -32,7 +32,7 @@ def add_commands(commands: Subparsers) -> None:
 
 
 def print_cards(context: CommandContext, arguments: Namespace) -> None:
-    """Write a year's membership cards as a PDF."""
+    """Write a season's membership cards as a PDF."""
     target = check_document_path(arguments.target, ending=".pdf")
     printed = context.app.print_cards(
         target, year=arguments.year, sheet=arguments.sheet, start_cell=arguments.start, progress=ConsoleProgress()
@@ -48,7 +48,7 @@ def print_cards(context: CommandContext, arguments: Namespace) -> None:
 
 
 def find_member_id(app: Application, number: str) -> int:
-    """Return the party id of the member with this number, or raise a not-found error."""
+    """Return the party id of the member with this number. Raises ``NotFoundError`` if there is none."""
     party_id = next((row.party_id for row in app.members.current_memberships() if row.number == number), None)
     if party_id is None:
         raise NotFoundError(
