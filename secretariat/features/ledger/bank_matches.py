@@ -273,7 +273,7 @@ def undo_matches(unit: WriteUnit, values: Mapping[str, Any]) -> None:
 
 
 def release_lines(unit: WriteUnit, transaction_ids: Collection[int]) -> None:
-    """Unmatch the bank lines of withdrawn transactions, so that they wait for a match: the bank still has that money."""
+    """Unmatch the bank lines of withdrawn transactions, which wait for a match again: the bank still has the money."""
     for condition in iter_id_filters(BankMatch.transaction_id, transaction_ids):
         for line in unit.session.scalars(select(BankLine).join(BankMatch).where(condition)).unique().all():
             matches = unit.session.scalars(select(BankMatch).filter_by(line_id=line.id)).all()

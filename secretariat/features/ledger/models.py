@@ -67,7 +67,7 @@ class Account(Record):
 
 
 class FinanceCategory(Record):
-    """Store a category of income or expenses. A given one has a ``key``, and no ``name`` until it is renamed."""
+    """Store a category of income or expenses. A built-in one has a ``key``, and no ``name`` until it is renamed."""
 
     __tablename__ = "finance_category"
     __extra__ = (UniqueConstraint("key"),)
@@ -95,7 +95,7 @@ class Budget(Record):
 
 
 class TreasurerComment(Record):
-    """Store the text printed under the financial report of the year whose key is ``year``."""
+    """Store the text printed under the report of the financial year whose key is ``year``."""
 
     __tablename__ = "treasurer_comment"
     __extra__ = (UniqueConstraint("year"),)

@@ -89,24 +89,31 @@ def take_payment_number(unit: WriteUnit, today: date) -> str:
 
 
 def replace_splits(unit: WriteUnit, transaction: Transaction, splits: Iterable[SplitDraft]) -> None:
-    """Give a transaction new splits, which must add up to its amount; those with one destination are merged."""
+    """Give a transaction new splits; those with one destination are merged.
+
+    Raises ``ValueError`` unless they add up to the transaction's amount.
+    """
     amounts: dict[SplitDraft, Decimal] = {}
     for draft in splits:
         destination = draft._replace(amount=ZERO)
-        if draft.amount and not any(destination):
+        if draft.amount and not any(destination):  # a split without a destination is kept as credit
             destination = SplitDraft(ZERO, get_credit_id(unit, transaction.payment_id or transaction.id))
         amounts[destination] = amounts.get(destination, ZERO) + draft.amount
     if sum(amounts.values(), ZERO) != transaction.amount:
         raise ValueError("the splits of a transaction must add up to its amount")
-    ticked = select(Split.account_id, Split.amount).where(Split.transaction_id == transaction.id, Split.is_cleared)
-    ticks = set(map(tuple, unit.session.execute(ticked))) if any(draft.account_id for draft in amounts) else set()
+
+    # The other side of a transfer stays cleared if its account and amount are unchanged.
+    cleared_sides: set[tuple[int | None, Decimal]] = set()
+    if any(destination.account_id for destination in amounts):
+        query = select(Split.account_id, Split.amount).where(Split.transaction_id == transaction.id, Split.is_cleared)
+        cleared_sides = {(row.account_id, row.amount) for row in unit.session.execute(query)}
+
     receivable_ids = _delete_splits(unit, transaction)
     for destination, amount in amounts.items():
         if amount:
             values = destination._replace(amount=amount)._asdict()
-            unit.add(
-                Split(transaction_id=transaction.id, is_cleared=(destination.account_id, amount) in ticks, **values)
-            )
+            is_cleared = (destination.account_id, amount) in cleared_sides
+            unit.add(Split(transaction_id=transaction.id, is_cleared=is_cleared, **values))
             receivable_ids.add(destination.receivable_id)
     _touch_receivables(unit, receivable_ids)
 
@@ -129,34 +136,46 @@ def reassign_to_party(unit: WriteUnit, row: Receivable | Transaction, party_id: 
 
     If it falls in the locked period, before ``open_on``, it stays booked to the original party.
     """
-    is_locked = (
-        row.called_on if isinstance(row, Receivable) else min(row.paid_on, row.booked_on or date.max)
-    ) < open_on
-    if isinstance(row, Receivable) and not is_locked and open_on > date.min:  # it may have been paid in advance
-        early = select_splits(Split.id).where(Split.receivable_id == row.id, Transaction.booked_on < open_on)
-        is_locked = unit.session.scalar(early.limit(1)) is not None
+    is_locked = _falls_before(unit, row, open_on)
     booked_to = row.booked_to or (row.party_id if is_locked else None)
     row.party_id = party_id
     row.booked_to = None if booked_to == party_id else booked_to
 
 
+def _falls_before(unit: WriteUnit, row: Receivable | Transaction, open_on: date) -> bool:
+    """Return whether a transaction, a receivable, or a payment of that receivable is dated before ``open_on``."""
+    if not isinstance(row, Receivable):
+        return min(row.paid_on, row.booked_on or date.max) < open_on
+    if row.called_on < open_on:
+        return True
+    if open_on == date.min:
+        return False
+
+    paid_in_advance = select_splits(Split.id).where(Split.receivable_id == row.id, Transaction.booked_on < open_on)
+    return unit.session.scalar(paid_in_advance.limit(1)) is not None
+
+
 def build_credit_values(payment_id: int, paid_on: date) -> dict[str, object]:
     """Build the column values of the receivable that holds a payment's credit."""
-    dates = {"called_on": paid_on, "due_on": paid_on, "starts_on": paid_on, "ends_on": paid_on}
     return {
         "kind": Credit.__identity__,
         "payment_id": payment_id,
         "reference": f"AVO-{payment_id}",
         "amount": ZERO,
-    } | dates
+        "called_on": paid_on,
+        "due_on": paid_on,
+        "starts_on": paid_on,
+        "ends_on": paid_on,
+    }
 
 
 def get_credit_id(unit: WriteUnit, payment_id: int) -> int:
     """Return the id of the receivable that holds a payment's credit, which is created when first needed."""
-    credit_id = unit.session.scalar(select(Credit.id).where(Credit.payment_id == payment_id))
-    return (
-        credit_id or unit.add(Credit(**build_credit_values(payment_id, unit.get(Transaction, payment_id).paid_on))).id
-    )
+    if credit_id := unit.session.scalar(select(Credit.id).where(Credit.payment_id == payment_id)):
+        return credit_id
+
+    payment = unit.get(Transaction, payment_id)
+    return unit.add(Credit(**build_credit_values(payment_id, payment.paid_on))).id
 
 
 def reallocate(
@@ -181,9 +200,12 @@ def move_amounts(
     if payment.booked_on is None:
         replace_splits(unit, payment, [*_load_net_splits(unit, payment), *moves])
         return
+
     on = max(on, _load_last_date(unit, payment))
     change = Reallocation(payment_id=payment_id, paid_on=on, amount=ZERO, is_automatic=is_automatic)
     add_transaction(unit, change, moves)
+
+    # Moves that offset each other leave no split.
     if unit.session.scalar(select(Split.id).where(Split.transaction_id == change.id).limit(1)) is None:
         unit.delete(change)
 
@@ -234,6 +256,7 @@ def reverse_payment(
     rest = sum((refund.amount for refund in refunds), payment.amount)
     if ending is None or not rest:
         check_not_refunded(session, [payment.id])
+
     slip = None if payment.slip_id is None else unit.get(DepositSlip, payment.slip_id)
     if ending is None and slip is not None and slip.is_cleared:
         message = N_(
@@ -241,13 +264,17 @@ def reverse_payment(
             "bounced."
         )
         raise CreditedChequeError(message, number=slip.number)
+
     payment.cancelled_on = today
     payment.cancel_reason = reason
     payment.ending = ending
-    if ended_on is None or payment.booked_on is None or (not (ending or slip) and ended_on <= payment.booked_on):
+
+    is_mistake_without_slip = ending is None and slip is None
+    if ended_on is None or payment.booked_on is None or (is_mistake_without_slip and ended_on <= payment.booked_on):
         delete_reallocations(unit, payment)
         set_booking_date(unit, payment, None)
         return None
+
     ended_on = max(ended_on, payment.booked_on, (slip or payment).paid_on, *(refund.paid_on for refund in refunds))
     delete_reallocations(unit, payment, ended_on + timedelta(days=1))
     reversal = Reversal(
@@ -278,22 +305,27 @@ def refund_credit(
         check_amount(amount, currency)
     except UserError as error:
         raise ValidationError({"amount": error}) from error
+
     query = select_splits(Transaction.booked_on, Split.amount).join(Credit, Credit.id == Split.receivable_id)
     query = query.where(Credit.payment_id == payment_id, Transaction.booked_on.is_not(None))
     changes = session.execute(query.order_by(Transaction.booked_on.desc(), Transaction.id.desc())).all()
-    if amount > (credit := sum((change for _day, change in changes), ZERO)):
+    credit = sum((change for _day, change in changes), ZERO)
+    if amount > credit:
         message = N_("The credit on payment {number} is {credit}. You cannot refund more.")
-        raise ValidationError(
-            {"amount": UserError(message, number=payment.number, credit=format_money(credit, currency))}
-        )
-    for day, change in changes:  # go back to the last date before which the credit was too small
+        excess_error = UserError(message, number=payment.number, credit=format_money(credit, currency))
+        raise ValidationError({"amount": excess_error})
+
+    # Go back to the last date before which the credit was too small.
+    for day, change in changes:
         credit -= change
         if credit < amount:
             on = max(on, day)
             break
+
     if method is PaymentMethod.CARD and payment.method is method:  # it goes back the way it came, online or not
         account_id = account_id or payment.account_id
     account_id = account_id or load_account_id_for(session, method)
+
     unit.touch(payment)
     refund = Refund(payment_id=payment_id, account_id=account_id, paid_on=on, amount=-amount, method=method)
     return add_transaction(unit, refund, [SplitDraft(-amount)])
@@ -303,6 +335,7 @@ def _is_reimbursed_voucher(unit: WriteUnit, payment: Payment, amount: Decimal) -
     """Return whether a voucher has left its account. A reimbursement names none, so the oldest count as gone first."""
     if payment.method is not PaymentMethod.VOUCHER:
         return False
+
     later = select(Transaction.amount).where(
         Transaction.account_id == payment.account_id,
         Transaction.amount > 0,
@@ -310,7 +343,9 @@ def _is_reimbursed_voucher(unit: WriteUnit, payment: Payment, amount: Decimal) -
         (Transaction.paid_on > payment.paid_on)
         | ((Transaction.paid_on == payment.paid_on) & (Transaction.id > payment.id)),
     )
-    return load_account_balances(unit.session)[payment.account_id] - sum(unit.session.scalars(later), ZERO) < amount
+    balance = load_account_balances(unit.session)[payment.account_id]
+    received_later = sum(unit.session.scalars(later), ZERO)
+    return balance - received_later < amount
 
 
 def _load_holding_account_id(unit: WriteUnit, transaction: Transaction) -> int | None:

@@ -20,15 +20,17 @@ def build_means_name(transaction: Any) -> ColumnElement[str]:
 
 
 def get_means_account_id(unit: WriteUnit, text: str, *, may_add: bool = False) -> int | None:
-    """Return the account of the named means that a cell gives, or None. A common means is added when first met.
+    """Return the id of the account of the named means that an imported cell gives, or None.
 
-    With ``may_add``, so is any other.
+    A common means that has no account yet gets one. With ``may_add``, so does any other name.
     """
     if not text:
         return None
+
     accounts = select(Account).filter_by(kind=AccountKind.VOUCHERS).order_by(Account.is_closed, Account.id)
     for account in unit.session.scalars(accounts).all():
         if is_same_means(account.name, text):
             return account.id
+
     name = find_common_means(text) or (text if may_add else "")
     return add_account(unit, AccountKind.VOUCHERS, name).id if name else None

@@ -26,7 +26,10 @@ def confirm_early_cash(unit: WriteUnit) -> None:
 
 
 def confirm_early_bank_money(unit: WriteUnit) -> None:
-    """Do what :func:`confirm_early_cash` does for the bank. Call it for typed dates only: a statement's are right."""
+    """Ask whether a bank account's opening balance includes the earlier money of an action.
+
+    Call it for typed dates only: those of a statement are right. Raises ``ValidationError`` if the answer is no.
+    """
     unit.session.flush()
     changed = unit.find_changed_rows(Transaction, "paid_on", "account_id")
     _confirm_dates(unit, list(changed), STATEMENT_ACCOUNT_KINDS)

@@ -45,7 +45,10 @@ class PaymentCredit(NamedTuple):
         return self.allocation.amount
 
     def may_pay(self, year: int) -> bool:
-        """Return whether it pays a season's dues unasked: it is neither kept for a later one nor to be refunded."""
+        """Return whether the credit pays, unasked, the dues of the season that starts in ``year``.
+
+        It does unless it is kept for a later season or is to be refunded.
+        """
         return not self.is_reserved or (self.reserved_year is not None and self.reserved_year <= year)
 
 
@@ -117,6 +120,7 @@ def load_credits(session: Session, party_ids: Collection[int] | None = None) -> 
     )
     if party_ids is not None:
         query = query.where(payment.party_id.in_(party_ids))
+
     by_party: dict[int, list[PaymentCredit]] = {}
     for party_id, payment_id, credit_id, paid_on, payment_amount, reserved_on, year, amount in session.execute(query):
         allocation = Allocation(payment_id, credit_id, None, None, amount, is_held=False, is_credit=True)
@@ -128,8 +132,11 @@ def load_credits(session: Session, party_ids: Collection[int] | None = None) -> 
 def list_usable_credits(
     credits: Mapping[int, Sequence[PaymentCredit]], party_ids: Iterable[int], year: int
 ) -> list[PaymentCredit]:
-    """List, among credits by party id, those of some members that pay their dues of a season."""
-    return [credit for party_id in party_ids for credit in credits.get(party_id, ()) if credit.may_pay(year)]
+    """List, among credits by party id, those of some members that pay the dues of the season starting in ``year``."""
+    usable: list[PaymentCredit] = []
+    for party_id in party_ids:
+        usable.extend(credit for credit in credits.get(party_id, ()) if credit.may_pay(year))
+    return usable
 
 
 def load_credit_date(session: Session, payment_id: int) -> date | None:
@@ -158,7 +165,8 @@ def check_not_refunded(session: Session, payment_ids: Collection[int]) -> None:
     """Raise ``PartlyRefundedError`` if one of the payments has a refund."""
     payment = alias(Payment, "refunded")
     query = select(Refund.amount, Refund.paid_on, payment.number).join(payment, payment.id == Refund.payment_id)
-    if (refund := session.execute(query.where(payment.id.in_(payment_ids)).limit(1)).first()) is not None:
+    refund = session.execute(query.where(payment.id.in_(payment_ids)).limit(1)).first()
+    if refund is not None:
         raise PartlyRefundedError(
             N_("{amount} of payment {number} was refunded on {date}. Remove that refund first."),
             amount=format_money(-refund.amount, load_currency(session)),

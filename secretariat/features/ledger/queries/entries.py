@@ -54,8 +54,9 @@ from secretariat.features.ledger.rules.kinds import (
 
 def load_accounting_basis(session: Session) -> AccountingBasis:
     """Load the basis that the association chose; by default cash for persons and accrual otherwise."""
-    if (chosen := load_association(session).accounting_basis) in tuple(AccountingBasis):
-        return AccountingBasis(chosen or "")
+    chosen = load_association(session).accounting_basis
+    if chosen is not None and chosen in tuple(AccountingBasis):
+        return AccountingBasis(chosen)
     return AccountingBasis.CASH if load_member_kind(session) is MemberKind.PERSONS else AccountingBasis.ACCRUAL
 
 
@@ -82,19 +83,23 @@ def load_entries(
     only the postings to those categories are complete.
     """
     bad_debts_id = load_category_id(session, CategoryKey.BAD_DEBTS)
-    of_receivables = []
-    of_splits = []
+
+    receivable_conditions = []
+    split_conditions = []
     if first_on > date.min:
-        of_receivables.append(_is_active_between(first_on, last_on))
-        of_splits.append(Transaction.booked_on >= first_on)
+        receivable_conditions.append(_is_active_between(first_on, last_on))
+        split_conditions.append(Transaction.booked_on >= first_on)
     if category_ids is not None and bad_debts_id not in category_ids:
-        of_receivables.append(Receivable.finance_category_id.in_(category_ids))
-        of_splits.append(Split.category_id.in_(category_ids))
-    if of_receivables:  # a receivable needs all its splits, even the earlier ones
-        settles = Split.receivable_id.in_(select(Receivable.id).where(*of_receivables))
-        of_splits = [settles | and_(Split.receivable_id.is_(None), *of_splits)]
-    receivables = _load_receivables(session, *of_receivables)
-    entries = _derive_entries(session, basis, receivables, _load_splits(session, last_on, *of_splits), bad_debts_id)
+        receivable_conditions.append(Receivable.finance_category_id.in_(category_ids))
+        split_conditions.append(Split.category_id.in_(category_ids))
+    if receivable_conditions:  # a receivable needs all its splits, even the earlier ones
+        settles = Split.receivable_id.in_(select(Receivable.id).where(*receivable_conditions))
+        split_conditions = [settles | and_(Split.receivable_id.is_(None), *split_conditions)]
+
+    receivables = _load_receivables(session, *receivable_conditions)
+    entries = _derive_entries(
+        session, basis, receivables, _load_splits(session, last_on, *split_conditions), bad_debts_id
+    )
     return [entry for entry in entries if first_on <= entry.on <= last_on]
 
 
@@ -106,6 +111,7 @@ def load_money_held(session: Session, on: date) -> Decimal:
     is_paid = Receivable.id.in_(select_splits(Split.receivable_id).where(Transaction.booked_on <= on))
     receivables = _load_receivables(session, is_concerned, is_paid)
     splits = _load_splits(session, on, Split.receivable_id.in_(select(Receivable.id).where(is_concerned)))
+
     bad_debts_id = load_category_id(session, CategoryKey.BAD_DEBTS)
     entries = _derive_entries(session, AccountingBasis.CASH, receivables, splits, bad_debts_id)
     kinds = (*FIGURE_TARGETS[BookFigure.CREDITS], TargetKind.ADVANCE_DUES)
@@ -141,40 +147,56 @@ def _is_active_between(first_on: date, last_on: date) -> ColumnElement[bool]:
 
 
 def _load_receivables(session: Session, *conditions: ColumnElement[bool]) -> dict[int, ReceivableHistory]:
-    own = Receivable.__table__.c
+    """Load the receivables that meet some conditions, by id, with their adjustments and invoices."""
+    receivable = Receivable.__table__.c
     payment = Transaction.__table__.c
     query = (
-        select(
-            own.id,
-            own.kind,
-            own.reference,
-            func.coalesce(own.booked_to, own.party_id, payment.booked_to, payment.party_id),
-            own.counterparty,
-            own.description,
-            own.finance_category_id,
-            own.event_id,
-            own.grant_id,
-            own.amount,
-            own.called_on,
-            func.coalesce(own.earned_on, own.starts_on),
-            own.cancelled_on,
-            own.is_withdrawn | own.is_corrected,
-            own.is_accrued,
-            own.former_rules_until,
-            own.allows_advance,
+        select(  # in the order of the fields of ``ReceivableHistory``
+            receivable.id,
+            receivable.kind,
+            receivable.reference,
+            func.coalesce(receivable.booked_to, receivable.party_id, payment.booked_to, payment.party_id),
+            receivable.counterparty,
+            receivable.description,
+            receivable.finance_category_id,
+            receivable.event_id,
+            receivable.grant_id,
+            receivable.amount,
+            receivable.called_on,
+            func.coalesce(receivable.earned_on, receivable.starts_on),
+            receivable.cancelled_on,
+            receivable.is_withdrawn | receivable.is_corrected,
+            receivable.is_accrued,
+            receivable.former_rules_until,
+            receivable.allows_advance,
         )
-        .outerjoin_from(Receivable.__table__, Transaction.__table__, payment.id == own.payment_id)
+        .outerjoin_from(Receivable.__table__, Transaction.__table__, payment.id == receivable.payment_id)
         .where(*conditions)
-        .order_by(own.id)
+        .order_by(receivable.id)
     )
     rows: Sequence[Any] = session.execute(query).all()
-    receivables = {row[0]: ReceivableHistory(*row) for row in rows}
-    line = ReceivableAdjustment.__table__.c
-    changes = select(*line).join(Receivable, Receivable.id == line.receivable_id).where(*conditions)
-    for row in session.execute(changes.order_by(line.noted_on, line.id)):
+    histories = (ReceivableHistory(*row) for row in rows)
+    receivables = {history.id: history for history in histories}
+
+    _add_amount_changes(session, receivables, conditions)
+    _add_invoices(session, receivables, conditions)
+    return receivables
+
+
+def _add_amount_changes(
+    session: Session, receivables: dict[int, ReceivableHistory], conditions: Sequence[ColumnElement[bool]]
+) -> None:
+    adjustment = ReceivableAdjustment.__table__.c
+    query = select(*adjustment).join(Receivable, Receivable.id == adjustment.receivable_id).where(*conditions)
+    for row in session.execute(query.order_by(adjustment.noted_on, adjustment.id)):
         change = AmountChange(row.noted_on, row.amount, row.kind is AdjustmentKind.VAT, row.is_waiver)
         receivables[row.receivable_id].changes.append(change)
-    invoices = select(
+
+
+def _add_invoices(
+    session: Session, receivables: dict[int, ReceivableHistory], conditions: Sequence[ColumnElement[bool]]
+) -> None:
+    query = select(
         InvoiceItem.receivable_id,
         Invoice.issued_on,
         Invoice.number,
@@ -182,27 +204,28 @@ def _load_receivables(session: Session, *conditions: ColumnElement[bool]) -> dic
         InvoiceItem.tax,
         Invoice.cancels_id,
     ).join_from(InvoiceItem, Invoice)
-    invoices = invoices.join(Receivable, Receivable.id == InvoiceItem.receivable_id).where(*conditions)
-    for receivable_id, on, number, net, tax, cancels_id in session.execute(invoices.order_by(Invoice.id)):
+    query = query.join(Receivable, Receivable.id == InvoiceItem.receivable_id).where(*conditions)
+    for receivable_id, on, number, net, tax, cancels_id in session.execute(query.order_by(Invoice.id)):
         receivables[receivable_id].invoices.append(InvoiceIssue(on, number, None if cancels_id else tax, net + tax))
-    return receivables
 
 
 def _load_splits(session: Session, last_on: date, *conditions: ColumnElement[bool]) -> list[BookedSplit]:
+    """Load the splits booked by a date. A transaction that follows a payment takes that payment's number and payer."""
     original_table = Transaction.__table__.alias("original")
     split = Split.__table__.c
-    own = Transaction.__table__.c
+    transaction = Transaction.__table__.c
     original = original_table.c
+
     query = (
-        select(
-            own.booked_on,
-            own.id,
-            own.kind,
-            own.account_id,
-            func.coalesce(own.number, original.number),
-            func.coalesce(original.booked_to, original.party_id, own.booked_to, own.party_id),
-            case((own.payer != "", own.payer), else_=func.coalesce(original.payer, "")),
-            own.description,
+        select(  # in the order of the fields of ``BookedSplit``
+            transaction.booked_on,
+            transaction.id,
+            transaction.kind,
+            transaction.account_id,
+            func.coalesce(transaction.number, original.number),
+            func.coalesce(original.booked_to, original.party_id, transaction.booked_to, transaction.party_id),
+            case((transaction.payer != "", transaction.payer), else_=func.coalesce(original.payer, "")),
+            transaction.description,
             split.id,
             split.amount,
             split.receivable_id,
@@ -210,9 +233,9 @@ def _load_splits(session: Session, last_on: date, *conditions: ColumnElement[boo
             split.account_id,
             split.event_id,
         )
-        .join_from(Split.__table__, Transaction.__table__, own.id == split.transaction_id)
-        .outerjoin(original_table, original.id == own.payment_id)
-        .where(own.booked_on <= last_on, own.kind != TransactionKind.MEMO, *conditions)
-        .order_by(own.booked_on, own.id, split.id)
+        .join_from(Split.__table__, Transaction.__table__, transaction.id == split.transaction_id)
+        .outerjoin(original_table, original.id == transaction.payment_id)
+        .where(transaction.booked_on <= last_on, transaction.kind != TransactionKind.MEMO, *conditions)
+        .order_by(transaction.booked_on, transaction.id, split.id)
     )
     return list(map(BookedSplit._make, session.execute(query).all()))

@@ -25,8 +25,9 @@ from secretariat.features.ledger.rules.periods import AccountingPeriod
 
 def load_book_years(session: Session, today: date) -> list[FinancialYear]:
     """Load the financial years from the current one back to the first that has a transaction or a receivable."""
-    first_days = (session.scalar(select(func.min(day))) for day in (Transaction.booked_on, Receivable.called_on))
-    return load_financial_years(session).list_between(min(filter(None, first_days), default=today), today)
+    first_days = [session.scalar(select(func.min(day))) for day in (Transaction.booked_on, Receivable.called_on)]
+    first_on = min((day for day in first_days if day), default=today)
+    return load_financial_years(session).list_between(first_on, today)
 
 
 def load_financial_report(
@@ -44,12 +45,14 @@ def load_financial_report(
     previous_period = AccountingPeriod.from_year(previous_year)
     if period.contains(today):
         period = period._replace(last_on=today)
+
     entries = load_entries(session, basis, period.last_on)
     previous_entries = entries if previous_basis is basis else load_entries(session, previous_basis, period.day_before)
     current = _sum_by_target(entries, period)
     previous = _sum_by_target(previous_entries, previous_period)
-    ever = _sum_by_target(entries, AccountingPeriod(date.min, period.last_on))
-    earlier = _sum_by_target(entries, AccountingPeriod(date.min, period.day_before))
+    until_end = _sum_by_target(entries, AccountingPeriod(date.min, period.last_on))
+    until_start = _sum_by_target(entries, AccountingPeriod(date.min, period.day_before))
+
     budgets = {
         (budget.category_id, budget.year): budget.amount
         for budget in session.scalars(select(Budget).where(Budget.year.in_((year.key, next_year.key))))
@@ -85,12 +88,12 @@ def load_financial_report(
         owed=sum((balance for balance in unsettled if balance > 0), ZERO),
         held_cheques=sum((min(row.held, row.balance) for row in receivables if row.balance > 0), ZERO),
         to_pay=sum((-balance for balance in unsettled if balance < 0), ZERO),
-        credits=_sum_held(ever, BookFigure.CREDITS),
-        vat=_sum_held(ever, BookFigure.VAT),
-        deferred=_sum_held(ever, BookFigure.DEFERRED),
-        advance_dues=_sum_held(ever, BookFigure.ADVANCE_DUES),
-        opening_credits=_sum_held(earlier, BookFigure.CREDITS),
-        opening_advance_dues=_sum_held(earlier, BookFigure.ADVANCE_DUES),
+        credits=_sum_held(until_end, BookFigure.CREDITS),
+        vat=_sum_held(until_end, BookFigure.VAT),
+        deferred=_sum_held(until_end, BookFigure.DEFERRED),
+        advance_dues=_sum_held(until_end, BookFigure.ADVANCE_DUES),
+        opening_credits=_sum_held(until_start, BookFigure.CREDITS),
+        opening_advance_dues=_sum_held(until_start, BookFigure.ADVANCE_DUES),
     )
 
 
@@ -100,7 +103,8 @@ def load_category_totals(session: Session, period: AccountingPeriod) -> dict[Fin
         session, load_period_basis(session, period.last_on), period.last_on, first_on=period.first_on
     )
     totals = _sum_by_target(entries, period)
-    return {row: amount for row in load_category_rows(session) if (amount := _get_category_total(totals, row))}
+    amounts = {row: _get_category_total(totals, row) for row in load_category_rows(session)}
+    return {row: amount for row, amount in amounts.items() if amount}
 
 
 def _sum_by_target(entries: Iterable[BookEntry], period: AccountingPeriod) -> dict[PostingTarget, Decimal]:
@@ -128,11 +132,12 @@ def _load_account_figures(
     """Load the accounts worth showing: cheques in hand only if there are some, an unnamed account only if used."""
     openings = load_account_balances(session, period.day_before, period.last_on)
     closings = load_account_balances(session, period.last_on)
-    return tuple(
-        AccountFigures(id=row.id, name=row.name, opening=openings[row.id], closing=closings[row.id])
-        for row in load_account_rows(session)
-        if openings[row.id]
-        or closings[row.id]
-        or (row.kind is not AccountKind.CHEQUES and PostingTarget(TargetKind.ACCOUNT, row.id) in movements)
-        or (row.kind is not AccountKind.CHEQUES and row.is_named and not row.is_closed)
-    )
+
+    figures = []
+    for row in load_account_rows(session):
+        has_balance = bool(openings[row.id] or closings[row.id])
+        has_movements = PostingTarget(TargetKind.ACCOUNT, row.id) in movements
+        is_in_use = has_movements or (row.is_named and not row.is_closed)
+        if has_balance or (is_in_use and row.kind is not AccountKind.CHEQUES):
+            figures.append(AccountFigures(id=row.id, name=row.name, opening=openings[row.id], closing=closings[row.id]))
+    return tuple(figures)

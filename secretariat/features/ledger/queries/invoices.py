@@ -61,14 +61,16 @@ def load_invoice_rows(
     session: Session, ids: Collection[int] | None = None, *, receivable_ids: Collection[int] | None = None
 ) -> tuple[InvoiceRow, ...]:
     """Load invoices and credit notes in order of issue, optionally filtered by id or by receivable."""
-    earlier = alias(Invoice, "earlier")
-    later = alias(Invoice, "later")
+
     conditions = []
     if ids is not None:
         conditions.append(Invoice.id.in_(ids))
     if receivable_ids is not None:
         covering = select(InvoiceItem.invoice_id).where(InvoiceItem.receivable_id.in_(receivable_ids))
         conditions.append(Invoice.id.in_(covering.correlate(None)))
+
+    earlier = alias(Invoice, "earlier")
+    later = alias(Invoice, "later")
     query = (
         select(Invoice, earlier.number, earlier.issued_on, later.number, InvoiceItem.receivable_id)
         .join(InvoiceItem, InvoiceItem.invoice_id == Invoice.id)
@@ -77,9 +79,12 @@ def load_invoice_rows(
         .where(*conditions)
         .order_by(Invoice.id, InvoiceItem.id)
     )
-    covered: dict[tuple[Any, ...], list[int]] = {}
-    for *header, receivable_id in session.execute(query):
-        covered.setdefault(tuple(header), []).append(receivable_id)
+
+    # The query gives one row for each receivable of an invoice.
+    covered: dict[tuple[Invoice, str | None, date | None, str | None], list[int]] = {}
+    for invoice, cancels, cancelled_issue_on, cancelled_by, receivable_id in session.execute(query):
+        covered.setdefault((invoice, cancels, cancelled_issue_on, cancelled_by), []).append(receivable_id)
+
     return tuple(
         copy_fields(
             InvoiceRow,
@@ -89,21 +94,21 @@ def load_invoice_rows(
             parties=tuple(map(tuple, invoice.particulars["parties"])),
             lines=tuple((text, Decimal(amount)) for text, amount in invoice.particulars["lines"]),
             cancels=cancels or "",
-            cancelled_issue_on=day,
-            cancelled_by=credited or "",
+            cancelled_issue_on=cancelled_issue_on,
+            cancelled_by=cancelled_by or "",
             traders=tuple(invoice.particulars.get("traders", ())),
             received=_parse_received(invoice.particulars.get("received")),
             held=Decimal(invoice.particulars.get("held", 0)),
         )
-        for (invoice, cancels, day, credited), covered_ids in covered.items()
+        for (invoice, cancels, cancelled_issue_on, cancelled_by), covered_ids in covered.items()
     )
 
 
 def _parse_received(stored: Sequence[str] | None) -> tuple[Decimal, date | None] | None:
     if not stored:
         return None
-    received_on = date.fromisoformat(stored[1]) if stored[1] else None
-    return Decimal(stored[0]), received_on
+    amount, day = stored
+    return Decimal(amount), date.fromisoformat(day) if day else None
 
 
 def load_invoiced_receivable_ids(session: Session, receivable_ids: Collection[int]) -> set[int]:
@@ -111,5 +116,8 @@ def load_invoiced_receivable_ids(session: Session, receivable_ids: Collection[in
     if not receivable_ids:
         return set()
 
-    invoices = load_invoice_rows(session, receivable_ids=receivable_ids)
-    return {id_ for invoice in invoices if invoice.is_active for id_ in invoice.receivable_ids} & set(receivable_ids)
+    invoiced_ids: set[int] = set()
+    for invoice in load_invoice_rows(session, receivable_ids=receivable_ids):
+        if invoice.is_active:
+            invoiced_ids.update(invoice.receivable_ids)
+    return invoiced_ids & set(receivable_ids)

@@ -27,29 +27,35 @@ class BalanceSql:
 
     def __init__(self, kind: type[Receivable], on: date = LATEST, *conditions: ColumnElement[bool]) -> None:
         # A cheque that has bounced by then no longer gives the date of the last payment.
-        stands = (Split.amount > 0) & (Transaction.cancelled_on.is_(None) | (Transaction.cancelled_on > on))
-        counts = is_booked(on)
+        is_standing_payment = (Split.amount > 0) & (
+            Transaction.cancelled_on.is_(None) | (Transaction.cancelled_on > on)
+        )
+        is_counted = is_booked(on)
         received = select_splits(
             Split.receivable_id,
-            func.sum(case((counts, Split.amount), else_=0), type_=Cents).label("paid"),
-            func.sum(case((counts, 0), else_=Split.amount), type_=Cents).label("held"),
-            func.max(case((counts & stands, Transaction.booked_on))).label("last_paid_on"),
-        ).where(counts | was_held(on))
+            func.sum(case((is_counted, Split.amount), else_=0), type_=Cents).label("paid"),
+            func.sum(case((is_counted, 0), else_=Split.amount), type_=Cents).label("held"),
+            func.max(case((is_counted & is_standing_payment, Transaction.booked_on))).label("last_paid_on"),
+        ).where(is_counted | was_held(on))
+
         is_settlement = ReceivableAdjustment.kind == AdjustmentKind.SETTLED
         changed = select(
             ReceivableAdjustment.receivable_id,
             func.sum(ReceivableAdjustment.amount, type_=Cents).label("by"),
             func.sum(case((is_settlement, ReceivableAdjustment.amount), else_=0), type_=Cents).label("settled"),
         ).where(ReceivableAdjustment.noted_on <= on)
+
         if conditions:
             ids = select(kind.id).where(*conditions)
             received = received.where(Split.receivable_id.in_(ids))
             changed = changed.where(ReceivableAdjustment.receivable_id.in_(ids))
+
         self._received = received.group_by(Split.receivable_id).subquery()
         self._changed = changed.group_by(ReceivableAdjustment.receivable_id).subquery()
         self._kind = kind
         self._on = on
         self._conditions = conditions
+
         self.is_changed = self._changed.c.receivable_id.is_not(None)
         self.amount = type_coerce(kind.amount + func.coalesce(self._changed.c.by, 0, type_=Cents), Cents)
         self.paid = func.coalesce(self._received.c.paid, 0, type_=Cents)

@@ -36,7 +36,8 @@ def load_receivable_rows(session: Session, chosen: ReceivableFilter) -> tuple[Re
         query = query.where(balances.balance > 0, balances.amount > 0)
     elif chosen.side is CategoryKind.EXPENSE:
         query = query.where(balances.balance < 0, balances.amount < 0)
-    month = load_year_starting_in(session, 2000).starts_on.month  # the same in every year
+
+    first_month = load_year_starting_in(session, 2000).starts_on.month  # the same in every year
     categories = {category.id: category.name for category in load_category_rows(session)}
     return tuple(
         ReceivableRow(
@@ -59,7 +60,9 @@ def load_receivable_rows(session: Session, chosen: ReceivableFilter) -> tuple[Re
             receipt_name=receivable.receipt_name,
             held=held,
             is_person=party_kind is PartyKind.PERSON,
-            year=format_year_containing(receivable.starts_on, month) if receivable.kind is ReceivableKind.DUE else "",
+            year=format_year_containing(receivable.starts_on, first_month)
+            if receivable.kind is ReceivableKind.DUE
+            else "",
         )
         for receivable, name, party_kind, amount, paid, held, due_on in session.execute(query)
     )
@@ -68,17 +71,19 @@ def load_receivable_rows(session: Session, chosen: ReceivableFilter) -> tuple[Re
 def load_unsettled_rows(session: Session, on: date) -> list[ReceivableRow]:
     """Load what others still owe on a date (positive balances) and the bills still to pay, but no overpayment."""
     rows = load_receivable_rows(session, ReceivableFilter(on=on))
-    return [row for row in rows if row.balance * row.amount > 0]
+    return [row for row in rows if row.balance * row.amount > 0]  # an overpaid balance has the opposite sign
 
 
 def _build_conditions(chosen: ReceivableFilter) -> list[ColumnElement[bool]]:
-    equal = (
-        (Receivable.party_id, chosen.party_id),
-        (Receivable.event_id, chosen.event_id),
-        (Receivable.grant_id, chosen.grant_id),
-    )
-    among = ((Receivable.kind, chosen.kinds), (Receivable.id, chosen.ids))
-    return [
-        *(column == value for column, value in equal if value is not None),
-        *(column.in_(values) for column, values in among if values is not None),
-    ]
+    conditions: list[ColumnElement[bool]] = []
+    if chosen.party_id is not None:
+        conditions.append(Receivable.party_id == chosen.party_id)
+    if chosen.event_id is not None:
+        conditions.append(Receivable.event_id == chosen.event_id)
+    if chosen.grant_id is not None:
+        conditions.append(Receivable.grant_id == chosen.grant_id)
+    if chosen.kinds is not None:
+        conditions.append(Receivable.kind.in_(chosen.kinds))
+    if chosen.ids is not None:
+        conditions.append(Receivable.id.in_(chosen.ids))
+    return conditions
