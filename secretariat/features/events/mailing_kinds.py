@@ -28,15 +28,19 @@ if TYPE_CHECKING:
 
 
 def _iter_samples(app: Application, template: TemplateType) -> Iterator[Correspondence]:
-    nearest = sorted(
-        app.events.year_rows(app.association.period().year), key=lambda row: abs(row.starts_at - app.clock.now())
-    )
-    yield from (app.event_letters.prepare_mailing(row.id, template.name) for row in nearest[:MAX_SAMPLE_RECORDS])
+    """Yield sample letters about the events of this season that are nearest to now."""
+    events = app.events.year_rows(app.association.period().year)
+    nearest = sorted(events, key=lambda row: abs(row.starts_at - app.clock.now()))
+    for row in nearest[:MAX_SAMPLE_RECORDS]:
+        yield app.event_letters.prepare_mailing(row.id, template.name)
 
 
 def _find_field_route(field: MergeField, text: Correspondence, party_id: int) -> Route | None:
-    is_guest = party_id < 0
-    return EventRoute(text.about_id or 0) if field.origin is MergeFieldOrigin.EVENT or is_guest else None
+    """Return the route to the event if the field is filled in there, as are all those of a guest."""
+    is_guest = party_id < 0  # see ``build_guest_recipient``
+    if field.origin is MergeFieldOrigin.EVENT or is_guest:
+        return EventRoute(text.about_id or 0)
+    return None
 
 
 _declare = partial(LetterTemplate, group=N_("Events"), iter_samples=_iter_samples, find_field_route=_find_field_route)

@@ -33,7 +33,8 @@ from secretariat.features.ledger.models import (
 from secretariat.features.members.models import FOLLOWS_MERGE
 from secretariat.hookspecs.people import PERSONAL_DATA
 
-# What is owed for the places, its credit notes, and how money already received is shared; never a payment.
+# The tables that a change to an event or a place may also write: what is owed for the places, its credit notes, and
+# how money already received is shared. Payments themselves are not among them.
 _TICKET_DEBTS = (Receivable, ReceivableAdjustment, Invoice, InvoiceItem, Reallocation, Split)
 
 

@@ -30,7 +30,7 @@ def load_attendance_list(session: Session, event: Event) -> tuple[AttendanceList
             AttendanceListRow,
             row,
             registration_id=row.id,
-            sort_key=last_name_sort_key(row)[0],
+            sort_key=last_name_sort_key(row).name,
             is_member=bool(row.member_number),
             is_present=row.state is RegistrationState.PRESENT,
         )
@@ -38,12 +38,15 @@ def load_attendance_list(session: Session, event: Event) -> tuple[AttendanceList
         if row.state is not RegistrationState.CANCELLED
     ]
 
+    # A person is known by her id or, outside the directory, by her name.
     listed = {row.person_id or name_key(row.name) for row in rows}
     members = load_attendance_members(session, event.first_day)
     for member in _load_member_lines(session, members, event.first_day):
-        if listed.isdisjoint((member.person_id, name_key(member.name))):
-            listed.add(member.person_id or name_key(member.name))
+        member_name_key = name_key(member.name)
+        if member.person_id not in listed and member_name_key not in listed:
+            listed.add(member.person_id or member_name_key)
             rows.append(member)
+
     rows.sort(key=lambda row: (row.sort_key, row.name))
     return _add_groups(session, rows, members, event)
 

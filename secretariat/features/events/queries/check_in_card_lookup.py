@@ -34,22 +34,29 @@ def find_card_holder(session: Session, event: EventRow, text: str, today: date) 
         return _find_badge_holder(session, event.id, int(code.number))
     if code is None and not is_card_number(text):
         return None
+
     numbers = list_candidate_member_numbers(text.strip() if code is None else code.number)
     party_id = find_party_by_number(session, *numbers)
     if party_id is None:
         raise NotFoundError(N_("No member has the number “{number}”: look for the name."), number=numbers[0])
+
     party = session.get_one(Party, party_id)
     people = _load_representatives(session, party)
     contact = find_contact_by_card_number(session, party_id, numbers[0])
-    holder = next((person for person in people if contact and person.person_id == contact.person_id), None)
+    holder = None
+    if contact is not None:
+        holder = next((person for person in people if person.person_id == contact.person_id), None)
+
     rows = [
         row
         for row in load_registration_rows(session, event.id)
         if row.state is not RegistrationState.CANCELLED and party_id in (row.organisation_id, row.person_id)
     ]
+    # A contact's own card stands for her alone, not for all the people of her organisation.
     if holder is not None:
         people = (holder,)
         rows = [row for row in rows if row.person_id == holder.person_id or is_same_name(row.name, holder.name)]
+
     return EventCardHolder(
         name=party.name if holder is None else holder.name,
         organisation_name="" if holder is None else party.name,
@@ -65,9 +72,14 @@ def _find_badge_holder(session: Session, event_id: int, registration_id: int) ->
     row = next((other for other in rows if other.id == registration_id), None)
     if row is None:
         raise NotFoundError(N_("The registration for this badge was cancelled. Search by name."))
+
     active = [other for other in rows if other.state is not RegistrationState.CANCELLED]
-    same = [other for other in active if (other.person_id, other.search_key) == (row.person_id, row.search_key)]
-    ids = (row.id,) if row in active else tuple(other.id for other in same)
+    if row in active:
+        ids: tuple[int, ...] = (row.id,)
+    else:
+        ids = tuple(
+            other.id for other in active if other.person_id == row.person_id and other.search_key == row.search_key
+        )
     return copy_fields(EventCardHolder, row, registration_ids=ids, people=(copy_fields(ParticipantSuggestion, row),))
 
 
@@ -75,6 +87,7 @@ def _load_representatives(session: Session, party: Party) -> tuple[ParticipantSu
     """Load the possible attendees for a member: the person, current contacts, or the organisation itself."""
     if party.kind is PartyKind.PERSON:
         return (_build_choice(party, None, party.email),)
+
     query = (
         select(Party, Contact.email)
         .join(Contact, Contact.person_id == Party.id)

@@ -1,4 +1,4 @@
-"""Tell who is a member on the day of an event."""
+"""Find who is a member on the day of an event."""
 
 from collections.abc import Collection
 from datetime import UTC, date, datetime
@@ -23,9 +23,11 @@ def load_event_members(
     A joining date is often just the day on which a record was typed in. It is therefore ignored for an event that is
     older than the list of members and, with ``with_later_arrivals``, if it falls in the event's season.
     """
-    known_ids = None if party_ids is None else set(filter(None, party_ids))
-    if known_ids == set():
-        return {}
+    known_ids = None
+    if party_ids is not None:
+        known_ids = {party_id for party_id in party_ids if party_id}
+        if not known_ids:
+            return {}
 
     members = {}
     later_arrivals = {}
@@ -46,19 +48,28 @@ def load_event_members(
 
 
 def _drop_later_seasons(session: Session, day: date, arrivals: dict[int, SeasonMember]) -> dict[int, SeasonMember]:
-    """Leave out those whose chosen joining date is in a later season, if the file holds that of the event."""
+    """Leave out the later arrivals who really joined in a later season than the event's.
+
+    A joining date counts as chosen by the user if it precedes the day on which the list of members was entered. Nobody
+    is left out if the event's season has no enrolment.
+    """
     if not any(member.joins_later for member in arrivals.values()):
         return arrivals
     if not any(member.is_enrolled for member in load_members_on(session, day).values()):
         return arrivals
 
-    kept = {}
-    entered_on = load_member_coverage(session, datetime(day.year + 3, 1, 1, tzinfo=UTC)).entered_on
+    remaining = {}
+    entered_on = _load_list_entry_date(session, before_year=day.year + 3)
     for party_id, member in arrivals.items():
         is_date_chosen = member.joined_on is not None and member.joined_on < entered_on
         if not (member.joins_later and is_date_chosen):
-            kept[party_id] = member
-    return kept
+            remaining[party_id] = member
+    return remaining
+
+
+def _load_list_entry_date(session: Session, *, before_year: int) -> date:
+    """Load the day on which the list of members was entered, capped at the start of a calendar year."""
+    return load_member_coverage(session, datetime(before_year, 1, 1, tzinfo=UTC)).entered_on
 
 
 def load_attendance_members(session: Session, day: date) -> dict[int, SeasonMember]:
@@ -68,7 +79,7 @@ def load_attendance_members(session: Session, day: date) -> dict[int, SeasonMemb
     takes those of the day of entry.
     """
     members = load_event_members(session, day, with_later_arrivals=True)
-    entered_on = load_member_coverage(session, datetime(day.year + 2, 1, 1, tzinfo=UTC)).entered_on
+    entered_on = _load_list_entry_date(session, before_year=day.year + 2)
     if entered_on <= day:
         return members
 

@@ -33,8 +33,11 @@ def load_half_day_attendances(session: Session, event_id: int) -> list[HalfDayAt
 
 def load_half_days_to_sign(session: Session, event: EventRow) -> tuple[HalfDayHours, ...]:
     """Return the half-days that need signatures: the saved ones, else defaults for a training, else none."""
-    saved = tuple(load_half_days(session, event.id))
-    return saved or (guess_half_days(event.starts_at, event.ends_at) if event.kind is EventKind.TRAINING else ())
+    if saved := load_half_days(session, event.id):
+        return tuple(saved)
+    if event.kind is EventKind.TRAINING:
+        return guess_half_days(event.starts_at, event.ends_at)
+    return ()
 
 
 def find_checkin_half_day(session: Session, event: Event, at: datetime) -> HalfDayHours | None:
@@ -43,31 +46,39 @@ def find_checkin_half_day(session: Session, event: Event, at: datetime) -> HalfD
     Returns None if there is none, or if the event does not have several half-days.
     """
     zone = ZoneInfo(event.time_zone)
-    starts_at, ends_at, at = (moment.astimezone(zone) for moment in (event.starts_at, event.ends_at, at))
-    defaults = guess_half_days(starts_at, ends_at) if event.kind is EventKind.TRAINING else ()
-    half_days = tuple(load_half_days(session, event.id)) or defaults
-    unfinished = (
-        half_day
-        for half_day in half_days
-        if half_day.compute_date(starts_at.date()) == at.date() and at.time() < half_day.ends
-    )
-    return next(unfinished, None) if len(half_days) > 1 else None
+    starts_at = event.starts_at.astimezone(zone)
+    half_days = tuple(load_half_days(session, event.id))
+    if not half_days and event.kind is EventKind.TRAINING:
+        half_days = guess_half_days(starts_at, event.ends_at.astimezone(zone))
+    if len(half_days) <= 1:
+        return None
+
+    arrival = at.astimezone(zone)
+    for half_day in half_days:
+        if half_day.compute_date(starts_at.date()) == arrival.date() and arrival.time() < half_day.ends:
+            return half_day
+    return None
 
 
 def load_ids_to_check_in_again(session: Session, event_id: int, *, now: datetime) -> frozenset[int]:
     """Return the ids of the present registrations not yet checked in for the current half-day."""
     event = session.get(Event, event_id)
-    if event is None or (hours := find_checkin_half_day(session, event, now)) is None:
+    if event is None:
         return frozenset()
+    hours = find_checkin_half_day(session, event, now)
+    if hours is None:
+        return frozenset()
+
     detail = load_half_days_detail(session, event_id, now=now)
     present = (row.id for row in detail.people if row.state is RegistrationState.PRESENT)
     return frozenset(id_ for id_ in present if hours not in detail.attended[id_])
 
 
 def load_half_days_detail(session: Session, event_id: int, *, now: datetime) -> HalfDaysDetail:
-    """Load an event's half-days with each participant's attendance; fail if the event does not exist.
+    """Load an event's half-days with each participant's attendance.
 
     Only participants marked present have attendance. With a single half-day, being checked in counts as attending it.
+    Raises ``NotFoundError`` if the event does not exist.
     """
     event = load_event_row(session, event_id, now=now)
     rows = load_half_days(session, event_id)

@@ -32,12 +32,15 @@ def load_participant_recipients(session: Session, event_id: int, on: date) -> di
         .outerjoin(organisation, organisation.id == Registration.organisation_id)
         .where(Registration.event_id == event_id)
     )
+
     recipients = {}
     for row, person, employer in session.execute(query):
         if person is None:
+            # A guest has no party id: the negated id of her registration stands in for it.
             guest = build_guest_recipient(-row.id, row.name, row.email, person=row.organisation_name, is_person=True)
             recipients[row.id] = replace(guest, sort_key=normalize(f"{guest.last_name} {guest.first_name}"))
             continue
+
         reader = book.find_reader(person, employer=employer, given_email=row.email)
         if employer and not reader.email:  # whoever booked the place passes the message on
             reader = book.find_reader(person, employer=employer, given_email=book.find_reader(employer).email)
@@ -48,4 +51,5 @@ def load_participant_recipients(session: Session, event_id: int, on: date) -> di
 def load_guest_emails(session: Session) -> dict[int, str]:
     """Load the e-mail addresses of the guests who are not in the directory, by the receivable id of their place."""
     query = select(Registration.receivable_id, Registration.email).filter_by(person_id=None, organisation_id=None)
-    return {id_: email for id_, email in session.execute(query.where(Registration.receivable_id.is_not(None))) if id_}
+    query = query.where(Registration.receivable_id.is_not(None))
+    return {receivable_id: email for receivable_id, email in session.execute(query) if receivable_id}

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from datetime import date, datetime, timedelta
 from itertools import accumulate
-from typing import Any
+from typing import Any, NamedTuple
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import and_, func, select
@@ -59,31 +59,39 @@ from secretariat.features.members.rules.extra_fields import SECOND_EMAIL
 from secretariat.features.members.rules.members import Gender, PartyKind, infer_gender
 from secretariat.importing.values import ValueQuestion
 
-_Texts = tuple[str, ...]
-_YEAR = timedelta(days=365)
+_VISIT_HISTORY = timedelta(days=365)
+
+
+class _OtherIdentities(NamedTuple):
+    """Hold the further names, e-mail addresses and member numbers by which a list may refer to a party."""
+
+    former_names: tuple[str, ...]
+    emails: tuple[str, ...]
+    numbers: tuple[str, ...]
 
 
 def load_directory_index(session: Session) -> DirectoryIndex:
     """Load all unarchived persons and organisations, with each person's current organisations."""
-    not_archived = Party.is_archived.is_(False)
     former = load_former_identities(session)
     numbers: dict[int, str] = dict(
         session.execute(select_current_memberships(Membership.party_id, Membership.number)).all()
     )
 
-    def list_other_identities(party_id: int, extra: Mapping[str, Any]) -> tuple[_Texts, _Texts, _Texts]:
+    def get_other_identities(party_id: int, extra: Mapping[str, Any]) -> _OtherIdentities:
         emails = (extra.get(SECOND_EMAIL.name), *former.emails.get(party_id, ()))
         all_numbers = (numbers.get(party_id, ""), *former.numbers.get(party_id, ()))
-        return former.names.get(party_id, ()), tuple(filter(None, emails)), all_numbers
+        return _OtherIdentities(former.names.get(party_id, ()), tuple(filter(None, emails)), all_numbers)
 
-    organisations = select(Party.id, Party.name, Party.short_name, Party.email, Party.website, Party.extra)
-    firms = {
-        id_: IndexedFirm(id_, name, short_name, email, *list_other_identities(id_, extra), website)
-        for id_, name, short_name, email, website, extra in session.execute(
-            organisations.where(not_archived, Party.kind == PartyKind.ORGANISATION)
-        )
-    }
-    query = (
+    not_archived = Party.is_archived.is_(False)
+    firms_query = select(Party.id, Party.name, Party.short_name, Party.email, Party.website, Party.extra).where(
+        not_archived, Party.kind == PartyKind.ORGANISATION
+    )
+    firms = {}
+    for id_, name, short_name, email, website, extra in session.execute(firms_query):
+        other = get_other_identities(id_, extra)
+        firms[id_] = IndexedFirm(id_, name, short_name, email, other.former_names, other.emails, other.numbers, website)
+
+    people_query = (
         select(Party.id, Party.name, Party.email, Party.civility, Party.extra)
         .add_columns(Contact.organisation_id, Contact.function, Contact.email)
         .outerjoin(Contact, and_(Contact.person_id == Party.id, Contact.until.is_(None)))
@@ -91,15 +99,21 @@ def load_directory_index(session: Session) -> DirectoryIndex:
         .order_by(Party.id, Contact.id)
     )
     people = []
-    for id_, name, own_email, civility, extra, firm_id, function, email in session.execute(query):
-        firm = firms.get(firm_id)
-        emails = tuple(filter(None, (email, own_email)))
-        person = IndexedPerson(id_, name, emails=emails, is_feminine=infer_gender(civility) is Gender.WOMAN)
-        former_names, other_emails, member_numbers = list_other_identities(id_, extra)
-        person = person._replace(former_names=former_names, other_emails=other_emails, numbers=member_numbers)
-        if firm is not None:
+    for id_, name, personal_email, civility, extra, firm_id, function, work_email in session.execute(people_query):
+        other = get_other_identities(id_, extra)
+        person = IndexedPerson(
+            id_,
+            name,
+            emails=tuple(filter(None, (work_email, personal_email))),
+            is_feminine=infer_gender(civility) is Gender.WOMAN,
+            former_names=other.former_names,
+            other_emails=other.emails,
+            numbers=other.numbers,
+        )
+        if firm := firms.get(firm_id):
             person = person._replace(organisation_id=firm.id, organisation_name=firm.name, function=function)
         people.append(person)
+
     return DirectoryIndex(people, firms.values())
 
 
@@ -112,11 +126,14 @@ def load_participant_import_context(
     """
     index = load_directory_index(session)
     prices = load_event_prices(session, event)
-    currency = get_currency(load_zone_and_currency(session)[1])
+    _zone, currency_code = load_zone_and_currency(session)
+    currency = get_currency(currency_code)
     local_now = now.astimezone(ZoneInfo(event.time_zone))
+
     table_context = ParticipantTableContext(event.title, prices, currency, local_now, command.values)
     lines, questions = _parse_lines(command, table_context, index)
     matches = match_participants(lines, index)
+
     context = ParticipantImportContext(
         lines=matches,
         questions=questions,
@@ -127,26 +144,39 @@ def load_participant_import_context(
         today=local_now.date(),
         promotes_waiting=can_promote_waiting(event.state, event.starts_at, now),
     )
+
+    price_categories = _load_candidate_price_categories(session, event, context)
+    visits = _load_visit_counts(session, now)
+    matches = [_sort_namesakes_by_visits(match, visits) for match in matches]
+    return replace(context, lines=matches, price_categories=price_categories, visits=visits)
+
+
+def _load_candidate_price_categories(
+    session: Session, event: Event, context: ParticipantImportContext
+) -> dict[tuple[int | None, date], ParticipantPriceCategory]:
+    """Load by (party id, order date) the price category of each member whom a line may refer to."""
     ids_by_date: defaultdict[date, set[int | None]] = defaultdict(set)
-    for match in matches:
+    for match in context.lines:
         for candidate in match.choices:
             ids_by_date[context.get_order_date(match.line)] |= {candidate.person_id, candidate.organisation_id}
-    statuses: dict[tuple[int | None, date], ParticipantPriceCategory] = {
-        (id_, day): footing
-        for day, ids in ids_by_date.items()
-        for id_, footing in load_price_categories(session, event, ids, day, prices).items()
-    }
-    visits_query = (
+
+    categories: dict[tuple[int | None, date], ParticipantPriceCategory] = {}
+    for day, ids in ids_by_date.items():
+        for party_id, category in load_price_categories(session, event, ids, day, context.prices).items():
+            categories[party_id, day] = category
+    return categories
+
+
+def _load_visit_counts(session: Session, now: datetime) -> dict[int | None, int]:
+    """Count by person id the events attended in the last twelve months."""
+    query = (
         select(Registration.person_id, func.count())
         .join(Event)
-        .where(Registration.state == RegistrationState.PRESENT, Event.starts_at >= now - _YEAR)
+        .where(Registration.state == RegistrationState.PRESENT, Event.starts_at >= now - _VISIT_HISTORY)
         .where(Registration.person_id.is_not(None))
         .group_by(Registration.person_id)
     )
-    visits: dict[int | None, int] = dict(session.execute(visits_query).all())
-    return replace(
-        context, lines=[_sort_namesakes_by_visits(match, visits) for match in matches], footings=statuses, visits=visits
-    )
+    return dict(session.execute(query).all())
 
 
 def find_event_with_same_tickets(session: Session, event_id: int, context: ParticipantImportContext) -> str:
@@ -154,14 +184,23 @@ def find_event_with_same_tickets(session: Session, event_id: int, context: Parti
 
     Both the ticket number and the name must match.
     """
-    existing = {registration.ticket for registration in context.registrations} | {""}
-    new = {
-        (match.line.ticket, name_key(match.line.name)) for match in context.lines if match.line.ticket not in existing
+    known_tickets = {registration.ticket for registration in context.registrations}
+    lines = [match.line for match in context.lines]
+    new_tickets = {
+        (line.ticket, name_key(line.name)) for line in lines if line.ticket and line.ticket not in known_tickets
     }
-    query = select(Registration.ticket, Registration.folded_name, Event.title).join(Event)
-    query = query.where(Event.id != event_id, Registration.ticket != "")
-    rows = session.execute(query.where(Registration.state != RegistrationState.CANCELLED)).all() if new else ()
-    return next((title for ticket, name, title in rows if (ticket, name) in new), "")
+    if not new_tickets:
+        return ""
+
+    query = (
+        select(Registration.ticket, Registration.folded_name, Event.title)
+        .join(Event)
+        .where(Event.id != event_id, Registration.ticket != "", Registration.state != RegistrationState.CANCELLED)
+    )
+    for ticket, name, title in session.execute(query).all():
+        if (ticket, name) in new_tickets:
+            return str(title)
+    return ""
 
 
 def _sort_namesakes_by_visits(match: ParticipantMatch, visits: Mapping[int | None, int]) -> ParticipantMatch:
@@ -175,17 +214,27 @@ def _sort_namesakes_by_visits(match: ParticipantMatch, visits: Mapping[int | Non
 def _parse_lines(
     command: ImportParticipants, context: ParticipantTableContext, index: DirectoryIndex
 ) -> tuple[list[ParticipantLine], list[ValueQuestion]]:
-    file = command.file
-    text = command.text
-    lines, questions = parse_participant_table(file.table, file.roles, context) if file else ([], [])
-    if (cells := parse_pasted_cells(text)) is None:
-        return lines + parse_participant_text(text, index), questions
-    ends = [0, *accumulate(len(line) + 1 for line in text.split("\n"))]
+    """Parse the file, then the pasted text, and return their lines with the questions about unknown values."""
+    lines: list[ParticipantLine] = []
+    questions: list[ValueQuestion] = []
+    if command.file:
+        lines, questions = parse_participant_table(command.file.table, command.file.roles, context)
+
+    cells = parse_pasted_cells(command.text)
+    if cells is None:
+        return lines + parse_participant_text(command.text, index), questions
+
     roles = command.pasted_roles.get(cells.headers) or detect_participant_columns(cells).roles
-    copied, more_questions = parse_participant_table(cells, roles, context)
-    located = [replace(parsed, span=(ends[parsed.number - 1], ends[parsed.number] - 1)) for parsed in copied]
+    pasted_lines, pasted_questions = parse_participant_table(cells, roles, context)
+
+    # Give each pasted line the span of characters that it covers in the text.
+    line_starts = [0, *accumulate(len(line) + 1 for line in command.text.split("\n"))]
+    located = [
+        replace(line, span=(line_starts[line.number - 1], line_starts[line.number] - 1)) for line in pasted_lines
+    ]
+
     known_keys = {question.key for question in questions}
-    questions += (question for question in more_questions if question.key not in known_keys)
+    questions += (question for question in pasted_questions if question.key not in known_keys)
     return lines + assign_content_ids(located), questions
 
 
@@ -216,12 +265,14 @@ def _build_registration_snapshot(
     for payment in row.payments:
         # A ticket site's statement may have been imported first: its lines are those of the registration's ticket.
         is_from_statement = payment.is_online and not (payment.ticket or payment.is_editable)
-        if ticket := row.ticket if is_from_statement else payment.ticket:
+        ticket = row.ticket if is_from_statement else payment.ticket
+        if ticket:
             by_ticket[ticket] = by_ticket.get(ticket, ZERO) + payment.amount
         elif is_from_statement:
             at_bank += payment.amount
         elif payment.is_editable or payment.method is not PaymentMethod.CARD:  # else a card terminal took it
             by_hand.append(payment)
+
     candidate = ParticipantCandidate(
         ParticipantCandidateKind.KNOWN if row.person_id else ParticipantCandidateKind.GUEST,
         row.name,

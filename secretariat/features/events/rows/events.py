@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date, datetime
 from decimal import Decimal
+from typing import NamedTuple
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money
@@ -383,13 +384,20 @@ class VenueRow:
     used_count: int
 
 
-def last_name_sort_key(row: RegistrationRow) -> tuple[str, str]:
+class RegistrationSortKey(NamedTuple):
+    """Order registrations by normalised name, last name first. ``search_key`` separates namesakes."""
+
+    name: str
+    search_key: str
+
+
+def last_name_sort_key(row: RegistrationRow) -> RegistrationSortKey:
     """Return the key that sorts registrations by last name."""
     is_organisation = row.person_id is None and row.organisation_id is not None and not row.organisation_name
     if row.sort_key or is_organisation:
-        return row.sort_key or normalize(row.name), row.search_key
+        return RegistrationSortKey(row.sort_key or normalize(row.name), row.search_key)
     name = split_full_name(row.name)
-    return normalize(f"{name.last_name} {name.first_name}"), row.search_key
+    return RegistrationSortKey(normalize(f"{name.last_name} {name.first_name}"), row.search_key)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

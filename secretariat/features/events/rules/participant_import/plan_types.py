@@ -114,7 +114,7 @@ class PlannedRegistration:
 class ParticipantImportContext:
     """Hold the matched lines of a participant list and the event's state as of ``today``.
 
-    ``footings`` maps (party id, order date) to the pricing status, guests omitted. ``visits`` counts the events that
+    ``price_categories`` maps (party id, order date) to the pricing status, guests omitted. ``visits`` counts the events that
     each person attended in the last year. ``promotes_waiting`` is False once the event has started.
     ``questions`` are the unknown values of the list, answered or not.
     """
@@ -127,7 +127,7 @@ class ParticipantImportContext:
     today: date
     is_over: bool = False
     promotes_waiting: bool = True
-    footings: Mapping[tuple[int | None, date], ParticipantPriceCategory] = field(default_factory=dict)
+    price_categories: Mapping[tuple[int | None, date], ParticipantPriceCategory] = field(default_factory=dict)
     visits: Mapping[int | None, int] = field(default_factory=dict)
 
     def get_order_date(self, line: ParticipantLine) -> date:
@@ -138,7 +138,7 @@ class ParticipantImportContext:
         """Return whether a candidate is priced as a member, late member or guest on the order date."""
         parties = (candidate.organisation_id, candidate.person_id)
         return max(
-            self.footings.get((party_id, self.get_order_date(line)), ParticipantPriceCategory.GUEST)
+            self.price_categories.get((party_id, self.get_order_date(line)), ParticipantPriceCategory.GUEST)
             for party_id in parties
         )
 
