@@ -25,6 +25,7 @@ from secretariat.features.dues.queries.declared_headcounts import (
     load_headcount_detail,
     load_headcount_tally,
 )
+from secretariat.features.dues.rows.dues import CampaignRow
 from secretariat.features.dues.rows.headcounts import DueHeadcountRow, HeadcountAnswers, HeadcountDetail, HeadcountTally
 from secretariat.features.dues.rules.headcount_corrections import INDIVIDUALLY_CORRECTABLE, get_headcount_date
 from secretariat.features.dues.rules.settlement import MIN_PAYMENT_TERM
@@ -55,17 +56,15 @@ class HeadcountActions(BaseService):
     def headcount_detail(self) -> HeadcountDetail:
         """Load the declared headcounts and their effect on each due of the latest campaign."""
         with self._store.read() as unit:
-            return load_headcount_detail(
-                unit.session, next(iter(queries.load_campaign_rows(unit.session)), None), self._today(unit)
-            )
+            return load_headcount_detail(unit.session, _load_latest_campaign(unit), self._today(unit))
 
     def headcount_tally(self) -> HeadcountTally:
         """Count the headcounts requested, those missing, and the dues to correct in the latest campaign."""
         with self._store.read() as unit:
-            campaigns = queries.load_campaign_rows(unit.session)
-            return (
-                load_headcount_tally(unit.session, campaigns[0], self._today(unit)) if campaigns else HeadcountTally()
-            )
+            campaign = _load_latest_campaign(unit)
+            if campaign is None:
+                return HeadcountTally()
+            return load_headcount_tally(unit.session, campaign, self._today(unit))
 
     def propose_headcount_columns(self, source: Path, progress: Progress | None = None) -> ColumnProposal:
         """Read a spreadsheet of headcounts, and return its columns for review."""
@@ -79,7 +78,7 @@ class HeadcountActions(BaseService):
     ) -> HeadcountAnswers:
         """Read members' headcounts from a spreadsheet, without saving them.
 
-        Fails if the file is unreadable; raises ``UnclearColumnsError`` or ``NoHeadcountsError``.
+        Raises ``UnclearColumnsError``, ``NoHeadcountsError``, or ``UserError`` if the file is unreadable.
         """
         from secretariat.features.dues.importing.headcount_spreadsheet import parse_headcount_answers
         from secretariat.features.members.queries.former_identities import load_former_identities
@@ -94,19 +93,23 @@ class HeadcountActions(BaseService):
     def record_headcounts(self, command: RecordHeadcounts) -> None:
         """Record headcounts at the campaign's reference date, without changing any due.
 
-        Today is used instead if a later headcount exists or the year is over. Fails if a party no longer exists.
+        Today is used instead if a later headcount exists or the year is over. Raises ``NotFoundError`` if a party no
+        longer exists.
         """
         with self._store.write(HEADCOUNTS_RECORDED, count=len(command.counts)) as unit:
             today = reference_date = self._today(unit)
-            campaign = next(iter(queries.load_campaign_rows(unit.session)), None)
+            campaign = _load_latest_campaign(unit)
             if campaign is not None and campaign.is_open and today <= campaign.ends_on:
                 reference_date = min(get_headcount_date(campaign.starts_on, campaign.called_on), today)
-            later = set(unit.session.scalars(select(Headcount.party_id).where(Headcount.counted_on > reference_date)))
+
+            recounted_ids = set(
+                unit.session.scalars(select(Headcount.party_id).where(Headcount.counted_on > reference_date))
+            )
             for party_id, count in command.counts.items():
                 party = unit.get(Party, party_id)
                 if len(command.counts) == 1:
                     unit.label(HEADCOUNT_RECORDED, name=party.name, count=count)
-                set_headcount(unit, party_id, count, today if party_id in later else reference_date)
+                set_headcount(unit, party_id, count, today if party_id in recounted_ids else reference_date)
 
     def correct_calls(self, command: AdjustDuesToHeadcounts) -> None:
         """Move dues to the bracket of the declared headcount from today on, all or none.
@@ -118,25 +121,34 @@ class HeadcountActions(BaseService):
             session = unit.session
             today = self._today(unit)
             session.execute(select(Due.id).where(Due.id.in_(command.changes)).with_for_update())
-            campaigns = queries.load_campaign_rows(session)
-            detail = load_bracket_changes(session, campaigns[0], today) if campaigns else None
-            if detail is not None and not detail.is_open:
+
+            campaign = _load_latest_campaign(unit)
+            detail = load_bracket_changes(session, campaign, today) if campaign else None
+            if campaign and detail and not detail.is_open:
                 raise YearClosedError(
-                    N_("The year {year} is over. Its dues can no longer be corrected."), year=campaigns[0].label
+                    N_("The year {year} is over. Its dues can no longer be corrected."), year=campaign.label
                 )
+
             candidates = detail.rows if detail else ()
             rows = [
                 row for row in candidates if row.due_id in command.changes and row.outcome in INDIVIDUALLY_CORRECTABLE
             ]
             if detail is None or not rows or {row.due_id: row.change for row in rows} != dict(command.changes):
                 raise CallsChangedError(N_("These dues have just changed. Check the list, then try again."))
+
             for row in rows:
                 _correct_due(unit, row, detail, today)
+
             amount = format_signed_money(sum((row.change for row in rows), ZERO), detail.currency)
             if len(rows) == 1:
                 unit.label(N_("Dues of {name} corrected, {amount}"), name=rows[0].name, amount=amount)
             else:
                 unit.label(N_("{count} dues corrected, {amount}"), count=len(rows), amount=amount)
+
+
+def _load_latest_campaign(unit: WriteUnit) -> CampaignRow | None:
+    campaigns = queries.load_campaign_rows(unit.session)
+    return campaigns[0] if campaigns else None
 
 
 def _correct_due(unit: WriteUnit, row: DueHeadcountRow, detail: HeadcountDetail, today: date) -> None:
@@ -167,9 +179,11 @@ def _correct_due(unit: WriteUnit, row: DueHeadcountRow, detail: HeadcountDetail,
                     former_headcount=former,
                 )
             )
+
     due.headcount = row.declared
     due.bracket = row.bracket
     due.full_amount = row.full_amount
+
     balance = basis.called - basis.paid
     if row.change > 0:
         _schedule_supplement(unit, due, balance, row.change, today, is_paying=bool(basis.paid))
@@ -185,8 +199,11 @@ def _schedule_supplement(
     term = on + MIN_PAYMENT_TERM
     if agreed:
         parts = [(max(term, agreed[-1].due_on + timedelta(days=1)), supplement)]
+    elif is_paying and due.due_on < term:
+        parts = [(due.due_on, balance), (term, supplement)]
     else:
-        parts = [(due.due_on, balance), (term, supplement)] if is_paying and due.due_on < term else []
+        parts = []
+
     for due_on, amount in parts:
         if amount:
             unit.add(Instalment(due_id=due.id, due_on=due_on, amount=amount, agreed_on=on))

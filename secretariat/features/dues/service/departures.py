@@ -57,18 +57,18 @@ def follow_departures(unit: WriteUnit) -> None:
         if debts and _ask_to_write_off(unit.session, debts):
             # Cancelling a due, instead of lowering it, would take the member off the lists of her season.
             for debt in debts:
-                _change_amount(unit, debt, -1, _(_LEFT))
-        _tell_other_debts(unit, changes.leaver_ids)
+                _change_amount(unit, debt, is_write_off=True)
+        _notify_other_debts(unit, changes.leaver_ids)
 
     if returning_ids := changes.new_ids | changes.staying_ids:
         debts = list(_iter_written_off_debts(unit.session, returning_ids))
         if debts and _ask_to_restore(unit.session, debts):
             for debt in debts:
-                _change_amount(unit, debt, 1, _(_RETURNED))
+                _change_amount(unit, debt, is_write_off=False)
     unit.session.flush()
 
 
-def _tell_other_debts(unit: WriteUnit, leaver_ids: Collection[int]) -> None:
+def _notify_other_debts(unit: WriteUnit, leaver_ids: Collection[int]) -> None:
     """Name the places and sales that leavers have not paid, which a departure does not cancel."""
     rows = load_other_debts(unit.session, LATEST, narrow_to_parties(Receivable.party_id, leaver_ids))
     debts = [row for row in rows if row.party_id in leaver_ids and row.unpaid > 0]
@@ -98,15 +98,17 @@ def _iter_unpaid_debts(session: Session, leaver_ids: Collection[int]) -> Iterato
         if not leavers:
             continue
 
-        dates = {one.party_id: session.get_one(Membership, one.membership_id).left_on for one in state.enrollees}
+        departure_dates = {
+            member.party_id: session.get_one(Membership, member.membership_id).left_on for member in state.enrollees
+        }
         shares: Sequence[DueShare] = all_shares[due.id]
-        if not all(dates.values()):
+        if not all(departure_dates.values()):
             # Those who stay owe the household's rate and their own activities.
             shares = [share for share in shares if share.kind is ShareKind.ACTIVITY and share.party_id in leavers]
 
         amount = min(due.unpaid, sum_shares(shares))
         if amount > 0:
-            left_on = max(dates[party_id] or date.min for party_id in leavers)
+            left_on = max(departure_dates[party_id] or date.min for party_id in leavers)
             names = format_list(list(leavers.values()))
             yield _Debt(state=state, names=names, amount=amount, lines=list_priced_amounts(shares), on=left_on)
 
@@ -182,13 +184,14 @@ def _format_debts(session: Session, debts: Sequence[_Debt]) -> str:
     return "\n".join(lines)
 
 
-def _change_amount(unit: WriteUnit, debt: _Debt, sign: int, reason: str) -> None:
-    """Take a debt off its due (``sign`` is -1) or put it back (1), starting with its largest line."""
+def _change_amount(unit: WriteUnit, debt: _Debt, *, is_write_off: bool) -> None:
+    """Take a debt off its due or put it back, starting with its largest line."""
     state = debt.state
     due_id = state.due.id
-    set_amount_by_hand(
-        unit, state.due, state.total + sign * debt.amount, _choose_date(unit, debt), reason=reason, is_waiver=sign < 0
-    )
+    sign = -1 if is_write_off else 1
+    reason = _(_LEFT) if is_write_off else _(_RETURNED)
+    total = state.total + sign * debt.amount
+    set_amount_by_hand(unit, state.due, total, _choose_date(unit, debt), reason=reason, is_waiver=is_write_off)
 
     new_tax = load_due_states(unit.session, LATEST, Due.id == due_id)[due_id].tax
     rest = debt.amount - abs(new_tax - state.tax)

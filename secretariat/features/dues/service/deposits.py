@@ -116,9 +116,7 @@ class DepositSlipActions(PaymentActions):
     def deposit_slips(self) -> tuple[DepositSlipRow, ...]:
         """Load all deposit slips, including cancelled ones, latest first."""
         with self._store.read() as unit:
-            return deposits.load_deposit_slip_rows(
-                unit.session,
-            )
+            return deposits.load_deposit_slip_rows(unit.session)
 
     @document_language()
     def write_deposit_slip(self, slip_id: int, target: Target, logo: bytes | None = None) -> int:
@@ -132,6 +130,7 @@ class DepositSlipActions(PaymentActions):
             _check_not_cancelled(unit.get(DepositSlip, slip_id))
             (deposit_slip,) = deposits.load_deposit_slip_rows(unit.session, DepositSlip.id == slip_id)
             lines = deposits.load_slip_lines(unit.session, self._today(unit), slip_id)
+
             association = load_association_detail(unit.session)
             account = unit.get(Account, unit.get(DepositSlip, slip_id).account_id)
             if account.id != load_default_account_id(unit.session):
@@ -180,28 +179,35 @@ class DepositSlipActions(PaymentActions):
             if on > self._today(unit):
                 raise ValidationError({"deposited_on": UserError(N_("A slip cannot be dated later than today."))})
             cheques = self._deposit_cheques(unit, payment_ids, on)
+
             main_id = load_default_account_id(unit.session)
             account = unit.get(Account, account_id or main_id)
             if account.is_closed or account.kind not in (AccountKind.BANK, AccountKind.SAVINGS):
                 raise ValidationError({"account_id": UserError(N_("Choose the bank that takes the cheques."))})
+
             iban = load_association_detail(unit.session).iban if account.id == main_id else ""
+            if not iban and account.number and are_ibans([account.number]):
+                iban = account.number
+
             rank = unit.take_number(deposits.format_deposit_slip_prefix(on))
             deposit_slip = DepositSlip(
                 number=deposits.format_deposit_slip_number(on, rank),
                 account_id=account.id,
                 paid_on=on,
-                reference=iban or (account.number if account.number and are_ibans([account.number]) else ""),
+                reference=iban,
                 cheque_count=len(cheques),
                 amount=sum((cheque.amount for cheque in cheques), ZERO),
                 method=PaymentMethod.CHEQUE,
             )
             splits = [SplitDraft(cheque.amount, account_id=cheque.account_id) for cheque in cheques]
             add_transaction(unit, deposit_slip, splits)
+
             adults = PayingAdults(unit.session)
             for cheque in cheques:
                 cheque.slip_id = deposit_slip.id
                 if not cheque.payer_name:  # a child's guardian may have been entered after the cheque
                     cheque.guardian_id, cheque.payer_name = adults.identify_payer(cheque.party_id, cheque.paid_on)
+
             total = format_money(deposit_slip.amount, load_currency(unit.session))
             unit.label(N_("Slip {number} of {total} created"), number=deposit_slip.number, total=total)
             unit.set_undo_handler(DEPOSIT_SLIP_COUNTER, id=deposit_slip.id)
@@ -224,6 +230,7 @@ class DepositSlipActions(PaymentActions):
         with self._store.write(N_("Cheque deposited")) as unit:
             payment = unit.load(Payment, command.id, command.version)
             unit.label(N_("Cheque of {name} deposited"), name=get_payer_name(unit, payment))
+
             first = payment.deposit_from
             if first is not None and not first <= command.banked_on <= self._today(unit):
                 error = UserError(
@@ -231,6 +238,7 @@ class DepositSlipActions(PaymentActions):
                     date=format_short_date(first),
                 )
                 raise ValidationError({"banked_on": error})
+
             if command.banked_on < (open_on := load_first_unlocked_date(unit.session)):
                 error = UserError(
                     N_("The accounts are locked until {until}. Enter {first} or a later date."),
@@ -238,7 +246,9 @@ class DepositSlipActions(PaymentActions):
                     first=format_short_date(open_on),
                 )
                 raise ValidationError({"banked_on": error})
-            _move_to_bank(unit, self._deposit_cheques(unit, (payment.id,), command.banked_on)[0], command.banked_on)
+
+            (cheque,) = self._deposit_cheques(unit, (payment.id,), command.banked_on)
+            _move_to_bank(unit, cheque, command.banked_on)
 
     def mark_cheques_deposited(self, payment_ids: Collection[int]) -> None:
         """Record that cheques were deposited today without a slip. Raises like :meth:`create_deposit_slip`."""
@@ -262,38 +272,46 @@ class DepositSlipActions(PaymentActions):
         """
         cheques = [self._lock_editable_payment(unit, payment_id) for payment_id in sorted(set(payment_ids))]
         for cheque in cheques:
-            if cheque.deposit_from is None:
-                raise NoFundsAvailableError(
-                    N_("Payment {number} is not a cheque awaiting deposit."), number=cheque.number
-                )
-            if cheque.deposit_from > on:
-                if cheque.booked_on is None:
-                    message = N_("The cheque from {name} must not be deposited before {date}.")
-                else:
-                    message = N_("The cheque of {name} was received on {date}: the slip cannot be earlier.")
-                raise NoFundsAvailableError(
-                    message,
-                    name=get_payer_name(unit, cheque),
-                    date=format_short_date(cheque.deposit_from),
-                )
-        held = load_allocations(unit.session, Transaction.id.in_(payment_ids), is_held())
-        debts = select(Receivable.id).where(
-            Receivable.id.in_([allocation.receivable_id for allocation in held]),
-            deposits.is_collected(),
-        )
-        due_ids = set(unit.session.scalars(debts.with_for_update()))
-        balances = deposits.load_open_balances(unit.session, due_ids)
-        for allocation in held:
-            due_id = allocation.receivable_id
-            if due_id is not None and due_id in due_ids:
-                balance = balances.get(due_id, ZERO)
-                balances[due_id] = max(balance - allocation.amount, ZERO)
-                if balance < allocation.amount:
-                    reallocate(unit, allocation, {due_id: balance}, on)
+            _check_can_deposit(unit, cheque, on)
+
+        _release_unneeded_parts(unit, payment_ids, on)
         for cheque in cheques:
             if cheque.booked_on is None:
                 set_booking_date(unit, cheque, on)
         return cheques
+
+
+def _check_can_deposit(unit: WriteUnit, cheque: Payment, on: date) -> None:
+    if cheque.deposit_from is None:
+        raise NoFundsAvailableError(N_("Payment {number} is not a cheque awaiting deposit."), number=cheque.number)
+
+    if cheque.deposit_from > on:
+        if cheque.booked_on is None:
+            message = N_("The cheque from {name} must not be deposited before {date}.")
+        else:
+            message = N_("The cheque of {name} was received on {date}: the slip cannot be earlier.")
+        raise NoFundsAvailableError(
+            message, name=get_payer_name(unit, cheque), date=format_short_date(cheque.deposit_from)
+        )
+
+
+def _release_unneeded_parts(unit: WriteUnit, payment_ids: Collection[int], on: date) -> None:
+    """Turn into credit what held cheques were to pay beyond the balances of their debts."""
+    held = load_allocations(unit.session, Transaction.id.in_(payment_ids), is_held())
+    debts = select(Receivable.id).where(
+        Receivable.id.in_([allocation.receivable_id for allocation in held]),
+        deposits.is_collected(),
+    )
+    due_ids = set(unit.session.scalars(debts.with_for_update()))
+    balances = deposits.load_open_balances(unit.session, due_ids)
+
+    for allocation in held:
+        due_id = allocation.receivable_id
+        if due_id is not None and due_id in due_ids:
+            balance = balances.get(due_id, ZERO)
+            balances[due_id] = max(balance - allocation.amount, ZERO)
+            if balance < allocation.amount:
+                reallocate(unit, allocation, {due_id: balance}, on)
 
 
 def _move_to_bank(unit: WriteUnit, cheque: Payment, on: date) -> None:
@@ -303,21 +321,27 @@ def _move_to_bank(unit: WriteUnit, cheque: Payment, on: date) -> None:
     if (cheque.booked_on or on) >= load_first_unlocked_date(unit.session):
         cheque.account_id = bank_id
         return
+
     transfer = Transaction(account_id=bank_id, paid_on=on, amount=cheque.amount, description=cheque.number)
     add_transaction(unit, transfer, [SplitDraft(cheque.amount, account_id=cheque.account_id)])
 
 
 def cancel_deposit_slip(unit: WriteUnit, values: Mapping[str, Any]) -> None:
-    """Undo a deposit slip by cancelling it, so that it keeps its number."""
+    """Undo a deposit slip by cancelling it, so that it keeps its number.
+
+    Raises ``DepositSlipFinalError`` if it is cancelled already, was credited by the bank, or has a bounced cheque.
+    """
     unit.session.execute(select(DepositSlip.id).where(DepositSlip.id == values["id"]).with_for_update())
     deposit_slip = unit.get(DepositSlip, values["id"])
     unit.session.refresh(deposit_slip)
+
     _check_not_cancelled(deposit_slip)
     if deposits.load_deposit_slip_rows(unit.session, DepositSlip.id == deposit_slip.id)[0].is_matched:
         raise DepositSlipFinalError(
             N_("The bank has already credited slip {number}. It can no longer be cancelled."),
             number=deposit_slip.number,
         )
+
     bounced = select(Payment).where(Payment.slip_id == deposit_slip.id, Payment.ending == PaymentReversal.BOUNCED)
     if (unpaid := unit.session.scalar(bounced.limit(1))) is not None:
         raise DepositSlipFinalError(
@@ -325,10 +349,12 @@ def cancel_deposit_slip(unit: WriteUnit, values: Mapping[str, Any]) -> None:
             name=get_payer_name(unit, unpaid),
             number=deposit_slip.number,
         )
+
     for correction in deposits.load_slip_corrections(unit.session, deposit_slip):
         delete_transaction(unit, correction)
     deposit_slip.cancelled_on = load_today(unit)
     deposit_slip.booked_on = None
+
     for cheque in unit.session.scalars(select(Payment).where(Payment.slip_id == deposit_slip.id)).all():
         cheque.slip_id = None
         # A cheque that was kept for later counted only because of this deposit (decision 035).

@@ -58,6 +58,7 @@ def insert_dues(
     """Insert planned dues with new references, and return their ids."""
     if not dues:
         return []
+
     # The date of a call is typed by the user, who is told if it is locked.
     open_on = date.min if terms.origin is DuesOrigin.CALL else load_first_unlocked_date(unit.session)
     common = {
@@ -67,12 +68,10 @@ def insert_dues(
         "origin": terms.origin,
         "renewed_on": terms.renewed_on,
     }
-    series = f"COT-{terms.year}"
-    first = unit.take_number(series)
-    unit.reserve_numbers(series, first + len(dues) - 1)
 
-    def get_called_on(due: PlannedDue) -> date:
-        return max(due.due_on if terms.origin is DuesOrigin.AUTOMATIC else terms.called_on, open_on)
+    series = f"COT-{terms.year}"
+    first_number = unit.take_number(series)
+    unit.reserve_numbers(series, first_number + len(dues) - 1)
 
     def build_row(due: PlannedDue, number: int) -> dict[str, object]:
         return {
@@ -80,7 +79,7 @@ def insert_dues(
             **common,
             "membership_id": due.holder.membership_id,
             "category_id": due.holder.category_id,
-            "called_on": get_called_on(due),
+            "called_on": _get_called_on(due, terms, open_on),
             "due_on": max(due.due_on, open_on),
             "reference": format_serial_number(series, number),
         }
@@ -92,8 +91,9 @@ def insert_dues(
     for start in range(0, len(dues), _CHUNK_SIZE):
         if progress is not None:
             progress.update(start, len(dues))
-        block = enumerate(dues[start : start + _CHUNK_SIZE], start=first + start)
+        block = enumerate(dues[start : start + _CHUNK_SIZE], start=first_number + start)
         ids += unit.insert_rows(Due, [build_row(due, number) for number, due in block])
+
     # As a line of its due, a reduction needs no special case in invoices and accounts (decision 044).
     reductions = [
         {
@@ -101,7 +101,7 @@ def insert_dues(
             "kind": AdjustmentKind.REDUCTION,
             "amount": -due.taken_off,
             "reason": due.reduction,
-            "noted_on": min(get_called_on(due), max(terms.renewed_on or terms.today, open_on)),
+            "noted_on": min(_get_called_on(due, terms, open_on), max(terms.renewed_on or terms.today, open_on)),
             "is_automatic": True,
         }
         for due, due_id in zip(dues, ids, strict=True)
@@ -109,9 +109,15 @@ def insert_dues(
     ]
     unit.insert_rows(ReceivableAdjustment, reductions)
     insert_shares(unit, {due_id: due.shares for due, due_id in zip(dues, ids, strict=True)})
+
     if progress is not None:
         progress.update(len(ids), len(ids))
     return ids
+
+
+def _get_called_on(due: PlannedDue, terms: SeasonTerms, open_on: date) -> date:
+    called_on = due.due_on if terms.origin is DuesOrigin.AUTOMATIC else terms.called_on
+    return max(called_on, open_on)
 
 
 def _open_campaign(unit: WriteUnit, terms: SeasonTerms, open_on: date) -> Campaign:
@@ -145,6 +151,7 @@ def use_credits(unit: WriteUnit, party_ids_by_due: Mapping[int, Collection[int]]
             on = max(on, load_first_unlocked_date(unit.session))
             apply_credit(unit, available, due_id, part, on, is_automatic=is_automatic)
             used += part
+
     if used:
         amount_text = format_money(used, load_currency(unit.session))
         unit.notices.append(_("{amount} paid in advance went to these dues.", amount=amount_text))
@@ -181,6 +188,7 @@ def change_price(unit: WriteUnit, state: DueState, change: Decimal, on: date | N
     change = max(change, state.tax - state.total)
     if not change:
         return
+
     is_untouched = not (state.is_protected or state.lines) and due.called_on >= load_first_unlocked_date(unit.session)
     if is_untouched and (on is None or is_in_same_financial_year(unit, due.called_on, on)):
         due.amount += change
@@ -190,13 +198,13 @@ def change_price(unit: WriteUnit, state: DueState, change: Decimal, on: date | N
     reason = _("Enrolment changed")
     credit_active_invoice(unit, due, reason)
     total = compute_new_total(state, change, load_currency(unit.session))
-    kind = AdjustmentKind.COMPLEMENT if change > 0 else AdjustmentKind.REDUCTION
-    for line_kind, amount in ((kind, change), (AdjustmentKind.VAT, total - state.total - change)):
-        if amount:
-            line = ReceivableAdjustment(
-                receivable_id=due.id, kind=line_kind, amount=amount, reason=reason, noted_on=on, is_automatic=True
-            )
-            state.lines.append(unit.add(line))
+
+    for line_kind, amount in _list_change_lines(change, total - state.total - change):
+        line = ReceivableAdjustment(
+            receivable_id=due.id, kind=line_kind, amount=amount, reason=reason, noted_on=on, is_automatic=True
+        )
+        state.lines.append(unit.add(line))
+
     unit.touch(due)
     release_excess(unit, due, total, on)
 
@@ -231,8 +239,18 @@ def change_price_to_total(
     set_amount_by_hand(unit, due, total, on, changed_line)
 
 
+def _get_adjustment_kind(change: Decimal) -> AdjustmentKind:
+    return AdjustmentKind.COMPLEMENT if change > 0 else AdjustmentKind.REDUCTION
+
+
+def _list_change_lines(change: Decimal, tax_change: Decimal) -> list[tuple[AdjustmentKind, Decimal]]:
+    """List as (kind, amount) the adjustments that record a change of a due and of its tax, leaving out zeros."""
+    lines = [(_get_adjustment_kind(change), change), (AdjustmentKind.VAT, tax_change)]
+    return [(kind, amount) for kind, amount in lines if amount]
+
+
 def _add_line(unit: WriteUnit, due: Due, amount: Decimal, on: date, *, is_automatic: bool) -> None:
-    kind = AdjustmentKind.COMPLEMENT if amount > 0 else AdjustmentKind.REDUCTION
+    kind = _get_adjustment_kind(amount)
     reason = _("Enrolment changed")
     line = ReceivableAdjustment(
         receivable_id=due.id, kind=kind, amount=amount, reason=reason, noted_on=on, is_automatic=is_automatic
@@ -267,14 +285,12 @@ def set_amount_by_hand(
 
     reason = reason or _("Enrolment changed")
     credit_active_invoice(unit, due, reason)
-    kind = AdjustmentKind.COMPLEMENT if change > 0 else AdjustmentKind.REDUCTION
-    for line_kind, amount in ((kind, change), (AdjustmentKind.VAT, tax_change)):
-        if amount:
-            unit.add(
-                ReceivableAdjustment(
-                    receivable_id=due.id, kind=line_kind, amount=amount, reason=reason, noted_on=on, is_waiver=is_waiver
-                )
-            )
+    for line_kind, amount in _list_change_lines(change, tax_change):
+        line = ReceivableAdjustment(
+            receivable_id=due.id, kind=line_kind, amount=amount, reason=reason, noted_on=on, is_waiver=is_waiver
+        )
+        unit.add(line)
+
     if changed_line is not None:
         add_share_by_hand(unit, due.id, changed_line, change)
 
@@ -292,7 +308,7 @@ def redate_due(unit: WriteUnit, due: Due, former_on: date, on: date) -> None:
     for line in unit.session.scalars(select(ReceivableAdjustment).filter_by(receivable_id=due.id)):
         line.noted_on = on if line.noted_on == former_on else max(line.noted_on, on)
 
-    # An advance that went to it before its new date would pass for a sign that it existed by then.
+    # Delete the advances that went to the due before its new date: they would suggest that it already existed.
     paying_ids = select(Split.transaction_id).filter_by(receivable_id=due.id)
     too_early = select(Reallocation).where(
         Reallocation.id.in_(paying_ids),

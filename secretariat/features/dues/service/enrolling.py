@@ -1,6 +1,6 @@
 """Enrol members for a season. Calls, renewals, payments, imports and new records all come here (decision 067)."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
 from typing import Any
@@ -18,7 +18,7 @@ from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
 from secretariat.features.dues.queries.enrolments import load_due_states
 from secretariat.features.dues.queries.joining_dates import may_have_joined_earlier
 from secretariat.features.dues.queries.rates import load_period
-from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan, SeasonTerms
+from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan, PlannedDue, SeasonTerms
 from secretariat.features.dues.rules.enrolment_edits import NO_EDIT, EnrolmentEdit
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.settlement import DuesOrigin
@@ -65,43 +65,60 @@ def enrol(
     )
     inferred = [plan.by_price[key] for key in (paid_amounts or {}).items() if key in plan.by_price]
     plan = replace(plan, dues=(*plan.dues, *inferred))
+
     new_dues = [due for due in plan.dues if due.due_id is None]
     by_id = dict(zip(insert_dues(unit, terms, new_dues, progress), new_dues, strict=True))
     for due in plan.dues:
-        if due.due_id is None:
-            continue
-        state = load_due_states(unit.session, terms.today, Due.id == due.due_id)[due.due_id]
-        unit.touch(state.due)
-        if is_announced:
-            add_shares(unit, due.due_id, due.shares)
-            set_holder(unit, state.due, due.holder)
-            change_price(unit, state, due.owed, terms.renewed_on or terms.called_on)
-            by_id[due.due_id] = due
-        else:
-            enrollees = tuple(replace(member, activities={}) for member in due.enrollees)
-            by_id[due.due_id] = replace(due, enrollees=enrollees)
+        if due.due_id is not None:
+            by_id[due.due_id] = _join_household_due(unit, terms, due.due_id, due, is_announced=is_announced)
+
     members = [member for due in (*by_id.values(), *plan.free) for member in due.enrollees]
     if terms.origin is DuesOrigin.AUTOMATIC:
         members += plan.unpriced
     if with_cancelled:
         _delete_cancelled_enrolments(unit, terms.year, {member.party_id for member in members})
     due_ids = {party_id: due_id for due_id, due in by_id.items() for party_id in due.party_ids}
-    common = {"year": terms.year, "is_from_payment": is_from_payment}
-    rows = [build_enrolment_values(member, due_ids.get(member.party_id)) | common for member in members]
-    activities = [
-        {"enrolment_id": enrolment_id, "activity_id": activity_id, "amount": amount}
-        for enrolment_id, member in zip(unit.insert_rows(Enrolment, rows), members, strict=True)
-        for activity_id, amount in member.activities.items()
-    ]
-    unit.insert_rows(EnrolmentActivity, activities)
+    _insert_enrolments(unit, terms.year, members, due_ids, is_from_payment=is_from_payment)
+
     use_credits(unit, {due_id: due.party_ids for due_id, due in by_id.items()})
     if terms.is_past_club_season and members:
         _move_joining_dates_back(unit, terms)
     return plan
 
 
+def _join_household_due(
+    unit: WriteUnit, terms: SeasonTerms, due_id: int, due: PlannedDue, *, is_announced: bool
+) -> PlannedDue:
+    """Add planned enrollees to their household's existing due, and return the plan with which to enrol them."""
+    state = load_due_states(unit.session, terms.today, Due.id == due_id)[due_id]
+    unit.touch(state.due)
+    if not is_announced:
+        return replace(due, enrollees=tuple(replace(member, activities={}) for member in due.enrollees))
+
+    add_shares(unit, due_id, due.shares)
+    set_holder(unit, state.due, due.holder)
+    change_price(unit, state, due.owed, terms.renewed_on or terms.called_on)
+    return due
+
+
+def _insert_enrolments(
+    unit: WriteUnit, year: int, members: Sequence[Enrollee], due_ids: Mapping[int, int], *, is_from_payment: bool
+) -> None:
+    """Insert the enrolments of members with their activities; ``due_ids`` is by party id."""
+    common = {"year": year, "is_from_payment": is_from_payment}
+    rows = [build_enrolment_values(member, due_ids.get(member.party_id)) | common for member in members]
+    enrolment_ids = unit.insert_rows(Enrolment, rows)
+
+    activities = [
+        {"enrolment_id": enrolment_id, "activity_id": activity_id, "amount": amount}
+        for enrolment_id, member in zip(enrolment_ids, members, strict=True)
+        for activity_id, amount in member.activities.items()
+    ]
+    unit.insert_rows(EnrolmentActivity, activities)
+
+
 def _move_joining_dates_back(unit: WriteUnit, terms: SeasonTerms) -> None:
-    """Make members from a past season's first day those of its enrollees whose records are dated after it."""
+    """Move back to a past season's first day the joining dates of its enrollees that are after that season."""
     enrolled_ids = select(Enrolment.party_id).where(Enrolment.year == terms.year)
     query = select(Membership).where(
         Membership.party_id.in_(enrolled_ids), may_have_joined_earlier(unit.session, terms)

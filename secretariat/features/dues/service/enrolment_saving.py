@@ -53,7 +53,7 @@ class _DuesSnapshot:
         self._credits = self._load_credits()
 
     def load_excess(self) -> dict[int, Decimal]:
-        """Load by payment id the money that has become credit since."""
+        """Load by payment id the money that has become credit since the snapshot."""
         gains = {id_: amount - self._credits.get(id_, ZERO) for id_, amount in self._load_credits().items()}
         return {payment_id: gain for payment_id, gain in gains.items() if gain > 0}
 
@@ -91,7 +91,7 @@ class _DuesSnapshot:
 
 def save_enrolment(unit: WriteUnit, command: SaveEnrolment) -> EnrolmentQuote:
     """Change one season of some members, label the action and return the amounts. Raises ``UserError``."""
-    # Whoever may edit a record may do this, as long as the dues only follow.
+    # Fix the permission before any due changes, so that whoever may edit a record may do this while dues only follow.
     unit.find_permission()
     offer = load_season_offer(unit.session, load_today(unit), command.party_ids, command.year)
     _check_command(unit, command, offer)
@@ -99,15 +99,15 @@ def save_enrolment(unit: WriteUnit, command: SaveEnrolment) -> EnrolmentQuote:
 
     waiting_ids = offer.choices.keys() - offer.enrolled_ids
     if offer.enrolled_ids:
-        _change(unit, command, offer)
+        _change_enrolments(unit, command, offer)
     elif offer.can_enrol and not command.is_choice_only:
         waiting_ids -= _enrol(unit, command, offer)
     else:
         unit.label(N_("Choices for {year} saved"), year=offer.period.label)
 
     quote = snapshot.load_quote()
-    is_unseen = command.seen_amount is not None and quote.after not in (command.seen_amount, quote.before)
-    if quote.is_protected and is_unseen:
+    is_unexpected_amount = command.seen_amount is not None and quote.after not in (command.seen_amount, quote.before)
+    if quote.is_protected and is_unexpected_amount:
         amount = format_money(quote.after, load_currency(unit.session))
         raise UserError(N_("The amount is now {amount}. Check it, then save again."), amount=amount)
     if command.refund_method is not None and quote.excess:
@@ -125,7 +125,10 @@ def save_enrolment(unit: WriteUnit, command: SaveEnrolment) -> EnrolmentQuote:
 
 
 def enrol_new_member(unit: WriteUnit, party_id: int, year: int, amount: Decimal | None) -> EnrolmentQuote:
-    """Enrol a member who was just added, from her joining date, and return the amounts. Raises ``UserError``."""
+    """Enrol a new member for the season that starts in ``year``, from her joining date, and return the amounts.
+
+    Raises ``UserError`` if the season is closed or too far ahead, or ``ValidationError`` if it ended before she joined.
+    """
     unit.find_permission()
     session = unit.session
     membership = load_latest_membership(unit, party_id)
@@ -134,16 +137,19 @@ def enrol_new_member(unit: WriteUnit, party_id: int, year: int, amount: Decimal 
     if membership.state is State.ACTIVE and can_choose_first_season(session):
         terms = load_season_terms(session, load_today(unit), year)
         check_can_enrol(session, terms)
+
         joined_on = membership.joined_on or terms.today
         if terms.ends_on < min(joined_on, terms.today):
             message = N_("Enter a joining date in {year}, or choose another season.")
             raise ValidationError({"joined_on": UserError(message, year=terms.label)})
+
         if terms.today < terms.starts_on:
             membership.joined_on = max(joined_on, terms.starts_on)
         elif _came_for_next_season(unit, terms, joined_on):
             membership.joined_on = terms.starts_on
             notice = _("The membership starts with its season, on {date}.", date=format_short_date(terms.starts_on))
             unit.notices.append(notice)
+
         follow_record_changes(unit, year=year)
         _date_early_enrolment(unit, party_id, terms, min(joined_on, terms.today))
     else:
@@ -214,18 +220,20 @@ def _get_date(unit: WriteUnit, command: SaveEnrolment, offer: SeasonOffer) -> da
     raise ValidationError({"changed_on": error})
 
 
-def _change(unit: WriteUnit, command: SaveEnrolment, offer: SeasonOffer) -> None:
+def _change_enrolments(unit: WriteUnit, command: SaveEnrolment, offer: SeasonOffer) -> None:
     repricing = Repricing(unit, command.year, offer.enrolled_ids, on=_get_date(unit, command, offer))
     check_can_enrol(unit.session, repricing.terms)
 
     for party_id in sorted(offer.enrolled_ids):
         member = repricing.members[party_id]
         choice = command.edit.apply_to(offer.choices[party_id])
-        kept = {id_: price for id_, price in member.activities.items() if id_ in choice.activity_ids}
-        activities = repricing.prices.price_activities(choice.activity_ids) | kept
+        # The activities that she already takes keep their prices.
+        former_prices = {id_: price for id_, price in member.activities.items() if id_ in choice.activity_ids}
+        activities = repricing.prices.price_activities(choice.activity_ids) | former_prices
         changed = replace(member, category_id=choice.category_id, activities=activities, discount=choice.discount)
         if changed.category_id != member.category_id:
             repricing.prices.plan_due([changed])  # raises if the rate has no price
+
         repricing.change(changed)
         if command.amount is not None:
             repricing.set_total(party_id, command.amount)

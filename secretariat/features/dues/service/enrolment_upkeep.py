@@ -35,7 +35,7 @@ from secretariat.features.dues.service.due_changes import (
     withdraw_due,
 )
 from secretariat.features.dues.service.promotion_codes import withdraw_promotion_codes
-from secretariat.features.dues.service.repricing import Repricing, keep_protected
+from secretariat.features.dues.service.repricing import Repricing, accept_changes, keep_protected
 from secretariat.features.dues.service.stored_shares import add_shares, replace_shares
 from secretariat.features.ledger.models import InvoiceItem, ReceivableAdjustment, Split
 from secretariat.features.ledger.queries.allocations import original_payment_id
@@ -66,17 +66,20 @@ def end_enrolments(unit: WriteUnit, enrolments: Collection[Enrolment]) -> None:
             delete_enrolment(unit, enrolment)
         else:
             by_due.setdefault(enrolment.due_id, []).append(enrolment)
+
     for due_id, ending in by_due.items():
         sharers = load_records_by(unit.session, Enrolment.due_id, due_id)
         staying = {sharer: sharer.is_from_payment for sharer in sharers if sharer not in ending}
         if not staying:
             withdraw_due(unit, unit.get(Due, due_id), _("Payment cancelled"))
             continue
+
         party_ids = [enrolment.party_id for enrolment in ending]
         repricing = Repricing(unit, ending[0].year, party_ids, is_mistake=True)
         for party_id in party_ids:
             repricing.remove(party_id)
-        repricing.apply(lambda _changes: True)
+        repricing.apply(accept_changes)
+
         # Unlike a change made by the user, this one does not confirm the enrolments that stay.
         for sharer, is_from_payment in staying.items():
             sharer.is_from_payment = is_from_payment
@@ -93,14 +96,20 @@ def release_enrolments(unit: WriteUnit, party_ids: Collection[int]) -> None:
             state = repricing.find_state(party_id)
             if state is None or not state.is_protected:
                 repricing.remove(party_id)
-            elif heirs := [member for member in state.enrollees if member.party_id not in party_ids]:
-                set_holder(unit, state.due, put_holder_first(heirs, state.due.party_id)[0])
+                continue
+
+            remaining = [member for member in state.enrollees if member.party_id not in party_ids]
+            if remaining:
+                set_holder(unit, state.due, put_holder_first(remaining, state.due.party_id)[0])
         repricing.apply(keep_protected, is_quiet=True)
+
     for enrolment in session.scalars(of_parties).all():
         delete_enrolment(unit, enrolment)
+
     free_items = select(OrderItem).where(OrderItem.party_id.in_(party_ids), OrderItem.amount == ZERO)
     for item in session.scalars(free_items).all():
         unit.delete(item)
+
     for due in session.scalars(select(Due).where(Due.party_id.in_(party_ids))).all():
         if can_delete_due(session, due):
             withdraw_due(unit, due, "")
@@ -152,7 +161,7 @@ def _add_lines(
     add_shares(unit, due.id, at_price)
     on = find_change_date(unit, due, on)
     state = load_due_states(unit.session, load_today(unit), Due.id == due.id)[due.id]
-    # As for a called due, by a dated line: from the day on which the other due stops asking for this money.
+    # Treat the due as called, so that it changes by a line dated when the other due stops asking for this money.
     state.is_called = True
     change_price(unit, state, sum_shares(at_price), on)
 
@@ -183,7 +192,7 @@ def merge_enrolments(unit: WriteUnit, kept_id: int, absorbed_id: int) -> None:
 
 
 def repair_dues(unit: WriteUnit, party_ids: Collection[int]) -> None:
-    """Match the lines and payments of two separated records' dues with the amounts that these have again."""
+    """Repair the lines and payments of two separated records' dues, so that they agree with the restored amounts."""
     today = load_today(unit)
     due_ids = select(Enrolment.due_id).where(Enrolment.party_id.in_(party_ids)).correlate(None)
     for state in load_due_states(unit.session, today, Due.id.in_(due_ids)).values():
@@ -202,6 +211,7 @@ def repair_enrolments(unit: WriteUnit) -> None:
     session = unit.session
     for enrolment in session.scalars(select(Enrolment).join(Due).where(Due.is_withdrawn)).all():
         delete_enrolment(unit, enrolment)
+
     has_holder = exists().where(Enrolment.due_id == Due.id, Enrolment.party_id == Due.party_id)
     orphans = select(Due, Campaign.year).join(Campaign).where(Due.cancelled_on.is_(None), ~has_holder)
     for due, year in session.execute(orphans).all():
@@ -209,8 +219,9 @@ def repair_enrolments(unit: WriteUnit) -> None:
         if not unit.get(Category, due.category_id).is_per_household:
             for other in load_records_by(session, Enrolment.due_id, due.id):
                 delete_enrolment(unit, other)
-        own = session.scalar(select(Enrolment).filter_by(party_id=due.party_id, year=year))
-        own = own or Enrolment(party_id=due.party_id, year=year)
-        own.category_id = due.category_id
-        own.due_id = due.id
-        unit.add(own)
+
+        holder_enrolment = session.scalar(select(Enrolment).filter_by(party_id=due.party_id, year=year))
+        holder_enrolment = holder_enrolment or Enrolment(party_id=due.party_id, year=year)
+        holder_enrolment.category_id = due.category_id
+        holder_enrolment.due_id = due.id
+        unit.add(holder_enrolment)

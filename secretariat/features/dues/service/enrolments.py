@@ -52,7 +52,7 @@ class EnrolmentActions(BaseService):
             return find_open_next_season(unit.session, self._today(unit))
 
     def unenrolled_ids(self, year: int) -> list[int]:
-        """Load the party ids of those who were members in a season, and have no enrolment for it."""
+        """Load the party ids of the members of the season that starts in ``year`` who have no enrolment for it."""
         with self._store.read() as unit:
             plan = plan_enrolments(unit.session, load_season_terms(unit.session, self._today(unit), year))
             return [*plan.by_party, *(member.party_id for member in plan.unpriced)]
@@ -60,21 +60,17 @@ class EnrolmentActions(BaseService):
     def preview_enrolment(
         self, party_ids: Collection[int] | None = None, year: int | None = None, *, with_household: bool = True
     ) -> EnrolmentPlan:
-        """Compute what :meth:`enrol` would do, without saving."""
+        """Compute what :meth:`enrol` would do for the season that starts in ``year``, without saving."""
         with self._store.read() as unit:
             terms = load_season_terms(unit.session, self._today(unit), year)
-            return _combine(
-                [
-                    plan_enrolments(
-                        unit.session,
-                        season,
-                        chosen_ids,
-                        with_household=with_household,
-                        with_cancelled=party_ids is not None,
-                    )
-                    for season, chosen_ids in _choose_members(unit.session, terms, party_ids)
-                ]
-            )
+            with_cancelled = party_ids is not None
+            plans = [
+                plan_enrolments(
+                    unit.session, season, chosen_ids, with_household=with_household, with_cancelled=with_cancelled
+                )
+                for season, chosen_ids in _choose_members(unit.session, terms, party_ids)
+            ]
+            return _combine(plans)
 
     def enrol(
         self,
@@ -84,7 +80,7 @@ class EnrolmentActions(BaseService):
         with_household: bool = True,
         on: date | None = None,
     ) -> EnrolmentPlan:
-        """Enrol members, by default all who are to renew, and return what was done.
+        """Enrol members for the season that starts in ``year``, by default all who are to renew; return what was done.
 
         They are enrolled on the date ``on``: by default today, or the first day of a season that is over.
         The cancelled due of a member who is named is asked again. ``with_household`` adds those who share a household
@@ -97,29 +93,33 @@ class EnrolmentActions(BaseService):
                 on = find_correction_date(unit, on or terms.starts_on)
                 terms = load_season_terms(unit.session, terms.today, year, on)
 
-            plan = _combine(
-                [
-                    enrol(unit, season, chosen_ids, with_household=with_household, with_cancelled=party_ids is not None)
-                    for season, chosen_ids in _choose_members(unit.session, terms, party_ids)
-                ]
-            )
+            plans = [
+                enrol(unit, season, chosen_ids, with_household=with_household, with_cancelled=party_ids is not None)
+                for season, chosen_ids in _choose_members(unit.session, terms, party_ids)
+            ]
+            plan = _combine(plans)
+
             names = [member.name for due in (*plan.dues, *plan.free) for member in due.enrollees]
             if not names and plan.left_out:
                 raise plan.left_out[0].problem
             if not names:
                 message = N_("There is nobody to enrol for {year}. Choose active members who are not enrolled yet.")
                 raise NobodyToEnrolError(message, year=terms.label)
+
             label_enrolments(unit, names, terms.label)
             return for_screen(plan)
 
     def enrolment(self, party_id: int, year: int) -> Enrollee | None:
-        """Load a member's rate, activities and discount for a season, or None if she is not enrolled."""
+        """Load a member's enrolment for the season that starts in ``year``, or None if she is not enrolled."""
         with self._store.read() as unit:
             conditions = (Enrolment.party_id == party_id, Enrolment.year == year)
             return next(iter(load_enrollees(unit.session, self._today(unit), *conditions).values()), None)
 
     def enrolled_dues(self, year: int | None = None) -> tuple[DueRow, ...]:
-        """Load by name the dues of a season's enrolments. Where dues are called, the default is the latest call."""
+        """Load by name the dues of the enrolments of the season that starts in ``year``.
+
+        The default is the running season or, where dues are called, that of the latest call.
+        """
         with self._store.read() as unit:
             session = unit.session
             today = self._today(unit)
@@ -130,7 +130,10 @@ class EnrolmentActions(BaseService):
             return load_due_rows(session, today, Due.id.in_(due_ids), order_by=(Party.sort_key, Due.id))
 
     def enrolment_draft(self, party_ids: Sequence[int] = (), year: int | None = None) -> EnrolmentDraft:
-        """Load what the form of an enrolment starts from; without ``party_ids``, for a new member."""
+        """Load what the form of an enrolment starts from; without ``party_ids``, for a new member.
+
+        ``year`` is the starting year of the season on which it opens.
+        """
         with self._store.read() as unit:
             return load_enrolment_draft(unit.session, self._today(unit), party_ids, year)
 
@@ -158,7 +161,10 @@ class EnrolmentActions(BaseService):
             return save_enrolment(unit, command)
 
     def change_enrolment(self, command: ChangeEnrolment) -> None:
-        """Replace an enrolment today, at the proposed amount. Raises like :meth:`save_enrolment`, or without one."""
+        """Replace an enrolment today, at the proposed amount.
+
+        Raises ``NotFoundError`` if the member is not enrolled, and otherwise like :meth:`save_enrolment`.
+        """
         member = self.enrolment(command.party_id, command.year)
         if member is None:
             raise NotFoundError(N_("This member is not enrolled for {year}."), year=str(command.year))
@@ -169,7 +175,8 @@ class EnrolmentActions(BaseService):
             removed_ids=frozenset(member.activities) - command.activity_ids,
         )
         if command.discount != member.discount:
-            edit = replace(edit, discount=command.discount and replace(command.discount, year=command.year))
+            discount = replace(command.discount, year=command.year) if command.discount else None
+            edit = replace(edit, discount=discount)
         self.save_enrolment(SaveEnrolment(party_ids=(command.party_id,), year=command.year, edit=edit))
 
     def set_discount(self, command: SetDiscount) -> None:
@@ -181,12 +188,15 @@ class EnrolmentActions(BaseService):
         self.save_enrolment(SaveEnrolment(party_ids=command.party_ids, year=year, edit=edit, is_choice_only=True))
 
     def activities(self, year: int | None = None) -> tuple[PricedActivity, ...]:
-        """Load the activities offered in a season, with their prices."""
+        """Load the activities offered in the season that starts in ``year``, with their prices."""
         with self._store.read() as unit:
             return load_activities(unit.session, year or load_period(unit.session, self._today(unit)).year)
 
     def save_activities(self, activities: Sequence[PricedActivity], year: int | None = None) -> None:
-        """Replace the activities of a season; dues follow. Raises like :func:`write_activities`."""
+        """Replace the activities of the season that starts in ``year``; dues follow.
+
+        Raises like :func:`write_activities`.
+        """
         with self._store.write() as unit, following_prices(unit, year):
             season = load_season_to_price(unit, year)
             unit.label(N_("Activities of {year} saved"), year=season.label)
