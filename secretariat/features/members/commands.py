@@ -1,7 +1,11 @@
-"""Define the commands on members. Each validates and normalizes its own fields."""
+"""Define the commands on members.
+
+Each validates and normalizes its own fields, and raises ``ValidationError`` if one is invalid.
+"""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
@@ -36,6 +40,9 @@ from secretariat.features.members.rules.members import (
     State,
     parse_exact_share,
 )
+
+LARGEST_HEADCOUNT = 10_000_000
+_COUNTRIES_WITH_CHECKED_POSTCODES = ("", "FR", "NC")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -87,14 +94,16 @@ def check_party(check: FieldValidator, territory: Territory) -> None:
     check.parse("vat_number", check_vat)
     check.parse("ape", check_ape)
     check.parse("email", check_email)
+
+    # A command that edits a party has ``UNCHANGED`` in the fields that it leaves alone.
     country = getattr(check.request, "country", "FR")
-    if country in ("", "FR", "NC", UNCHANGED):
+    if country is UNCHANGED or country in _COUNTRIES_WITH_CHECKED_POSTCODES:
         check.parse("postcode", lambda text: check_postcode(text, territory.value))
     postcode = getattr(check.request, "postcode", "")
+    known_postcode = postcode if isinstance(postcode, str) else ""
     for phone in ("phone", "mobile"):
-        check.parse(
-            phone, lambda text: check_phone(text, territory.value, postcode if isinstance(postcode, str) else "")
-        )
+        check.parse(phone, lambda text: check_phone(text, territory.value, known_postcode))
+
     check.parse("iban", check_iban)
     check.parse_choice("channel", Channel)
 
@@ -110,7 +119,8 @@ def check_decision(check: FieldValidator, state: State, decided_by: str, reason:
 
 def validate_contact(check: FieldValidator, prefix: str, contact: NewContact, territory: Territory) -> NewContact:
     """Return a normalized copy of a contact, adding its errors to ``check`` under ``prefix``."""
-    contact = replace(contact)
+    contact = replace(contact)  # the validator changes its object in place
+
     inner = FieldValidator(contact)
     inner.collapse_all_spaces()
     if contact.person_id is None:
@@ -118,22 +128,23 @@ def validate_contact(check: FieldValidator, prefix: str, contact: NewContact, te
     inner.parse("email", check_email)
     for phone in ("phone", "mobile"):
         inner.parse(phone, lambda text: check_phone(text, territory.value))
+
     check.merge_errors(prefix, inner)
     return contact
 
 
-def validate_address(check: FieldValidator, prefix: str, address: NewAddress, territory: Territory) -> NewAddress:
-    """Return a normalized copy of an address, adding its errors to ``check`` under ``prefix``."""
-    address = replace(address)
-    inner = FieldValidator(address)
-    inner.collapse_all_spaces()
-    if address.country in ("", "FR", "NC"):
-        inner.parse("postcode", lambda text: check_postcode(text, territory.value))
-    check.merge_errors(prefix, inner)
-    return address
-
-
-_LARGEST_HEADCOUNT = 10_000_000
+def validate_addresses(
+    check: FieldValidator, addresses: Sequence[NewAddress], territory: Territory
+) -> tuple[NewAddress, ...]:
+    """Return normalized copies of addresses, adding their errors to ``check`` under names like ``addresses.0.city``."""
+    copies = tuple(replace(address) for address in addresses)
+    for index, address in enumerate(copies):
+        inner = FieldValidator(address)
+        inner.collapse_all_spaces()
+        if address.country in _COUNTRIES_WITH_CHECKED_POSTCODES:
+            inner.parse("postcode", lambda text: check_postcode(text, territory.value))
+        check.merge_errors(f"addresses.{index}.", inner)
+    return copies
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -182,25 +193,23 @@ class AddMember(NewMemberData):
         check.parse_choice("kind", PartyKind)
         check_party(check, self.territory)
         check.parse_choice("state", State)
+
         if self.kind is PartyKind.PERSON:
             check.require("last_name", N_("Enter the family name."))
         else:
             check.require("name", N_("Enter the organisation’s name."))
-        check.check_range("headcount", 0, _LARGEST_HEADCOUNT)
+        check.check_range("headcount", 0, LARGEST_HEADCOUNT)
         if self.amount is not None and self.amount < 0:
             check.add_error("amount", N_("Dues cannot be negative. Enter 0 if they are free."))
         if self.left_on and self.joined_on and self.left_on < self.joined_on:
             check.add_error("left_on", N_("The leaving date must be after the joining date."))
-        checked = tuple(
+
+        contacts = tuple(
             validate_contact(check, f"contacts.{index}.", contact, self.territory)
             for index, contact in enumerate(self.contacts)
         )
-        object.__setattr__(self, "contacts", checked)
-        addresses = tuple(
-            validate_address(check, f"addresses.{index}.", address, self.territory)
-            for index, address in enumerate(self.addresses)
-        )
-        object.__setattr__(self, "addresses", addresses)
+        object.__setattr__(self, "contacts", contacts)
+        object.__setattr__(self, "addresses", validate_addresses(check, self.addresses, self.territory))
         check.finish()
 
 
@@ -227,6 +236,7 @@ class EditMember:
     activity_ids: tuple[int, ...] | Unchanged = UNCHANGED
     discount: Discount | Unchanged | None = UNCHANGED  # None removes it
 
+    # The decorator adds fields that the type checker cannot see.
     if TYPE_CHECKING:
 
         def __init__(self, **values: Any) -> None: ...
@@ -238,12 +248,9 @@ class EditMember:
         check.require("number", N_("Enter the member number."))
         if self.parent_id == self.party_id:
             check.add_error("parent_id", N_("Choose another member as the parent group."))
+
         if not isinstance(self.addresses, Unchanged):
-            addresses = tuple(
-                validate_address(check, f"addresses.{index}.", address, self.territory)
-                for index, address in enumerate(self.addresses)
-            )
-            object.__setattr__(self, "addresses", addresses)
+            object.__setattr__(self, "addresses", validate_addresses(check, self.addresses, self.territory))
         check.finish()
 
 
@@ -257,7 +264,7 @@ class SetHeadcount:
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)
-        check.check_range("count", 0, _LARGEST_HEADCOUNT)
+        check.check_range("count", 0, LARGEST_HEADCOUNT)
         check.finish()
 
 
@@ -285,6 +292,7 @@ class EditContact:
     territory: Territory = Territory.METROPOLE
     roles_since: date | None = None
 
+    # The decorator adds fields that the type checker cannot see.
     if TYPE_CHECKING:
 
         def __init__(self, **values: Any) -> None: ...
@@ -395,9 +403,10 @@ class SaveCustomField:
         check.collapse_spaces("name")
         check.require("name")
         check.parse_choice("kind", ExtraKind)
-        choices = tuple(
-            {normalize(choice): collapse_spaces(choice) for choice in self.choices if choice.strip()}.values()
-        )
+
+        # Choices that differ only by case or accents count as one.
+        distinct = {normalize(choice): collapse_spaces(choice) for choice in self.choices if choice.strip()}
+        choices = tuple(distinct.values())
         object.__setattr__(self, "choices", choices if self.kind is ExtraKind.CHOICE else ())
         if self.kind is ExtraKind.CHOICE and len(choices) < 2:
             check.add_error("choices", N_("Type at least two choices, each followed by Enter."))
@@ -552,6 +561,7 @@ class BulkChange:
         if not isinstance(self.state, Unchanged):
             check.require("since", N_("Enter the start date of the new status."))
             check_decision(check, self.state, self.decided_by, self.reason)
+
         changes = (self.category_id, self.college_id, self.channel, self.departement, self.state)
         lists = (self.add_domains, self.remove_domains, self.add_activity_ids, self.remove_activity_ids)
         if all(value is UNCHANGED for value in changes) and not any(lists) and not self.custom_field:

@@ -18,6 +18,12 @@ from secretariat.features.members.rules.members import ENDED, ContactRoleKind, S
 
 def build_members_notices(unit: WriteUnit) -> Iterator[str]:
     """Yield notices about persons deleted with a member, and those left without a guardian or a representative."""
+    yield from _iter_linked_person_notices(unit)
+    yield from _iter_lost_guardian_notices(unit)
+    yield from _iter_lost_representative_notices(unit)
+
+
+def _iter_linked_person_notices(unit: WriteUnit) -> Iterator[str]:
     deleted_member_ids = {change.before["party_id"] for change in unit.find_deleted_rows(Membership)}
     count = sum(change.first_id not in deleted_member_ids for change in unit.find_deleted_rows(Party))
     if deleted_member_ids and count:
@@ -26,18 +32,36 @@ def build_members_notices(unit: WriteUnit) -> Iterator[str]:
             "{count} people linked only to this record are also deleted.",
             count,
         )
+
+
+def _iter_lost_guardian_notices(unit: WriteUnit) -> Iterator[str]:
     for change in unit.find_deleted_rows(Guardianship):
         child = unit.session.get(Party, change.before["minor_id"])
         if child is None or child.is_archived or not is_minor(child.born_on, unit.now.date()):
             continue
         if load_guardian(unit.session, child.id, unit.now.date()) is None:
             yield _("{name} has no legal guardian any more.", name=child.name)
-    changed_roles = [unit.get(ContactRole, id_) for id_ in unit.find_changed_rows(ContactRole, "until")]
-    ended = [(role.role, role.contact_id) for role in changed_roles if role.until is not None]
-    ended += [(change.before["role"], change.before["contact_id"]) for change in unit.find_deleted_rows(ContactRole)]
-    contact_ids = {contact_id for role, contact_id in ended if role == ContactRoleKind.REPRESENTATIVE}
+
+
+def _find_former_representative_ids(unit: WriteUnit) -> set[int]:
+    """Return the ids of the contacts whose role of representative this action ended or deleted."""
+    contact_ids = set()
+    for role_id in unit.find_changed_rows(ContactRole, "until"):
+        role = unit.get(ContactRole, role_id)
+        if role.until is not None and role.role == ContactRoleKind.REPRESENTATIVE:
+            contact_ids.add(role.contact_id)
+
+    for change in unit.find_deleted_rows(ContactRole):
+        if change.before["role"] == ContactRoleKind.REPRESENTATIVE:
+            contact_ids.add(change.before["contact_id"])
+    return contact_ids
+
+
+def _iter_lost_representative_notices(unit: WriteUnit) -> Iterator[str]:
+    contact_ids = _find_former_representative_ids(unit)
     if not contact_ids:
         return
+
     affected = select(Contact.organisation_id).where(Contact.id.in_(contact_ids))
     represented = (
         select(Contact.organisation_id)
@@ -68,13 +92,14 @@ def find_departures(unit: WriteUnit, *extra_states: State) -> MemberDepartures |
         for id_, (_before, after) in unit.find_changed_rows(MembershipState, "state").items()
         if after["state"] in ENDED.union(extra_states)
     ]
-    ended = unit.find_changed_rows(Contact, "until")
-    ended_contacts = [unit.get(Contact, id_) for id_, (_before, after) in ended.items() if after["until"]]
-    dates = [state.since for state in states] + [
-        contact.until for contact in ended_contacts if contact.until is not None
-    ]
+    changed_contacts = unit.find_changed_rows(Contact, "until")
+    ended_contacts = [unit.get(Contact, id_) for id_, (_before, after) in changed_contacts.items() if after["until"]]
+
+    dates = [state.since for state in states]
+    dates += [contact.until for contact in ended_contacts if contact.until is not None]
     if not dates:
         return None
+
     return MemberDepartures(
         on=min(dates),
         members=frozenset(unit.get(Membership, state.membership_id).party_id for state in states),

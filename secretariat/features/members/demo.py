@@ -1,9 +1,12 @@
-"""Generate the demo members reproducibly: organisations with contacts, addresses and identifiers."""
+"""Generate the demo members reproducibly: organisations with contacts, addresses and identifiers.
+
+Special cases are spread over the list by each member's index. The order of the random draws decides every value.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from random import Random
 from typing import TYPE_CHECKING
@@ -23,9 +26,27 @@ from secretariat.hookspecs.demo import DEMO_STEPS
 if TYPE_CHECKING:
     from secretariat.application import Application
 
-HONORARY = 6
-CANDIDATES = 4
-FORMER = 9
+_HONORARY_COUNT = 6
+_CANDIDATE_COUNT = 4
+_FORMER_COUNT = 9
+_PUBLIC_BODY_INTERVAL = 13
+_HONORARY_INTERVAL = 31
+_APE_CODES = ("6201Z", "6202A", "6209Z", "6311Z", "7112B", "8559A")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _MemberOutline:
+    """Hold what is decided about a member before its address, identifiers and contacts are drawn."""
+
+    index: int
+    name: str
+    legal_form: str
+    category_key: str
+    headcount: int
+    joined_on: date
+    state: State
+    state_since: date
+    left_on: date | None
 
 
 def generate_demo_members(
@@ -38,73 +59,78 @@ def generate_demo_members(
     colleges: Mapping[str, int],
 ) -> list[NewMemberData]:
     """Generate the active members, then applicants and former members. Numbers are assigned on saving."""
-    names = _iter_company_names(random, profile)
-    communes = sample_names.COMMUNES if profile.territory is Territory.METROPOLE else sample_names.CALEDONIAN_COMMUNES
+    company_names = _iter_company_names(random, profile)
     jobs = profile.jobs if active_count == profile.members else round(profile.jobs * active_count / profile.members)
-    counts = generate_headcounts(random, active_count, jobs)
+    headcounts = generate_headcounts(random, active_count, jobs)
+
     members = []
-    for index in range(active_count + CANDIDATES + FORMER):
-        is_active = index < active_count
-        kind = _get_category_key(index)
-        name, form = (
-            (profile.localize(sample_names.PUBLIC_BODIES[index // 13]), "") if kind == "public" else next(names)
-        )
-        count = counts[index] if is_active else random.randint(1, 60)
-        joined = _pick_joining_date(random, today, index)
-        state, since, left_on = _pick_membership_state(random, today, index - active_count, joined)
+    for index in range(active_count + _CANDIDATE_COUNT + _FORMER_COUNT):
+        category_key = _get_category_key(index)
+        if category_key == "public":
+            name = profile.localize(sample_names.PUBLIC_BODIES[index // _PUBLIC_BODY_INTERVAL])
+            legal_form = ""
+        else:
+            name, legal_form = next(company_names)
+        headcount = headcounts[index] if index < active_count else random.randint(1, 60)
+
+        joined_on = _pick_joining_date(random, today, index)
+        state, state_since, left_on = _pick_membership_state(random, today, index - active_count, joined_on)
         if left_on:
-            joined = min(joined, left_on - timedelta(days=500))
-        members.append(
-            _generate_member(
-                random,
-                profile,
-                communes,
-                index,
-                name,
-                form,
-                kind,
-                count,
-                joined,
-                state,
-                since,
-                left_on,
-                today,
-                categories,
-                colleges,
-            )
+            joined_on = min(joined_on, left_on - timedelta(days=500))
+
+        outline = _MemberOutline(
+            index=index,
+            name=name,
+            legal_form=legal_form,
+            category_key=category_key,
+            headcount=headcount,
+            joined_on=joined_on,
+            state=state,
+            state_since=state_since,
+            left_on=left_on,
         )
+        members.append(_generate_member(random, profile, outline, today, categories, colleges))
+
     if active_count == profile.members:
-        _adjust_public_headcounts(members, counts, largest=jobs // 18)
+        _adjust_public_headcounts(members, headcounts, largest=jobs // 18)
     return members
 
 
 def _adjust_public_headcounts(members: list[NewMemberData], counts: list[int], largest: int) -> None:
     """Give each public body a plausible headcount by swapping with the company closest to that size."""
-    public, firms = (
-        [index for index in range(len(counts)) if _get_category_key(index) == kind] for kind in ("public", "company")
-    )
-    for public_index, staff in zip(public, sample_names.PUBLIC_STAFF, strict=False):
-        _gap, firm_index = min((abs(counts[index] - min(staff, largest)), index) for index in firms)
-        counts[public_index], counts[firm_index] = counts[firm_index], counts[public_index]
-        for index in (public_index, firm_index):
+    public_indexes = [index for index in range(len(counts)) if _get_category_key(index) == "public"]
+    company_indexes = [index for index in range(len(counts)) if _get_category_key(index) == "company"]
+
+    for public_index, staff in zip(public_indexes, sample_names.PUBLIC_STAFF, strict=False):
+        wanted = min(staff, largest)
+        _gap, company_index = min((abs(counts[index] - wanted), index) for index in company_indexes)
+        counts[public_index], counts[company_index] = counts[company_index], counts[public_index]
+        for index in (public_index, company_index):
             members[index] = replace(members[index], headcount=counts[index])
 
 
 def _get_category_key(index: int) -> str:
-    if index % 13 == 6 and index // 13 < len(sample_names.PUBLIC_BODIES):
+    if index % _PUBLIC_BODY_INTERVAL == 6 and index // _PUBLIC_BODY_INTERVAL < len(sample_names.PUBLIC_BODIES):
         return "public"
-    if index % 31 == 17 and index // 31 < HONORARY:
+    if index % _HONORARY_INTERVAL == 17 and index // _HONORARY_INTERVAL < _HONORARY_COUNT:
         return "honorary"
     return "company"
 
 
+def _is_recent_member(index: int) -> bool:
+    """Return whether a member joined during the year, as one in twenty did."""
+    return index % 20 == 11
+
+
 def _iter_company_names(random: Random, profile: DemoProfile) -> Iterator[tuple[str, str]]:
+    """Yield (name, legal form) without end; once every name is used, they come again with a number."""
     pairs = [
         (profile.localize(head), tail)
         for head in sample_names.COMPANY_PREFIXES
         for tail in sample_names.COMPANY_SUFFIXES
     ]
     random.shuffle(pairs)
+
     serial = 0
     while True:
         suffix = "" if serial == 0 else f" {serial + 1}"
@@ -114,7 +140,8 @@ def _iter_company_names(random: Random, profile: DemoProfile) -> Iterator[tuple[
 
 
 def _pick_joining_date(random: Random, today: date, index: int) -> date:
-    if index % 20 == 11:  # nine or so joined during the year; in January the board has admitted nobody yet
+    if _is_recent_member(index):
+        # In January the board has admitted nobody yet.
         last = today if today.month > 1 else date(today.year - 1, 12, 20)
         start = date(last.year, 1, 1)
         return start + timedelta(days=random.randint(0, (last - start).days))
@@ -126,78 +153,85 @@ def _pick_joining_date(random: Random, today: date, index: int) -> date:
 def _pick_membership_state(
     random: Random, today: date, inactive_index: int, joined: date
 ) -> tuple[State, date, date | None]:
+    """Return (state, date of that state, leaving date). ``inactive_index`` counts from the last active member on."""
     if inactive_index < 0:
         return State.ACTIVE, joined, None
-    if inactive_index < CANDIDATES:
+    if inactive_index < _CANDIDATE_COUNT:
         return State.CANDIDATE, today - timedelta(days=random.randint(3, 40)), None
+
     left_on = date(today.year - 1, random.randint(3, 12), random.randint(1, 28))
-    if inactive_index % 2 and left_on.replace(year=today.year) < today:  # every year has its departures
-        left_on = left_on.replace(year=today.year)
-    elif inactive_index % 2:
-        left_on = left_on.replace(year=today.year - 2)
+    if inactive_index % 2 == 1:  # move every other departure, so that every year has some
+        this_year = left_on.replace(year=today.year)
+        left_on = this_year if this_year < today else left_on.replace(year=today.year - 2)
     return random.choice((State.RESIGNED, State.RESIGNED, State.STRUCK_OFF, State.DISSOLVED)), left_on, left_on
 
 
 def _generate_member(
     random: Random,
     profile: DemoProfile,
-    communes: tuple[tuple[str, str, int], ...],
-    index: int,
-    name: str,
-    form: str,
-    kind: str,
-    count: int,
-    joined: date,
-    state: State,
-    since: date,
-    left_on: date | None,
+    outline: _MemberOutline,
     today: date,
     categories: Mapping[str, int],
     colleges: Mapping[str, int],
 ) -> NewMemberData:
-    # Each commune appears once before weights decide, so that every département is there.
-    if index < len(communes):
-        postcode, city, _weight = communes[index]
-    else:
-        postcode, city, _weight = random.choices(communes, weights=[commune[2] for commune in communes])[0]
-    is_metropole = profile.territory is Territory.METROPOLE
-    domain = normalize(name).replace("’", "").replace("&", "").replace(".", "").replace("'", "")
+    index = outline.index
+    postcode, city = _pick_commune(random, profile, index)
+    domain = normalize(outline.name).replace("’", "").replace("&", "").replace(".", "").replace("'", "")
     host = "-".join(domain.split()) + ".example"
-    contacts = _generate_contacts(random, profile, index, host, count)
+    contacts = _generate_contacts(random, profile, index, host, outline.headcount)
+
+    is_metropole = profile.territory is Territory.METROPOLE
+    is_candidate = outline.state is State.CANDIDATE
     return NewMemberData(
         kind=PartyKind.ORGANISATION,
-        name=name,
-        legal_form=form,
+        name=outline.name,
+        legal_form=outline.legal_form,
         siret=_generate_siret(random) if is_metropole else "",
         ridet="" if is_metropole else f"{random.randint(100_000, 1_599_999):07d}001",
-        ape=random.choice(("6201Z", "6202A", "6209Z", "6311Z", "7112B", "8559A")) if kind == "company" else "",
+        ape=random.choice(_APE_CODES) if outline.category_key == "company" else "",
         email=f"contact@{host}",
         phone=_generate_phone(random, profile),
         website=f"https://www.{host}",
-        street=f"{random.randint(1, 98)}{random.choice(('', '', '', ' bis'))}, "
-        + profile.localize(random.choice(sample_names.STREETS)),
+        street=_generate_street(random, profile),
         locality=f"BP {random.randint(10, 4990)}" if index % 9 == 4 else "",
         postcode=postcode,
         city=city,
         channel=Channel.PAPER if index % 6 == 3 else Channel.EMAIL,
-        headcount=count,
-        headcount_on=date(today.year, 1, 1) if joined < date(today.year, 1, 1) else joined,
-        category_id=categories[kind],
-        college_id=colleges[kind],
-        joined_on=None if state is State.CANDIDATE else joined,
-        left_on=left_on,
-        admitted_by="Conseil d’administration" if state is not State.CANDIDATE else "",
-        state=state,
-        state_since=since,
+        headcount=outline.headcount,
+        headcount_on=max(outline.joined_on, date(today.year, 1, 1)),
+        category_id=categories[outline.category_key],
+        college_id=colleges[outline.category_key],
+        joined_on=None if is_candidate else outline.joined_on,
+        left_on=outline.left_on,
+        admitted_by="" if is_candidate else "Conseil d’administration",
+        state=outline.state,
+        state_since=outline.state_since,
         domains=tuple(random.sample(sample_names.DOMAINS[: profile.domains], k=random.randint(1, 4))),
         contacts=contacts,
-        consents=_build_consents(index, joined),
+        consents=_build_consents(index, outline.joined_on),
     )
+
+
+def _pick_commune(random: Random, profile: DemoProfile, index: int) -> tuple[str, str]:
+    """Return (postcode, city). Each commune appears once before weights decide, so that every département is there."""
+    communes = sample_names.COMMUNES if profile.territory is Territory.METROPOLE else sample_names.CALEDONIAN_COMMUNES
+    if index < len(communes):
+        postcode, city, _weight = communes[index]
+    else:
+        weights = [weight for _postcode, _city, weight in communes]
+        postcode, city, _weight = random.choices(communes, weights=weights)[0]
+    return postcode, city
+
+
+def _generate_street(random: Random, profile: DemoProfile) -> str:
+    number = random.randint(1, 98)
+    suffix = random.choice(("", "", "", " bis"))
+    return f"{number}{suffix}, {profile.localize(random.choice(sample_names.STREETS))}"
 
 
 def _build_consents(index: int, joined: date) -> tuple[NewConsent, ...]:
     """Return a member's consents: recent members allow publication, and a few opted out of the newsletter."""
-    if index % 20 == 11:
+    if _is_recent_member(index):
         return (NewConsent(purpose=Purpose.PUBLICATION, given_on=joined),)
     if index % 30 == 9 or index % 26 == 20:
         return (NewConsent(purpose=Purpose.NEWSLETTER, given_on=joined, withdrawn_on=joined),)
@@ -205,37 +239,36 @@ def _build_consents(index: int, joined: date) -> tuple[NewConsent, ...]:
 
 
 def _generate_contacts(
-    random: Random, profile: DemoProfile, index: int, host: str, count: int
+    random: Random, profile: DemoProfile, index: int, host: str, headcount: int
 ) -> tuple[NewContact, ...]:
-    roles: list[tuple[ContactRoleKind, ...]] = [(ContactRoleKind.REPRESENTATIVE, ContactRoleKind.CONVOCATIONS)]
-    if count > 9:
-        roles.append((ContactRoleKind.ALTERNATE,))
-    if count > 25 or index % 5 == 0:
-        roles.append((ContactRoleKind.INVOICING,))
-    functions = {
-        ContactRoleKind.REPRESENTATIVE: "",
-        ContactRoleKind.ALTERNATE: "Responsable technique",
-        ContactRoleKind.INVOICING: "Comptabilité",
-    }
+    # The roles and the function of each contact. The representative's function is drawn below.
+    positions: list[tuple[tuple[ContactRoleKind, ...], str]] = [
+        ((ContactRoleKind.REPRESENTATIVE, ContactRoleKind.CONVOCATIONS), "")
+    ]
+    if headcount > 9:
+        positions.append(((ContactRoleKind.ALTERNATE,), "Responsable technique"))
+    if headcount > 25 or index % 5 == 0:
+        positions.append(((ContactRoleKind.INVOICING,), "Comptabilité"))
+
     contacts = []
-    used: set[tuple[str, str]] = set()
-    for contact_roles in roles:
+    used_names: set[tuple[str, str]] = set()
+    for roles, function in positions:
         civility, first = random.choice(sample_names.FIRST_NAMES)
         last = profile.localize(random.choice(sample_names.LAST_NAMES))
-        if (first, last) in used:
-            last = next(other for other in sample_names.LAST_NAMES if (first, other) not in used)
-        used.add((first, last))
-        local = normalize(f"{first[0]}.{last}").replace(" ", "").replace("'", "").replace("’", "").replace("-", "")
+        if (first, last) in used_names:
+            last = next(other for other in sample_names.LAST_NAMES if (first, other) not in used_names)
+        used_names.add((first, last))
+
+        mailbox = normalize(f"{first[0]}.{last}").replace(" ", "").replace("'", "").replace("’", "").replace("-", "")
         contacts.append(
             NewContact(
                 civility=civility,
                 first_name=first,
                 last_name=last,
-                email=f"{local}@{host}",
+                email=f"{mailbox}@{host}",
                 phone=_generate_phone(random, profile) if random.random() < 0.5 else "",
-                function=functions[contact_roles[0]]
-                or _inflect_job_title(random.choice(sample_names.JOB_TITLES), civility),
-                roles=contact_roles,
+                function=function or _inflect_job_title(random.choice(sample_names.JOB_TITLES), civility),
+                roles=roles,
             )
         )
     return tuple(contacts)
@@ -266,7 +299,9 @@ def _compute_luhn_digit(digits: str) -> str:
 
 def _inflect_job_title(function: str, civility: str) -> str:
     """Put a job title in the gender of the civility, for example « Gérante » for « Mme »."""
-    forms = {word: pair[civility == "Mme"] for pair in sample_names.GENDERED_FORMS for word in pair}
+    forms = {}
+    for masculine, feminine in sample_names.GENDERED_FORMS:
+        forms[masculine] = forms[feminine] = feminine if civility == "Mme" else masculine
     return " ".join(forms.get(word, word) for word in function.split(" "))
 
 
@@ -278,8 +313,8 @@ def create_demo_categories(app: Application) -> tuple[Mapping[str, int], Mapping
         for position, (key, name) in enumerate(names.items())
     }
     colleges = {
-        key: app.members.save_college(SaveCollege(name=name, position=position))
-        for position, (key, name) in enumerate((("company", "Entreprises"), ("public", "Écoles et collectivités")))
+        key: app.members.save_college(SaveCollege(name=names[key], position=position))
+        for position, key in enumerate(("company", "public"))
     }
     return categories, {**colleges, "honorary": colleges["company"]}
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from datetime import date
 from typing import Any
@@ -17,14 +18,26 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.identifier_validation import are_ibans, are_sirets, check_email, check_iban, check_siret
 from secretariat.core.postcode_lookup import departement_name, list_departements
 from secretariat.core.text_normalization import collapse_spaces, normalize
-from secretariat.features.members.commands import NewConsent
+from secretariat.features.members.commands import LARGEST_HEADCOUNT, NewConsent
 from secretariat.features.members.fields.enum_parsing import CANCELLED
 from secretariat.features.members.models import Consent
 from secretariat.features.members.rules.consents import format_consent_answer
 from secretariat.features.members.rules.members import Purpose
 
-_DAY = re.compile(r"\d\d/\d\d/\d{4}")
-_LINE = re.compile(rf"(.{{1,80}}?) : ([^:]*{_DAY.pattern})(?: : (.*))?")
+_DATE = re.compile(r"\d\d/\d\d/\d{4}")
+# « purpose : answer », then perhaps « : wording ». The answer ends with a date.
+_CONSENT_LINE = re.compile(rf"(.{{1,80}}?) : ([^:]*{_DATE.pattern})(?: : (.*))?")
+_DATE_START = re.compile(r"(?P<first>\d\d?)/(?P<second>\d\d?)/(?=\d)", re.ASCII)
+_WHOLE_NUMBER = re.compile(r"(?P<digits>[\d\s.]+?)(?:,0+)?", re.ASCII)
+_SIRET_LENGTH = 14
+_LAST_MONTH = 12
+_FEW_DATES = 4  # in a column this short, one month-first date is not taken for a typo
+
+CellParser = Callable[[str], Any]
+
+
+class InvalidMemberCellError(UserError):
+    """Raised when a cell does not hold the kind of value that its column should."""
 
 
 def format_consent(consent: Consent | NewConsent) -> str:
@@ -47,9 +60,10 @@ def parse_consent_cell(cell: str) -> tuple[NewConsent, ...]:
     """Parse the consents in a cell written by :func:`format_consent_cells`. Raises ``InvalidMemberCellError``."""
     purposes = {_(choice.label): str(choice) for choice in Purpose}
     purposes[_("Photographs")] = Purpose.IMAGE.value  # its label in older exports
+
     consents = []
     for line in cell.splitlines():
-        if (parts := _LINE.fullmatch(collapse_spaces(line))) is None:
+        if (parts := _CONSENT_LINE.fullmatch(collapse_spaces(line))) is None:
             raise InvalidMemberCellError(N_("“{text}” is not one of the choices."), text=line)
         purpose, answer, wording = parts.groups("")
         consents.append(_parse_consent(purposes.get(purpose, purpose), answer, wording))
@@ -57,13 +71,15 @@ def parse_consent_cell(cell: str) -> tuple[NewConsent, ...]:
 
 
 def _parse_consent(purpose: str, answer: str, wording: str) -> NewConsent:
-    days = _DAY.findall(answer)
+    days = _DATE.findall(answer)
     first_on = _parse_date(days[0])
     last_on = _parse_date(days[-1])
+
     consent = NewConsent(purpose=purpose, given_on=first_on, wording=wording)
     if answer == " – ".join(days):  # older exports give only the dates
         return replace(consent, withdrawn_on=last_on if len(days) > 1 else None)
 
+    # Find the dates and the flag for which an export writes this very answer.
     for withdrawn_on in (None, last_on):
         for is_undated in (False, True):
             if answer == format_consent_answer(first_on, withdrawn_on, is_undated):
@@ -73,21 +89,10 @@ def _parse_consent(purpose: str, answer: str, wording: str) -> NewConsent:
 
 def _parse_date(text: str) -> date:
     try:
-        return date(*map(int, reversed(text.split("/"))))
+        day, month, year = text.split("/")
+        return date(int(year), int(month), int(day))
     except ValueError:
         raise InvalidMemberCellError(N_("“{text}” is not one of the choices."), text=text) from None
-
-
-_LARGEST_HEADCOUNT = 10_000_000
-_MONTH_FIRST = re.compile(r"(\d\d?)/(\d\d?)/(?=\d)", re.ASCII)
-_SIRET_LENGTH = 14
-_COUNT = re.compile(r"([\d\s.]+?)(?:,0+)?", re.ASCII)
-
-CellParser = Callable[[str], Any]
-
-
-class InvalidMemberCellError(UserError):
-    """Raised when a cell does not hold the kind of value that its column should."""
 
 
 def parse_column(
@@ -97,8 +102,10 @@ def parse_column(
 
     ``cache``, if given, stores parsed values by cell text.
     """
-    if (are_clean := CLEAN_COLUMN_CHECKS.get(parse)) is not None and are_clean(cells):
+    are_clean = CLEAN_COLUMN_CHECKS.get(parse)
+    if are_clean is not None and are_clean(cells):
         return list(cells)
+
     if cache is not None:
         for cell in set(cells).difference(cache):
             try:
@@ -106,15 +113,17 @@ def parse_column(
             except UserError:
                 invalid_indexes.update(index for index, other in enumerate(cells) if other == cell)
         return list(map(cache.get, cells))
-    try:
+
+    with suppress(UserError):
         return [parse(cell) if cell else None for cell in cells]
-    except UserError:
-        values = []  # parse again one by one to locate the invalid cells
-    for cell in cells:
+
+    # Some cell is invalid: parse again, one by one, to locate them all.
+    values = []
+    for index, cell in enumerate(cells):
         try:
             values.append(parse(cell) if cell else None)
         except UserError:
-            invalid_indexes.add(len(values))
+            invalid_indexes.add(index)
             values.append(None)
     return values
 
@@ -132,21 +141,27 @@ def parse_multiline(cell: str) -> str:
 
 def parse_name_list(cell: str) -> tuple[str, ...]:
     """Split a cell into distinct names, one per line, since a name may contain any punctuation."""
-    return tuple(dict.fromkeys(filter(None, map(collapse_spaces, cell.splitlines()))))
+    names = (collapse_spaces(line) for line in cell.splitlines())
+    return tuple(dict.fromkeys(name for name in names if name))
 
 
 def parse_domain_list(cell: str) -> tuple[str, ...]:
     """Split a cell into distinct names of domains of competence."""
     # Our exports end with « ; » where a name itself holds a comma.
-    parts = re.split(r";|:::|\n|\|" if ";" in cell or ":::" in cell else r",|\n|\|", cell)
-    return tuple(dict.fromkeys(name for part in parts if (name := collapse_spaces(part).lstrip("* "))))
+    separators = r";|:::|\n|\|" if ";" in cell or ":::" in cell else r",|\n|\|"
+    names = (collapse_spaces(part).lstrip("* ") for part in re.split(separators, cell))
+    return tuple(dict.fromkeys(name for name in names if name))
 
 
 def parse_headcount(cell: str) -> int | None:
-    """Parse a whole number of jobs, ignoring thousands separators; reject decimals and huge values."""
-    match = _COUNT.fullmatch(cell)
-    digits = re.sub(r"[\s.]", "", match[1]) if match else ""
-    if not digits or int(digits) > _LARGEST_HEADCOUNT or re.fullmatch(r"\d+\.\d{1,2}", cell.strip()):
+    """Parse a whole number of jobs, ignoring thousands separators.
+
+    Raises ``InvalidMemberCellError`` for text, decimals and huge values.
+    """
+    match = _WHOLE_NUMBER.fullmatch(cell)
+    digits = re.sub(r"[\s.]", "", match["digits"]) if match else ""
+    has_decimal_point = "." in cell and re.fullmatch(r"\d+\.\d{1,2}", cell.strip()) is not None
+    if not digits or int(digits) > LARGEST_HEADCOUNT or has_decimal_point:
         raise InvalidMemberCellError(N_("“{text}” is not a headcount. Enter a whole number."), text=cell)
     return int(digits)
 
@@ -169,7 +184,10 @@ def build_choice_parser(find: Callable[[str], Any]) -> CellParser:
 
 
 def parse_member_number(cell: str) -> str:
-    """Parse a member number. One as long as a SIRET is rejected, so that numbering does not continue from it."""
+    """Parse a member number.
+
+    Raises ``InvalidMemberCellError`` for one as long as a SIRET, so that numbering does not continue from it.
+    """
     if sum(map(str.isdecimal, cell)) >= _SIRET_LENGTH:
         raise InvalidMemberCellError(
             N_("“{text}” is too long for a member number. Check the contents of this column."), text=cell
@@ -187,25 +205,32 @@ def has_month_first(cells: Iterable[str]) -> bool:
     The first unambiguous date decides, unless the others show that it was a typo. A single one among many ambiguous
     dates also counts as a typo.
     """
-    count = 0
-    votes = list[int]()
-    for match in filter(None, map(_MONTH_FIRST.match, cells)):
-        count += 1
-        if (int(match[1]) > 12) != (is_month_first := int(match[2]) > 12):
-            if not (votes or is_month_first):
+    date_count = 0
+    month_first_count = 0
+    day_first_count = 0
+    for match in filter(None, map(_DATE_START.match, cells)):
+        date_count += 1
+        starts_with_day = int(match["first"]) > _LAST_MONTH
+        continues_with_day = int(match["second"]) > _LAST_MONTH
+        if continues_with_day and not starts_with_day:
+            month_first_count += 1
+        elif starts_with_day and not continues_with_day:
+            if month_first_count == 0:
                 return False
-            votes.append(1 if is_month_first else -1)
-    return sum(votes) > 0 and (len(votes) > 1 or count <= 4)
+            day_first_count += 1
+
+    return month_first_count > day_first_count and (month_first_count > 1 or date_count <= _FEW_DATES)
 
 
 def swap_month_and_day(cell: str) -> str:
     """Rewrite a month-first date as day-first: 12/31/2026 becomes 31/12/2026."""
-    return _MONTH_FIRST.sub(r"\2/\1/", cell)
+    return _DATE_START.sub(r"\g<second>/\g<first>/", cell)
 
 
 def parse_website(cell: str) -> str:
-    """Return the cell's first word as a web address, rejecting it if it has no dot."""
-    if "." not in (address := cell.split()[0]):
+    """Return the cell's first word as a web address. Raises ``InvalidMemberCellError`` if it has no dot."""
+    address = cell.split()[0]
+    if "." not in address:
         raise InvalidMemberCellError(N_("“{text}” is not a website address."), text=cell)
     return address
 
@@ -213,15 +238,18 @@ def parse_website(cell: str) -> str:
 def parse_departement(cell: str) -> str:
     """Return the code for « 16 », « Charente » or « Charente (16) ». Other text, such as a province, is kept."""
     typed = collapse_spaces(cell)
-    match = re.search(r"\((\w{2,3})\)$", typed)
-    code = (match[1] if match else typed).upper()
-    code = code.zfill(2) if code.isdecimal() else code
+    match = re.search(r"\((?P<code>\w{2,3})\)$", typed)
+    code = (match["code"] if match else typed).upper()
+    if code.isdecimal():
+        code = code.zfill(2)
     if code in list_departements():
         return code
-    named = normalize(typed)
-    return next(
-        (candidate for candidate in list_departements() if normalize(departement_name(candidate)) == named), typed
-    )
+
+    name = normalize(typed)
+    for candidate in list_departements():
+        if normalize(departement_name(candidate)) == name:
+            return candidate
+    return typed
 
 
 def parse_cancelled_status(cell: str) -> str:

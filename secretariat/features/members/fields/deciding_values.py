@@ -25,11 +25,14 @@ _NO = NO_WORDS | {"☐"}
 UNSUBSCRIBED = _split("desabonne, desabonnee, desabonne e, unsubscribed, opt out, opted out, blacklisted, blocklisted")
 REFUSAL = UNSUBSCRIBED | _split("desinscrit, desinscrite, desinscrit e, refus, refuse, stop, non abonne, non inscrit")
 CONSENT = _split("abonne, abonnee, abonne e, inscrit, inscrite, inscrit e, accepte, subscribed, opt in, opted in")
-_SEND = N_("Send the newsletter")
-_DO_NOT_SEND = N_("Do not send the newsletter")
+_ALLOWED = _split("accepte, acceptee, accord, accorde, autorise, autorisee, j accepte, j autorise, signe, signee")
+_NOT_ALLOWED = _split("refus, refuse, refusee, je refuse, je n autorise pas, je n accepte pas, non autorise, interdit")
 _DEATH = _split("decede, decedee, decede e, dcd, deceased, †")
 _LIFE = _split("vivant, vivante")
 _KNOWN = _YES | _NO | REFUSAL | CONSENT | _DEATH | _LIFE
+
+_SEND = N_("Send the newsletter")
+_DO_NOT_SEND = N_("Do not send the newsletter")
 _RECORD_NOTHING = ValueChoice(NOTHING, N_("Record nothing"))
 
 NEWSLETTER_CHOICES = (
@@ -47,8 +50,6 @@ NO_EMAIL_CHOICES = (
     ValueChoice(ACCEPTS, N_("Write by e-mail"), _NO),
     _RECORD_NOTHING,
 )
-_ALLOWED = _split("accepte, acceptee, accord, accorde, autorise, autorisee, j accepte, j autorise, signe, signee")
-_NOT_ALLOWED = _split("refus, refuse, refusee, je refuse, je n autorise pas, je n accepte pas, non autorise, interdit")
 IMAGE_CHOICES = (
     ValueChoice(REFUSES, N_("Photos refused"), _NO | _NOT_ALLOWED),
     ValueChoice(ACCEPTS, N_("Photos allowed"), _YES | _ALLOWED),

@@ -20,6 +20,8 @@ from secretariat.features.members.rules.members import (
     State,
 )
 
+Choice = TypeVar("Choice")
+
 _OWING = re.compile(r"impaye|\b(?:non|pas|pas encore) (?:paye|regle|a jour)|relanc|retard|\ba (?:payer|regler)")
 _STATE_PATTERNS = (
     (re.compile(r"\bdecede"), State.DECEASED),
@@ -30,20 +32,32 @@ _STATE_PATTERNS = (
     (re.compile(r"^candidat"), State.CANDIDATE),
     (re.compile(r"^prospect"), State.PROSPECT),
 )
-_ENDED_ON = re.compile(r"(?:decede|radie|exclu|demissionnaire|parti)\S{0,3}(?: le)?")
-_GONE = re.compile(r"decede|radie|exclue?\b|demission")
+_LEAVING_DATE_HEADER = re.compile(r"(?:decede|radie|exclu|demissionnaire|parti)\S{0,3}(?: le)?")
+_DEPARTURE = re.compile(r"decede|radie|exclue?\b|demission")
 _FORMER_MEMBERS = re.compile(r"(?:ancien(?:ne)?s?|ex)[ -](?:membre|adherent)e?s?")
 _CATEGORY_WORDS = frozenset(("categorie", "category", "groupe", "groupes", "qualite", "statut", "type"))
 STATUS_HEADERS = ("statut", "etat", "situation", "actif")
 """Normalized headers of columns whose cells may, among other things, mark a member as having left."""
 
-W = TypeVar("W")
 _MEMBER_PREFIX = re.compile(r"(?:membre|adh[ée]rente?)\s+", re.IGNORECASE)
-_FILE_PREFIX = re.compile(r"(?:dossier|inscription|adh[ée]sion|demande)\s+", re.IGNORECASE)
+_APPLICATION_PREFIX = re.compile(r"(?:dossier|inscription|adh[ée]sion|demande)\s+", re.IGNORECASE)
 _WITHDRAWN = re.compile(r"\b(?:annul|refus|rejet|abandon|resili|desist|cancel|declined|rejected|liste d.attente)")
 _DUES_STATUSES = frozenset(
-    ("a payer", "a regler", "en retard", "exempte", "non appele", "partiel", "cotisation non demandee", "pas paye")
-) | {"a renouveler", "saison prochaine", "cheques remis", "rien a payer"}
+    (
+        "a payer",
+        "a regler",
+        "a renouveler",
+        "cheques remis",
+        "cotisation non demandee",
+        "en retard",
+        "exempte",
+        "non appele",
+        "partiel",
+        "pas paye",
+        "rien a payer",
+        "saison prochaine",
+    )
+)
 _KINDS_OF_MEMBERS = frozenset(
     (
         "associe",
@@ -189,38 +203,43 @@ _COUNTRIES = {
 def parse_member_state(text: str) -> State | None:
     """Parse a membership state such as « Actif », « Ancien adhérent » or « Membre radié »; None if unknown."""
     label = text.partition(" - ")[0]
-    if _FILE_PREFIX.match(label) and not normalize(label).endswith("en cours"):  # not accepted yet
-        label = _FILE_PREFIX.sub("", label)
-    return _parse_choice(label, STATE_LABELS, _STATES) or _parse_choice(
-        _MEMBER_PREFIX.sub("", label), STATE_LABELS, _STATES
-    )
+    # « Dossier en cours » keeps its prefix: it is not accepted yet, whereas « En cours » means active.
+    if _APPLICATION_PREFIX.match(label) and not normalize(label).endswith("en cours"):
+        label = _APPLICATION_PREFIX.sub("", label)
+
+    if state := _parse_choice(label, STATE_LABELS, _STATES):
+        return state
+    return _parse_choice(_MEMBER_PREFIX.sub("", label), STATE_LABELS, _STATES)
 
 
 def is_member_category(text: str) -> bool:
     """Return whether a text is a member category, such as « Membre bienfaiteur », rather than a state."""
-    return (
-        bool(_MEMBER_PREFIX.match(text) or _KINDS_OF_MEMBERS.intersection(split_words(text)))
-        and parse_member_state(text) is None
-    )
+    has_category_word = bool(_MEMBER_PREFIX.match(text) or _KINDS_OF_MEMBERS.intersection(split_words(text)))
+    return has_category_word and parse_member_state(text) is None
 
 
 def are_member_categories(cells: Sequence[str]) -> bool:
     """Return whether the cells are member categories (« Bienfaiteur », « Étudiant ») rather than states."""
-    count = sum(map(is_member_category, cells))
-    return count > 0 and (count + sum(parse_member_state(cell) is State.ACTIVE for cell in cells)) * 2 >= len(cells)
+    category_count = sum(map(is_member_category, cells))
+    if category_count == 0:
+        return False
+
+    # « Membre actif » reads as a state, but here it is one of the categories.
+    active_count = sum(parse_member_state(cell) is State.ACTIVE for cell in cells)
+    return (category_count + active_count) * 2 >= len(cells)
 
 
 def are_member_states(cells: Sequence[str]) -> bool:
     """Return whether the cells are states; « Radié » among unknown words is enough."""
-    renews = any(normalize(cell).startswith("nouve") for cell in cells)  # then « Ancien » is still a member
-    return any(map(parse_member_state, cells)) and not renews and not any(map(is_member_category, cells))
+    has_new_members = any(normalize(cell).startswith("nouve") for cell in cells)  # then « Ancien » is still a member
+    return any(map(parse_member_state, cells)) and not has_new_members and not any(map(is_member_category, cells))
 
 
 def has_withdrawals(cells: Sequence[str]) -> bool:
     """Return whether a column without categories says of somebody « annulé », « refusé » or « radié »."""
     texts = set(map(normalize, cells))
-    is_said = any(_WITHDRAWN.search(text) or _GONE.match(text) for text in texts)
-    return is_said and not any(map(is_member_category, texts))
+    has_withdrawal = any(_WITHDRAWN.search(text) or _DEPARTURE.match(text) for text in texts)
+    return has_withdrawal and not any(map(is_member_category, texts))
 
 
 def are_dues_statuses(cells: Sequence[str]) -> bool:
@@ -268,8 +287,10 @@ def infer_state_from_cell(title: str, cell: str) -> State | None:
     if value in NO_WORDS:
         return State.RESIGNED if header == "actif" else None
     if header in STATUS_HEADERS:  # here « Ancien » may mean a renewal, and « Inactif » unemployed
-        return infer_state_from_remark(cell) if _GONE.match(value) else None
-    return infer_state_from_remark(title) if value and _ENDED_ON.fullmatch(header) else None
+        return infer_state_from_remark(cell) if _DEPARTURE.match(value) else None
+    if value and _LEAVING_DATE_HEADER.fullmatch(header):
+        return infer_state_from_remark(title)
+    return None
 
 
 def find_former_categories(title: str, cells: Iterable[str]) -> dict[str, State]:
@@ -278,10 +299,12 @@ def find_former_categories(title: str, cells: Iterable[str]) -> dict[str, State]
         return {}
 
     texts = {cell: normalize(cell) for cell in set(cells)}
-    renews = any(text.startswith("nouve") for text in texts.values())  # then « Ancien membre » is still a member
+    has_new_members = any(
+        text.startswith("nouve") for text in texts.values()
+    )  # then « Ancien membre » is still a member
     states = {}
     for cell, text in texts.items():
-        if _GONE.match(text) or (_FORMER_MEMBERS.fullmatch(text) and not renews):
+        if _DEPARTURE.match(text) or (_FORMER_MEMBERS.fullmatch(text) and not has_new_members):
             states[cell] = infer_state_from_remark(cell) or State.RESIGNED
     return states
 
@@ -300,7 +323,8 @@ def is_country(cell: str) -> bool:
 
 
 @document_language()
-def _parse_choice(text: str, labels: Mapping[W, str], synonyms: Mapping[str, W]) -> W | None:
+def _parse_choice(text: str, labels: Mapping[Choice, str], synonyms: Mapping[str, Choice]) -> Choice | None:
+    """Return the choice whose English label, French label, stored value or synonym is the text, or None."""
     typed = normalize(text)
     for choice, label in labels.items():
         if typed in (_normalize_cached(label), normalize(_(label))) or typed == str(choice):

@@ -67,49 +67,66 @@ def load_existing_members(session: Session, party_ids: Collection[int] | None, o
     if party_ids is not None and not party_ids:
         return {}
     members = {row.party_id: row for row in _iter_members(session, party_ids)}
-    ids = list(members)
-    if not ids:
+    if not members:
         return {}
-    parents = {member.parent_id for member in members.values() if member.parent_id}
-    names = {row.id: row.name for row in _execute_for_ids(session, select(Party.id, Party.name), Party.id, parents)}
+
+    _attach_parent_names(session, members)
+    _attach_headcounts(session, members)
+    _attach_domains(session, members)
+    _attach_addresses(session, members)
+    _attach_contacts(session, members, on)
+    return members
+
+
+def _attach_parent_names(session: Session, members: dict[int, ExistingMember]) -> None:
+    parent_ids = {member.parent_id for member in members.values() if member.parent_id}
+    names = {row.id: row.name for row in _execute_for_ids(session, select(Party.id, Party.name), Party.id, parent_ids)}
     for member in members.values():
         if member.parent_id:
             member.values["parent"] = names.get(member.parent_id, "")
-    headcounts = select(Headcount.party_id, Headcount.counted_on, Headcount.count)
-    for row in _execute_for_ids(session, headcounts, Headcount.party_id, ids):
+
+
+def _attach_headcounts(session: Session, members: dict[int, ExistingMember]) -> None:
+    query = select(Headcount.party_id, Headcount.counted_on, Headcount.count)
+    for row in _execute_for_ids(session, query, Headcount.party_id, list(members)):
         if row.party_id in members:
             members[row.party_id].headcounts[row.counted_on] = row.count
+
     for member in members.values():
         if member.headcounts:
             latest = max(member.headcounts)
             member.values["headcount"] = member.headcounts[latest]
             member.values["headcount_on"] = latest
-    tags: dict[int, list[str]] = defaultdict(list)
+
+
+def _attach_domains(session: Session, members: dict[int, ExistingMember]) -> None:
     query = (
         select(PartyDomain.party_id, CompetenceDomain.name)
         .join(CompetenceDomain, CompetenceDomain.id == PartyDomain.domain_id)
         .order_by(CompetenceDomain.folded_name)
     )
-    for row in _execute_for_ids(session, query, PartyDomain.party_id, ids):
-        tags[row.party_id].append(row.name)
+    domains: dict[int, list[str]] = defaultdict(list)
+    for row in _execute_for_ids(session, query, PartyDomain.party_id, list(members)):
+        domains[row.party_id].append(row.name)
+
     for party_id, member in members.items():
-        member.values["domains"] = tuple(tags.get(party_id, ()))
-    for row in _execute_for_ids(session, select(PartyAddress), PartyAddress.party_id, ids):
-        address = row[0]
+        member.values["domains"] = tuple(domains.get(party_id, ()))
+
+
+def _attach_addresses(session: Session, members: dict[int, ExistingMember]) -> None:
+    for (address,) in _execute_for_ids(session, select(PartyAddress), PartyAddress.party_id, list(members)):
         if address.party_id in members:
             values = members[address.party_id].values
             values.update({f"{address.kind.value}.{name}": getattr(address, name) for name in ADDRESS_FACTS})
-    _attach_contacts(session, members, on)
-    return members
 
 
 def _iter_members(session: Session, party_ids: Collection[int] | None) -> Iterable[ExistingMember]:
     columns = [getattr(Party, name) for name in PARTY_FIELDS]
-    of_membership = [getattr(Membership, name) for name in MEMBERSHIP_FIELDS]
+    membership_columns = [getattr(Membership, name) for name in MEMBERSHIP_FIELDS]
     query: Any = (
         select_current_memberships(
             *columns,
-            *of_membership,
+            *membership_columns,
             Party.id.label("party_id"),
             Party.version.label("party_version"),
             Party.parent_id,
@@ -123,16 +140,20 @@ def _iter_members(session: Session, party_ids: Collection[int] | None) -> Iterab
         .join(College, College.id == Membership.college_id, isouter=True)
         .order_by(Party.sort_key, Party.id)
     )
+
     wanted = None if party_ids is None else set(party_ids)
-    rows: Iterable[Any] = (
-        session.execute(query) if wanted is None else _execute_for_ids(session, query, Party.id, wanted)
-    )
+    rows: Iterable[Any]
+    if wanted is None:
+        rows = session.execute(query)
+    else:
+        rows = _execute_for_ids(session, query, Party.id, wanted)
+
     names = (*PARTY_FIELDS, *MEMBERSHIP_FIELDS)
-    former = load_former_names(session)
+    former_names = load_former_names(session)
     for row in rows:
         if wanted is not None and row.party_id not in wanted:
             continue
-        values = dict(zip(names, row, strict=False))
+        values = dict(zip(names, row, strict=False))  # these are the first columns of the row
         values["category"] = row.category
         values["college"] = row.college or ""
         yield ExistingMember(
@@ -142,7 +163,7 @@ def _iter_members(session: Session, party_ids: Collection[int] | None) -> Iterab
             values=values,
             parent_id=row.parent_id,
             is_departement_manual=row.is_departement_manual,
-            former_names=former.get(row.party_id, ()),
+            former_names=former_names.get(row.party_id, ()),
         )
 
 
@@ -166,16 +187,19 @@ def format_field_value(key: str, value: Any) -> str:
         return ""
     if isinstance(value, date):
         return locale_formatting.format_short_date(value)
+
     if isinstance(value, State):
         return _(STATE_LABELS[value])
     if isinstance(value, Channel):
         return _(CHANNEL_LABELS[value])
     if isinstance(value, PartyKind):
         return _(PARTY_KIND_LABELS[value])
+
     if isinstance(value, (int, Decimal)):
         return locale_formatting.format_number(value)
     if isinstance(value, dict):
         return locale_formatting.format_list([f"{title} : {text}" for title, text in value.items()])
+
     if key == "consents":
         return ", ".join(map(format_consent, value))
     if isinstance(value, tuple):
