@@ -15,7 +15,7 @@ from secretariat.core.progress import Progress
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues.models import Due, Enrolment, EnrolmentActivity
 from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
-from secretariat.features.dues.queries.enrolments import load_due_states
+from secretariat.features.dues.queries.enrolments import DueState, load_due_states
 from secretariat.features.dues.queries.joining_dates import may_have_joined_earlier
 from secretariat.features.dues.queries.rates import load_period
 from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan, PlannedDue, SeasonTerms
@@ -70,7 +70,8 @@ def enrol(
     by_id = dict(zip(insert_dues(unit, terms, new_dues, progress), new_dues, strict=True))
     for due in plan.dues:
         if due.due_id is not None:
-            by_id[due.due_id] = _join_household_due(unit, terms, due.due_id, due, is_announced=is_announced)
+            state = load_due_states(unit.session, terms.today, Due.id == due.due_id)[due.due_id]
+            by_id[due.due_id] = _join_household_due(unit, terms, state, due, is_announced=is_announced)
 
     members = [member for due in (*by_id.values(), *plan.free) for member in due.enrollees]
     if terms.origin is DuesOrigin.AUTOMATIC:
@@ -87,15 +88,14 @@ def enrol(
 
 
 def _join_household_due(
-    unit: WriteUnit, terms: SeasonTerms, due_id: int, due: PlannedDue, *, is_announced: bool
+    unit: WriteUnit, terms: SeasonTerms, state: DueState, due: PlannedDue, *, is_announced: bool
 ) -> PlannedDue:
     """Add planned enrollees to their household's existing due, and return the plan with which to enrol them."""
-    state = load_due_states(unit.session, terms.today, Due.id == due_id)[due_id]
     unit.touch(state.due)
     if not is_announced:
         return replace(due, enrollees=tuple(replace(member, activities={}) for member in due.enrollees))
 
-    add_shares(unit, due_id, due.shares)
+    add_shares(unit, state.due.id, due.shares)
     set_holder(unit, state.due, due.holder)
     change_price(unit, state, due.owed, terms.renewed_on or terms.called_on)
     return due

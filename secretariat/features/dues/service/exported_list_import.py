@@ -27,11 +27,14 @@ class ExportedListImporter(DuesPaymentImporter):
 
     def __init__(self, session: Session, source: ListedDuesSource) -> None:
         super().__init__(session, source)
-        self._season_column, self._enrolled_column = map(self._headers.index, get_season_headers())
+        season_header, enrolled_header = get_season_headers()
+        self._season_column = self._headers.index(season_header)
+        self._enrolled_column = self._headers.index(enrolled_header)
 
     def _is_of_season(self, line: ListedMember) -> bool:
-        """Return whether a line is about the import's season, as one that was added by hand is taken to be."""
-        return line.cells[self._season_column][:4] in ("", str(self._period.year))
+        """Return whether a line is about the import's season. One without a season, added by hand, is taken to be."""
+        starting_year = line.cells[self._season_column][:4]
+        return starting_year in ("", str(self._period.year))
 
     def _is_unenrolled(self, line: ListedMember) -> bool:
         has_payment = any(line.cells[index] for index in self.columns)
@@ -55,8 +58,8 @@ class ExportedDuesImporter(ExportedListImporter):
 
     def __init__(self, session: Session, source: ListedDuesSource) -> None:
         super().__init__(session, source)
-        self._money_columns = tuple(map(self._headers.index, get_dues_headers()))
-        self._paid_column, self._settled_column = self._money_columns[1:]
+        self._money_columns = tuple(self._headers.index(header) for header in get_dues_headers())
+        _asked_column, self._paid_column, self._settled_column = self._money_columns
         self._settled_amounts: dict[int, Decimal] = {}  # by reference
 
     @property
@@ -99,7 +102,7 @@ class ExportedDuesImporter(ExportedListImporter):
         elif self._period.year not in self._years:
             note = _("The dues are not imported. Enter the rates in “Dues”, then import this list again.")
         elif line.ref > 0 and not (self._was_imported and line.imported_hashes):
-            # The file that wrote the list knows better, with its taxes, refunds and later corrections.
+            # The database that exported the list has the exact figures, with taxes, refunds and later corrections.
             note = _("The amounts of this list are not imported for the members who are already recorded.")
         else:
             return True
@@ -110,8 +113,11 @@ class ExportedDuesImporter(ExportedListImporter):
 
     def _itemise(self, lines: Iterable[ListedMember], written: dict[int, list[Decimal]]) -> dict[int, list[Decimal]]:
         # One line holds the whole of a household's due, so the others add nothing to it.
-        sharers = {ref: [ZERO] for line in lines if line.ref in written for ref in line.rate_sharers}
-        return {ref: amounts for ref, amounts in sharers.items() if ref in self._stated_refs} | written
+        amounts = {}
+        for line in lines:
+            if line.ref in written:
+                amounts.update({ref: [ZERO] for ref in line.rate_sharers if ref in self._stated_refs})
+        return amounts | written
 
     def _parse_payments(self, member: ListedMember) -> Iterator[ParsedDuesEntry]:
         amount = self._columns.read_amount(member.cells[self._paid_column])

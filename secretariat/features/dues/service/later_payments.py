@@ -146,17 +146,18 @@ class _Resplit:
         other_debts = self._load_other_debts()
         debts = [*self._load_dues(), *other_debts]
         former = {debt.id: self._paid[debt.id] for debt in debts if debt.id in self._paid}
-        kept = [split for split in self._splits if split.receivable_id not in former]
-        amount = self._payment.amount - sum((split.amount for split in kept), ZERO)
+        unchanged_splits = [split for split in self._splits if split.receivable_id not in former]
+        amount = self._payment.amount - sum((split.amount for split in unchanged_splits), ZERO)
 
         parts = self._split(amount, [debt for debt in debts if debt.balance > 0])
         if parts == former:
             return False
+
         self.has_reopened_other_debt = any(parts.get(debt.id, ZERO) < former.get(debt.id, ZERO) for debt in other_debts)
 
         enrolment = PayerEnrolment(self._unit, self._payment.paid_on)
         splits = [SplitDraft(part, debt_id) for debt_id, part in enrolment.create_dues(parts).items()]
-        self._save([*kept, *splits, SplitDraft(amount - sum(parts.values(), ZERO))])
+        self._save([*unchanged_splits, *splits, SplitDraft(amount - sum(parts.values(), ZERO))])
         enrolment.link_payments([self._payment.id])
         return True
 
@@ -169,6 +170,7 @@ class _Resplit:
         debts = [debt for debt in debts if debt.is_stored or debt.id in first_ids]
         split = split_payment(amount, debts, first_ids=first_ids)
 
+        # Avoid the parts that held cheques cover, unless that leaves more unused of a payment booked on its day.
         uncovered = apply_allocations(debts, {debt.id: debt.held for debt in debts})
         around_cheques = split_payment(amount, uncovered, first_ids=list(split.parts)[:1])
         if around_cheques.rest == split.rest or payment.booked_on != payment.paid_on:
@@ -214,7 +216,7 @@ class _Resplit:
         return [replace(due.charge, paid=advance) for due in expected]
 
     def _load_other_debts(self) -> list[Charge]:
-        """Load the member's places and sales of the time, less what all other payments pay: those do not give way."""
+        """Load the member's places and sales at the payment's date, less what all other payments pay on them."""
         payment = self._payment
         if not payment.is_split_automatic or payment.cancelled_on is not None:
             return []

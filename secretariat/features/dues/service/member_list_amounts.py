@@ -40,7 +40,8 @@ class ListedAmounts:
         sums = [self._compute_price(line, line.cells) if reader.has_prices(line.cells) else None for line in lines]
         totals = [reader.read_total(line.cells) for line in lines]
         for line, total, summed in zip(lines, totals, sums, strict=True):
-            if (amount := summed if total is None else total) is not None:
+            amount = summed if total is None else total
+            if amount is not None:
                 self.by_position[line.position] = amount
 
         # One amount on the lines of a household is that of its rate.
@@ -48,7 +49,9 @@ class ListedAmounts:
         is_separate = len(distinct) > 1 or (len(reader.price_columns) > 1 and None not in sums)
         if is_separate:
             self.separate_refs.update(line.ref for line in lines)
-        if len(lines) == 1 or any(line.couple or (len(line.rate_sharers) > 1 and not is_separate) for line in lines):
+
+        has_shared_rate = not is_separate and any(len(line.rate_sharers) > 1 for line in lines)
+        if len(lines) == 1 or has_shared_rate or any(line.couple for line in lines):
             return
 
         if reader.find(ColumnRole.AMOUNT_DUE):
@@ -70,10 +73,11 @@ class ListedAmounts:
             return self._reader.deduct(cells, self._reader.add_prices(cells, ZERO, {}))
 
         member = due.members[due.refs.index(line.ref)]
-        (plain,) = remove_discounts([member])
+        (undiscounted,) = remove_discounts([member])
         rate = ZERO
         if member is due.members[0]:
-            rate = compute_price(season.prices, None, [replace(plain, activities={})])
+            rate = compute_price(season.prices, None, [replace(undiscounted, activities={})])
+
         activities: dict[int, Decimal] = defaultdict(Decimal)
         for column, name in line.activity_columns:
             activities[column] += member.activities.get(season.activity_ids.get(name, 0), ZERO)
@@ -81,6 +85,6 @@ class ListedAmounts:
 
         # The club's own rules say which prices a discount leaves alone.
         has_one_discount = line.has_discount and not self._reader.find(ColumnRole.DEDUCTION)
-        if has_one_discount and price == compute_price(season.prices, None, [plain]):
+        if has_one_discount and price == compute_price(season.prices, None, [undiscounted]):
             return compute_price(season.prices, None, [member])
         return self._reader.deduct(cells, price)

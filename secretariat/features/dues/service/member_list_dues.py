@@ -69,7 +69,7 @@ class ListedDue:
         return is_one_due and not self.has_known_edit and self.listed_price is None
 
 
-def _takes_the_same(member: Enrollee, before: Enrollee) -> bool:
+def _is_same_but_for_household(member: Enrollee, before: Enrollee) -> bool:
     return replace(member, household_id=before.household_id) == before
 
 
@@ -81,7 +81,7 @@ def compute_price(prices: SeasonPrices, state: DueState | None, members: Sequenc
 
 
 class ListedSeason:
-    """Lay the lines of a list over the records and the enrolments of a season; ``dues`` is the result, by reference."""
+    """Apply the lines of a list to a season's records and enrolments; ``dues`` is the result, by reference."""
 
     def __init__(
         self, session: Session, terms: SeasonTerms, lines: Mapping[int, ListedMember], new_prices: NewPrices
@@ -92,21 +92,21 @@ class ListedSeason:
         self._find_category = build_category_finder(session)
         self._new_rate_ids: dict[str, int] = {}
         self.activity_ids = {name: id_ for id_, name in load_activity_names(session).items()}
-        for rate in new_prices.rates:
-            self._assume_rate(rate)
-        for number, activity in enumerate(new_prices.activities, start=1):
-            self.prices.activities[self.activity_ids.setdefault(activity.name, -number)] = activity.amount or ZERO
+        self._assume_prices(new_prices)
+
         due_ids = select(Enrolment.due_id).where(Enrolment.year == terms.year)
         states = load_due_states(session, terms.today, Due.id.in_(due_ids.correlate(None))).values()
         self._states = {member.party_id: state for state in states for member in state.enrollees}
         without_due = load_enrollees(session, terms.today, Enrolment.year == terms.year, Enrolment.due_id.is_(None))
         self.enrolled = {member.party_id: member for member in without_due.values()}
         self.enrolled |= {member.party_id: member for state in states for member in state.enrollees}
+
         plan = plan_enrolments(session, terms)
         to_enrol = [member for due in (*plan.dues, *plan.free) for member in due.enrollees]
         members = {member.party_id: member for member in (*to_enrol, *plan.unpriced)} | self.enrolled
         self.dues: dict[int, ListedDue] = {}
         self._group(members | self._build_joiners(members))
+
         for due in self.list_dues(lines):
             if due.states:
                 # A list adds to an existing due only those whom it names.
@@ -123,6 +123,14 @@ class ListedSeason:
         """Return the ids that the new rates have got, by their negative ones."""
         find_category = build_category_finder(session)
         return {rate_id: find_category(name)[0] for name, rate_id in self._new_rate_ids.items()}
+
+    def _assume_prices(self, new_prices: NewPrices) -> None:
+        """Add to ``prices`` the rates and activities that the import will create, under provisional ids."""
+        for rate in new_prices.rates:
+            self._assume_rate(rate)
+        for number, activity in enumerate(new_prices.activities, start=1):
+            activity_id = self.activity_ids.setdefault(activity.name, -number)
+            self.prices.activities[activity_id] = activity.amount or ZERO
 
     def _assume_rate(self, rate: RateAnswer) -> int:
         rate_id = self._new_rate_ids.setdefault(rate.name, -1 - len(self._new_rate_ids))
@@ -176,25 +184,31 @@ class ListedSeason:
                 member = self._apply_line(member, line)
             if ref in household_ids and member.category_id in self.prices.household_rate_ids:
                 member = replace(member, household_id=household_ids[ref])
+
             state = self._states.get(ref)
             key = self.prices.get_sharing_key(member)
             if state is not None and key == self.prices.get_sharing_key(before):
                 key = self.prices.get_sharing_key(state.enrollees[0])
+
             due = by_key.setdefault(key, ListedDue())
             due.members.append(member)
             if member != before or (line is not None and ref not in self.enrolled):
                 due.is_edited = True
-                due.has_known_edit |= ref > 0 and (ref not in self.enrolled or not _takes_the_same(member, before))
+                due.has_known_edit |= ref > 0 and (
+                    ref not in self.enrolled or not _is_same_but_for_household(member, before)
+                )
             if state is not None and state not in due.states:
                 due.states.append(state)
             self.dues[ref] = due
 
     def _price(self, due: ListedDue) -> None:
-        due.members = list(put_holder_first(due.members, due.states[0].due.party_id if due.states else None))
+        holder_id = due.states[0].due.party_id if due.states else None
+        due.members = list(put_holder_first(due.members, holder_id))
         if due.states:
             due.total = due.before
-        if not due.is_edited and due.states:
-            return
+            if not due.is_edited:
+                return
+
         try:
             self._update_total(due)
         except UserError as problem:
@@ -214,11 +228,15 @@ class ListedSeason:
         total = due.total
         if total is None or due.problem or not listed:
             return None
+
         price = self._build_price_function(due)
+
         # A household's amount is either spread over its lines or repeated on each.
         readings = [sum(listed, ZERO)]
         if len(set(listed) - {ZERO}) == 1:
             readings.append(max(listed))
+
+        # The prices explain the total with or without tax, and that of the listed members alone.
         explained = {total, price(due.members), *(total - state.tax for state in due.states)}
         present = [member for member in due.members if member.party_id in amounts]
         explained.add(sum((price([member]) for member in present), ZERO))
@@ -226,6 +244,7 @@ class ListedSeason:
             explained |= {price(present), total - price(absent)}
         if explained.intersection(readings):
             return None
+
         has_own_discount = any(self.lines[member.party_id].has_discount for member in present)
         if has_own_discount and price(remove_discounts(due.members)) in readings:
             due.is_listed_in_full = True

@@ -15,7 +15,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues.models import Enrolment
 from secretariat.features.dues.rules.listed_amounts import fit_to_amount
 from secretariat.features.dues.service.member_list_dues import ListedDue, ListedSeason, compute_price
-from secretariat.features.dues.service.repricing import Repricing
+from secretariat.features.dues.service.repricing import Repricing, accept_changes
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.hookspecs import ListedMember
 from secretariat.features.member_import.imported_value_hashes import hash_imported_value
@@ -38,12 +38,14 @@ class ListedEnrolments:
         self._label = pgettext("column", "Dues {year}", year=season.terms.label)
         self._accepted: list[ListedDue] = []
         self._asked_refs: set[int] = set()
+
         self.warnings: dict[int, list[str]] = defaultdict(list)
         self.protected_changes: list[str] = []
         self.kept_refs: set[int] = set()
         self.renewed_refs: set[int] = set()
+        # The known members who join a household's due that is to stay as it is.
         self.unannounced_refs: set[int] = set()
-        """The known members who join a household's due that is to stay as it is."""
+
         for due in season.list_dues(season.lines):
             self._plan(due)
 
@@ -59,6 +61,7 @@ class ListedEnrolments:
             self._warn_of_kept_amount(lines[0], amount, due.total)
         elif due.total is None and lines[0].ref in self._amounts and self._season.terms.scale_id is None:
             self.warnings[lines[0].position].append(_("This person’s rate has no amount."))
+
         if due.needs_approval and not self._is_approved(due):
             names = format_list([member.name for member in due.members])
             after = self._format(due.total)
@@ -84,13 +87,15 @@ class ListedEnrolments:
         if any(not line.rate_sharers <= set(due.refs) for line in lines):
             self.kept_refs.update(due.refs)
             return False
+
         # An amount that was imported before, and differs now, was changed by hand since.
-        return any(
-            line.ref not in self._season.enrolled
-            or hash_imported_value("due", self._season.terms.year, amount) not in line.imported_hashes
-            for line in lines
-            for amount in self._amounts.get(line.ref, ())
-        )
+        for line in lines:
+            for amount in self._amounts.get(line.ref, ()):
+                if line.ref not in self._season.enrolled:
+                    return True
+                if hash_imported_value("due", self._season.terms.year, amount) not in line.imported_hashes:
+                    return True
+        return False
 
     def _warn_of_kept_amount(self, line: ListedMember, listed: Decimal | None, kept: Decimal | None) -> None:
         self.warnings[line.position].append(
@@ -111,6 +116,7 @@ class ListedEnrolments:
             self.renewed_refs = {ref for ref in asked_refs if ref in season.dues and ref not in season.enrolled}
             refs |= self.renewed_refs | {ref for ref in season.lines if ref < 0}
             self._asked_refs = refs
+
         joining_refs = (refs & self.kept_refs) - season.enrolled.keys()
         self.unannounced_refs = {ref for ref in joining_refs if ref > 0 and season.dues[ref].states}
         self._accepted = [due for due in self._accepted if due.total is not None and refs.intersection(due.refs)]
@@ -148,6 +154,7 @@ class ListedEnrolments:
         text = _("{amount} asked", amount=self._format(due.total))
         if len(due.members) > 1:
             text = _("{amount} asked of the household", amount=self._format(due.total))
+
         holder = due.members[0]
         if holder.surcharge < 0:
             return text
@@ -192,30 +199,34 @@ class ListedEnrolments:
                 members.append(
                     replace(member, activities=activities, discount=planned.discount, surcharge=planned.surcharge)
                 )
+
             if due.listed_price is not None and len(members) == len(due.members):
                 # The scale's own reductions are known for a new member only once her record exists.
                 price = partial(compute_price, repricing.prices, repricing.find_state(members[0].party_id))
                 members = fit_to_amount(members, due.listed_price, price, repricing.prices.currency)
             for member in members:
                 repricing.edit(member)
-        repricing.apply(lambda _changes: True, is_quiet=True)
+
+        repricing.apply(accept_changes, is_quiet=True)
 
     def save_discounts(self, unit: WriteUnit, new_ids: Mapping[int, int]) -> None:
         """Show on the records the discounts that the amounts gave. One for a season never replaces a lasting one."""
         dues = [due for due in self._accepted if due.listed_price is not None]
         if not dues:
             return
+
         year = self._season.terms.year
         stored = load_discounts(unit.session)
         enrolments = load_records_by(unit.session, Enrolment.year, year)
         given = {enrolment.party_id: enrolment.discount for enrolment in enrolments}
+
         for due in dues:
             for ref in due.refs:
                 party_id = new_ids.get(ref, ref)
                 discount = given.get(party_id)
                 former = stored.get(party_id)
-                has_own = ref in self._season.lines and self._season.lines[ref].has_discount
-                if discount and due.is_lowered and self._answers.has_lasting_discounts and not has_own:
+                has_listed_discount = ref in self._season.lines and self._season.lines[ref].has_discount
+                if discount and due.is_lowered and self._answers.has_lasting_discounts and not has_listed_discount:
                     set_discount(unit, party_id, discount)
                 elif former is None or (former.year is not None and former.year <= year):
-                    set_discount(unit, party_id, discount and replace(discount, year=year))
+                    set_discount(unit, party_id, replace(discount, year=year) if discount else None)
