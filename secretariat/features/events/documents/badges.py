@@ -206,8 +206,7 @@ def build_badges(
 
 def _build_badge(key: str, row: RegistrationRow) -> Badge:
     name = split_full_name(row.name)
-    is_organisation = row.person_id is None and row.organisation_id is not None and not row.organisation_name
-    is_split = bool(name.first_name) and not is_organisation
+    is_split = bool(name.first_name) and not row.is_organisation
 
     member = pgettext("she", "Member") if row.is_feminine else _("Member")
     guest = pgettext("she", "Guest") if row.is_feminine else _("Guest")

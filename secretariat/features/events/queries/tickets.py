@@ -7,7 +7,6 @@ from collections.abc import Collection, Mapping, Sequence
 from datetime import UTC, date, datetime, time
 from decimal import Decimal
 from typing import NamedTuple
-from zoneinfo import ZoneInfo
 
 from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
@@ -126,12 +125,20 @@ def load_registration_payments(
         .having(total != ZERO)
         .order_by(original.id)
     )
+
     payments: defaultdict[int, list[TicketPaymentEntry]] = defaultdict(list)
-    for id_, amount, row, kind in session.execute(query):
-        is_editable = amount == row.amount and not (row.is_cleared or row.slip_id)
-        payments[id_].append(
+    for registration_id, amount, transaction, account_kind in session.execute(query):
+        is_editable = amount == transaction.amount and not (transaction.is_cleared or transaction.slip_id)
+        payments[registration_id].append(
             TicketPaymentEntry(
-                row.id, amount, row.paid_on, row.method, kind is AccountKind.ONLINE, row.ticket, row.number, is_editable
+                id=transaction.id,
+                amount=amount,
+                on=transaction.paid_on,
+                method=transaction.method,
+                is_online=account_kind is AccountKind.ONLINE,
+                ticket=transaction.ticket,
+                number=transaction.number,
+                is_editable=is_editable,
             )
         )
     return payments
@@ -148,8 +155,12 @@ def load_amounts_left(
     if now is not None:
         is_over |= (Event.ends_at <= now) & (Event.state != EventState.POSTPONED)
 
-    receivable_ids = select(Registration.receivable_id).where(*conditions).correlate(None)
-    balances = BalanceSql(TicketReceivable, LATEST, *([TicketReceivable.id.in_(receivable_ids)] if conditions else ()))
+    receivable_conditions = []
+    if conditions:
+        receivable_ids = select(Registration.receivable_id).where(*conditions).correlate(None)
+        receivable_conditions.append(TicketReceivable.id.in_(receivable_ids))
+
+    balances = BalanceSql(TicketReceivable, LATEST, *receivable_conditions)
     query = (
         balances.select(Registration.id, balances.balance, balances.held)
         .join(Registration, Registration.receivable_id == TicketReceivable.id)
@@ -171,6 +182,7 @@ def load_event_money(session: Session, event_id: int) -> EventMoney:
         .where(is_booked(), (Split.event_id == event_id) | Split.receivable_id.in_(receivable_ids))
     )
     totals: dict[CategoryKind, Decimal] = dict(session.execute(query.group_by(FinanceCategory.kind)).all())
+
     balances = BalanceSql(Receivable, LATEST, Receivable.event_id == event_id)
     left = session.scalars(balances.select(balances.balance).where(balances.balance != ZERO)).all()
     return EventMoney(
@@ -206,7 +218,7 @@ def _build_balance_rows(session: Session, left: Mapping[int, AmountLeft]) -> lis
             title=event.title,
             party_ids=tuple(filter(None, (row.organisation_id, row.person_id))),
             currency=code,
-            held_on=event.starts_at.astimezone(ZoneInfo(event.time_zone)).date(),
+            held_on=event.first_day,
             left=left[row.id].balance,
         )
         for row, event in session.execute(query.order_by(Event.starts_at.desc(), Event.id, Registration.id))

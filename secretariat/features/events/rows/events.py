@@ -140,6 +140,11 @@ class RegistrationRow:
     held: Decimal = ZERO  # in cheques kept for later
 
     @property
+    def is_organisation(self) -> bool:
+        """Return whether an organisation is registered under its own name, without a person."""
+        return self.person_id is None and self.organisation_id is not None and not self.organisation_name
+
+    @property
     def is_charged(self) -> bool:
         """Return whether the price of the place is asked for, as it still is from an excused trainee."""
         if self.state is RegistrationState.EXCUSED:
@@ -195,7 +200,7 @@ class EventDetail:
 
 @dataclass(frozen=True, slots=True)
 class EventSlot:
-    """Hold what two copies of an event never share: title, place and local start, which is naive."""
+    """Identify an event by its title, place and naive local start, which two copies never all share."""
 
     title: str
     place: str
@@ -307,7 +312,7 @@ class AttendeeCount:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class YearCounts:
-    """Count an association year's events: ``total`` held or planned, of which ``held`` are over."""
+    """Count the events of the season that starts in ``year``: ``total`` held or planned, of which ``held`` are over."""
 
     year: int
     label: str
@@ -393,8 +398,7 @@ class RegistrationSortKey(NamedTuple):
 
 def last_name_sort_key(row: RegistrationRow) -> RegistrationSortKey:
     """Return the key that sorts registrations by last name."""
-    is_organisation = row.person_id is None and row.organisation_id is not None and not row.organisation_name
-    if row.sort_key or is_organisation:
+    if row.sort_key or row.is_organisation:
         return RegistrationSortKey(row.sort_key or normalize(row.name), row.search_key)
     name = split_full_name(row.name)
     return RegistrationSortKey(normalize(f"{name.last_name} {name.first_name}"), row.search_key)

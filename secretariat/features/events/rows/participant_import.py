@@ -18,7 +18,7 @@ class ParticipantImportDetail:
     event: EventRow
     currency: str
     context: ParticipantImportContext
-    elsewhere: str = ""  # the title of another event that has tickets of this list already
+    elsewhere: str = ""  # the title of another event that already has tickets of this list
     named_event: EventRow | None = None  # another event, which the file names
     unread_money: str = ""  # the header of a column about money that was not understood
 

@@ -35,7 +35,7 @@ class EventKind(TextChoices):
 
 
 class EventGroup(enum.StrEnum):
-    """The families of kinds that share a colour and a filter."""
+    """List the families of kinds, each of which has its colour and its filter."""
 
     GATHERING = "gathering"
     TRAINING = "training"
@@ -100,7 +100,7 @@ OCCUPYING_STATES = frozenset({RegistrationState.REGISTERED, RegistrationState.CO
 # A participant who did not cancel in time still owes the price.
 CHARGED_STATES = OCCUPYING_STATES | {RegistrationState.ABSENT}
 EXPECTED = frozenset({RegistrationState.REGISTERED, RegistrationState.CONFIRMED})
-# Never counted among the events of a year: not certain, given up, or waiting for a new date.
+# States in which an event is not counted in its season.
 NOT_COUNTED = frozenset({EventState.DRAFT, EventState.CANCELLED, EventState.POSTPONED})
 TAKES_REGISTRATIONS = frozenset({EventState.DRAFT, EventState.OPEN, EventState.POSTPONED})
 
@@ -158,7 +158,9 @@ def is_kind_suited(kind: EventKind, member_kind: MemberKind) -> bool:
     """Return whether a built-in event kind is proposed to an association with such members."""
     if kind is EventKind.OTHER:
         return True
-    return member_kind.has_persons if kind in CLUB_KINDS else member_kind.has_organisations
+    if kind in CLUB_KINDS:
+        return member_kind.has_persons
+    return member_kind.has_organisations
 
 
 def local_time_to_utc(on: date, local_time: time, zone: str) -> datetime:
@@ -214,7 +216,9 @@ def compute_event_status(
         return EventStatus.RUNNING
     if state is EventState.CLOSED:
         return EventStatus.CLOSED
-    return EventStatus.FULL if capacity is not None and taken_count >= capacity else EventStatus.OPEN
+    if capacity is not None and taken_count >= capacity:
+        return EventStatus.FULL
+    return EventStatus.OPEN
 
 
 # The built-in kind that is stored on an event of a custom kind, by family.
@@ -250,7 +254,9 @@ _BUILT_IN_KINDS = {kind.value: kind for kind in EventKind}
 def format_kind_plural(key: str, name: str) -> str:
     """Return the plural label of a built-in event kind; empty for a renamed or custom kind."""
     kind = _BUILT_IN_KINDS.get(key)
-    return _(PLURALS[kind]) if kind is not None and name == _(kind.label) else ""
+    if kind is None or name != _(kind.label):
+        return ""
+    return _(PLURALS[kind])
 
 
 def build_kind_key(kind: EventKind, kind_id: int | None) -> str:

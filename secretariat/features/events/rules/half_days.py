@@ -6,11 +6,16 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 
-_USUAL_DAY = (time(9), time(17))
-_LUNCH = (time(12, 30), time(13, 30))
-# a day that starts by the first time and lasts until the second has a lunch break
-_WHOLE_DAY = time(11, 30), time(14, 30)
-_WEEK = 7
+_USUAL_START = time(9)
+_USUAL_END = time(17)
+_LUNCH_START = time(12, 30)
+_LUNCH_END = time(13, 30)
+# A day that covers both of these times has a lunch break.
+_LATE_MORNING = time(11, 30)
+_EARLY_AFTERNOON = time(14, 30)
+_MIDNIGHT = time()
+_LAST_MINUTE = time(23, 59)
+_DAYS_PER_WEEK = 7
 _SATURDAY = 5
 
 
@@ -52,20 +57,31 @@ def guess_half_days(starts_at: datetime, ends_at: datetime) -> tuple[HalfDayHour
     Each day has the same hours, with lunch from 12:30 to 13:30. Days between the first and the last are skipped at
     weekends, and altogether if the event spans more than a week.
     """
-    last = count_event_days(starts_at, ends_at) - 1
     starts = starts_at.time()
     ends = ends_at.time()
-    if ends == time():
-        starts, ends = _USUAL_DAY if starts == time() else (starts, time(23, 59))
+    if starts == _MIDNIGHT and ends == _MIDNIGHT:
+        starts = _USUAL_START
+        ends = _USUAL_END
+    elif ends == _MIDNIGHT:
+        ends = _LAST_MINUTE
+
     # From Monday at 14:00 to Tuesday at 12:00: the hours are those of the first and of the last day only.
-    opens, closes = (starts, ends) if starts < ends else _USUAL_DAY
-    between = [day for day in range(1, last) if last < _WEEK and (starts_at.weekday() + day) % _WEEK < _SATURDAY]
+    daily_start = starts if starts < ends else _USUAL_START
+    daily_end = ends if starts < ends else _USUAL_END
+
+    last_day = count_event_days(starts_at, ends_at) - 1
+    days = {0, last_day}
+    if last_day < _DAYS_PER_WEEK:
+        days.update(day for day in range(1, last_day) if (starts_at.weekday() + day) % _DAYS_PER_WEEK < _SATURDAY)
+
     half_days: list[HalfDayHours] = []
-    for day in sorted({0, *between, last}):
-        begin = starts if day == 0 else opens
-        end = ends if day == last else closes
-        if begin <= _WHOLE_DAY[0] and end >= _WHOLE_DAY[1]:
-            half_days += [HalfDayHours(day, begin, _LUNCH[0]), HalfDayHours(day, _LUNCH[1], end)]
+    for day in sorted(days):
+        begin = starts if day == 0 else daily_start
+        end = ends if day == last_day else daily_end
+        if begin <= _LATE_MORNING and end >= _EARLY_AFTERNOON:
+            half_days += [HalfDayHours(day, begin, _LUNCH_START), HalfDayHours(day, _LUNCH_END, end)]
         elif begin < end:
             half_days.append(HalfDayHours(day, begin, end))
-    return tuple(half_days) or (HalfDayHours(0, min(starts, time(23, 58)), time(23, 59)),)
+
+    # Every event has at least one half-day, of at least a minute.
+    return tuple(half_days) or (HalfDayHours(0, min(starts, time(23, 58)), _LAST_MINUTE),)

@@ -54,18 +54,31 @@ def detect_participant_columns(table: ParsedTable) -> ParticipantColumns:
     rows = [row.cells for row in islice(table.rows, SAMPLE_ROW_COUNT)]
     matches = _match(headers, rows)
     roles = list(map(_get_role, headers, matches))
-    if ParticipantColumn.ORDER in roles:  # whoever holds a ticket comes; a yes or no is then about an option
+
+    # Whoever holds a ticket comes, so in a list of orders a yes or no is about an option.
+    if ParticipantColumn.ORDER in roles:
         asked = (ParticipantColumn.ATTENDS, ParticipantColumn.COMPANIONS)
         roles = [ParticipantColumn.QUESTION if role in asked else role for role in roles]
+
     doubtful = {index for index, role in enumerate(roles) if role in _DECIDING_COLUMNS and not matches[index].is_sure}
     if ParticipantColumn.ATTENDS in roles:
-        answer = roles.index(ParticipantColumn.ATTENDS)
-        rivals = [index for index, match in enumerate(matches) if match.topic == ParticipantColumn.ATTENDS]
-        if any(_is_yes(row.cells[index]) and not _is_yes(row.cells[answer]) for row in table.rows for index in rivals):
-            doubtful.add(answer)
+        answer_index = roles.index(ParticipantColumn.ATTENDS)
+        if _is_answer_contradicted(table, matches, answer_index):
+            doubtful.add(answer_index)
     doubtful |= _assign_unread_statuses(roles, matches, rows)
+
     _assign_price(roles, headers, table)
     return ParticipantColumns(tuple(roles), _identifies_people(matches), tuple(sorted(doubtful)))
+
+
+def _is_answer_contradicted(table: ParsedTable, matches: Sequence[ColumnMatch], answer_index: int) -> bool:
+    """Return whether another column about attendance says yes on a row where the answer column does not."""
+    rivals = [index for index, match in enumerate(matches) if match.topic == ParticipantColumn.ATTENDS]
+    for row in table.rows:
+        for index in rivals:
+            if _is_yes(row.cells[index]) and not _is_yes(row.cells[answer_index]):
+                return True
+    return False
 
 
 def _assign_price(roles: list[ParticipantColumn], headers: Sequence[str], table: ParsedTable) -> None:
@@ -76,6 +89,7 @@ def _assign_price(roles: list[ParticipantColumn], headers: Sequence[str], table:
     has_amount = ParticipantColumn.AMOUNT in roles or ParticipantColumn.PAID in roles
     if has_amount or {ParticipantColumn.ORDER, ParticipantColumn.STATUS}.isdisjoint(roles):
         return
+
     for index, header in enumerate(headers):
         cells = (row.cells[index] for row in table.rows if row.cells[index])
         if normalize_header(header) in _PRICE_HEADERS and all(map(_AMOUNT.fullmatch, cells)):
@@ -87,13 +101,11 @@ def find_unread_money(table: ParsedTable, roles: Sequence[ParticipantColumn]) ->
     """Return the header of a column about money in a table that gives no payment otherwise; else an empty string."""
     if ParticipantColumn.PAID in roles or {ParticipantColumn.AMOUNT, ParticipantColumn.ORDER} <= set(roles):
         return ""
+
     for index, header in enumerate(table.headers):
         is_about_money = "€" in header or not _MONEY_WORDS.isdisjoint(split_words(header))
-        if (
-            is_about_money
-            and roles[index] is ParticipantColumn.QUESTION
-            and any(row.cells[index] for row in table.rows)
-        ):
+        is_unread = roles[index] is ParticipantColumn.QUESTION
+        if is_about_money and is_unread and any(row.cells[index] for row in table.rows):
             return header
     return ""
 
@@ -109,6 +121,7 @@ def _assign_unread_statuses(
             continue
         if match.topic == ParticipantColumn.ATTENDS and ParticipantColumn.ATTENDS in roles:
             continue  # already compared with the answer
+
         unread.add(index)
         if {ParticipantColumn.ATTENDS, ParticipantColumn.STATUS}.isdisjoint(roles):
             roles[index] = ParticipantColumn.STATUS
@@ -148,7 +161,10 @@ def restore_first_data_row(table: ParsedTable) -> ParsedTable:
     is_somebody = any("@" in cell or is_person_name(cell) or is_first_name(cell) for cell in table.headers)
     if not (table.has_header and is_somebody) or has_participant_headers(table.headers):
         return table
-    first = Row(max(1, next((row.line for row in table.rows), 2) - 1), table.headers)
+
+    first_row = next(iter(table.rows), None)
+    header_line = 1 if first_row is None else max(1, first_row.line - 1)
+    first = Row(header_line, table.headers)
     headers = tuple(_("Column {number}", number=number) for number in range(1, len(table.headers) + 1))
     return replace(table, headers=headers, has_header=False, rows=[first, *table.rows])
 

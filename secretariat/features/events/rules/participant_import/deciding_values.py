@@ -114,12 +114,17 @@ def read_participation(cell: str) -> Participation | None:
     cell = _ADVERBS.sub("", cell).strip()
     rest = normalize_value(cell)
     meanings = set[Participation]()
+
+    # Each phrase that is found is replaced by a mark, which leaves the words that were not understood.
     for meaning, pattern in _PATTERNS:
         rest, count = pattern.subn("·", rest)
-        meanings.update([meaning] if count else [])
+        if count:
+            meanings.add(meaning)
+
     has_other_words = any(map(str.isalnum, _FILLERS.sub("", rest)))
     if not meanings or _RESERVATIONS.search(rest) or (has_other_words and not _SENTENCE.match(cell)):
         return _SYMBOLS.get(cell[:1])
+
     if meanings & _ENDED and not meanings <= _ENDED:
         return None
     return max(meanings, key=list(Participation).index)
@@ -151,8 +156,9 @@ def are_statuses(cells: Sequence[str]) -> bool:
 def are_known_statuses(cells: Sequence[str]) -> bool:
     """Return whether most cells are known states, and one at least keeps somebody from being registered."""
     meanings = [read_participation(cell) for cell in cells if not is_yes_no(cell) and not _SENTENCE.match(cell)]
-    is_known = sum(map(bool, meanings)) * 2 > len(cells)
-    return is_known and not {*_ENDED, Participation.WAITING}.isdisjoint(meanings)
+    known_count = sum(meaning is not None for meaning in meanings)
+    has_exclusion = any(meaning in _ENDED or meaning is Participation.WAITING for meaning in meanings)
+    return known_count * 2 > len(cells) and has_exclusion
 
 
 def is_waiting_list(tariff: str) -> bool:
@@ -163,17 +169,22 @@ def is_waiting_list(tariff: str) -> bool:
 def build_flag_choices(meaning: Participation) -> tuple[ValueChoice, ...]:
     """Return the choices of a column such as « Remboursé », where a yes or a date has the meaning of the header."""
     return (
-        ValueChoice(meaning.value, meaning.label, YES_WORDS, test=lambda cell: is_date(cell) or _means(meaning)(cell)),
+        ValueChoice(
+            meaning.value,
+            meaning.label,
+            YES_WORDS,
+            test=lambda cell: is_date(cell) or _build_meaning_test(meaning)(cell),
+        ),
         ValueChoice(Participation.COMING.value, Participation.COMING.label, NO_WORDS | {"-", "0 00"}),
     )
 
 
-def _means(meaning: Participation) -> Callable[[str], bool]:
+def _build_meaning_test(meaning: Participation) -> Callable[[str], bool]:
     return lambda cell: read_participation(cell) is meaning
 
 
 PARTICIPATION_CHOICES = tuple(
-    ValueChoice(meaning.value, meaning.label, test=_means(meaning)) for meaning in Participation
+    ValueChoice(meaning.value, meaning.label, test=_build_meaning_test(meaning)) for meaning in Participation
 )
 """For the column of order statuses."""
 
@@ -184,7 +195,10 @@ _ANSWER_TITLES = {
     Participation.WAITING: Participation.WAITING.label,
 }
 ANSWER_CHOICES = (
-    *(ValueChoice(meaning.value, title, test=_means(meaning)) for meaning, title in _ANSWER_TITLES.items()),
+    *(
+        ValueChoice(meaning.value, title, test=_build_meaning_test(meaning))
+        for meaning, title in _ANSWER_TITLES.items()
+    ),
     *(replace(choice, is_offered=False) for choice in PARTICIPATION_CHOICES if choice.key not in _ANSWER_TITLES),
 )
 """For the column of answers, which may hold a status too."""
@@ -193,28 +207,37 @@ _PAYMENT_WORDS = "|".join((*METHODS_BY_WORD, _PAID, "oui|yes|ok|recu"))
 _SETTLED = re.compile(rf"[xo✓✔☑✅]|vrai|true|(?:{_PAYMENT_WORDS})(?: (?:{_PAYMENT_WORDS}|e|par|en|le|n|bancaire|\d+))*")
 _UNSETTLED = NO_WORDS | {"", "-", "☐", "pas encore", "en attente", "pending"}
 PAID = ValueChoice("paid", N_("Has paid"), test=lambda cell: _SETTLED.fullmatch(normalize_value(cell)))
-PAYMENT_CHOICES = (PAID, ValueChoice("unpaid", N_("Has not paid"), _UNSETTLED, test=_means(Participation.UNPAID)))
+PAYMENT_CHOICES = (
+    PAID,
+    ValueChoice("unpaid", N_("Has not paid"), _UNSETTLED, test=_build_meaning_test(Participation.UNPAID)),
+)
 
-_COUNT = re.compile(r"\+? ?(\d{1,2})(?:[.,]0+)? ?(?:pers\.?|(?:personne|place|accompagnant|invit[ée]|adulte)s?)?", re.I)
+_COUNT = re.compile(
+    r"\+? ?(?P<count>\d{1,2})(?:[.,]0+)? ?(?:pers\.?|(?:personne|place|accompagnant|invit[ée]|adulte)s?)?", re.I
+)
 _NUMBER_WORDS = ("zero aucun aucune", "un une one", "deux two", "trois three", "quatre four", "cinq five", "six")
 
 
 def read_count(cell: str) -> int | None:
     """Return the number in a cell such as « 2 » or « 2 personnes »; None for other text or more than ``MAX_PLACES``."""
     match = _COUNT.fullmatch(cell)
-    return int(match[1]) if match and int(match[1]) <= MAX_PLACES else None
+    if match is None:
+        return None
+    count = int(match["count"])
+    return count if count <= MAX_PLACES else None
 
 
-def _build_count_choices(*more_texts: tuple[str, ...]) -> tuple[ValueChoice, ...]:
-    more = dict(enumerate(more_texts))
+def _build_count_choices(*, zero: tuple[str, ...], one: tuple[str, ...]) -> tuple[ValueChoice, ...]:
+    """Build the choices for numbers written as words; ``zero`` and ``one`` are further texts with those meanings."""
+    further_texts = {0: zero, 1: one}
     return tuple(
-        ValueChoice(str(count), str(count), frozenset((*words.split(), *more.get(count, ()))))
+        ValueChoice(str(count), str(count), frozenset((*words.split(), *further_texts.get(count, ()))))
         for count, words in enumerate(_NUMBER_WORDS)
     )
 
 
-PLACE_CHOICES = _build_count_choices((), ("", "-", "seul", "seule", "seul e"))
-COMPANION_CHOICES = _build_count_choices(("", "-", "non", "no", "seul", "seule", "seul e"), ("oui", "yes"))
+PLACE_CHOICES = _build_count_choices(zero=(), one=("", "-", "seul", "seule", "seul e"))
+COMPANION_CHOICES = _build_count_choices(zero=("", "-", "non", "no", "seul", "seule", "seul e"), one=("oui", "yes"))
 
 
 def is_number_of_people(cell: str) -> bool:

@@ -24,10 +24,17 @@ def extract_event_hints(file_name: str, table: ParsedTable, roles: Sequence[Part
 
 def score_event_match(hints: str, title: str, day: date) -> int:
     """Count the significant words of an event's title found in ``hints``, plus two for its date."""
-    shared = _get_significant_words(title) & set(hints.split())
-    # A day without a year, as in « atelier 16.12 », but not the end of « 2026-12-11 ».
-    patterns = (f"{day:%Y ?%m ?%d}", rf"(?<!\d\d )\b{day:%d %m}\b(?! (?!{day.year})\d{{4}})", f"{day:%d %m %Y}")
-    return len(shared) + _DATE_SCORE * any(re.search(pattern, hints) for pattern in patterns)
+    score = len(_get_significant_words(title) & set(hints.split()))
+
+    date_patterns = (
+        f"{day:%Y ?%m ?%d}",
+        # A day without a year, as in « atelier 16.12 », but not the end of « 2026-12-11 ».
+        rf"(?<!\d\d )\b{day:%d %m}\b(?! (?!{day.year})\d{{4}})",
+        f"{day:%d %m %Y}",
+    )
+    if any(re.search(pattern, hints) for pattern in date_patterns):
+        score += _DATE_SCORE
+    return score
 
 
 def mentions_event_title(hints: str, title: str) -> bool:

@@ -1,11 +1,9 @@
-"""Decide the action for each line of a participant list, from the event and the user's answers, without side
-effects.
-"""
+"""Decide the action for each line of a participant list, without side effects."""
 
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
 
@@ -65,10 +63,12 @@ def plan_participant_import(
     planner = _ParticipantImportPlanner(context, answers)
     replaced = find_replaced_answers(context.lines, answers)
     current = [match for match in context.lines if match.line.id not in replaced]
+
     active = [match for match in current if match.line.order is TicketOrderState.STANDS]
     active.sort(key=lambda match: (match.line.ordered_at is None, match.line.ordered_at))
     steps = [planner.plan_active_order(match) for match in active]
     steps += [planner.plan_ended_order(match) for match in current if match.line.order is not TicketOrderState.STANDS]
+
     steps += planner.plan_dropped_companions(steps)
     steps += replaced.values()
     return _allocate_places(context, steps)
@@ -108,32 +108,26 @@ class _ParticipantImportPlanner:
         if line.ticket and (line.ticket in self.tickets or line.ticket in self._ended_tickets):
             return replace(step, action=ParticipantImportAction.TWICE, choices=())
         self.tickets.add(line.ticket)
-        if step.participant is None:
+
+        if step.participant is None:  # the user has yet to choose who this is
             return step
         if registration is None:
             return self._finish_step(self._plan_registration(step, step.participant))
         if _is_outdated(line, registration):
             return replace(step, action=ParticipantImportAction.SUPERSEDED, choices=())
+
         if registration.state is _CANCELLED:
             new_step = self._plan_registration(step, step.participant, registration)
-            was_withdrawn = step.reason is ParticipantMatchReason.TICKET or (
-                line.number
-                and not line.ticket
-                and registration.is_imported
-                and registration.listed_state is not _CANCELLED
-            )
-            if was_withdrawn:
+            if _was_withdrawn_by_hand(step, registration):
                 return self._finish_step(
                     new_step, is_ticked_by_default=False, unticked_action=ParticipantImportAction.WITHDRAWN
                 )
             return self._finish_step(new_step)
-        is_first_ticket = (
-            registration.ticket in ("", line.ticket) or registration.ticket in self._ended_tickets or not line.ticket
-        )
+
+        is_first_ticket = not line.ticket or self._can_take_ticket(registration, line)
         has_other_email = _has_other_email(line, registration)
-        if step.reason is ParticipantMatchReason.TICKET or (
-            is_first_ticket and registration.key not in self.matched_keys and not has_other_email
-        ):
+        is_same_place = is_first_ticket and registration.key not in self.matched_keys and not has_other_email
+        if step.reason is ParticipantMatchReason.TICKET or is_same_place:
             return self._finish_step(self._plan_update(step, registration))
         return self._plan_duplicate(step, registration, has_other_email=has_other_email)
 
@@ -141,30 +135,44 @@ class _ParticipantImportPlanner:
         """Return the import step for a line that is cancelled, refunded, declined or for another event."""
         line = match.line
         step, registration = self._identify(match)
-        skip_action = _SKIP_ACTIONS.get(line.order, ParticipantImportAction.CANCELLED)
+        # The user must say who this is, since the line may withdraw one of the candidates.
         if line.listed_state and step.participant is None and self._has_registered_choice(step):
             return step
-        step = replace(
-            step, action=skip_action, choices=step.choices if step.reason is ParticipantMatchReason.CHOSEN else ()
-        )
+
+        skip_action = _SKIP_ACTIONS.get(line.order, ParticipantImportAction.CANCELLED)
+        choices = step.choices if step.reason is ParticipantMatchReason.CHOSEN else ()
+        step = replace(step, action=skip_action, choices=choices)
         if registration is None or line.listed_state is None:
             return step
         if _is_outdated(line, registration):
             return replace(step, action=ParticipantImportAction.SUPERSEDED)
+
         if line.is_given_back and line.ticket not in registration.by_ticket:
             # Equal refunds of one ticket look like the tickets of one order.
-            line = replace(line, ticket=line.ticket.partition("+")[0])
+            first_ticket, _separator, _rank = line.ticket.partition("+")
+            line = replace(line, ticket=first_ticket)
             step = replace(step, line=line)
+
         refund = ZERO
         if line.ticket and line.order is TicketOrderState.REFUNDED:
             refund = registration.by_ticket.get(line.ticket, ZERO)
         refund = max(ZERO, min(refund, registration.paid))
-        if line.is_given_back and refund and (part := self._compute_refund(line, registration, refund)) < refund:
-            return self._finish_step(_plan_partial_refund(step, registration, part))
-        after = replace(
+        if line.is_given_back and refund:
+            refunded_part = self._compute_refund(line, registration, refund)
+            if refunded_part < refund:
+                return self._finish_step(_plan_partial_refund(step, registration, refunded_part))
+
+        return self._plan_withdrawal(replace(step, registration=registration), registration, refund)
+
+    def _plan_withdrawal(
+        self, step: ParticipantImportStep, registration: PlannedRegistration, refund: Decimal
+    ) -> ParticipantImportStep:
+        """Return the step that withdraws a registration or, if it is to stay, records only the answer or the refund."""
+        line = step.line
+        refunded = replace(
             registration, paid=registration.paid - refund, by_ticket={**registration.by_ticket, line.ticket: ZERO}
         )
-        step = replace(step, registration=registration)
+
         if line.order is TicketOrderState.DECLINED:
             may_leave = registration.state in _COMING
         else:
@@ -173,33 +181,34 @@ class _ParticipantImportPlanner:
             withdrawal = replace(
                 step,
                 action=ParticipantImportAction.WITHDRAW,
-                registration=replace(_record_answer(after, line), state=_CANCELLED),
+                registration=replace(_record_answer(refunded, line), state=_CANCELLED),
                 before=registration,
                 money=-refund,
             )
             return self._finish_step(withdrawal, is_ticked_by_default=_is_withdrawal_sure(line, registration))
+
         if registration.state is _CANCELLED and not line.ticket and _is_later_answer(line, registration):
             step = replace(step, action=ParticipantImportAction.UPDATE, before=registration)
             return self._finish_step(replace(step, registration=_record_answer(registration, line)))
         if not refund:
             return step
-        return self._finish_step(
-            replace(step, action=ParticipantImportAction.UPDATE, registration=after, before=registration, money=-refund)
-        )
+        step = replace(step, action=ParticipantImportAction.UPDATE, before=registration)
+        return self._finish_step(replace(step, registration=refunded, money=-refund))
 
     def plan_dropped_companions(self, steps: Sequence[ParticipantImportStep]) -> list[ParticipantImportStep]:
         """Return the withdrawals of the unnamed companions that a person's new answer no longer includes."""
-        planned = {step.registration.key for step in steps if step.registration}
-        hosts = {
-            name_key(name): step.line
-            for step in steps
-            for name in (step.name, step.line.name)
-            if step.registration and not step.line.ticket and (step.line.counts_places or _is_withdrawal(step))
-        }
+        planned_keys = {step.registration.key for step in steps if step.registration}
+        host_lines = {}
+        for step in steps:
+            if step.registration and not step.line.ticket and (step.line.counts_places or _is_withdrawal(step)):
+                host_lines[name_key(step.name)] = step.line
+                host_lines[name_key(step.line.name)] = step.line
+
         withdrawals = []
         for registration in self.context.registrations:
-            host = hosts.get(name_key(parse_companion_host(registration.who.name)) or "?")
-            if host and registration.key not in planned and registration.listed_state and not registration.ticket:
+            host_key = name_key(parse_companion_host(registration.who.name))
+            host = host_lines.get(host_key) if host_key else None
+            if host and registration.key not in planned_keys and registration.listed_state and not registration.ticket:
                 line = ParticipantLine(
                     id=f"{host.id}-{registration.id}",
                     name=registration.who.name,
@@ -211,9 +220,16 @@ class _ParticipantImportPlanner:
                 withdrawals.append(self.plan_ended_order(match))
         return [step for step in withdrawals if step.action is ParticipantImportAction.WITHDRAW]
 
+    def _can_take_ticket(self, registration: PlannedRegistration, line: ParticipantLine) -> bool:
+        """Return whether a registration has no ticket, the line's ticket, or one whose order has ended."""
+        return registration.ticket in ("", line.ticket) or registration.ticket in self._ended_tickets
+
     def _has_registered_choice(self, step: ParticipantImportStep) -> bool:
-        keys = [key for choice in step.choices if choice.person_id for key in self.by_person[choice.person_id]]
-        return any(self.registrations[key].state is not _CANCELLED for key in keys)
+        for choice in step.choices:
+            keys = self.by_person[choice.person_id] if choice.person_id else []
+            if any(self.registrations[key].state is not _CANCELLED for key in keys):
+                return True
+        return False
 
     def _compute_refund(
         self, line: ParticipantLine, registration: PlannedRegistration, ticket_paid: Decimal
@@ -231,6 +247,7 @@ class _ParticipantImportPlanner:
             and refund not in self.noted_refunds
             and (day is None or not refund.ticket or refund.on >= day)
         ]
+
         if noted:
             self.noted_refunds.add(min(noted, key=lambda refund: refund.on))
             return ZERO
@@ -244,40 +261,57 @@ class _ParticipantImportPlanner:
         )
         if line.ticket in self.by_ticket:
             registration = self.registrations[self.by_ticket[line.ticket]]
-            return replace(
-                step, reason=ParticipantMatchReason.TICKET, participant=registration.who, choices=()
-            ), registration
+            step = replace(step, reason=ParticipantMatchReason.TICKET, participant=registration.who, choices=())
+            return step, registration
+
         chosen = next((choice for choice in match.choices if choice.key == self.answers.chosen.get(line.id)), None)
-        candidate = chosen or (match.choices[0] if match.is_sure else None)
-        if candidate is None or candidate.person_id is None:
-            registrations = self._get_registrations(self.by_name[line.name or match.choices[0].name])
-            same = [
-                existing for existing in registrations if line.email and existing.email.lower() == line.email.lower()
-            ]
-            if registrations and match.reason in FIRM_QUESTIONS and not match.is_sure and chosen is None:
-                same = same or [existing for existing in registrations if not _has_other_email(line, existing)]
-            if same and chosen is None:
+        candidate = chosen
+        if chosen is None and match.is_sure:
+            candidate = match.choices[0]
+
+        # Somebody who is not recognised in the directory may already be registered under this name.
+        if chosen is None and (candidate is None or candidate.person_id is None):
+            namesake = self._find_registration_by_name(match)
+            if namesake is not None:
                 reason = ParticipantMatchReason.EMAIL if line.email else ParticipantMatchReason.NAME
-                return replace(step, reason=reason, participant=same[0].who, choices=()), same[0]
+                return replace(step, reason=reason, participant=namesake.who, choices=()), namesake
+
         if candidate is None:
             return step, None
         step = replace(step, participant=candidate, reason=ParticipantMatchReason.CHOSEN if chosen else match.reason)
         return step, self._find_candidate_registration(candidate, is_chosen=chosen is not None)
 
+    def _find_registration_by_name(self, match: ParticipantMatch) -> PlannedRegistration | None:
+        """Return a registration with the line's name and e-mail address.
+
+        If only the organisation is in doubt, any namesake whose address does not differ will do.
+        """
+        line = match.line
+        namesakes = self._get_registrations(self.by_name[line.name or match.choices[0].name])
+        for existing in namesakes:
+            if line.email and existing.email.lower() == line.email.lower():
+                return existing
+
+        if match.reason in FIRM_QUESTIONS and not match.is_sure:
+            return next((existing for existing in namesakes if not _has_other_email(line, existing)), None)
+        return None
+
     def _find_candidate_registration(
         self, candidate: ParticipantCandidate, *, is_chosen: bool
     ) -> PlannedRegistration | None:
         """Return the candidate's own registration, else that of a namesake who may be the same person."""
-        namesakes = [
-            existing
-            for existing in self._get_registrations(self.by_name[candidate.name])
-            if may_be_same_firm(candidate.organisation_name, existing.who.organisation_name)
-            and (existing.who.person_id is None or (candidate.person_id is None and not is_chosen))
-        ]
-        own = self._get_registrations(self.by_person[candidate.person_id]) if candidate.person_id else []
-        return next(iter(own + namesakes), None)
+        if candidate.person_id and (keys := self.by_person[candidate.person_id]):
+            return self._get_registrations(keys)[0]
+
+        is_presumed_guest = candidate.person_id is None and not is_chosen
+        for existing in self._get_registrations(self.by_name[candidate.name]):
+            may_be_same_person = existing.who.person_id is None or is_presumed_guest
+            if may_be_same_person and may_be_same_firm(candidate.organisation_name, existing.who.organisation_name):
+                return existing
+        return None
 
     def _get_registrations(self, keys: Sequence[object]) -> list[PlannedRegistration]:
+        """Return the registrations with these keys, the cancelled ones last."""
         return sorted(
             (self.registrations[key] for key in keys), key=lambda registration: registration.state is _CANCELLED
         )
@@ -285,10 +319,12 @@ class _ParticipantImportPlanner:
     def _plan_registration(
         self, step: ParticipantImportStep, candidate: ParticipantCandidate, before: PlannedRegistration | None = None
     ) -> ParticipantImportStep:
+        """Return the step that registers a candidate, reusing the cancelled registration ``before`` if there is one."""
         line = step.line
-        footing = self.context.get_pricing_status(candidate, step.line)
-        price, tariff = self.context.compute_price(line, footing)
+        price_category = self.context.get_price_category(candidate, step.line)
+        price, tariff = self.context.compute_price(line, price_category)
         email = line.own_email or next(filter(None, candidate.emails), "") or line.email
+
         registration = PlannedRegistration(
             key=line.id,
             who=candidate,
@@ -305,6 +341,7 @@ class _ParticipantImportPlanner:
             listed_at=line.ordered_at,
             channel=RegistrationChannel.FILE if line.number else RegistrationChannel.PASTED,
         )
+
         if before is not None:
             registration = replace(
                 registration,
@@ -315,47 +352,52 @@ class _ParticipantImportPlanner:
                 at_bank=before.at_bank,
                 by_hand=before.by_hand,
             )
-        is_present = self.context.is_over and line.came is not False and not line.is_waiting
+
+        action = ParticipantImportAction.REGISTER
+        if self.context.is_over and line.came is not False and not line.is_waiting:
+            action = ParticipantImportAction.PRESENT
+            registration = replace(registration, state=RegistrationState.PRESENT)
         step = replace(
-            step,
+            self._flag_unexpected_price(step, price_category, tariff),
             participant=candidate,
-            action=ParticipantImportAction.PRESENT if is_present else ParticipantImportAction.REGISTER,
-            is_guest_at_member_price=self.context.is_guest_at_member_price(line, footing),
-            is_member_at_guest_price=not tariff and self.context.is_member_at_guest_price(line, footing),
+            action=action,
             before=before,
+            is_late=price_category is ParticipantPriceCategory.LATE,
         )
-        step = replace(step, is_late=footing is ParticipantPriceCategory.LATE)
-        return _add_payment(
-            step, replace(registration, state=RegistrationState.PRESENT) if is_present else registration
+        return _add_payment(step, registration)
+
+    def _flag_unexpected_price(
+        self, step: ParticipantImportStep, price_category: ParticipantPriceCategory, tariff: str
+    ) -> ParticipantImportStep:
+        """Return the step marked if its order charged a guest the member price, or a member the guest price."""
+        return replace(
+            step,
+            is_guest_at_member_price=self.context.is_guest_at_member_price(step.line, price_category),
+            is_member_at_guest_price=not tariff and self.context.is_member_at_guest_price(step.line, price_category),
         )
 
     def _plan_update(self, step: ParticipantImportStep, registration: PlannedRegistration) -> ParticipantImportStep:
         """Return the step that updates an existing registration with only the data on the line."""
         line = step.line
         prices = self.context.prices
-        is_own = registration.ticket in ("", line.ticket) or registration.ticket in self._ended_tickets
-        options = {**registration.options, **line.options} if is_own or not line.ticket else registration.options
-        after = replace(registration, options=options, email=registration.email or line.own_email)
+        can_take_ticket = self._can_take_ticket(registration, line)
+        options = registration.options
+        if can_take_ticket or not line.ticket:
+            options = {**registration.options, **line.options}
+        price_change = prices.compute_options_price(options) - prices.compute_options_price(registration.options)
         after = replace(
-            after,
-            price=registration.price
-            + prices.compute_options_price(options)
-            - prices.compute_options_price(registration.options),
+            registration,
+            options=options,
+            email=registration.email or line.own_email,
+            price=registration.price + price_change,
         )
-        if line.ticket and is_own and registration.ticket != line.ticket:
+
+        if line.ticket and can_take_ticket and registration.ticket != line.ticket:
             after = replace(after, ticket=line.ticket)
-            # a price entered by hand is kept
+            # A price entered by hand is kept.
             if registration.ticket or registration.price in (prices.member, prices.guest):
-                footing = self.context.get_pricing_status(registration.who, line)
-                price, tariff = self.context.compute_price(replace(line, options=options), footing)
-                step = replace(
-                    step,
-                    is_guest_at_member_price=self.context.is_guest_at_member_price(line, footing),
-                    is_member_at_guest_price=not tariff and self.context.is_member_at_guest_price(line, footing),
-                )
-                after = replace(after, price=price, tariff=tariff)
-                if line.amount is not None:
-                    after = replace(after, price_source=PriceSource.ORDER)
+                step, after = self._price_from_ticket(step, after)
+
         is_present = (
             self.context.is_over and _proves_attendance(step) and registration.state is not RegistrationState.PRESENT
         )
@@ -367,9 +409,11 @@ class _ParticipantImportPlanner:
             after = replace(after, state=line.listed_state or registration.state)
         if is_present:
             after = replace(after, state=RegistrationState.PRESENT)
+
         if registration.state is _WAITING and after.state is RegistrationState.REGISTERED:
             step = replace(step, action=ParticipantImportAction.REGISTER, before=registration)
             return _add_payment(step, after)
+
         step = _add_payment(replace(step, before=registration), after)
         if is_present:
             action = ParticipantImportAction.PRESENT
@@ -378,6 +422,17 @@ class _ParticipantImportPlanner:
         else:
             action = ParticipantImportAction.UPDATE
         return replace(step, action=action)
+
+    def _price_from_ticket(
+        self, step: ParticipantImportStep, registration: PlannedRegistration
+    ) -> tuple[ParticipantImportStep, PlannedRegistration]:
+        """Return the step and the registration once the price of the line's ticket has replaced the earlier one."""
+        line = step.line
+        price_category = self.context.get_price_category(registration.who, line)
+        price, tariff = self.context.compute_price(replace(line, options=registration.options), price_category)
+        price_source = registration.price_source if line.amount is None else PriceSource.ORDER
+        registration = replace(registration, price=price, tariff=tariff, price_source=price_source)
+        return self._flag_unexpected_price(step, price_category, tariff), registration
 
     def _plan_duplicate(
         self, step: ParticipantImportStep, registration: PlannedRegistration, *, has_other_email: bool
@@ -389,20 +444,24 @@ class _ParticipantImportPlanner:
         line = step.line
         name = registration.who.name
         rank = self.companions[name] + 1
-        while self.by_name[placeholder_name := format_companion_name(name, rank)]:
+        while self.by_name[format_companion_name(name, rank)]:
             rank += 1
-        other = ParticipantCandidate(
-            ParticipantCandidateKind.OTHER,
-            placeholder_name,
-            None,
-            registration.who.organisation_id,
-            registration.who.organisation_name,
-        )
+
+        # The choice is between another person, by default an unnamed companion, and the same one.
         if has_other_email and step.participant is not None:
             other = step.participant._replace(sort=ParticipantCandidateKind.OTHER)
+        else:
+            other = ParticipantCandidate(
+                ParticipantCandidateKind.OTHER,
+                format_companion_name(name, rank),
+                None,
+                registration.who.organisation_id,
+                registration.who.organisation_name,
+            )
         same = registration.who._replace(sort=ParticipantCandidateKind.SAME)
-        chosen = self.answers.twice.get(line.id)
         step = replace(step, choices=(other, same) if line.paid or has_other_email else (same, other), is_twice=True)
+
+        chosen = self.answers.twice.get(line.id)
         if chosen == other.key:
             self.companions[name] = rank
             return self._finish_step(
@@ -410,6 +469,7 @@ class _ParticipantImportPlanner:
             )
         if chosen is None and (has_other_email or (line.paid and line.ticket)):
             return replace(step, participant=None)
+
         step = replace(step, participant=same)
         if line.paid and line.ticket:
             return self._finish_step(
@@ -430,24 +490,31 @@ class _ParticipantImportPlanner:
             self.matched_keys.add(step.registration.key)
         if step.action is ParticipantImportAction.ALREADY:
             return step
+
         is_ticked = self.answers.ticked.get(step.line.id, is_ticked_by_default)
+        action = step.action
         if is_ticked:
             self._index_registration(step.registration)
-        return replace(
-            step,
-            can_tick=True,
-            is_ticked=is_ticked,
-            action=step.action if is_ticked else unticked_action or step.action,
-        )
+        elif unticked_action is not None:
+            action = unticked_action
+        return replace(step, can_tick=True, is_ticked=is_ticked, action=action)
 
     def _index_registration(self, registration: PlannedRegistration) -> None:
         if registration.key not in self.registrations:
             self.by_person[registration.who.person_id].append(registration.key)
             self.by_name[registration.who.name].append(registration.key)
         self.registrations[registration.key] = registration
-        self.by_ticket.update(
-            dict.fromkeys(filter(None, (registration.ticket, *registration.by_ticket)), registration.key)
-        )
+        for ticket in (registration.ticket, *registration.by_ticket):
+            if ticket:
+                self.by_ticket[ticket] = registration.key
+
+
+def _was_withdrawn_by_hand(step: ParticipantImportStep, registration: PlannedRegistration) -> bool:
+    """Return whether a cancelled registration came from this ticket, or from a file that did not cancel it."""
+    if step.reason is ParticipantMatchReason.TICKET:
+        return True
+    is_answer_in_file = bool(step.line.number) and not step.line.ticket
+    return is_answer_in_file and registration.is_imported and registration.listed_state is not _CANCELLED
 
 
 def _has_other_email(line: ParticipantLine, registration: PlannedRegistration) -> bool:
@@ -495,6 +562,7 @@ def _is_withdrawal_sure(line: ParticipantLine, registration: PlannedRegistration
         return False
     if line.ticket:
         return True
+
     answered_on = line.ordered_on
     registered_on = registration.registered_on
     is_by_hand = registration.channel is RegistrationChannel.TYPED
@@ -518,9 +586,9 @@ def _add_payment(step: ParticipantImportStep, registration: PlannedRegistration)
         return replace(step, registration=registration)
 
     step = replace(step, sold_for=money)
-    by_ticket: Mapping[str, Decimal] = (
-        {**registration.by_ticket, line.ticket: money} if line.ticket else registration.by_ticket
-    )
+    by_ticket = registration.by_ticket
+    if line.ticket:
+        by_ticket = {**by_ticket, line.ticket: money}
     already_banked = min(money, registration.at_bank) if line.is_online else ZERO
     paid = replace(
         registration,
@@ -528,9 +596,11 @@ def _add_payment(step: ParticipantImportStep, registration: PlannedRegistration)
         at_bank=registration.at_bank - already_banked,
         by_ticket=by_ticket,
     )
+
     if line.ticket and paid.paid > registration.price:
         for payment in registration.by_hand:
-            if payment.amount == money and len({payment.method, line.method} - {PaymentMethod.UNKNOWN}) <= 1:
+            is_same_method = payment.method == line.method or PaymentMethod.UNKNOWN in (payment.method, line.method)
+            if payment.amount == money and is_same_method:
                 others = tuple(other for other in registration.by_hand if other is not payment)
                 return replace(
                     step,
@@ -549,15 +619,18 @@ def _plan_partial_refund(
     An overpayment that was to be refunded anyway is not deducted.
     """
     ticket = step.line.ticket
-    overpaid = (
-        registration.paid if registration.state is _CANCELLED else max(ZERO, registration.paid - registration.price)
-    )
+    if registration.state is _CANCELLED:
+        overpaid = registration.paid
+    else:
+        overpaid = max(ZERO, registration.paid - registration.price)
+
     after = replace(
         registration,
         paid=registration.paid - refund,
         price=registration.price - max(ZERO, refund - overpaid),
         by_ticket={**registration.by_ticket, ticket: registration.by_ticket[ticket] - refund},
     )
+
     return replace(
         step,
         action=ParticipantImportAction.UPDATE if refund else ParticipantImportAction.ALREADY,
@@ -580,6 +653,7 @@ def _count_taken_places(context: ParticipantImportContext, steps: Sequence[Parti
             states[key] = state
         if states.get(key) is _WAITING and (step.line.is_waiting or step.action in ADDING_ACTIONS):
             del states[key]  # not in line for a freed place
+
     counts = Counter(states.values())
     taken = sum(counts[state] for state in OCCUPYING_STATES)
     if context.capacity is not None and context.promotes_waiting and has_withdrawals:
@@ -601,15 +675,13 @@ def _allocate_places(
     for step in steps:
         is_full = context.capacity is not None and count >= context.capacity and not context.is_over
         must_wait = step.action is ParticipantImportAction.REGISTER and (is_full or step.line.is_waiting)
+        had_place = step.before is not None and step.before.state in OCCUPYING_STATES
         if step.registration is not None and (step.registration.key in waiting or must_wait):
             waiting.add(step.registration.key)
-            deed = ParticipantImportAction.WAIT if step.action is ParticipantImportAction.REGISTER else step.action
-            step = replace(step, action=deed, registration=replace(step.registration, state=_WAITING))
-        elif (
-            step.is_ticked
-            and step.action in ADDING_ACTIONS
-            and not (step.before and step.before.state in OCCUPYING_STATES)
-        ):
+            action = ParticipantImportAction.WAIT if step.action is ParticipantImportAction.REGISTER else step.action
+            step = replace(step, action=action, registration=replace(step.registration, state=_WAITING))
+        elif step.is_ticked and step.action in ADDING_ACTIONS and not had_place:
             count += 1
         placed.append(step)
+
     return ParticipantImportPlan(steps=tuple(placed), taken=taken, added=count - taken)

@@ -30,40 +30,56 @@ def find_replaced_answers(
     by_person: defaultdict[int, list[ParticipantMatch]] = defaultdict(list)
     by_name: NamesakeGroups[ParticipantMatch] = NamesakeGroups()
     steps: dict[str, ParticipantImportStep] = {}
-    answered = [match for match in matches if match.line.listed_state and not match.line.ticket]
-    answered = [match for match in answered if not (match.line.is_companion or match.line.is_given_back)]
-    for match in sorted(answered, key=_rank_answer)[::-1]:  # of two equals, the lower line is later
+
+    # Latest first, so that a group holds only later answers. Of two equals, the lower line is later.
+    answered = [match for match in matches if _is_personal_answer(match.line)]
+    for match in reversed(sorted(answered, key=_rank_answer)):
         line = match.line
         candidate = match.choices[0]
         person_id = candidate.person_id if match.is_sure else None
         group = by_person[person_id] if person_id else by_name[line.name or candidate.name]
-        later = [
-            other.line for other in group if person_id or may_be_same_firm(line.organisation, other.line.organisation)
-        ]
-        later = [other for other in later if _is_explicit(other) or other.ordered_at]
+        later = [other.line for other in group if _is_explicit(other.line) or other.line.ordered_at]
+        if not person_id:
+            later = [other for other in later if may_be_same_firm(line.organisation, other.organisation)]
         group.append(match)
+
         if any(person_id or _may_share_email(line, other) for other in later):
             steps[line.id] = _build_replaced_step(match)
         elif any(other.listed_state is not line.listed_state for other in later):
-            kinds = (ParticipantCandidateKind.SAME, ParticipantCandidateKind.OTHER)
-            same, other_person = (candidate._replace(sort=kind) for kind in kinds)
-            chosen = answers.twice.get(line.id)
-            if chosen != other_person.key:
-                steps[line.id] = ParticipantImportStep(
-                    line=line,
-                    reason=match.reason,
-                    action=ParticipantImportAction.SUPERSEDED if chosen else ParticipantImportAction.CHOOSE,
-                    choices=(same, other_person),
-                    participant=same if chosen else None,
-                    is_twice=True,
-                )
+            if step := _build_namesake_step(match, answers.twice.get(line.id)):
+                steps[line.id] = step
+
+    # Companions are listed after their host, and are replaced with her.
     is_host_replaced = False
-    for match in matches:  # companions follow their host
+    for match in matches:
         if not match.line.is_companion:
             is_host_replaced = match.line.id in steps
         elif is_host_replaced:
             steps[match.line.id] = _build_replaced_step(match)
     return steps
+
+
+def _is_personal_answer(line: ParticipantLine) -> bool:
+    """Return whether a line says who comes, and is not a ticket, a companion or a refund."""
+    return line.listed_state is not None and not (line.ticket or line.is_companion or line.is_given_back)
+
+
+def _build_namesake_step(match: ParticipantMatch, chosen_key: str | None) -> ParticipantImportStep | None:
+    """Build the step that asks whether a guest is her later namesake; None once the user has said that she is not."""
+    candidate = match.choices[0]
+    same_person = candidate._replace(sort=ParticipantCandidateKind.SAME)
+    other_person = candidate._replace(sort=ParticipantCandidateKind.OTHER)
+    if chosen_key == other_person.key:
+        return None
+
+    return ParticipantImportStep(
+        line=match.line,
+        reason=match.reason,
+        action=ParticipantImportAction.SUPERSEDED if chosen_key else ParticipantImportAction.CHOOSE,
+        choices=(same_person, other_person),
+        participant=same_person if chosen_key else None,
+        is_twice=True,
+    )
 
 
 def _is_explicit(line: ParticipantLine) -> bool:
@@ -72,7 +88,9 @@ def _is_explicit(line: ParticipantLine) -> bool:
 
 
 def _rank_answer(match: ParticipantMatch) -> tuple[float, bool]:
-    return match.line.ordered_at.timestamp() if match.line.ordered_at else 0, _is_explicit(match.line)
+    """Return the key that sorts answers from earliest to latest; at the same time, an explicit one is later."""
+    timestamp = match.line.ordered_at.timestamp() if match.line.ordered_at else 0
+    return timestamp, _is_explicit(match.line)
 
 
 def _may_share_email(line: ParticipantLine, other: ParticipantLine) -> bool:

@@ -134,7 +134,7 @@ class ParticipantImportContext:
         """Return the order date of a line, or today if it is missing or in the future."""
         return min(line.ordered_on or self.today, self.today)
 
-    def get_pricing_status(self, candidate: ParticipantCandidate, line: ParticipantLine) -> ParticipantPriceCategory:
+    def get_price_category(self, candidate: ParticipantCandidate, line: ParticipantLine) -> ParticipantPriceCategory:
         """Return whether a candidate is priced as a member, late member or guest on the order date."""
         parties = (candidate.organisation_id, candidate.person_id)
         return max(

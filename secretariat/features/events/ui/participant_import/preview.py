@@ -390,7 +390,7 @@ def _iter_hints(
         count = context.visits.get(candidate.person_id, 0)
         came = ngettext("Came {count} time within a year", "Came {count} times within a year", count)
         yield (_POSITIVE, came) if count else (_NEUTRAL, _("No attendance in the past year"))
-    pricing_status = context.get_pricing_status(candidate, line)
+    pricing_status = context.get_price_category(candidate, line)
     price, _tariff = context.compute_price(line, pricing_status)
     kind = _("Member price") if pricing_status is ParticipantPriceCategory.MEMBER else _("Guest price")
     values = {
