@@ -60,6 +60,7 @@ def _export_other_people(archive: ExportArchive) -> None:
         Party.id.not_in(select(Membership.party_id)),
         Party.id.not_in(select(PartyMerge.absorbed_id)),
     )
+
     archive.add_records(
         (folder, _("Legal guardians")),
         {N_("Member"): Guardianship.minor_id, N_("Legal guardian"): Guardianship.guardian_id},

@@ -1,4 +1,7 @@
-"""Write membership cards on sheets of ten, each with a check-in QR code."""
+"""Write membership cards on sheets of ten, each with a check-in QR code.
+
+Lengths are in millimetres, from the top left corner of the page or the card. Font sizes and line weights are in points.
+"""
 
 from __future__ import annotations
 
@@ -24,11 +27,16 @@ from secretariat.pdf.writer import MAX_FULLY_TAGGED, NothingToPrintError, PdfWri
 T = TypeVar("T")
 CARD_PADDING = 5.0
 QR_SIDE = 16.0
-_COMPACT_BELOW = 50.0
-_MARK_LENGTH = 6.0
-_MARK_GAP = 3.0
+_CORNER_RADIUS = 3.18
+_COMPACT_BELOW = 50.0  # lower cards get the compact layout
 _PHOTO_GAP = 2.5
 _DETAIL_PITCH = 3.0
+
+_LINE_WEIGHT = 0.4
+_MARK_LENGTH = 6.0
+_MIN_MARK_LENGTH = 1.5
+_MARK_GAP = 3.0  # between the cards and a mark in the page margin
+_MIN_MARKED_GUTTER = 4.0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -115,18 +123,22 @@ def fill_card_sheets(
             switches to brief tagging.
     """
     total = len(cards) if isinstance(cards, Sized) else 0
+    offset_x, offset_y = offset_mm
     draw = make_painter()
+
+    # The marks are the same on every page, so they are stored once.
     marks_canvas = pdf.new_canvas()
     draw_cut_marks(marks_canvas, label_sheet, offset_mm)
     if outlines:
         draw_outlines(marks_canvas, label_sheet, offset_mm)
     marks = pdf.share(marks_canvas)
+
     canvas = pdf.new_canvas()
-    current = 1
+    current_page = 1
     count = 0
     for count, card in enumerate(cards, start=1):
         page, x, y = locate_cell(label_sheet, count, start_cell)
-        if page != current:
+        if page != current_page:
             canvas.draw_shared(marks, is_under=True)
             pdf.add_page(canvas)
             pdf.end_section()
@@ -134,10 +146,12 @@ def fill_card_sheets(
                 pdf.is_brief = True
                 draw = make_painter()
             canvas = pdf.new_canvas()
-            current = page
-        draw(canvas, card, x + offset_mm[0], y + offset_mm[1])
+            current_page = page
+
+        draw(canvas, card, x + offset_x, y + offset_y)
         if progress is not None:
             progress.update(count, total)
+
     if not count:
         raise NothingToPrintError
     canvas.draw_shared(marks, is_under=True)
@@ -150,10 +164,14 @@ def write_card(target: Target, issuer: CardIssuer, card: MembershipCard) -> None
     label_sheet = get_label_sheet("C32011")
     x = (PAGE_WIDTH - label_sheet.width) / 2
     y = 30.0
+
     with create_pdf(target, title=_("Membership card"), author=issuer.name) as pdf:
         canvas = pdf.new_canvas()
-        canvas.draw_rect(x, y, label_sheet.width, label_sheet.height, radius=3.18, stroke=MARK, weight=0.4)
+        canvas.draw_rect(
+            x, y, label_sheet.width, label_sheet.height, radius=_CORNER_RADIUS, stroke=MARK, weight=_LINE_WEIGHT
+        )
         _CardPainter(pdf, issuer, label_sheet).draw_card(canvas, card, x, y)
+
         hint = _("Cut out this card, or show it on your phone at the entrance.")
         canvas.tag(PARAGRAPH)
         left = (PAGE_WIDTH - measure_text(hint, Face.REGULAR, 9.0) / MM) / 2
@@ -163,44 +181,49 @@ def write_card(target: Target, issuer: CardIssuer, card: MembershipCard) -> None
 
 def draw_outlines(canvas: PdfCanvas, sheet: LabelSheet, offset_mm: tuple[float, float]) -> None:
     """Draw the border of every cell of a label sheet."""
-    for n in range(1, sheet.cell_count + 1):
-        _page, x, y = locate_cell(sheet, n)
-        left = x + offset_mm[0]
-        top = y + offset_mm[1]
+    offset_x, offset_y = offset_mm
+    radius = _CORNER_RADIUS if sheet.is_cards else 0
+    for cell in range(1, sheet.cell_count + 1):
+        _page, x, y = locate_cell(sheet, cell)
         canvas.draw_rect(
-            left, top, sheet.width, sheet.height, radius=3.18 if sheet.is_cards else 0, stroke=HAIRLINE, weight=0.4
+            x + offset_x, y + offset_y, sheet.width, sheet.height, radius=radius, stroke=HAIRLINE, weight=_LINE_WEIGHT
         )
 
 
 def draw_cut_marks(canvas: PdfCanvas, sheet: LabelSheet, offset_mm: tuple[float, float]) -> None:
     """Draw short marks along the cutting lines, outside the cells."""
-    dx, dy = offset_mm
-    lefts = [sheet.x0 + dx + column * sheet.dx for column in range(sheet.columns)]
-    tops = [sheet.y0 + dy + row * sheet.dy for row in range(sheet.rows)]
-    xs = sorted({edge for left in lefts for edge in (left, left + sheet.width)})
-    ys = sorted({round(edge, 4) for top in tops for edge in (top, top + sheet.height)})
-    for start, end in _find_margin_marks(0.0, lefts[0]) + _find_margin_marks(lefts[-1] + sheet.width, PAGE_WIDTH):
-        for y in ys:
-            canvas.draw_rule(start, y, end, y, stroke=MARK, weight=0.4)
-    for left, following in pairwise(lefts):
-        available = following - left - sheet.width
-        if available >= 4:
-            middle = following - available / 2
-            half = min(_MARK_LENGTH, available - 2) / 2
-            for y in ys:
-                canvas.draw_rule(middle - half, y, middle + half, y, stroke=MARK, weight=0.4)
+    offset_x, offset_y = offset_mm
+    lefts = [sheet.x0 + offset_x + column * sheet.dx for column in range(sheet.columns)]
+    tops = [sheet.y0 + offset_y + row * sheet.dy for row in range(sheet.rows)]
+    cut_xs = sorted({edge for left in lefts for edge in (left, left + sheet.width)})
+    cut_ys = sorted({round(edge, 4) for top in tops for edge in (top, top + sheet.height)})
+
+    # Horizontal marks go in the side margins, and in the gutters that are wide enough.
+    spans = _find_margin_marks(0.0, lefts[0]) + _find_margin_marks(lefts[-1] + sheet.width, PAGE_WIDTH)
+    for left, next_left in pairwise(lefts):
+        gutter = next_left - left - sheet.width
+        if gutter >= _MIN_MARKED_GUTTER:
+            middle = next_left - gutter / 2
+            half = min(_MARK_LENGTH, gutter - 2) / 2
+            spans.append((middle - half, middle + half))
+    for start, end in spans:
+        for y in cut_ys:
+            canvas.draw_rule(start, y, end, y, stroke=MARK, weight=_LINE_WEIGHT)
+
+    # Vertical marks go in the top and bottom margins.
     for start, end in _find_margin_marks(0.0, tops[0]) + _find_margin_marks(tops[-1] + sheet.height, PAGE_HEIGHT):
-        for x in xs:
-            canvas.draw_rule(x, start, x, end, stroke=MARK, weight=0.4)
+        for x in cut_xs:
+            canvas.draw_rule(x, start, x, end, stroke=MARK, weight=_LINE_WEIGHT)
 
 
 def _find_margin_marks(start: float, end: float) -> list[tuple[float, float]]:
     """Return the (start, end) of the cut mark that fits in a page margin; an empty list for a narrow margin."""
-    is_before = start <= 0
     length = min(_MARK_LENGTH, end - start - _MARK_GAP - 2)
-    if length < 1.5:
+    if length < _MIN_MARK_LENGTH:
         return []
-    if is_before:
+
+    is_before_cards = start <= 0
+    if is_before_cards:
         return [(end - _MARK_GAP - length, end - _MARK_GAP)]
     return [(start + _MARK_GAP, start + _MARK_GAP + length)]
 
@@ -214,43 +237,52 @@ class _CardPainter:
         self._right = sheet.width - CARD_PADDING
         self._bottom = sheet.height - CARD_PADDING
         self._is_compact = sheet.height < _COMPACT_BELOW
-        self._heads: dict[str, SharedDrawing] = {}
-        self._codes: dict[tuple[float, float], StructureMark] = {}
+        self._headers: dict[str, SharedDrawing] = {}  # by year label
+        self._code_marks: dict[tuple[float, float], StructureMark] = {}  # by position on the page
         self._number_label = _("Member no.") + " "
 
     def draw_card(self, canvas: PdfCanvas, card: MembershipCard, x: float, y: float) -> None:
-        head = self._heads.get(card.year_label)
-        if head is None:
-            head = self._heads[card.year_label] = self._build_header(card.year_label)
-        canvas.draw_shared(head, dx=x, dy=y, is_under=True)
+        """Draw a card whose top left corner is at (x, y)."""
+        if card.year_label not in self._headers:
+            self._headers[card.year_label] = self._build_header(card.year_label)
+        canvas.draw_shared(self._headers[card.year_label], dx=x, dy=y, is_under=True)
         indent = self._draw_photo(canvas, card, x + CARD_PADDING, y)
-        canvas.tag(PARAGRAPH)
+
+        # The texts keep out of the blank zone that a scanner needs around the code.
         code = qr_code(card.token)
-        quiet = QR_SIDE / code.size * QUIET_MODULES
-        left_of_code = self._right - QR_SIDE - quiet - CARD_PADDING
-        top_of_code = self._bottom - QR_SIDE - quiet
+        quiet_zone = QR_SIDE / code.size * QUIET_MODULES
+        width_beside_code = self._right - QR_SIDE - quiet_zone - CARD_PADDING
+        top_of_code = self._bottom - QR_SIDE - quiet_zone
+
+        canvas.tag(PARAGRAPH)
         text_x = x + CARD_PADDING + indent
         if self._is_compact:
-            self._draw_compact(canvas, card, text_x, y, left_of_code - indent)
+            self._draw_compact(canvas, card, text_x, y, width_beside_code - indent)
         else:
-            self._draw_full(canvas, card, text_x, y, indent, left_of_code - indent, top_of_code)
-        self._draw_validity(canvas, card, x, y, left_of_code)
+            self._draw_full(canvas, card, text_x, y, indent, width_beside_code - indent, top_of_code)
+        self._draw_validity(canvas, card, x, y, width_beside_code)
+
         left = x + self._right - QR_SIDE
         top = y + self._bottom - QR_SIDE
-        mark = self._codes.get((left, top))
-        if mark is None:
-            alt_text = _("QR code of this card")
-            mark = self._codes[left, top] = picture_mark(alt_text, left, PAGE_HEIGHT - top - QR_SIDE, QR_SIDE)
-        canvas.tag(mark)
+        canvas.tag(self._get_code_mark(left, top))
         canvas.add_operators(code.operators(left, top, QR_SIDE, PAGE_HEIGHT), is_read=True)
+
+    def _get_code_mark(self, left: float, top: float) -> StructureMark:
+        """Return the accessibility tag of a QR code, which the cards at the same place on every page share."""
+        if (left, top) not in self._code_marks:
+            alt_text = _("QR code of this card")
+            self._code_marks[left, top] = picture_mark(alt_text, left, PAGE_HEIGHT - top - QR_SIDE, QR_SIDE)
+        return self._code_marks[left, top]
 
     def _draw_photo(self, canvas: PdfCanvas, card: MembershipCard, x: float, y: float) -> float:
         """Draw the photograph, if there is one, and return the width that it takes from the texts."""
         if card.photo is None:
             return 0.0
+
+        portrait_width, portrait_height = PORTRAIT_SIZE
         top = 13.5 if self._is_compact else 19.0
         height = min(22.5, self._bottom - 4.0 - top)
-        width = height * PORTRAIT_SIZE[0] / PORTRAIT_SIZE[1]
+        width = height * portrait_width / portrait_height
         canvas.draw_image(self._pdf.add_image(card.photo)[0], x, y + top, width, height, alternative=_("Photo"))
         return width + _PHOTO_GAP
 
@@ -261,9 +293,10 @@ class _CardPainter:
         x: float,
         y: float,
         indent: float,
-        left_of_code: float,
-        top: float,
+        width_beside_code: float,
+        top_of_code: float,
     ) -> None:
+        """Draw the texts of a card of the usual height. ``indent`` is the width that the photograph takes."""
         full_width = self._right - CARD_PADDING - indent
         if text_fits(card.name, Face.BOLD, 11.5, full_width):
             canvas.draw_text(x, y + 22.6, card.name + " ", face=Face.BOLD, size=11.5)
@@ -272,33 +305,40 @@ class _CardPainter:
             baseline = self._draw_name(canvas, card, x, y + 20.6, 8.0, full_width) - y + 3.2
         else:
             baseline = self._draw_name(canvas, card, x, y + 22.2, 9.5, full_width) - y + 4.6
+
         sizes = (7.0, 6.0, 5.0) if card.details else (9.0, 8.0, 7.0, 6.0)
         for text in filter(None, (card.holder, *card.details)):
-            available = full_width if baseline + 1.0 < top else left_of_code
+            available = full_width if baseline + 1.0 < top_of_code else width_beside_code
             self._draw_fitted(canvas, x, y + baseline, fit_line(text, Face.REGULAR, sizes, available))
             baseline += _DETAIL_PITCH
-        base = y + self._bottom - 9.6
-        number = fit_line(card.number, Face.SEMIBOLD, (9.0, 8.0, 7.0), left_of_code - 8)
-        group_x = max(
-            15.0 if indent else 19.0, measure_text(card.number, Face.SEMIBOLD, number.size) / MM * number.scale + 4
-        )
-        canvas.draw_text(x, base, self._number_label, size=5.8)
-        self._draw_fitted(canvas, x, base + 4.0, number)
+
+        # The number and the group stand side by side, each under its label.
+        label_y = y + self._bottom - 9.6
+        value_y = label_y + 4.0
+        number = fit_line(card.number, Face.SEMIBOLD, (9.0, 8.0, 7.0), width_beside_code - 8)
+        canvas.draw_text(x, label_y, self._number_label, size=5.8)
+        self._draw_fitted(canvas, x, value_y, number)
+
         if card.group:
-            available = left_of_code - group_x
-            self._draw_fitted(canvas, x + group_x, base, fit_line(card.group_label, Face.REGULAR, (5.8,), available))
-            self._draw_fitted(
-                canvas, x + group_x, base + 4.0, fit_line(card.group, Face.SEMIBOLD, (8.0, 7.0, 6.0, 5.0), available)
-            )
+            number_width = measure_text(card.number, Face.SEMIBOLD, number.size) / MM * number.scale
+            group_x = max(15.0 if indent else 19.0, number_width + 4)
+            available = width_beside_code - group_x
+            label = fit_line(card.group_label, Face.REGULAR, (5.8,), available)
+            group = fit_line(card.group, Face.SEMIBOLD, (8.0, 7.0, 6.0, 5.0), available)
+            self._draw_fitted(canvas, x + group_x, label_y, label)
+            self._draw_fitted(canvas, x + group_x, value_y, group)
 
     def _draw_compact(self, canvas: PdfCanvas, card: MembershipCard, x: float, y: float, available: float) -> None:
+        """Draw the texts of a low card, with the number and the group on one line."""
         if card.details:
             baseline = self._draw_name(canvas, card, x, y + 15.5, 8.0, available) + 3.2
         else:
             baseline = self._draw_name(canvas, card, x, y + 17.6, 9.0, available) + 3.6
+
         for text in filter(None, (card.holder, *card.details)):
             self._draw_fitted(canvas, x, baseline, fit_line(text, Face.REGULAR, (7.0, 6.0, 5.0), available))
             baseline += _DETAIL_PITCH
+
         group = f"{card.number} · {card.group}" if card.group else card.number
         self._draw_fitted(canvas, x, y + self._bottom - 4.0, fit_line(group, Face.SEMIBOLD, (7.0, 6.0, 5.0), available))
 
@@ -307,7 +347,8 @@ class _CardPainter:
         """Draw the member's name on one or two lines, and return the last baseline."""
         name = fit_lines(card.name, Face.BOLD, size, 6.0, available, 2)
         for rank, line in enumerate(name.lines):
-            y += name.size * 0.42 if rank else 0.0
+            if rank > 0:
+                y += name.size * 0.42
             canvas.draw_spans(x, y, line, size=name.size)
         canvas.tag(PARAGRAPH)
         return y
@@ -316,16 +357,18 @@ class _CardPainter:
         sizes = (6.0, 5.5, 5.0) if self._is_compact else (6.5, 6.0, 5.5)
         valid = fit_line(card.valid_until_text, Face.REGULAR, sizes, available)
         self._draw_fitted(canvas, x + CARD_PADDING, y + self._bottom - 0.6, valid)
+
         if self._issuer.is_demonstration:
             right = self._right if self._is_compact else CARD_PADDING + available
             top = 12.3 if self._is_compact else self._bottom - 2.6
             draw_demonstration_tag(canvas, x=x + right, y=y + top, size=4.0, align="right")
 
     def _build_header(self, year_label: str) -> SharedDrawing:
+        """Draw the top of a card: the association on the left, and the year on the right."""
         issuer = self._issuer
         canvas = self._pdf.new_canvas()
         side = 6.0 if self._is_compact else 8.0
-        used = draw_emblem(
+        emblem_width = draw_emblem(
             self._pdf,
             canvas,
             name=issuer.name,
@@ -335,33 +378,40 @@ class _CardPainter:
             y=CARD_PADDING,
             side=side,
         )
+
         label = _("Membership card")
-        year_size, label_size = (9.0, 5.0) if self._is_compact else (11.5, 5.8)
-        right = max(measure_text(year_label, Face.BOLD, year_size), measure_text(label, Face.REGULAR, label_size)) / MM
-        left = CARD_PADDING + used + 2.0
-        available = self._right - right - 2.5 - left
-        if text_fits(issuer.name, Face.SEMIBOLD, 7.0, available):
-            name = fit_line(issuer.name, Face.SEMIBOLD, (8.5, 8.0, 7.5, 7.0), available)
-            canvas.tag(PARAGRAPH)
-            self._draw_fitted(canvas, left, 8.4, name)
-            if issuer.tagline and not self._is_compact:
-                tagline = fit_line(issuer.tagline, Face.REGULAR, (5.8, 5.4, 5.0), available)
-                self._draw_fitted(canvas, left, 12.0, tagline)
-        else:
-            canvas.tag(PARAGRAPH)
-            name = fit_lines(issuer.name, Face.SEMIBOLD, 7.0, 4.0, available, 2)
-            for rank, line in enumerate(name.lines):
-                canvas.draw_spans(left, 7.8 + rank * 3.2, line, size=name.size)
+        year_size = 9.0 if self._is_compact else 11.5
+        label_size = 5.0 if self._is_compact else 5.8
+        year_width = measure_text(year_label, Face.BOLD, year_size) / MM
+        label_width = measure_text(label, Face.REGULAR, label_size) / MM
+        left = CARD_PADDING + emblem_width + 2.0
+        self._draw_issuer(canvas, left, available=self._right - max(year_width, label_width) - 2.5 - left)
+
         canvas.tag(PARAGRAPH)
         canvas.draw_text(self._right, 8.4, year_label, face=Face.BOLD, size=year_size, align="right")
         label_y = 11.0 if self._is_compact else 12.0
         canvas.tag(PARAGRAPH)
         canvas.draw_text(self._right, label_y, label, size=label_size, align="right")
+
         if not self._is_compact:
             canvas.draw_rule(
                 CARD_PADDING + 0.25, 16.3, self._right - 0.25, 16.3, stroke=issuer.accent, weight=1.4, dash="1 J [] 0"
             )
         return self._pdf.share(canvas)
+
+    def _draw_issuer(self, canvas: PdfCanvas, left: float, available: float) -> None:
+        """Draw the association's name and tagline or, if the name is long, the name alone on two lines."""
+        issuer = self._issuer
+        canvas.tag(PARAGRAPH)
+        if not text_fits(issuer.name, Face.SEMIBOLD, 7.0, available):
+            name = fit_lines(issuer.name, Face.SEMIBOLD, 7.0, 4.0, available, 2)
+            for rank, line in enumerate(name.lines):
+                canvas.draw_spans(left, 7.8 + rank * 3.2, line, size=name.size)
+            return
+
+        self._draw_fitted(canvas, left, 8.4, fit_line(issuer.name, Face.SEMIBOLD, (8.5, 8.0, 7.5, 7.0), available))
+        if issuer.tagline and not self._is_compact:
+            self._draw_fitted(canvas, left, 12.0, fit_line(issuer.tagline, Face.REGULAR, (5.8, 5.4, 5.0), available))
 
     @staticmethod
     def _draw_fitted(canvas: PdfCanvas, x: float, y: float, text: FittedText) -> None:

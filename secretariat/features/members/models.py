@@ -21,10 +21,10 @@ from secretariat.features.members.season_rows import SeasonChoice
 class OnMerge(enum.Enum):
     """List the ways a merge treats a row that refers to the absorbed record."""
 
-    FOLLOWS = "names the kept record, unless that has the same already by a unique constraint"
-    UNTIL_HELD = "the same while its meeting is neither held nor signed"
-    OWN_RULE = "a step of the merge says what"
-    STAYS = "goes on naming the absorbed record"
+    FOLLOWS = enum.auto()  # moves to the kept record, unless a unique constraint shows that it has the same already
+    UNTIL_HELD = enum.auto()  # likewise, while its meeting is neither held nor signed
+    OWN_RULE = enum.auto()  # a step of the merge decides
+    STAYS = enum.auto()  # goes on referring to the absorbed record
 
 
 # Each foreign key to a party, membership or contact needs one of these as its column ``info`` (decision 053).
@@ -77,10 +77,6 @@ class College(Record):
     weight: Mapped[str] = mapped_column(default="")
 
 
-_IS_PERSON = text("kind = 'person'")
-_HAS_PARENT = text("parent_id IS NOT NULL")
-
-
 class CustomField(Record):
     """Define a custom member field. Its values are stored in ``Party.extra`` under its name."""
 
@@ -94,6 +90,10 @@ class CustomField(Record):
     validity: Mapped[PaperValidity | None] = mapped_column(EnumType(PaperValidity), default=None)
     validity_years: Mapped[int | None] = mapped_column(default=None)
     audience: Mapped[PaperAudience | None] = mapped_column(EnumType(PaperAudience), default=None)
+
+
+_IS_PERSON = text("kind = 'person'")
+_HAS_PARENT = text("parent_id IS NOT NULL")
 
 
 class Party(Record):
@@ -236,7 +236,7 @@ class MembershipState(Record):
 
 
 class FormerChoice(Record):
-    """Store what a record, or its enrolment for the season ``year``, held before ``changed_on``.
+    """Store what a record, or its enrolment for the season that starts in ``year``, held before ``changed_on``.
 
     Only the party is a foreign key, so that this history never prevents a deletion.
     """
@@ -309,7 +309,7 @@ class MemberDiscount(Record):
     percent: Mapped[int | None] = mapped_column(default=None)
     amount: Mapped[Decimal | None] = mapped_column(Cents, default=None)
     reason: Mapped[str] = mapped_column(default="")
-    year: Mapped[int | None] = mapped_column(default=None)
+    year: Mapped[int | None] = mapped_column(default=None)  # the starting year of its only season; None for all
 
 
 class MemberPhoto(Record):

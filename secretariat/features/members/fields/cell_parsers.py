@@ -29,7 +29,7 @@ _DATE = re.compile(r"\d\d/\d\d/\d{4}")
 _CONSENT_LINE = re.compile(rf"(.{{1,80}}?) : ([^:]*{_DATE.pattern})(?: : (.*))?")
 _DATE_START = re.compile(r"(?P<first>\d\d?)/(?P<second>\d\d?)/(?=\d)", re.ASCII)
 _WHOLE_NUMBER = re.compile(r"(?P<digits>[\d\s.]+?)(?:,0+)?", re.ASCII)
-_SIRET_LENGTH = 14
+SIRET_LENGTH = 14
 _LAST_MONTH = 12
 _FEW_DATES = 4  # in a column this short, one month-first date is not taken for a typo
 
@@ -188,7 +188,7 @@ def parse_member_number(cell: str) -> str:
 
     Raises ``InvalidMemberCellError`` for one as long as a SIRET, so that numbering does not continue from it.
     """
-    if sum(map(str.isdecimal, cell)) >= _SIRET_LENGTH:
+    if sum(map(str.isdecimal, cell)) >= SIRET_LENGTH:
         raise InvalidMemberCellError(
             N_("“{text}” is too long for a member number. Check the contents of this column."), text=cell
         )
@@ -196,7 +196,7 @@ def parse_member_number(cell: str) -> str:
 
 
 def _are_clean_numbers(cells: Sequence[str]) -> bool:
-    return max(map(len, cells), default=0) < _SIRET_LENGTH and _are_clean_texts(cells)
+    return max(map(len, cells), default=0) < SIRET_LENGTH and _are_clean_texts(cells)
 
 
 def has_month_first(cells: Iterable[str]) -> bool:

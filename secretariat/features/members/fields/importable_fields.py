@@ -5,8 +5,9 @@ from __future__ import annotations
 import enum
 import re
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass
-from typing import Any
+from dataclasses import dataclass, replace
+from functools import partial
+from typing import Any, NamedTuple
 
 from secretariat.core import locale_formatting
 from secretariat.core.date_parsing import DateTense
@@ -56,6 +57,7 @@ class MemberImportField(ImportField):
     """Describe a member's field to which a column can be mapped.
 
     Attributes:
+        several: What to do when several columns map to the field.
         number: Number of a repeated field, which replaces ``{number}`` in its title.
         group: Menu section.
         form: Party kind whose form lists the field with its group, in this order; None if placed separately.
@@ -97,11 +99,11 @@ class MemberImportField(ImportField):
         match = re.search(self.usable_part, cell, re.IGNORECASE) if self.usable_part else None
         if match is None:
             return ""
-        return match[0].zfill(14) if self.key == "siret" else match[0]
+        return match[0].zfill(cell_parsers.SIRET_LENGTH) if self.key == "siret" else match[0]
 
 
 IDENTITY = N_("Identity")
-REACH = N_("To reach the member")
+CONTACT_DETAILS = N_("To reach the member")
 ADDRESS = N_("Address")
 MEMBERSHIP = N_("Membership")
 CONTACT = N_("Contact {number}")
@@ -111,20 +113,36 @@ OTHER = N_("Other")
 
 
 def _build_field(
-    key: str, title: str, group: str, headers: str, several: MultiColumnMode = MultiColumnMode.FIRST_ONLY, **more: Any
+    key: str,
+    title: str,
+    group: str,
+    headers: str,
+    several: MultiColumnMode = MultiColumnMode.FIRST_ONLY,
+    *,
+    vague: str = "",
+    is_strict: bool = True,
+    **more: Any,
 ) -> MemberImportField:
+    """Build a field whose ``headers`` and ``vague`` headers are separated by commas.
+
+    ``more`` holds other attributes of ``MemberImportField``. Without a ``shape``, the cells of a date field must hold a
+    year, and the column of any other field must hold texts.
+    """
     if "shape" not in more:
-        more.setdefault("column_shape", None if "tense" in more else cells.are_texts)
-        more["shape"] = cells.has_year if "tense" in more else None
+        if "tense" in more:
+            more = {"shape": cells.has_year, "column_shape": None, **more}
+        else:
+            more = {"shape": None, "column_shape": cells.are_texts, **more}
+
     return MemberImportField(
         key=key,
         title=title,
         group=group,
         headers=_split_headers(headers),
-        vague_headers=_split_headers(more.pop("vague", "")),
+        vague_headers=_split_headers(vague),
         several=several,
         is_repeatable=several is not MultiColumnMode.FIRST_ONLY,
-        is_strict=more.pop("is_strict", True),
+        is_strict=is_strict,
         **more,
     )
 
@@ -138,9 +156,12 @@ def _list_address_parts(*excluded: str) -> tuple[str, ...]:
 
 
 _NOT_IMAGE_CONSENT_WORDS = (
+    # A refusal, or the end of a consent.
     *("non", "retire", "retiree", "retrait", "fin", "expiration", "rendu"),
+    # Other things that are allowed or photographed.
     *("identite", "photocopie", "photocopies", "photocopieuse", "acces", "labo", "sortie", "soins", "transport"),
 )
+
 # Fields whose cells are read in ``deciding_columns``, which asks about those that it does not understand.
 _DECIDING: dict[str, Any] = {
     "several": MultiColumnMode.FILLED,
@@ -151,7 +172,7 @@ _DECIDING: dict[str, Any] = {
     "column_shape": deciding_values.are_decisions,
 }
 
-_SIMPLE = (
+_MEMBER_FIELDS = (
     _build_field(
         "number",
         N_("Member number"),
@@ -221,7 +242,7 @@ _SIMPLE = (
         IDENTITY,
         "prenom, prenom adh, prenom adherent, prenom de l adherent, prenom participant, prenom membre, prenoms,"
         "prenom usuel unite legale, prenom1 unite legale, first name, given name, firstname, vorname",
-        proof=cells.is_first_name,
+        proof=cells.is_first_name_cell,
     ),
     _build_field(
         "last_name",
@@ -359,7 +380,7 @@ _SIMPLE = (
     _build_field(
         "email",
         N_("E-mail"),
-        REACH,
+        CONTACT_DETAILS,
         "e mail, email, mail, courriel, adresse e mail, adresse email, adresse mail, adresse courriel,"
         "adresse de messagerie, adresse electronique, email adh, mel, email adherent, email de l adherent,"
         "email participant, email address, mail address, e mail 1 value, email 1 value, "
@@ -373,7 +394,7 @@ _SIMPLE = (
     _build_field(
         "phone",
         N_("Telephone"),
-        REACH,
+        CONTACT_DETAILS,
         "telephone, tel, telephone fixe, tel fixe, telephone 1, tel 1, n de telephone, numero de telephone,"
         "n tel, no tel, num tel, tel adh, fixe, telephone professionnel, telephone bureau, tel bureau,"
         "tel professionnel, tel pro, standard, phone, phone number, telephone number, phone 1 value, phone 2 value,"
@@ -388,7 +409,7 @@ _SIMPLE = (
     _build_field(
         "mobile",
         N_("Mobile"),
-        REACH,
+        CONTACT_DETAILS,
         "mobile, portable, telephone portable, tel portable, telephone mobile, tel mobile, gsm, gsm adh,"
         "n de portable, numero de portable, cell phone, mobile phone, phone mobile, phone number mobil,"
         "telephone 2, tel 2, handy, sms, port",
@@ -400,7 +421,7 @@ _SIMPLE = (
     _build_field(
         "website",
         N_("Website"),
-        REACH,
+        CONTACT_DETAILS,
         "site internet, site web, site, url, url adh, siteweb, website, web, web page, page web, www,"
         "website 1 value, social account webseite, homepage",
         read=cell_parsers.parse_website,
@@ -409,7 +430,7 @@ _SIMPLE = (
     _build_field(
         "channel",
         N_("Contact method"),
-        REACH,
+        CONTACT_DETAILS,
         "envois par, mode d envoi, ecrire par, canal, canal prefere, mode de contact, written to by",
         read=cell_parsers.build_choice_parser(parse_channel),
     ),
@@ -719,51 +740,74 @@ _SIMPLE = (
     ),
 )
 
-_CONTACT_FIELD_SPECS: tuple[tuple[Any, ...], ...] = (
-    ("civility", N_("Contact {number} – civility")),
-    ("first_name", N_("Contact {number} – first name")),
-    ("last_name", N_("Contact {number} – family name")),
-    ("name", N_("Contact {number} – full name"), {"is_written": False}),
-    ("function", N_("Contact {number} – function")),
-    ("email", N_("Contact {number} – e-mail"), {"shape": cells.is_email}),
-    ("phone", N_("Contact {number} – telephone")),
-    ("mobile", N_("Contact {number} – mobile")),
-    ("born_on", N_("Contact {number} – born on")),
-    ("profession", N_("Contact {number} – profession")),
-    ("nationality", N_("Contact {number} – nationality")),
-    ("roles", N_("Contact {number} – roles"), {"read": cell_parsers.build_choice_parser(parse_contact_roles)}),
-    ("since", N_("Contact {number} – since"), {"tense": DateTense.EITHER}),
+# The fields of one contact, which are repeated under the keys ``contact.1.email``, ``contact.2.email``…
+_build_contact_field = partial(MemberImportField, group=CONTACT)
+_CONTACT_FIELDS = (
+    _build_contact_field(key="civility", title=N_("Contact {number} – civility")),
+    _build_contact_field(key="first_name", title=N_("Contact {number} – first name")),
+    _build_contact_field(key="last_name", title=N_("Contact {number} – family name")),
+    _build_contact_field(key="name", title=N_("Contact {number} – full name"), is_written=False),
+    _build_contact_field(key="function", title=N_("Contact {number} – function")),
+    _build_contact_field(key="email", title=N_("Contact {number} – e-mail"), shape=cells.is_email),
+    _build_contact_field(key="phone", title=N_("Contact {number} – telephone")),
+    _build_contact_field(key="mobile", title=N_("Contact {number} – mobile")),
+    _build_contact_field(key="born_on", title=N_("Contact {number} – born on")),
+    _build_contact_field(key="profession", title=N_("Contact {number} – profession")),
+    _build_contact_field(key="nationality", title=N_("Contact {number} – nationality")),
+    _build_contact_field(
+        key="roles", title=N_("Contact {number} – roles"), read=cell_parsers.build_choice_parser(parse_contact_roles)
+    ),
+    _build_contact_field(key="since", title=N_("Contact {number} – since"), tense=DateTense.EITHER),
 )
-_ADDRESS_FIELD_SPECS = (
-    ("name", N_("Postal address – addressee"), N_("Billing address – addressee"), "destinataire, addressee"),
-    ("attention", N_("Postal address – for"), N_("Billing address – for"), "a l attention de"),
-    ("building", N_("Postal address – building"), N_("Billing address – building"), "batiment, complement, building"),
-    ("street", N_("Postal address – street"), N_("Billing address – street"), "rue, voie, "),
-    ("locality", N_("Postal address – locality"), N_("Billing address – locality"), "lieu dit, bp lieu dit"),
-    ("postcode", N_("Postal address – postcode"), N_("Billing address – postcode"), "code postal, cp"),
-    ("city", N_("Postal address – city"), N_("Billing address – city"), "ville, commune"),
-    ("country", N_("Postal address – country"), N_("Billing address – country"), "pays"),
+
+
+class _AddressPart(NamedTuple):
+    """Describe one line of the postal and billing addresses."""
+
+    key: str
+    postal_title: str
+    billing_title: str
+    header_endings: str  # what follows « adresse d envoi » in a header, separated by commas; one may be empty
+
+
+_ADDRESS_PARTS = (
+    _AddressPart(
+        "name", N_("Postal address – addressee"), N_("Billing address – addressee"), "destinataire, addressee"
+    ),
+    _AddressPart("attention", N_("Postal address – for"), N_("Billing address – for"), "a l attention de"),
+    _AddressPart(
+        "building", N_("Postal address – building"), N_("Billing address – building"), "batiment, complement, building"
+    ),
+    _AddressPart("street", N_("Postal address – street"), N_("Billing address – street"), "rue, voie, "),
+    _AddressPart(
+        "locality", N_("Postal address – locality"), N_("Billing address – locality"), "lieu dit, bp lieu dit"
+    ),
+    _AddressPart("postcode", N_("Postal address – postcode"), N_("Billing address – postcode"), "code postal, cp"),
+    _AddressPart("city", N_("Postal address – city"), N_("Billing address – city"), "ville, commune"),
+    _AddressPart("country", N_("Postal address – country"), N_("Billing address – country"), "pays"),
 )
 
 
 def _iter_fields() -> Iterator[MemberImportField]:
-    yield from _SIMPLE
+    yield from _MEMBER_FIELDS
+
     for number in range(1, MAX_CONTACTS + 1):
-        for key, title, *more in _CONTACT_FIELD_SPECS:
-            key = f"contact.{number}.{key}"
-            yield MemberImportField(key=key, title=title, group=CONTACT, number=number, **dict(*more))
-    for key, title, _billing_title, names in _ADDRESS_FIELD_SPECS:
-        headers = ",".join(
-            f"adresse {use} {name}" for use in ("d envoi", "de correspondance") for name in names.split(",")
-        )
-        yield _build_field(f"postal.{key}", title, POSTAL, headers, column_shape=None)
-    for key, _postal_title, title, _names in _ADDRESS_FIELD_SPECS:
-        yield MemberImportField(key=f"billing.{key}", title=title, group=BILLING)
+        for field in _CONTACT_FIELDS:
+            yield replace(field, key=f"contact.{number}.{field.key}", number=number)
+
+    for part in _ADDRESS_PARTS:
+        endings = part.header_endings.split(",")
+        headers = ",".join(f"adresse {use} {ending}" for use in ("d envoi", "de correspondance") for ending in endings)
+        yield _build_field(f"postal.{part.key}", part.postal_title, POSTAL, headers, column_shape=None)
+
+    for part in _ADDRESS_PARTS:
+        yield MemberImportField(key=f"billing.{part.key}", title=part.billing_title, group=BILLING)
 
 
 FIELDS = tuple(_iter_fields())
 BY_KEY = {field.key: field for field in FIELDS}
 
+# Words of headers that ask for another consent than the newsletter's.
 _OTHER_CONSENTS = (
     *("adresse", "ag", "annuaire", "convocation", "diffuser", "diffusion", "facture", "partage", "partager"),
     *("partenaire", "publication", "recu", "tier"),
