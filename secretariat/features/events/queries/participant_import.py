@@ -284,7 +284,7 @@ def _build_registration_snapshot(
     return PlannedRegistration(
         key=row.id,
         id=row.id,
-        who=candidate,
+        participant=candidate,
         email=row.email,
         state=row.state,
         price=row.price,

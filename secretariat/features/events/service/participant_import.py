@@ -238,7 +238,7 @@ def _write_registrations(
 
 
 def _build_column_values(registration: PlannedRegistration) -> dict[str, Any]:
-    participant = registration.who
+    participant = registration.participant
     identity = Registration.column_values(participant) | {"folded_name": name_key(participant.name)}
     return Registration.column_values(registration) | identity | {"options": dict(registration.options) or None}
 
@@ -248,7 +248,7 @@ def _write_contacts(unit: WriteUnit, steps: Sequence[ParticipantImportStep], tod
     new = [
         (step.registration, step.line)
         for step in steps
-        if step.registration and step.registration.who.sort is ParticipantCandidateKind.NEW_CONTACT
+        if step.registration and step.registration.participant.kind is ParticipantCandidateKind.NEW_CONTACT
     ]
     if not new:
         return {}
@@ -259,7 +259,7 @@ def _write_contacts(unit: WriteUnit, steps: Sequence[ParticipantImportStep], tod
     contacts = []
     for id_, (registration, line) in zip(ids, new, strict=True):
         parts = split_full_name(line.name)
-        firm_id = registration.who.organisation_id
+        firm_id = registration.participant.organisation_id
         assert firm_id is not None  # a new contact is only proposed for a known organisation
         first = parts.first_name
         family = parts.last_name

@@ -306,7 +306,7 @@ def _relink_registration(unit: WriteUnit, row: Registration, command: EditRegist
         line = ParticipantLine(id="", name=command.name, organisation=command.organisation_name, email=email)
         (match,) = match_participants([line], index)
         candidate = (
-            match.choices[0] if match.is_sure and match.choices[0].sort is ParticipantCandidateKind.KNOWN else None
+            match.choices[0] if match.is_sure and match.choices[0].kind is ParticipantCandidateKind.KNOWN else None
         )
         person_id, firm_id = (candidate.person_id, candidate.organisation_id) if candidate else (None, firm_id)
         email = email or next(iter(candidate.emails if candidate else ()), "")

@@ -325,7 +325,7 @@ class EventCheckInPanel(QWidget):
         def find_choices(_progress: object) -> Sequence[ParticipantSuggestion] | None:
             lines = app.tickets.preview_import(command).context.lines if command is not None else ()
             is_new_contact = any(
-                candidate.sort is ParticipantCandidateKind.NEW_CONTACT
+                candidate.kind is ParticipantCandidateKind.NEW_CONTACT
                 for match in lines
                 for candidate in match.choices[:1]
             )

@@ -206,17 +206,17 @@ class _ParticipantImportPlanner:
 
         withdrawals = []
         for registration in self.context.registrations:
-            host_key = name_key(parse_companion_host(registration.who.name))
+            host_key = name_key(parse_companion_host(registration.participant.name))
             host = host_lines.get(host_key) if host_key else None
             if host and registration.key not in planned_keys and registration.listed_state and not registration.ticket:
                 line = ParticipantLine(
                     id=f"{host.id}-{registration.id}",
-                    name=registration.who.name,
+                    name=registration.participant.name,
                     number=host.number,
                     ordered_at=host.ordered_at,
                     order=TicketOrderState.DECLINED,
                 )
-                match = ParticipantMatch(line, ParticipantMatchReason.GUEST, (registration.who,))
+                match = ParticipantMatch(line, ParticipantMatchReason.GUEST, (registration.participant,))
                 withdrawals.append(self.plan_ended_order(match))
         return [step for step in withdrawals if step.action is ParticipantImportAction.WITHDRAW]
 
@@ -261,7 +261,7 @@ class _ParticipantImportPlanner:
         )
         if line.ticket in self.by_ticket:
             registration = self.registrations[self.by_ticket[line.ticket]]
-            step = replace(step, reason=ParticipantMatchReason.TICKET, participant=registration.who, choices=())
+            step = replace(step, reason=ParticipantMatchReason.TICKET, participant=registration.participant, choices=())
             return step, registration
 
         chosen = next((choice for choice in match.choices if choice.key == self.answers.chosen.get(line.id)), None)
@@ -274,7 +274,7 @@ class _ParticipantImportPlanner:
             namesake = self._find_registration_by_name(match)
             if namesake is not None:
                 reason = ParticipantMatchReason.EMAIL if line.email else ParticipantMatchReason.NAME
-                return replace(step, reason=reason, participant=namesake.who, choices=()), namesake
+                return replace(step, reason=reason, participant=namesake.participant, choices=()), namesake
 
         if candidate is None:
             return step, None
@@ -305,8 +305,10 @@ class _ParticipantImportPlanner:
 
         is_presumed_guest = candidate.person_id is None and not is_chosen
         for existing in self._get_registrations(self.by_name[candidate.name]):
-            may_be_same_person = existing.who.person_id is None or is_presumed_guest
-            if may_be_same_person and may_be_same_firm(candidate.organisation_name, existing.who.organisation_name):
+            may_be_same_person = existing.participant.person_id is None or is_presumed_guest
+            if may_be_same_person and may_be_same_firm(
+                candidate.organisation_name, existing.participant.organisation_name
+            ):
                 return existing
         return None
 
@@ -327,7 +329,7 @@ class _ParticipantImportPlanner:
 
         registration = PlannedRegistration(
             key=line.id,
-            who=candidate,
+            participant=candidate,
             email=email,
             is_payers_email=email == line.email and line.is_payers_email,
             state=RegistrationState.REGISTERED,
@@ -428,7 +430,7 @@ class _ParticipantImportPlanner:
     ) -> tuple[ParticipantImportStep, PlannedRegistration]:
         """Return the step and the registration once the price of the line's ticket has replaced the earlier one."""
         line = step.line
-        price_category = self.context.get_price_category(registration.who, line)
+        price_category = self.context.get_price_category(registration.participant, line)
         price, tariff = self.context.compute_price(replace(line, options=registration.options), price_category)
         price_source = registration.price_source if line.amount is None else PriceSource.ORDER
         registration = replace(registration, price=price, tariff=tariff, price_source=price_source)
@@ -442,23 +444,23 @@ class _ParticipantImportPlanner:
         The user must choose if the line has a paid ticket or a different e-mail address.
         """
         line = step.line
-        name = registration.who.name
+        name = registration.participant.name
         rank = self.companions[name] + 1
         while self.by_name[format_companion_name(name, rank)]:
             rank += 1
 
         # The choice is between another person, by default an unnamed companion, and the same one.
         if has_other_email and step.participant is not None:
-            other = step.participant._replace(sort=ParticipantCandidateKind.OTHER)
+            other = step.participant._replace(kind=ParticipantCandidateKind.OTHER)
         else:
             other = ParticipantCandidate(
                 ParticipantCandidateKind.OTHER,
                 format_companion_name(name, rank),
                 None,
-                registration.who.organisation_id,
-                registration.who.organisation_name,
+                registration.participant.organisation_id,
+                registration.participant.organisation_name,
             )
-        same = registration.who._replace(sort=ParticipantCandidateKind.SAME)
+        same = registration.participant._replace(kind=ParticipantCandidateKind.SAME)
         step = replace(step, choices=(other, same) if line.paid or has_other_email else (same, other), is_twice=True)
 
         chosen = self.answers.twice.get(line.id)
@@ -501,8 +503,8 @@ class _ParticipantImportPlanner:
 
     def _index_registration(self, registration: PlannedRegistration) -> None:
         if registration.key not in self.registrations:
-            self.by_person[registration.who.person_id].append(registration.key)
-            self.by_name[registration.who.name].append(registration.key)
+            self.by_person[registration.participant.person_id].append(registration.key)
+            self.by_name[registration.participant.name].append(registration.key)
         self.registrations[registration.key] = registration
         for ticket in (registration.ticket, *registration.by_ticket):
             if ticket:
@@ -520,7 +522,7 @@ def _was_withdrawn_by_hand(step: ParticipantImportStep, registration: PlannedReg
 def _has_other_email(line: ParticipantLine, registration: PlannedRegistration) -> bool:
     """Return whether a line may be about a namesake of a guest, because their addresses differ."""
     emails = {registration.own_email, line.own_email.lower()}
-    return registration.who.person_id is None and "" not in emails and len(emails) > 1
+    return registration.participant.person_id is None and "" not in emails and len(emails) > 1
 
 
 def _is_outdated(line: ParticipantLine, registration: PlannedRegistration) -> bool:

@@ -33,7 +33,8 @@ def find_replaced_answers(
 
     # Latest first, so that a group holds only later answers. Of two equals, the lower line is later.
     answered = [match for match in matches if _is_personal_answer(match.line)]
-    for match in reversed(sorted(answered, key=_rank_answer)):
+    answered.sort(key=_rank_answer)
+    for match in reversed(answered):
         line = match.line
         candidate = match.choices[0]
         person_id = candidate.person_id if match.is_sure else None
@@ -46,7 +47,8 @@ def find_replaced_answers(
         if any(person_id or _may_share_email(line, other) for other in later):
             steps[line.id] = _build_replaced_step(match)
         elif any(other.listed_state is not line.listed_state for other in later):
-            if step := _build_namesake_step(match, answers.twice.get(line.id)):
+            step = _build_namesake_step(match, answers.twice.get(line.id))
+            if step is not None:
                 steps[line.id] = step
 
     # Companions are listed after their host, and are replaced with her.
@@ -67,8 +69,8 @@ def _is_personal_answer(line: ParticipantLine) -> bool:
 def _build_namesake_step(match: ParticipantMatch, chosen_key: str | None) -> ParticipantImportStep | None:
     """Build the step that asks whether a guest is her later namesake; None once the user has said that she is not."""
     candidate = match.choices[0]
-    same_person = candidate._replace(sort=ParticipantCandidateKind.SAME)
-    other_person = candidate._replace(sort=ParticipantCandidateKind.OTHER)
+    same_person = candidate._replace(kind=ParticipantCandidateKind.SAME)
+    other_person = candidate._replace(kind=ParticipantCandidateKind.OTHER)
     if chosen_key == other_person.key:
         return None
 

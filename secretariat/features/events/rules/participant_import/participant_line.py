@@ -19,7 +19,8 @@ from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.events.rules.tickets import ZERO
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 
-_COMPANION = re.compile(r"(?:Accompagnant|Companion)(?: \d+)? (?:de |d[’']|of )(.+)")  # in any language of the file
+# A placeholder name, in French or in English, since the file may have been written in either.
+_COMPANION = re.compile(r"(?:Accompagnant|Companion)(?: \d+)? (?:de |d[’']|of )(?P<host>.+)")
 _COUNTED = "(?:inscrite?s?|inscriptions?|participante?s?|personnes?|presente?s?|places?|billets?)"
 _OF_SUM = r"\d+|a|d|des?|du|total|general|ht|ttc|eur|euros?|adherents?|invites?|repas|(?:paye|regle|encaisse|recu)[rs]?"
 _SUMMARY_LABEL = re.compile(
@@ -46,51 +47,49 @@ class TicketOrderState(enum.Enum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ParticipantLine:
-    """Hold one participant read from a list.
+    """Hold one participant read from a list."""
 
-    ``number`` is the line number in a file; ``span`` is the character range in a pasted text. ``email`` may be the
-    buyer's (``is_payers_email``). ``amount`` is the ticket price and ``extras`` the option prices by name, both before
-    ``discount``. ``is_settled`` means marked as paid without an amount. ``is_given_back`` means that the amount was
-    negative; if the sale is in the same list, ``kept`` is the part of it that stays paid. ``came`` is None if the list
-    does not record attendance. ``status`` is the answer or order status as written. ``is_final_price`` means that a
-    discount may already be deducted from ``amount``. ``counts_places`` means that the list says how many people come
-    with this one. ``colleagues`` are the people whose colleague this one is said to be.
-    """
-
+    # Where the line is.
     id: str
+    number: int = 0  # the line number in a file
+    span: tuple[int, int] | None = None  # the range of characters in a pasted text
+
+    # Who it names.
     name: str
     last_name: str = ""
     organisation: str = ""
     email: str = ""
-    is_payers_email: bool = False
+    is_payers_email: bool = False  # ``email`` is the buyer's
     payer_email: str = ""
     payer_name: str = ""
     member_number: str = ""
-    colleagues: tuple[str, ...] = ()
+    colleagues: tuple[str, ...] = ()  # the people whose colleague this one is said to be
     is_companion: bool = False
-    counts_places: bool = False
-    note: str = ""
-    number: int = 0
-    span: tuple[int, int] | None = None
+    counts_places: bool = False  # the list says how many people come with this one
+
+    # The order or the answer.
     ticket: str = ""
     reference: str = ""
     ordered_at: datetime | None = None
     order: TicketOrderState = TicketOrderState.STANDS
     is_waiting: bool = False
-    status: str = ""
+    status: str = ""  # the answer or order status as written
+    options: Mapping[str, str] = field(default_factory=dict)
+    note: str = ""
+    came: bool | None = None  # None if the list does not record attendance
+
+    # The price and its payment.
     tariff: str = ""
-    amount: Decimal | None = None
-    extras: Mapping[str, Decimal] = field(default_factory=dict)
+    amount: Decimal | None = None  # the ticket price, before ``discount``
+    extras: Mapping[str, Decimal] = field(default_factory=dict)  # the option prices by name, before ``discount``
     discount: Decimal = ZERO
-    is_final_price: bool = False
+    is_final_price: bool = False  # a discount may already be deducted from ``amount``
     is_paid: bool = False
-    is_settled: bool = False
-    is_given_back: bool = False
-    kept: Decimal = ZERO
+    is_settled: bool = False  # marked as paid without an amount
+    is_given_back: bool = False  # the amount was negative
+    kept: Decimal = ZERO  # for a negative line whose sale is in the same list, the part of the sale that stays paid
     method: PaymentMethod = PaymentMethod.UNKNOWN
     is_online: bool = False
-    options: Mapping[str, str] = field(default_factory=dict)
-    came: bool | None = None
 
     @property
     def ordered_on(self) -> date | None:
@@ -132,23 +131,29 @@ def is_summary_label(name: str) -> bool:
 def clean_participant_name(typed: str) -> str:
     """Remove the title from a name and fix its case: « Mme julie PETIT » gives « Julie Petit »."""
     parts = collapse_spaces(typed).split()
-    parts = parts[1:] if len(parts) > 1 and is_civility(parts[0]) else parts
+    if len(parts) > 1 and is_civility(parts[0]):
+        parts = parts[1:]
     return tidy_name_case(" ".join(parts))
 
 
 def parse_email_or_note(typed: str) -> tuple[str, str]:
     """Return (address, "") for a valid e-mail address, else ("", text) so that it is kept as a note."""
+    if not typed:
+        return "", ""
     try:
-        return check_email(typed) if typed else "", ""
+        return check_email(typed), ""
     except UserError:
         return "", typed
 
 
 def format_companion_name(name: str, rank: int) -> str:
     """Return the placeholder name of a person's unnamed companion; ``rank`` starts at 1."""
-    return _("Companion of {name}", name=name) if rank == 1 else _("Companion {rank} of {name}", rank=rank, name=name)
+    if rank == 1:
+        return _("Companion of {name}", name=name)
+    return _("Companion {rank} of {name}", rank=rank, name=name)
 
 
 def parse_companion_host(name: str) -> str:
     """Return the host's name from a companion's placeholder name; empty for any other name."""
-    return match[1] if (match := _COMPANION.fullmatch(name)) else ""
+    match = _COMPANION.fullmatch(name)
+    return match["host"] if match else ""

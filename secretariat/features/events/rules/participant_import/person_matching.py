@@ -27,6 +27,8 @@ from secretariat.features.events.rules.participant_import.participant_line impor
 _MIN_SIMILARITY = 88
 _MIN_SUBSTRING_LENGTH = 4
 _MAX_FIRMS = 3  # offered for one person
+MAX_CANDIDATES = 9
+"""Limited so that each candidate has a keyboard key."""
 
 
 class IndexedPerson(NamedTuple):
@@ -45,7 +47,7 @@ class IndexedPerson(NamedTuple):
 
 
 class IndexedFirm(NamedTuple):
-    """An organisation of the directory, member or not."""
+    """Hold an organisation of the directory, member or not."""
 
     id: int
     name: str
@@ -78,17 +80,20 @@ class DirectoryIndex:
 
     def __init__(self, people: Iterable[IndexedPerson] = (), firms: Iterable[IndexedFirm] = ()) -> None:
         self._people_by_name: defaultdict[str, list[IndexedPerson]] = defaultdict(list)
+        self._people_by_former_name: defaultdict[str, list[IndexedPerson]] = defaultdict(list)
         self._people_by_email: defaultdict[str, list[IndexedPerson]] = defaultdict(list)
-        self._by_word: defaultdict[str, dict[str, str]] = defaultdict(dict)
-        self._firms: defaultdict[str, list[IndexedFirm]] = defaultdict(list)
+        self._people_by_number: defaultdict[str, list[IndexedPerson]] = defaultdict(list)
+        # For each word, the names of people that contain it, each with its words in alphabetical order.
+        self._names_by_word: defaultdict[str, dict[str, str]] = defaultdict(dict)
+
+        self._firms_by_name: defaultdict[str, list[IndexedFirm]] = defaultdict(list)
         self._firms_by_former_name: defaultdict[str, list[IndexedFirm]] = defaultdict(list)
         self._firms_by_email: defaultdict[str, list[IndexedFirm]] = defaultdict(list)
-        self._people_by_former_name: defaultdict[str, list[IndexedPerson]] = defaultdict(list)
-        self._people_by_number: defaultdict[str, list[IndexedPerson]] = defaultdict(list)
         self._firms_by_number: defaultdict[str, list[IndexedFirm]] = defaultdict(list)
         self._firm_ids_by_word: defaultdict[str, set[int]] = defaultdict(set)
         self._firm_ids_by_domain: defaultdict[str, set[int]] = defaultdict(set)
         self._similar_firms: dict[str, list[IndexedFirm]] = {}
+
         self.firms_by_id = {firm.id: firm for firm in firms}
         for person in people:
             self._add_person(person)
@@ -103,15 +108,16 @@ class DirectoryIndex:
             self._people_by_email[email].append(person)
         for number in set(map(_build_number_key, person.numbers)) - {""}:
             self._people_by_number[number].append(person)
+
         parts = split_words(person.name)
         for word in parts:
-            self._by_word[word][person.name] = " ".join(sorted(parts))
+            self._names_by_word[word][person.name] = " ".join(sorted(parts))
         if person.organisation_id in self.firms_by_id and person.emails:
             self._firm_ids_by_domain[get_private_domain(person.emails[0])].add(person.organisation_id)
 
     def _add_firm(self, firm: IndexedFirm) -> None:
         for key in {build_firm_key(firm.name), build_firm_key(firm.short_name)} - {""}:
-            self._firms[key].append(firm)
+            self._firms_by_name[key].append(firm)
         for key in {*map(build_firm_key, firm.former_names)} - {""}:
             self._firms_by_former_name[key].append(firm)
         for email in {address.lower() for address in (firm.email, *firm.other_emails)}:
@@ -120,7 +126,9 @@ class DirectoryIndex:
             self._firms_by_number[number].append(firm)
         for word in _split_firm_name(firm.name):
             self._firm_ids_by_word[word].add(firm.id)
-        host = firm.website.lower().split("//")[-1].partition("/")[0].removeprefix("www.")
+
+        address_without_scheme = firm.website.lower().split("//")[-1]
+        host = address_without_scheme.partition("/")[0].removeprefix("www.")
         for address in (firm.email, f"@{host}"):
             self._firm_ids_by_domain[get_private_domain(address)].add(firm.id)
 
@@ -143,15 +151,13 @@ class DirectoryIndex:
 
         parts = split_words(name)
         typed = " ".join(sorted(parts))
-        matches_per_word = (
-            process.extract(typed, self._by_word[word], scorer=fuzz.ratio, score_cutoff=_MIN_SIMILARITY, limit=3)
-            for word in parts
-            if word in self._by_word
-        )
-        names = dict.fromkeys(
-            name_key(matched_name) for matches in matches_per_word for _key, _score, matched_name in matches
-        )
-        return [person for key in names for person in self._people_by_name[key]]
+        keys = []
+        for word in parts:
+            if word in self._names_by_word:
+                names = self._names_by_word[word]
+                matches = process.extract(typed, names, scorer=fuzz.ratio, score_cutoff=_MIN_SIMILARITY, limit=3)
+                keys += [name_key(matched_name) for _sorted_words, _score, matched_name in matches]
+        return [person for key in dict.fromkeys(keys) for person in self._people_by_name[key]]
 
     def find_by_email(self, email: str) -> Sequence[IndexedPerson]:
         """Return the people who have this e-mail address."""
@@ -160,20 +166,30 @@ class DirectoryIndex:
     def find_firm(self, name: str) -> IndexedFirm | None:
         """Return the organisation with this name, or else this former name; None if absent or ambiguous."""
         key = build_firm_key(name) if name else ""
-        return _single_or_none(self._firms.get(key) or self._firms_by_former_name.get(key, []))
+        return _single_or_none(self._firms_by_name.get(key) or self._firms_by_former_name.get(key, []))
 
     def find_similar_firms(self, name: str) -> list[IndexedFirm]:
         """Return the organisations whose name contains this one, is contained in it, or differs by a typo."""
         from rapidfuzz import fuzz, process
 
-        if name not in self._similar_firms:
-            words = _split_firm_name(name)
-            key = build_firm_key(name)
-            sharing = (self.firms_by_id[id_] for word in words for id_ in sorted(self._firm_ids_by_word.get(word, ())))
-            firms = [firm for firm in sharing if words <= (own := _split_firm_name(firm.name)) or own <= words]
-            close = process.extract(key, list(self._firms), scorer=fuzz.ratio, score_cutoff=_MIN_SIMILARITY)
-            firms += (firm for close_key, _score, _index in close for firm in self._firms[close_key])
-            self._similar_firms[name] = list(dict.fromkeys(firms))
+        if name in self._similar_firms:
+            return self._similar_firms[name]
+
+        firms = []
+        words = _split_firm_name(name)
+        for word in words:
+            for firm_id in sorted(self._firm_ids_by_word.get(word, ())):
+                firm = self.firms_by_id[firm_id]
+                firm_words = _split_firm_name(firm.name)
+                if words <= firm_words or firm_words <= words:
+                    firms.append(firm)
+
+        key = build_firm_key(name)
+        close_matches = process.extract(key, list(self._firms_by_name), scorer=fuzz.ratio, score_cutoff=_MIN_SIMILARITY)
+        for close_key, _score, _index in close_matches:
+            firms += self._firms_by_name[close_key]
+
+        self._similar_firms[name] = list(dict.fromkeys(firms))
         return self._similar_firms[name]
 
     def find_firm_with_address(self, email: str) -> IndexedFirm | None:
@@ -185,7 +201,7 @@ class DirectoryIndex:
 
         The domain of a public mail provider never counts, even if a member bears its name.
         """
-        label = get_private_domain(email).rpartition(".")[0]
+        label, _dot, _top_level = get_private_domain(email).rpartition(".")
         named = [firm for firm in self.find_firms_by_domain(email) if may_be_same_firm(label, firm.name)]
         return self.find_firm_with_address(email) or self.find_firm(label) or _single_or_none(named)
 
@@ -217,10 +233,6 @@ def _single_or_none(firms: Sequence[IndexedFirm]) -> IndexedFirm | None:
     return firms[0] if len(firms) == 1 else None
 
 
-MAX_CANDIDATES = 9
-"""Limited so that each candidate has a keyboard key."""
-
-
 class ParticipantMatchReason(TextChoices):
     """List the ways a participant was identified, and the reasons why the user must choose."""
 
@@ -242,6 +254,7 @@ class ParticipantMatchReason(TextChoices):
 
 FIRM_QUESTIONS = frozenset({ParticipantMatchReason.PAYER, ParticipantMatchReason.FIRM})
 """The reasons for asking whether a new person is from a firm of the directory."""
+_UNCERTAIN_REASONS = frozenset({ParticipantMatchReason.NEAR, ParticipantMatchReason.OTHER_FIRM})
 
 
 class ParticipantCandidateKind(enum.Enum):
@@ -260,7 +273,7 @@ class ParticipantCandidateKind(enum.Enum):
 class ParticipantCandidate(NamedTuple):
     """Hold a person that a line may refer to; ``emails`` come from the directory."""
 
-    sort: ParticipantCandidateKind
+    kind: ParticipantCandidateKind
     name: str
     person_id: int | None = None
     organisation_id: int | None = None
@@ -272,7 +285,7 @@ class ParticipantCandidate(NamedTuple):
     @property
     def key(self) -> str:
         """Return the string that identifies this candidate in the user's answers."""
-        return f"{self.sort.name}:{self.person_id}:{self.organisation_id}"
+        return f"{self.kind.name}:{self.person_id}:{self.organisation_id}"
 
 
 class ParticipantMatch(NamedTuple):
@@ -290,48 +303,48 @@ def match_participants(lines: Sequence[ParticipantLine], directory: DirectoryInd
     Namesakes, and the firms of new people, are resolved by the other people in the same order or pasted text.
     """
     matches = [_match_line(line, directory) for line in lines]
-    firms: defaultdict[str | None, set[int | None]] = defaultdict(set)
+
+    firm_ids_by_group: defaultdict[str | None, set[int | None]] = defaultdict(set)
     for match in matches:
-        if match.is_sure and match.choices[0].organisation_id is not None:
-            firms[_get_group_key(match.line)].add(match.choices[0].organisation_id)
-    for index, match in enumerate(matches):
-        if match.reason is ParticipantMatchReason.NAMESAKES and _get_group_key(match.line) is not None:
-            group_firm_ids = firms[_get_group_key(match.line)]
-        else:
-            group_firm_ids = set()
-        if (
-            len(
-                colleagues := [
-                    candidate
-                    for candidate in match.choices
-                    if candidate.person_id and candidate.organisation_id in group_firm_ids
-                ]
-            )
-            == 1
-        ):
-            matches[index] = ParticipantMatch(
-                match.line, ParticipantMatchReason.COLLEAGUES, tuple(dict.fromkeys((*colleagues, *match.choices)))
-            )
-    host = None
-    for index, match in enumerate(matches):
-        line = match.line
-        candidate = match.choices[0]
-        if (
-            line.is_companion
-            and line.organisation
-            and host
-            and may_be_same_firm(line.organisation, host.organisation_name)
-        ):
-            candidate = candidate._replace(
-                organisation_id=host.organisation_id, organisation_name=host.organisation_name
-            )
-            matches[index] = match._replace(choices=(candidate,)) if host.organisation_id else match
-        elif not line.is_companion:
-            if match.reason is ParticipantMatchReason.GUEST and candidate.organisation_id is None:
-                key = _get_group_key(line)
-                matches[index] = _match_firm(match, directory, set() if key is None else firms[key])
-            host = matches[index].choices[0] if matches[index].is_sure else None
-    return matches
+        group_key = _get_group_key(match.line)
+        if group_key is not None and match.is_sure and match.choices[0].organisation_id is not None:
+            firm_ids_by_group[group_key].add(match.choices[0].organisation_id)
+
+    resolved = []
+    host = None  # the last person who is not a companion, if identified
+    for match in matches:
+        group_firm_ids = firm_ids_by_group[_get_group_key(match.line)]
+        if match.line.is_companion:
+            resolved.append(_give_host_firm(match, host))
+            continue
+
+        if match.reason is ParticipantMatchReason.NAMESAKES:
+            match = _prefer_colleague(match, group_firm_ids)
+        elif match.reason is ParticipantMatchReason.GUEST and match.choices[0].organisation_id is None:
+            match = _match_firm(match, directory, group_firm_ids)
+        host = match.choices[0] if match.is_sure else None
+        resolved.append(match)
+    return resolved
+
+
+def _prefer_colleague(match: ParticipantMatch, group_firm_ids: set[int | None]) -> ParticipantMatch:
+    """Decide between namesakes if exactly one of them works for one of the group's firms."""
+    colleagues = [choice for choice in match.choices if choice.person_id and choice.organisation_id in group_firm_ids]
+    if len(colleagues) != 1:
+        return match
+    choices = tuple(dict.fromkeys((*colleagues, *match.choices)))
+    return ParticipantMatch(match.line, ParticipantMatchReason.COLLEAGUES, choices)
+
+
+def _give_host_firm(match: ParticipantMatch, host: ParticipantCandidate | None) -> ParticipantMatch:
+    """Attach a companion to the firm of her host, if her line names that firm."""
+    organisation = match.line.organisation
+    if not (organisation and host and host.organisation_id and may_be_same_firm(organisation, host.organisation_name)):
+        return match
+    companion = match.choices[0]._replace(
+        organisation_id=host.organisation_id, organisation_name=host.organisation_name
+    )
+    return match._replace(choices=(companion,))
 
 
 def _match_firm(match: ParticipantMatch, directory: DirectoryIndex, group_ids: set[int | None]) -> ParticipantMatch:
@@ -349,24 +362,26 @@ def _match_firm(match: ParticipantMatch, directory: DirectoryIndex, group_ids: s
     of_group = _get_firms(directory, group_ids)
     at_address = directory.find_by_email(line.email) or directory.find_by_email(line.payer_email)
     of_payer = list_employers(at_address or directory.find_by_name(line.payer_name))
-    of_domain = [
-        firm
-        for email in (line.email, line.payer_email)
-        for firm in (directory.find_firm_by_email(email), *directory.find_firms_by_domain(email))
-        if firm
-    ]
+    of_domain = []
+    for email in (line.email, line.payer_email):
+        if firm := directory.find_firm_by_email(email):
+            of_domain.append(firm)
+        of_domain += directory.find_firms_by_domain(email)
     # In a pasted text, people are not colleagues merely because they are listed together.
     of_order = of_group if line.reference else []
+    clues = [*of_colleagues, *of_payer, *of_domain, *of_order]
+
     if line.organisation:
-        confirmed = [firm for firm in named if firm in (*of_colleagues, *of_payer, *of_domain, *of_order)]
-        own_domain = directory.find_firm_by_email(line.own_email)
+        confirmed = [firm for firm in named if firm in clues]
         likely = confirmed or sorted(named, key=lambda firm: firm not in of_group) or of_colleagues
-        likely = likely or ([own_domain] if own_domain else [])
+        if not likely and (firm := directory.find_firm_by_email(line.own_email)):
+            likely = [firm]
     else:
         confirmed = of_colleagues
-        likely = [*of_colleagues, *of_payer, *of_domain, *of_order, *(of_group if line.colleagues else ())]
+        likely = clues + of_group if line.colleagues else clues
     if not likely:
         return match
+
     guest = match.choices[0]
     offered = list(dict.fromkeys(likely))[:_MAX_FIRMS]
     choices = [_build_new_candidates(line, firm)[0]._replace(name=guest.name) for firm in offered]
@@ -382,7 +397,10 @@ def _get_firms(directory: DirectoryIndex, ids: Iterable[int | None]) -> list[Ind
 
 def _get_group_key(line: ParticipantLine) -> str | None:
     """Return the key shared by the lines of one order or pasted text; None for a lone line of a file."""
-    return line.reference or (None if line.number else "")
+    if line.reference:
+        return line.reference
+    is_pasted = not line.number
+    return "" if is_pasted else None
 
 
 def _filter_by_firm(
@@ -411,109 +429,144 @@ def _fill_employer(known: ParticipantCandidate, firm: IndexedFirm | None) -> Par
 
 
 def _match_line(line: ParticipantLine, directory: DirectoryIndex) -> ParticipantMatch:
-    at_address = directory.find_by_email(line.email)
-    firm = directory.find_firm(line.organisation) or directory.find_firm_by_number(line.member_number)
     if not line.name:
         return _match_by_email_only(line, directory)
-    if line.is_companion:
-        return ParticipantMatch(line, ParticipantMatchReason.GUEST, _build_new_candidates(line, firm)[-1:])
-    namesakes = directory.find_by_name(line.name)
-    strangers = _build_new_candidates(line, firm or _infer_firm_from_email(line, directory, at_address))
 
-    def build_match(
-        reason: ParticipantMatchReason, people: Sequence[IndexedPerson], *, is_sure: bool = True
+    firm = directory.find_firm(line.organisation) or directory.find_firm_by_number(line.member_number)
+    if line.is_companion:
+        guest = _build_new_candidates(line, firm)[-1]
+        return ParticipantMatch(line, ParticipantMatchReason.GUEST, (guest,))
+    return _NamedLineMatcher(line, directory, firm).match()
+
+
+class _NamedLineMatcher:
+    """Find the candidates for a line that has a name. ``firm`` is the organisation that the line names, if known."""
+
+    def __init__(self, line: ParticipantLine, directory: DirectoryIndex, firm: IndexedFirm | None) -> None:
+        self._line = line
+        self._directory = directory
+        self._firm = firm
+        self._at_address = directory.find_by_email(line.email)
+        self._namesakes = directory.find_by_name(line.name)
+        likely_firm = firm or _infer_firm_from_email(line, directory, self._at_address)
+        self._new_candidates = _build_new_candidates(line, likely_firm)
+
+    def match(self) -> ParticipantMatch:
+        """Return the match by the first clue that finds somebody, or else the choices for a new person."""
+        match = (
+            self._match_by_email_and_name()
+            or self._match_by_number()
+            or self._match_by_own_email()
+            or self._match_by_name()
+            or self._match_by_firm_name()
+            or self._match_by_similar_name()
+        )
+        if match is not None:
+            return match
+
+        can_be_contact = len(self._new_candidates) > 1
+        reason = ParticipantMatchReason.NEW_CONTACT if can_be_contact else ParticipantMatchReason.GUEST
+        return ParticipantMatch(self._line, reason, self._new_candidates)
+
+    def _match_by_email_and_name(self) -> ParticipantMatch | None:
+        owners = [person for person in self._at_address if person in self._namesakes]
+        if not owners:
+            return None
+
+        # A person is indexed once per organisation, and the one that the line names is preferred.
+        entries = [person for person in self._namesakes if person.id == owners[0].id]
+        return self._build_match(
+            ParticipantMatchReason.EMAIL, _filter_by_firm(self._line, self._firm, entries) or owners
+        )
+
+    def _match_by_number(self) -> ParticipantMatch | None:
+        numbered = self._directory.find_by_number(self._line.member_number)
+        if confirmed := [person for person in numbered if person in self._namesakes or person in self._at_address]:
+            return self._build_match(ParticipantMatchReason.NUMBER, confirmed)
+        if numbered and not self._namesakes and _may_be_same_person(self._line.name, numbered[0].name):
+            return self._build_inexact_match(ParticipantMatchReason.NUMBER, numbered)
+        return None
+
+    def _match_by_own_email(self) -> ParticipantMatch | None:
+        if not self._line.own_email:
+            return None
+        owners = [person for person in self._at_address if _may_be_same_person(self._line.name, person.name)]
+        return self._build_inexact_match(ParticipantMatchReason.EMAIL, owners) if owners else None
+
+    def _match_by_name(self) -> ParticipantMatch | None:
+        line = self._line
+        if not self._namesakes:
+            return None
+        if of_firm := _filter_by_firm(line, self._firm, self._namesakes):
+            return self._build_match(ParticipantMatchReason.NAME_AND_FIRM, of_firm)
+
+        compatible = [person for person in self._namesakes if not line.organisation or person.organisation_id is None]
+        if not compatible:
+            return self._build_match(ParticipantMatchReason.OTHER_FIRM, self._namesakes, is_sure=False)
+
+        buyer_firm_ids = {person.organisation_id for person in self._at_address} - {None}
+        colleagues = [person for person in compatible if person.organisation_id in buyer_firm_ids]
+        if colleagues and len(compatible) > 1:
+            return self._build_match(ParticipantMatchReason.COLLEAGUES, colleagues)
+        return self._build_match(ParticipantMatchReason.NAME, compatible)
+
+    def _match_by_firm_name(self) -> ParticipantMatch | None:
+        """Match a place taken under a firm's own name, as a stand is."""
+        if self._line.organisation:
+            return None
+        firm = self._directory.find_firm(self._line.name)
+        if firm is None:
+            return None
+        return ParticipantMatch(self._line, ParticipantMatchReason.NAME, (_build_firm_candidate(firm),))
+
+    def _match_by_similar_name(self) -> ParticipantMatch | None:
+        people = self._directory.find_by_similar_name(self._line.name)
+        if self._line.organisation:
+            people = _filter_by_firm(self._line, self._firm, people)
+        return self._build_match(ParticipantMatchReason.NEAR, people, is_sure=False) if people else None
+
+    def _build_inexact_match(self, reason: ParticipantMatchReason, people: Sequence[IndexedPerson]) -> ParticipantMatch:
+        """Build the match with people of another name, which is sure only if it has the first word of the line's."""
+        first_word = split_words(self._line.name)[0]
+        if first_word in split_words(people[0].name):
+            return self._build_match(reason, people)
+        return self._build_match(ParticipantMatchReason.NEAR, people, is_sure=False)
+
+    def _build_match(
+        self, reason: ParticipantMatchReason, people: Sequence[IndexedPerson], *, is_sure: bool = True
     ) -> ParticipantMatch:
-        candidates = list(dict.fromkeys(map(_build_known_candidate, (*people, *namesakes))))[
-            : MAX_CANDIDATES - len(strangers)
-        ]
-        candidates = [_fill_employer(known, firm) for known in candidates]
+        """Build a match that offers ``people``, then the other namesakes, then the choices for a new person."""
+        known = list(dict.fromkeys(map(_build_known_candidate, (*people, *self._namesakes))))
+        max_known_count = MAX_CANDIDATES - len(self._new_candidates)
+        candidates = [_fill_employer(candidate, self._firm) for candidate in known[:max_known_count]]
+
         is_sure = is_sure and len({person.id for person in people}) == 1
         if not is_sure and reason not in _UNCERTAIN_REASONS:
             reason = ParticipantMatchReason.NAMESAKES
-        return ParticipantMatch(line, reason, (*candidates, *strangers), is_sure)
-
-    if email_owners := [person for person in at_address if person in namesakes]:
-        return build_match(
-            ParticipantMatchReason.EMAIL,
-            _filter_by_firm(line, firm, [person for person in namesakes if person.id == email_owners[0].id])
-            or email_owners,
-        )
-    if numbered := directory.find_by_number(line.member_number):
-        if same := [person for person in numbered if person in namesakes or person in at_address]:
-            return build_match(ParticipantMatchReason.NUMBER, same)
-        if not namesakes and _may_be_same_person(line.name, numbered[0].name):
-            if split_words(line.name)[0] in split_words(numbered[0].name):
-                return build_match(ParticipantMatchReason.NUMBER, numbered)
-            return build_match(ParticipantMatchReason.NEAR, numbered, is_sure=False)
-    if email_owners := [
-        person for person in at_address if line.own_email and _may_be_same_person(line.name, person.name)
-    ]:
-        if split_words(line.name)[0] in split_words(email_owners[0].name):
-            return build_match(ParticipantMatchReason.EMAIL, email_owners)
-        return build_match(ParticipantMatchReason.NEAR, email_owners, is_sure=False)
-    if same := _filter_by_firm(line, firm, namesakes):
-        return build_match(ParticipantMatchReason.NAME_AND_FIRM, same)
-    buyer_firm_ids = {person.organisation_id for person in at_address} - {None}
-    if compatible := [person for person in namesakes if not line.organisation or person.organisation_id is None]:
-        colleagues = [person for person in compatible if person.organisation_id in buyer_firm_ids]
-        if colleagues and len(compatible) > 1:
-            return build_match(ParticipantMatchReason.COLLEAGUES, colleagues)
-        return build_match(ParticipantMatchReason.NAME, compatible)
-    if namesakes:
-        return build_match(ParticipantMatchReason.OTHER_FIRM, namesakes, is_sure=False)
-    if not line.organisation and (
-        named_firm := directory.find_firm(line.name)
-    ):  # a stand is taken under the firm's own name
-        return ParticipantMatch(
-            line,
-            ParticipantMatchReason.NAME,
-            (
-                ParticipantCandidate(
-                    ParticipantCandidateKind.KNOWN, named_firm.name, None, named_firm.id, emails=(named_firm.email,)
-                ),
-            ),
-        )
-    near = directory.find_by_similar_name(line.name)
-    if line.organisation:
-        near = _filter_by_firm(line, firm, near)
-    if near:
-        return build_match(ParticipantMatchReason.NEAR, near, is_sure=False)
-    return ParticipantMatch(
-        line, ParticipantMatchReason.NEW_CONTACT if len(strangers) > 1 else ParticipantMatchReason.GUEST, strangers
-    )
-
-
-_UNCERTAIN_REASONS = frozenset({ParticipantMatchReason.NEAR, ParticipantMatchReason.OTHER_FIRM})
+        return ParticipantMatch(self._line, reason, (*candidates, *self._new_candidates), is_sure)
 
 
 def _match_by_email_only(line: ParticipantLine, directory: DirectoryIndex) -> ParticipantMatch:
+    """Find the candidates for a line without a name; the part before the « @ » serves as one if it looks like one."""
     local_part = " ".join(split_words(line.email.partition("@")[0]))
     name = clean_participant_name(local_part) if is_person_name(local_part) else line.email
     guest = ParticipantCandidate(ParticipantCandidateKind.GUEST, name, organisation_name=line.organisation)
+
+    def list_choices(people: Sequence[IndexedPerson]) -> tuple[ParticipantCandidate, ...]:
+        return (*map(_build_known_candidate, people[: MAX_CANDIDATES - 1]), guest)
+
     if people := directory.find_by_email(line.email):
         is_sure = len({person.id for person in people}) == 1
-        choices = (*map(_build_known_candidate, people[: MAX_CANDIDATES - 1]), guest)
-        return ParticipantMatch(
-            line, ParticipantMatchReason.EMAIL if is_sure else ParticipantMatchReason.NAMESAKES, choices, is_sure
-        )
+        reason = ParticipantMatchReason.EMAIL if is_sure else ParticipantMatchReason.NAMESAKES
+        return ParticipantMatch(line, reason, list_choices(people), is_sure)
     if firm := directory.find_firm_with_address(line.email):
-        return ParticipantMatch(
-            line,
-            ParticipantMatchReason.EMAIL,
-            (
-                ParticipantCandidate(ParticipantCandidateKind.KNOWN, firm.name, None, firm.id, emails=(firm.email,)),
-                guest,
-            ),
-        )
+        return ParticipantMatch(line, ParticipantMatchReason.EMAIL, (_build_firm_candidate(firm), guest))
     if people := directory.find_by_name(name):
-        return ParticipantMatch(
-            line,
-            ParticipantMatchReason.NEAR,
-            (*map(_build_known_candidate, people[: MAX_CANDIDATES - 1]), guest),
-            is_sure=False,
-        )
+        return ParticipantMatch(line, ParticipantMatchReason.NEAR, list_choices(people), is_sure=False)
+
     firm = directory.find_firm(line.organisation) or directory.find_firm_by_email(line.email)
-    guest = guest._replace(organisation_id=firm.id, organisation_name=firm.name) if firm else guest
+    if firm is not None:
+        guest = guest._replace(organisation_id=firm.id, organisation_name=firm.name)
     return ParticipantMatch(line, ParticipantMatchReason.GUEST, (guest,))
 
 
@@ -522,7 +575,13 @@ def _build_new_candidates(line: ParticipantLine, firm: IndexedFirm | None) -> tu
     if firm is None:
         return (ParticipantCandidate(ParticipantCandidateKind.GUEST, line.name, organisation_name=line.organisation),)
     guest = ParticipantCandidate(ParticipantCandidateKind.GUEST, line.name, None, firm.id, firm.name)
-    return (guest._replace(sort=ParticipantCandidateKind.NEW_CONTACT), guest) if " " in line.name else (guest,)
+    if " " not in line.name:  # a single word is not offered as a new contact
+        return (guest,)
+    return (guest._replace(kind=ParticipantCandidateKind.NEW_CONTACT), guest)
+
+
+def _build_firm_candidate(firm: IndexedFirm) -> ParticipantCandidate:
+    return ParticipantCandidate(ParticipantCandidateKind.KNOWN, firm.name, None, firm.id, emails=(firm.email,))
 
 
 def _build_known_candidate(person: IndexedPerson) -> ParticipantCandidate:
@@ -540,6 +599,7 @@ def _build_known_candidate(person: IndexedPerson) -> ParticipantCandidate:
 
 def _may_be_same_person(typed: str, name: str) -> bool:
     """Return whether two names that share an address are similar or have a part in common."""
-    return are_names_similar(typed, name) or not set(list_word_runs(split_words(typed))).isdisjoint(
-        list_word_runs(split_words(name))
-    )
+    if are_names_similar(typed, name):
+        return True
+    typed_parts = set(list_word_runs(split_words(typed)))
+    return not typed_parts.isdisjoint(list_word_runs(split_words(name)))

@@ -68,7 +68,7 @@ class PlannedRegistration:
     """
 
     key: object
-    who: ParticipantCandidate
+    participant: ParticipantCandidate
     id: int | None = None
     email: str = ""
     is_payers_email: bool = False
@@ -97,8 +97,10 @@ class PlannedRegistration:
 
     def get_refund_day(self, line: ParticipantLine) -> date | None:
         """Return the day of a negative line; None if the file dates it like the sale, or not at all."""
-        day = line.ordered_on if line.is_given_back else None
-        return day if day and self.first_paid_on and day > self.first_paid_on else None
+        day = line.ordered_on
+        if line.is_given_back and day and self.first_paid_on and day > self.first_paid_on:
+            return day
+        return None
 
     @property
     def is_imported(self) -> bool:
@@ -114,9 +116,9 @@ class PlannedRegistration:
 class ParticipantImportContext:
     """Hold the matched lines of a participant list and the event's state as of ``today``.
 
-    ``price_categories`` maps (party id, order date) to the pricing status, guests omitted. ``visits`` counts the events that
-    each person attended in the last year. ``promotes_waiting`` is False once the event has started.
-    ``questions`` are the unknown values of the list, answered or not.
+    ``price_categories`` is keyed by (party id, order date), guests omitted. ``visits`` counts the events that each
+    person attended in the last year. ``promotes_waiting`` is False once the event has started. ``questions`` are the
+    unknown values of the list, answered or not.
     """
 
     lines: Sequence[ParticipantMatch]
@@ -142,7 +144,7 @@ class ParticipantImportContext:
             for party_id in parties
         )
 
-    def compute_price(self, line: ParticipantLine, pricing_status: ParticipantPriceCategory) -> tuple[Decimal, str]:
+    def compute_price(self, line: ParticipantLine, price_category: ParticipantPriceCategory) -> tuple[Decimal, str]:
         """Return (price after discount, tariff name) for a line; the name is empty for standard prices.
 
         A ticket sold at neither the member nor the guest price is taken as a tariff created on the ticket site, unless
@@ -150,7 +152,7 @@ class ParticipantImportContext:
         """
         prices = self.prices
         tariff = ""
-        base_price = prices.get_base_price(pricing_status, line.tariff)
+        base_price = prices.get_base_price(price_category, line.tariff)
         is_named = not _GENERIC_TARIFF_WORDS.issuperset(split_words(line.tariff))
         is_of_site = not (prices.member or prices.guest) or bool(is_named and line.ticket)
         if event_tariff := prices.find_tariff(line.tariff):
@@ -158,33 +160,30 @@ class ParticipantImportContext:
         elif is_of_site and line.amount is not None and line.amount not in (prices.member, prices.guest):
             base_price = line.amount
             tariff = line.tariff
+
         if line.amount is not None and _is_priced_by_order(line):
             # The list of members may come later, so who is a member must not change the price.
-            is_raised = self.is_member_at_guest_price(line, pricing_status)
+            is_raised = self.is_member_at_guest_price(line, price_category)
             base_price = line.amount if is_raised else min(base_price, line.amount)
+
         sold = set(map(name_key, line.extras))
         unpriced_options = {
             question: answer for question, answer in line.options.items() if name_key(question) not in sold
         }
-        return max(
-            ZERO,
-            base_price
-            + prices.compute_options_price(unpriced_options)
-            + sum(line.extras.values(), ZERO)
-            - line.discount,
-        ), tariff
+        options_price = prices.compute_options_price(unpriced_options) + sum(line.extras.values(), ZERO)
+        return max(ZERO, base_price + options_price - line.discount), tariff
 
-    def is_member_at_guest_price(self, line: ParticipantLine, pricing_status: ParticipantPriceCategory) -> bool:
+    def is_member_at_guest_price(self, line: ParticipantLine, price_category: ParticipantPriceCategory) -> bool:
         """Return whether an order charged a member more than her price, and no more than a guest's."""
         includes_options = line.is_final_price and self.prices.compute_options_price(line.options)
         if line.amount is None or includes_options or not _is_priced_by_order(line):
             return False
         guest_price = self.prices.get_base_price(ParticipantPriceCategory.GUEST, line.tariff)
-        return self.prices.get_base_price(pricing_status, line.tariff) < line.amount <= guest_price
+        return self.prices.get_base_price(price_category, line.tariff) < line.amount <= guest_price
 
-    def is_guest_at_member_price(self, line: ParticipantLine, pricing_status: ParticipantPriceCategory) -> bool:
+    def is_guest_at_member_price(self, line: ParticipantLine, price_category: ParticipantPriceCategory) -> bool:
         """Return whether an order gave the members' price to somebody who would have paid more here."""
-        if not _is_priced_by_order(line) or self.prices.get_base_price(pricing_status) <= self.prices.member:
+        if not _is_priced_by_order(line) or self.prices.get_base_price(price_category) <= self.prices.member:
             return False
         is_guest_ticket = not _GUEST_TARIFF_WORDS.isdisjoint(split_words(line.tariff))
         return line.amount == self.prices.member and not is_guest_ticket and not self.prices.find_tariff(line.tariff)
@@ -238,7 +237,9 @@ class ParticipantImportStep:
 
     @property
     def name(self) -> str:
-        return self.participant.name if self.participant else self.line.name or self.line.email
+        if self.participant:
+            return self.participant.name
+        return self.line.name or self.line.email
 
     @property
     def left(self) -> Decimal:
@@ -265,11 +266,9 @@ class ParticipantImportPlan:
     @property
     def unchanged_since(self) -> date | None:
         """Return the latest registration date if the list brings nothing new, otherwise None."""
-        days = [
-            step.registration.registered_on
-            for step in self.steps
-            if step.action is ParticipantImportAction.ALREADY and step.registration
-        ]
-        return (
-            None if self.ticked or self.count(ParticipantImportAction.CHOOSE) else max(filter(None, days), default=None)
-        )
+        if self.ticked or self.count(ParticipantImportAction.CHOOSE):
+            return None
+
+        known = [step.registration for step in self.steps if step.action is ParticipantImportAction.ALREADY]
+        days = [registration.registered_on for registration in known if registration and registration.registered_on]
+        return max(days, default=None)

@@ -37,24 +37,31 @@ def format_step_action(step: ParticipantImportStep, currency: str) -> str:
         if step.registration is not None and step.registration.state is RegistrationState.WAITING:
             return _("Already waiting")
         return pgettext("she", "Already registered") if is_feminine else pgettext("he", "Already registered")
-    if step.action is ParticipantImportAction.UPDATE:
-        paying = _("Record the payment") if step.money > 0 else pgettext("place", "Note the refund")
-        if step.replaced_payment:
-            verb = _("Payment already recorded")
-        elif step.money:
-            verb = paying
-        else:
-            verb = _("Update")
-    elif step.action is ParticipantImportAction.PRESENT:
-        verb = pgettext("she", "Mark as present") if is_feminine else pgettext("he", "Mark as present")
-    else:
-        verb = pgettext("list", "Register")
-    if not has_balance(step):
-        if step.is_member_at_guest_price:
-            return _("{verb}, check guest price", verb=verb)
-        return _("{verb}, check member price", verb=verb) if step.is_guest_at_member_price else verb
-    template = _("{verb}, {amount} left") if step.left > 0 else _("{verb}, {amount} to refund")
-    return template.format(verb=verb, amount=format_money(abs(step.left), currency))
+
+    verb = _format_verb(step, is_feminine=is_feminine)
+    if has_balance(step):
+        template = _("{verb}, {amount} left") if step.left > 0 else _("{verb}, {amount} to refund")
+        return template.format(verb=verb, amount=format_money(abs(step.left), currency))
+    if step.is_member_at_guest_price:
+        return _("{verb}, check guest price", verb=verb)
+    if step.is_guest_at_member_price:
+        return _("{verb}, check member price", verb=verb)
+    return verb
+
+
+def _format_verb(step: ParticipantImportStep, *, is_feminine: bool) -> str:
+    if step.action is ParticipantImportAction.PRESENT:
+        return pgettext("she", "Mark as present") if is_feminine else pgettext("he", "Mark as present")
+    if step.action is not ParticipantImportAction.UPDATE:
+        return pgettext("list", "Register")
+
+    if step.replaced_payment:
+        return _("Payment already recorded")
+    if step.money > 0:
+        return _("Record the payment")
+    if step.money < 0:
+        return pgettext("place", "Note the refund")
+    return _("Update")
 
 
 def has_balance(step: ParticipantImportStep) -> bool:
@@ -70,9 +77,9 @@ def format_match_reason(step: ParticipantImportStep) -> str:
     """Describe how an imported participant was identified, such as « E-mail » or « 2 homonymes »."""
     if step.is_twice and step.reason is not ParticipantMatchReason.CHOSEN:
         return _("Same name")
-    if step.action in (ParticipantImportAction.NOBODY, ParticipantImportAction.ELSEWHERE) or (
-        step.participant is None and not step.choices
-    ):
+    if step.action in (ParticipantImportAction.NOBODY, ParticipantImportAction.ELSEWHERE):
+        return ""
+    if step.participant is None and not step.choices:
         return ""
     if step.reason is ParticipantMatchReason.NAMESAKES:
         count = len({candidate.person_id for candidate in step.choices} - {None})

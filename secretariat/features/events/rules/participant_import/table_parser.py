@@ -59,7 +59,9 @@ _MAX_CELL_LENGTH = 200
 _FIRST_YEAR = 1971  # spreadsheets write an earlier date for an empty one
 _UNNAMED = "inforequested"  # what Eventbrite writes for the name of somebody whom the buyer did not name
 _PAY_LATER = frozenset(("attente", "pending", "unpaid", "door", "invoice", "payer", "regler"))  # as a means of payment
-_TIME = re.compile(r"[ T]([01]?\d|2[0-3])[:h]([0-5]\d)(?::([0-5]\d))? ?([ap]m)?", re.IGNORECASE)
+_TIME = re.compile(
+    r"[ T](?P<hour>[01]?\d|2[0-3])[:h](?P<minute>[0-5]\d)(?::(?P<second>[0-5]\d))? ?(?P<half>[ap]m)?", re.IGNORECASE
+)
 _ANSWER_COLUMNS = (ParticipantColumn.ATTENDS, ParticipantColumn.STATUS)
 _FLAG_COLUMNS = (ParticipantColumn.REFUNDED, ParticipantColumn.CANCELLED, ParticipantColumn.WAITING)
 _CHOICES_BY_COLUMN = {
@@ -79,7 +81,7 @@ _ORDER_STATES = {
 
 
 class InvalidParticipantListError(UserError):
-    """A table cannot be read as a list of participants."""
+    """Raised for a table that cannot be read as a list of participants."""
 
 
 class ParticipantTableContext(NamedTuple):
@@ -105,48 +107,59 @@ def parse_participant_table(
             N_("This list has more than {count} lines. Check that it is for a single event."),
             count=MAX_PARTICIPANT_LINES,
         )
+
     reader = _ParticipantTableReader(table, roles, context)
     titles = {reader.get_cell(row, ParticipantColumn.EVENT) for row in table.rows} - {""}
-    own_titles = {"", *_find_closest_titles(context.title, titles)}
+    event_titles = {"", *_find_closest_titles(context.title, titles)}
+
     lines: list[ParticipantLine] = []
-    own_rows = []
+    event_rows = []
     for row in table.rows:
         if reader.is_footer(row):
             continue
-        if reader.get_cell(row, ParticipantColumn.EVENT) in own_titles:
-            own_rows.append(row)
+        if reader.get_cell(row, ParticipantColumn.EVENT) in event_titles:
+            event_rows.append(row)
             lines += reader.parse_row(row)
         else:
             lines += (replace(line, order=TicketOrderState.ELSEWHERE) for line in reader.parse_row(row))
-    return _disambiguate_lines(_apply_refund_lines(lines)), reader.list_questions(own_rows)
+    return _disambiguate_lines(_apply_refund_lines(lines)), reader.list_questions(event_rows)
 
 
 class _ParticipantTableReader:
+    """Read the rows of a table as participant lines. Rows are parsed in order, since companions follow their host."""
+
     def __init__(
         self, table: ParsedTable, roles: Sequence[ParticipantColumn], context: ParticipantTableContext
     ) -> None:
         self._headers = table.headers
         self._currency = context.currency
-        prices = context.prices
         self._now = context.now
         self._answers = context.answers
-        self._index_by_role = {role: index for index, role in reversed(list(enumerate(roles)))}
+        prices = context.prices
         self._prices = {prices.member, prices.guest, *(tariff.price for tariff in prices.tariffs)}
+
+        # Of several columns with the same role, the first is read.
+        self._index_by_role = {role: index for index, role in reversed(list(enumerate(roles)))}
         self._questions = [index for index, role in enumerate(roles) if role is ParticipantColumn.QUESTION]
         self._fees = [index for index, role in enumerate(roles) if role is ParticipantColumn.FEES]
+        self._counts_places = ParticipantColumn.QUANTITY in roles or ParticipantColumn.COMPANIONS in roles
+
+        # The column « Montant Déjeuner » holds the price of the option « Déjeuner ».
         question_indexes = {split_words(table.headers[index]): index for index in self._questions}
         self._question_by_price_column = {
-            index: question_indexes.get(split_words(table.headers[index])[1:], index)  # « Montant Déjeuner »
+            index: question_indexes.get(split_words(table.headers[index])[1:], index)
             for index, role in enumerate(roles)
             if role is ParticipantColumn.OPTION_AMOUNT
         }
 
         def collect_cells(*wanted_roles: ParticipantColumn) -> list[str]:
-            return [cell for role in wanted_roles for row in table.rows if (cell := self.get_cell(row, role))]
+            cells = (self.get_cell(row, role) for role in wanted_roles for row in table.rows)
+            return [cell for cell in cells if cell]
 
+        # What can only be told from whole columns.
         self._decimal_mark = detect_decimal_mark(collect_cells(ParticipantColumn.AMOUNT, ParticipantColumn.PAID))
         self._date_order = detect_date_order(collect_cells(ParticipantColumn.DAY), is_french=True) or DAY_FIRST
-        self._is_sold = ParticipantColumn.ORDER in self._index_by_role
+        self._has_orders = ParticipantColumn.ORDER in self._index_by_role
         self._answer_columns = [role for role in _ANSWER_COLUMNS if collect_cells(role)]
         self._has_attendance = any(Participation.CAME in self._read_meanings(row) for row in table.rows)
         name_index = self._index_by_role.get(ParticipantColumn.NAME)
@@ -155,6 +168,8 @@ class _ParticipantTableReader:
             "" if name_index is None else table.headers[name_index],
         )
         self._rows_per_order = Counter(collect_cells(ParticipantColumn.ORDER))
+
+        # What earlier rows have shown: the first name in each order, and the number of companions of each person.
         self._buyers: dict[str, str] = {}
         self._companions: Counter[str] = Counter()
 
@@ -171,6 +186,7 @@ class _ParticipantTableReader:
             for role in (ParticipantColumn.NAME, ParticipantColumn.FIRST_NAME, ParticipantColumn.LAST_NAME)
         )
         name = " ".join(cell for cell in cells if any(map(str.isalpha, cell)))
+
         row_text = " ".join(row.cells)
         has_amount = any(self.get_cell(row, role) for role in (ParticipantColumn.AMOUNT, ParticipantColumn.PAID))
         return "@" not in row_text and (is_summary_label(name or row_text) or (has_amount and is_likely_total(name)))
@@ -181,6 +197,7 @@ class _ParticipantTableReader:
         for row in rows:
             for role, cell in self._get_deciding_cells(row).items():
                 cells_by_role[role].append(cell)
+
         questions = []
         for role, cells in cells_by_role.items():
             index = self._index_by_role[role]
@@ -195,6 +212,7 @@ class _ParticipantTableReader:
         cells = {role: cell for role in _CHOICES_BY_COLUMN if (cell := self.get_cell(row, role))}
         if self._answer_columns and cells.keys().isdisjoint(_ANSWER_COLUMNS):
             cells[self._answer_columns[0]] = ""
+
         for role in (ParticipantColumn.QUANTITY, ParticipantColumn.COMPANIONS):
             if read_count(cells.get(role, "")) is not None:
                 del cells[role]
@@ -218,9 +236,11 @@ class _ParticipantTableReader:
         meanings |= {Participation(role.value) for role in _FLAG_COLUMNS if choices.get(role) == role.value}
         if is_waiting_list(self.get_cell(row, ParticipantColumn.TARIFF)):
             meanings.add(Participation.WAITING)
+
         # In a form, « présent » is a promise; as the status of a ticket, it is a fact.
-        is_present = self._is_sold and name_key(self.get_cell(row, ParticipantColumn.STATUS)).startswith("present")
-        return meanings | {Participation.CAME} if is_present else meanings
+        if self._has_orders and name_key(self.get_cell(row, ParticipantColumn.STATUS)).startswith("present"):
+            meanings.add(Participation.CAME)
+        return meanings
 
     def parse_row(self, row: Row) -> Iterator[ParticipantLine]:
         """Yield the participant of a row, then a companion for each extra ticket."""
@@ -228,17 +248,20 @@ class _ParticipantTableReader:
         if name_key(line.name) in (_UNNAMED, _UNNAMED * 2):
             line = self._build_companion(line, self._buyers.get(line.reference, line.reference))
         self._buyers.setdefault(line.reference, line.name)
-        if not self._is_sold:  # a second answer names the same companions as the first
+        if not self._has_orders:  # a second answer names the same companions as the first
             self._companions.pop(line.name, None)
+
         count = max(1, self._count_places(row))
         share = line.amount
-        # the amount paid covers all the tickets
         if line.amount is not None and ParticipantColumn.AMOUNT not in self._index_by_role:
-            share = (line.amount / count).quantize(Decimal(1).scaleb(-self._currency.decimals), "ROUND_DOWN")
+            # The amount paid covers all the tickets. The first one takes what rounding leaves over.
+            smallest_unit = Decimal(1).scaleb(-self._currency.decimals)
+            share = (line.amount / count).quantize(smallest_unit, "ROUND_DOWN")
             line = replace(line, amount=line.amount - share * (count - 1))
         yield line
+
         for rank in range(1, count):
-            ticket = line.ticket and f"{line.ticket}+{rank}"
+            ticket = f"{line.ticket}+{rank}" if line.ticket else ""
             extra_line = replace(line, id=f"{line.id}+{rank}", ticket=ticket, amount=share, extras={}, discount=ZERO)
             yield replace(self._build_companion(extra_line, line.name), options={})
 
@@ -250,10 +273,11 @@ class _ParticipantTableReader:
         )
         if is_listed:
             return 1
-        places, companions = (
-            self._read_count(row, role) for role in (ParticipantColumn.QUANTITY, ParticipantColumn.COMPANIONS)
-        )
-        return 1 + (companions or 0) if places is None else places
+
+        places = self._read_count(row, ParticipantColumn.QUANTITY)
+        if places is not None:
+            return places
+        return 1 + (self._read_count(row, ParticipantColumn.COMPANIONS) or 0)
 
     def _read_count(self, row: Row, role: ParticipantColumn) -> int | None:
         cell = self.get_cell(row, role)
@@ -267,9 +291,14 @@ class _ParticipantTableReader:
         This is a guess, because exports do not state who bore the fees.
         """
         fees = [self._parse_amount(row, index) or ZERO for index in self._fees]
-        nets = [paid - fee for fee in (ZERO, *map(sum, combinations(fees, 2)), *fees) if fee < paid]
-        matching_nets = [net for net in nets if net / max(1, self._count_places(row)) in self._prices]
-        return (matching_nets or [net for net in nets if not net % 1] or [paid])[0]
+        # The buyer may have borne no fee, two of them, or one.
+        deductions = [ZERO, *(first + second for first, second in combinations(fees, 2)), *fees]
+        nets = [paid - deduction for deduction in deductions if deduction < paid]
+
+        for net in nets:
+            if net / max(1, self._count_places(row)) in self._prices:
+                return net
+        return next((net for net in nets if net % 1 == 0), paid)
 
     def _build_companion(self, line: ParticipantLine, name: str) -> ParticipantLine:
         self._companions[name] += 1
@@ -286,24 +315,30 @@ class _ParticipantTableReader:
         name, last_name = self._read_name(row, payer)
         own_email = cell(ParticipantColumn.EMAIL) if name_key(cell(ParticipantColumn.EMAIL)) != _UNNAMED else ""
         email, unusable = parse_email_or_note(own_email or cell(ParticipantColumn.PAYER_EMAIL))
+
         amount = self._read_price(row)
         is_refund = self._is_refund(row)
         method, is_online = self._read_payment_method(row)
+
         choices = self._read_choices(row)
         meanings = self._read_meanings(row)
         meaning = max(meanings, key=list(Participation).index, default=Participation.COMING)
-        order = _ORDER_STATES.get(meaning, TicketOrderState.STANDS)
         if None in choices.values():
             order = TicketOrderState.UNCLEAR
         elif is_refund:
             order = TicketOrderState.REFUNDED
-        elif not (meanings or self._is_sold or self._count_places(row)):
+        elif not (meanings or self._has_orders or self._count_places(row)):  # an answer of « 0 places »
             order = TicketOrderState.DECLINED
-        is_disputed = Participation.DISPUTED in meanings
-        is_marked_paid = choices.get(ParticipantColumn.PAID) == PAID.key
-        if not cell(ParticipantColumn.PAID):
+        else:
+            order = _ORDER_STATES.get(meaning, TicketOrderState.STANDS)
+
+        if cell(ParticipantColumn.PAID):
+            is_marked_paid = choices.get(ParticipantColumn.PAID) == PAID.key
+        else:
             is_marked_paid = any(is_paid_status(cell(role)) for role in _ANSWER_COLUMNS)
+        is_disputed = Participation.DISPUTED in meanings
         is_owed = is_disputed or Participation.UNPAID in meanings
+
         return ParticipantLine(
             id=str(row.line),
             number=row.line,
@@ -314,9 +349,7 @@ class _ParticipantTableReader:
             payer_email=cell(ParticipantColumn.PAYER_EMAIL) or email,
             payer_name=payer,
             member_number=cell(ParticipantColumn.MEMBER_NUMBER),
-            counts_places=not self._index_by_role.keys().isdisjoint(
-                (ParticipantColumn.QUANTITY, ParticipantColumn.COMPANIONS)
-            ),
+            counts_places=self._counts_places,
             is_payers_email=not own_email and bool(payer) and not is_same_name(payer, name),
             note=self._read_note(row, unusable, is_disputed=is_disputed),
             ticket=self._read_ticket(row),
@@ -325,7 +358,7 @@ class _ParticipantTableReader:
             status=join_details(*map(cell, _ANSWER_COLUMNS)),
             tariff=cell(ParticipantColumn.TARIFF),
             amount=amount,
-            is_final_price=self._is_sold and self._is_final_price(row),
+            is_final_price=self._has_orders and self._is_final_price(row),
             order=order,
             is_waiting=meaning is Participation.WAITING,
             is_given_back=is_refund,
@@ -335,13 +368,17 @@ class _ParticipantTableReader:
             is_settled=amount is None and is_marked_paid,
             method=method,
             is_online=is_online,
-            options={
-                self._get_question(index): collapse_spaces(row.cells[index])[:_MAX_CELL_LENGTH]
-                for index in self._questions
-                if row.cells[index]
-            },
+            options=self._read_options(row),
             came=Participation.CAME in meanings if self._has_attendance else None,
         )
+
+    def _read_options(self, row: Row) -> dict[str, str]:
+        """Return the row's answers to the questions of the form, by question."""
+        return {
+            self._get_question(index): collapse_spaces(row.cells[index])[:_MAX_CELL_LENGTH]
+            for index in self._questions
+            if row.cells[index]
+        }
 
     def _read_ticket(self, row: Row) -> str:
         """Return the ticket number, else the order number followed by a slash."""
@@ -364,15 +401,9 @@ class _ParticipantTableReader:
             day = parse_date_cell(cell, self._date_order) or parse_date(cell, DateTense.PAST, self._now.date())
         except UserError:
             return None
-        clock = time()
-        if match := _TIME.search(cell):
-            hour = int(match[1])
-            if match[4]:
-                hour %= 12
-                if match[4].lower() == "pm":
-                    hour += 12
-            clock = time(hour, int(match[2]), int(match[3] or 0))
-        return datetime.combine(day, clock, self._now.tzinfo) if day.year >= _FIRST_YEAR else None
+        if day.year < _FIRST_YEAR:
+            return None
+        return datetime.combine(day, _parse_time_of_day(cell), self._now.tzinfo)
 
     def _is_final_price(self, row: Row) -> bool:
         """Return whether the row gives only what was paid, or has a promo code without its amount."""
@@ -415,8 +446,10 @@ class _ParticipantTableReader:
         text = f"{self.get_cell(row, ParticipantColumn.METHOD)} {self.get_cell(row, ParticipantColumn.PAID)}"
         method = next((METHODS_BY_WORD[word] for word in split_words(text) if word in METHODS_BY_WORD), None)
         status = self.get_cell(row, ParticipantColumn.STATUS)
-        is_online = self._is_sold and method in (None, PaymentMethod.CARD) and "hors" not in split_words(status)
-        return method or (PaymentMethod.CARD if is_online else PaymentMethod.UNKNOWN), is_online
+        is_online = self._has_orders and method in (None, PaymentMethod.CARD) and "hors" not in split_words(status)
+        if method is None:
+            method = PaymentMethod.CARD if is_online else PaymentMethod.UNKNOWN
+        return method, is_online
 
     def _has_payment(self, row: Row) -> bool:
         """Return whether a row gives an amount paid, or is the order of a ticketing site that is not to pay later."""
@@ -424,17 +457,18 @@ class _ParticipantTableReader:
             return False
         paid_text = self.get_cell(row, ParticipantColumn.PAID)
         if not paid_text:
-            return self._is_sold
+            return self._has_orders
         cents = self._read_cents(paid_text)
         return bool(cents) or (cents == 0 and not self.get_cell(row, ParticipantColumn.AMOUNT))
 
     def _read_extras(self, row: Row, *, is_refund: bool) -> dict[str, Decimal]:
         """Return the prices of the paid options by title; on a refund they are all positive."""
-        return {
-            self._get_question(title_index): -price if self._has_minus(row, price_index) and not is_refund else price
-            for price_index, title_index in self._question_by_price_column.items()
-            if (price := self._parse_amount(row, price_index))
-        }
+        extras = {}
+        for price_index, title_index in self._question_by_price_column.items():
+            if price := self._parse_amount(row, price_index):
+                is_negative = self._has_minus(row, price_index) and not is_refund
+                extras[self._get_question(title_index)] = -price if is_negative else price
+        return extras
 
     def _get_question(self, index: int) -> str:
         return collapse_spaces(self._headers[index]).removeprefix("Champ additionnel:").strip()[:_MAX_CELL_LENGTH]
@@ -447,8 +481,11 @@ class _ParticipantTableReader:
         return 0 if split_words(cell) in (("gratuit",), ("free",)) else parse_amount_cell(cell, self._decimal_mark)
 
     def _parse_amount(self, row: Row, index: int | None) -> Decimal | None:
-        if index is None or not (cell := row.cells[index]):
+        """Return the amount in a cell without its sign. Raises ``InvalidParticipantListError`` if it is not one."""
+        if index is None or not row.cells[index]:
             return None
+
+        cell = row.cells[index]
         cents = self._read_cents(cell) if split_words(cell) else 0
         try:
             if cents is not None:
@@ -463,36 +500,53 @@ class _ParticipantTableReader:
         )
 
 
+def _parse_time_of_day(cell: str) -> time:
+    """Return the time that follows the date in a cell, or midnight."""
+    match = _TIME.search(cell)
+    if match is None:
+        return time()
+
+    hour = int(match["hour"])
+    if match["half"]:
+        hour %= 12
+        if match["half"].lower() == "pm":
+            hour += 12
+    return time(hour, int(match["minute"]), int(match["second"] or 0))
+
+
 def _apply_refund_lines(lines: Sequence[ParticipantLine]) -> list[ParticipantLine]:
     """Offset each negative line against its sale, as a full or partial refund."""
-    sold: defaultdict[tuple[str, str], list[int]] = defaultdict(list)
     lines_by_index = dict(enumerate(lines))
-    net_paid = dict[int, Decimal]()
-    partial_refunds = dict[int, int]()
+    sale_indexes: defaultdict[tuple[str, str], list[int]] = defaultdict(list)
     for index, line in lines_by_index.items():
         if line.order is TicketOrderState.STANDS and line.paid:
-            sold[line.ticket, name_key(line.name)].append(index)
+            sale_indexes[line.ticket, name_key(line.name)].append(index)
+
+    net_paid_by_sale: dict[int, Decimal] = {}
+    sale_by_partial_refund: dict[int, int] = {}
     for index, refund in enumerate(lines):
-        if (
-            refund.is_given_back
-            and refund.order is TicketOrderState.REFUNDED
-            and (sales := sold[refund.ticket, name_key(refund.name)])
-        ):
-            sale = sales[-1]
-            amount = lines_by_index.pop(index).amount_with_options
-            line = lines_by_index[sale]
-            net_paid[sale] = net_paid.get(sale, line.paid) - amount
-            if net_paid[sale] <= ZERO:
-                lines_by_index[sales.pop()] = replace(line, order=TicketOrderState.REFUNDED)
-            elif line.ticket:
-                partial_refunds[index] = sale
-            else:  # without a ticket number, only the net amount can be recorded
-                lines_by_index[sale] = replace(line, discount=line.discount + amount)
-    lines_by_index |= {
-        index: replace(lines[index], kept=net_paid[sale])
-        for index, sale in partial_refunds.items()
-        if net_paid[sale] > ZERO
-    }
+        if not (refund.is_given_back and refund.order is TicketOrderState.REFUNDED):
+            continue
+        open_sales = sale_indexes[refund.ticket, name_key(refund.name)]
+        if not open_sales:
+            continue
+
+        del lines_by_index[index]
+        sale_index = open_sales[-1]
+        sale = lines_by_index[sale_index]
+        net_paid_by_sale[sale_index] = net_paid_by_sale.get(sale_index, sale.paid) - refund.amount_with_options
+        if net_paid_by_sale[sale_index] <= ZERO:
+            open_sales.pop()
+            lines_by_index[sale_index] = replace(sale, order=TicketOrderState.REFUNDED)
+        elif sale.ticket:
+            sale_by_partial_refund[index] = sale_index
+        else:  # without a ticket number, only the net amount can be recorded
+            lines_by_index[sale_index] = replace(sale, discount=sale.discount + refund.amount_with_options)
+
+    # A partial refund stays a line, at the end, unless later ones have refunded the rest of its sale.
+    for index, sale_index in sale_by_partial_refund.items():
+        if net_paid_by_sale[sale_index] > ZERO:
+            lines_by_index[index] = replace(lines[index], kept=net_paid_by_sale[sale_index])
     return list(lines_by_index.values())
 
 
@@ -507,18 +561,22 @@ def _disambiguate_lines(lines: Sequence[ParticipantLine]) -> list[ParticipantLin
     names_by_email: defaultdict[str, set[str]] = defaultdict(set)
     names_by_ticket: defaultdict[str, set[str]] = defaultdict(set)
     for line in lines:
-        names_by_email[line.email.lower()].update(() if line.is_payers_email else (name_key(line.name),))
+        if not line.is_payers_email:
+            names_by_email[line.email.lower()].add(name_key(line.name))
         names_by_ticket[line.ticket].add(name_key(line.name))
-    seen: Counter[str] = Counter()
+
+    place_counts: Counter[str] = Counter()
     unique_lines = []
     for line in lines:
         ticket = line.ticket
-        is_numbered = not line.ticket.endswith("/")
+        is_numbered = not line.ticket.endswith("/")  # see ``_read_ticket``
         if ticket and (not is_numbered or len(names_by_ticket[ticket]) > 1):
             ticket = f"{ticket.removesuffix('/')}/{name_key(line.name)}"
-        seen[ticket] += not line.kept
-        if not is_numbered and seen[ticket] > 1:  # one order, the same name on two places
-            ticket += f"+{seen[ticket] - 1}"
+        if not line.kept:  # a partial refund is not another place
+            place_counts[ticket] += 1
+        if not is_numbered and place_counts[ticket] > 1:  # one order, the same name on two places
+            ticket += f"+{place_counts[ticket] - 1}"
+
         is_shared = len(names_by_email[line.email.lower()]) > 1 and not _email_contains_name(line)
         unique_lines.append(replace(line, ticket=ticket, is_payers_email=line.is_payers_email or is_shared))
     return unique_lines

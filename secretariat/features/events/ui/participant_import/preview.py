@@ -296,7 +296,7 @@ class ParticipantCandidateCard(CardPanel):
         self.title = label(title, "strong", wrap=True)
         names = column(self.title, *([ElidedLabel(second, "small")] if second else []), spacing=0)
         avatar: QWidget
-        if candidate.sort is ParticipantCandidateKind.KNOWN:
+        if candidate.kind is ParticipantCandidateKind.KNOWN:
             avatar = Avatar(candidate.organisation_name or candidate.name, square=True)
         else:
             avatar = ThemedIcon("user")
@@ -357,19 +357,19 @@ def _format_question(step: ParticipantImportStep) -> str:
 
 
 def _format_card_titles(candidate: ParticipantCandidate, step: ParticipantImportStep) -> tuple[str, str]:
-    if candidate.sort is ParticipantCandidateKind.KNOWN:
+    if candidate.kind is ParticipantCandidateKind.KNOWN:
         if candidate.name == step.line.name and candidate.organisation_name:
             return candidate.organisation_name, candidate.function
         return candidate.name, join_details(candidate.organisation_name, candidate.function)
-    if candidate.sort is ParticipantCandidateKind.NEW_CONTACT:
+    if candidate.kind is ParticipantCandidateKind.NEW_CONTACT:
         return _("New contact"), candidate.organisation_name
-    if candidate.sort is ParticipantCandidateKind.SAME:
+    if candidate.kind is ParticipantCandidateKind.SAME:
         return _("The same person"), _("One place only")
-    if candidate.sort is ParticipantCandidateKind.OTHER:
+    if candidate.kind is ParticipantCandidateKind.OTHER:
         return _("One more person"), candidate.name
     if step.reason in FIRM_QUESTIONS and candidate is step.choices[-1]:
         return _("No, a guest"), candidate.organisation_name
-    has_namesakes = any(choice.sort is ParticipantCandidateKind.KNOWN for choice in step.choices)
+    has_namesakes = any(choice.kind is ParticipantCandidateKind.KNOWN for choice in step.choices)
     return _("Somebody else") if has_namesakes else _("For this event only"), candidate.organisation_name
 
 
@@ -377,14 +377,14 @@ def _iter_hints(
     candidate: ParticipantCandidate, line: ParticipantLine, detail: ParticipantImportDetail
 ) -> Iterator[_Reason]:
     context = detail.context
-    if candidate.sort is ParticipantCandidateKind.SAME:
+    if candidate.kind is ParticipantCandidateKind.SAME:
         if line.paid:
             yield (
                 _WARNING,
                 _("A second payment of {amount}, to refund", amount=format_money(line.paid, detail.currency)),
             )
         return
-    if candidate.sort is ParticipantCandidateKind.NEW_CONTACT:
+    if candidate.kind is ParticipantCandidateKind.NEW_CONTACT:
         yield _NEUTRAL, _("Added to the contacts of this organisation")
     if candidate.person_id is not None:
         count = context.visits.get(candidate.person_id, 0)
