@@ -103,7 +103,7 @@ class MemberImportField(ImportField):
 
 
 IDENTITY = N_("Identity")
-CONTACT_DETAILS = N_("To reach the member")
+REACH = N_("To reach the member")
 ADDRESS = N_("Address")
 MEMBERSHIP = N_("Membership")
 CONTACT = N_("Contact {number}")
@@ -380,7 +380,7 @@ _MEMBER_FIELDS = (
     _build_field(
         "email",
         N_("E-mail"),
-        CONTACT_DETAILS,
+        REACH,
         "e mail, email, mail, courriel, adresse e mail, adresse email, adresse mail, adresse courriel,"
         "adresse de messagerie, adresse electronique, email adh, mel, email adherent, email de l adherent,"
         "email participant, email address, mail address, e mail 1 value, email 1 value, "
@@ -394,7 +394,7 @@ _MEMBER_FIELDS = (
     _build_field(
         "phone",
         N_("Telephone"),
-        CONTACT_DETAILS,
+        REACH,
         "telephone, tel, telephone fixe, tel fixe, telephone 1, tel 1, n de telephone, numero de telephone,"
         "n tel, no tel, num tel, tel adh, fixe, telephone professionnel, telephone bureau, tel bureau,"
         "tel professionnel, tel pro, standard, phone, phone number, telephone number, phone 1 value, phone 2 value,"
@@ -409,7 +409,7 @@ _MEMBER_FIELDS = (
     _build_field(
         "mobile",
         N_("Mobile"),
-        CONTACT_DETAILS,
+        REACH,
         "mobile, portable, telephone portable, tel portable, telephone mobile, tel mobile, gsm, gsm adh,"
         "n de portable, numero de portable, cell phone, mobile phone, phone mobile, phone number mobil,"
         "telephone 2, tel 2, handy, sms, port",
@@ -421,7 +421,7 @@ _MEMBER_FIELDS = (
     _build_field(
         "website",
         N_("Website"),
-        CONTACT_DETAILS,
+        REACH,
         "site internet, site web, site, url, url adh, siteweb, website, web, web page, page web, www,"
         "website 1 value, social account webseite, homepage",
         read=cell_parsers.parse_website,
@@ -430,7 +430,7 @@ _MEMBER_FIELDS = (
     _build_field(
         "channel",
         N_("Contact method"),
-        CONTACT_DETAILS,
+        REACH,
         "envois par, mode d envoi, ecrire par, canal, canal prefere, mode de contact, written to by",
         read=cell_parsers.build_choice_parser(parse_channel),
     ),
