@@ -60,9 +60,9 @@ def _build_party_column_spec(name: str) -> PersonalColumnSpec:
         return kept_column(attribute)
     if attribute is Party.name or attribute is Party.last_name:
         return pseudonym_column(attribute, is_identifier=attribute is Party.name)
-    return erased_column(
-        attribute, is_identifier=name in list_fields_tagged(CONTACT_DETAIL, REGISTRY_ID) or attribute is Party.iban
-    )
+
+    is_identifier = name in list_fields_tagged(CONTACT_DETAIL, REGISTRY_ID) or attribute is Party.iban
+    return erased_column(attribute, is_identifier=is_identifier)
 
 
 PERSONAL_DATA_SPECS = (

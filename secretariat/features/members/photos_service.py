@@ -58,6 +58,7 @@ class PhotosService(BaseService):
         """
         progress = progress or Progress()
         files, problems = self._match_pictures(folder)
+
         portraits = {}
         for done, (party_id, file) in enumerate(files.items()):
             progress.update(done, len(files))
@@ -65,6 +66,7 @@ class PhotosService(BaseService):
                 portraits[party_id] = _read_portrait(file)
             except (UserError, InfrastructureError) as error:
                 problems.append(str(error))
+
         if portraits:
             with self._store.write(N_("Photos imported: {count}"), count=len(portraits)) as unit:
                 for party_id, portrait in portraits.items():
@@ -75,6 +77,7 @@ class PhotosService(BaseService):
         """Return the picture of each member by party id, and why the other pictures are left out."""
         with self._store.read() as unit:
             finder = PhotoOwnerFinder(unit.session)
+
         candidates = defaultdict(list)
         problems = []
         for file in _list_pictures(folder):
@@ -87,17 +90,20 @@ class PhotosService(BaseService):
                 )
             else:
                 candidates[party_ids.pop()].append(file)
-        problems += [
-            _("“{name}” is not the only picture of this member. Keep only one.", name=file.name)
-            for files in candidates.values()
-            if len(files) > 1
-            for file in files
-        ]
-        return {party_id: files[0] for party_id, files in candidates.items() if len(files) == 1}, problems
+
+        pictures = {}
+        for party_id, files in candidates.items():
+            if len(files) == 1:
+                pictures[party_id] = files[0]
+                continue
+            for file in files:
+                problems.append(_("“{name}” is not the only picture of this member. Keep only one.", name=file.name))
+        return pictures, problems
 
     def _replace_photo(self, unit: WriteUnit, party_id: int, portrait: bytes) -> None:
         if unit.get(Party, party_id).kind is not PartyKind.PERSON:
             raise UserError(N_("Only a person can have a photo."))
+
         digest = store_attachment(unit.session, portrait, file_name="photo.jpg", media_type="image/jpeg")
         if former := _find_photo(unit, party_id):
             if former.digest == digest:
@@ -125,6 +131,7 @@ def _list_pictures(folder: Path) -> list[Path]:
         files = sorted(file for file in folder.iterdir() if not file.name.startswith("."))
     except OSError:
         raise UserError(N_("The folder “{name}” cannot be opened. Choose another one."), name=folder.name) from None
+
     pictures = [file for file in files if file.suffix.lower() in PICTURE_EXTENSIONS]
     if not pictures:
         raise UserError(N_("The folder “{name}” holds no picture. Choose another one."), name=folder.name)

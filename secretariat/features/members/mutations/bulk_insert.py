@@ -99,10 +99,13 @@ def insert_member_columns(unit: WriteUnit, columns: Columns, today: date) -> lis
     count = len(columns["category_id"])
     if not count:
         return []
+
     declare_custom_fields(unit, (name for extra in columns.get("extra", ()) for name in extra))
+
     # Fields with the same default share one list.
-    empty = {id(default): [default] * count for default in DEFAULTS.values()}
-    return _insert_members(unit, {name: empty[id(default)] for name, default in DEFAULTS.items()} | columns, today)
+    default_lists = {id(default): [default] * count for default in DEFAULTS.values()}
+    default_columns = {name: default_lists[id(default)] for name, default in DEFAULTS.items()}
+    return _insert_members(unit, default_columns | columns, today)
 
 
 def _insert_members(unit: WriteUnit, columns: Columns, today: date) -> list[int]:
@@ -117,6 +120,7 @@ def _insert_members(unit: WriteUnit, columns: Columns, today: date) -> list[int]
         is_new = [position not in group_ids for position in range(len(columns["number"]))]
         party_columns = {name: list(compress(values, is_new)) for name, values in party_columns.items()}
 
+    # The new members and their new contacts are all parties: one range of ids serves both, members first.
     count = len(party_columns["name"])
     persons = ContactPersonResolver(unit, [contact for contacts in columns["contacts"] for contact in contacts])
     party_ids = unit.allocate_ids(Party, count + persons.count)
@@ -141,7 +145,9 @@ def _find_joining_groups(unit: WriteUnit, party_columns: Columns) -> dict[int, i
     ids_by_key = {build_firm_key(group.name): group.id for group in load_outside_groups(unit.session)}
     group_ids = {}
     for position, (kind, name) in enumerate(zip(party_columns["kind"], party_columns["name"], strict=True)):
-        if ids_by_key and kind is PartyKind.ORGANISATION and (key := build_firm_key(name)) in ids_by_key:
+        if not ids_by_key:
+            break
+        if kind is PartyKind.ORGANISATION and (key := build_firm_key(name)) in ids_by_key:
             group_ids[position] = ids_by_key.pop(key)
     return group_ids
 
@@ -164,9 +170,11 @@ def _insert_member_details(
     _insert_headcounts(unit, member_ids, columns, today)
     if any(columns["domains"]):
         _insert_domains(unit, member_ids, columns["domains"])
+
     _insert_memberships(unit, member_ids, columns, today)
     _insert_activities(unit, member_ids, columns["activity_ids"])
     _insert_discounts(unit, member_ids, columns["discount"])
+
     if any(columns["contacts"]):
         _insert_contacts(unit, member_ids, columns, persons)
     _insert_child_rows(unit, Consent, member_ids, columns["consents"])
@@ -180,6 +188,7 @@ def get_or_create_domain_ids(unit: WriteUnit, names: Iterable[str]) -> dict[str,
     wanted = {normalize(name): " ".join(name.split()) for name in names if name.strip()}
     if not wanted:
         return {}
+
     existing = {
         row.folded_name: row.id for row in unit.session.query(CompetenceDomain.id, CompetenceDomain.folded_name)
     }
@@ -209,23 +218,35 @@ def assign_member_numbers(unit: WriteUnit, numbers: Sequence[str]) -> list[str]:
     """
     supplied = [number for number in numbers if number]
     if supplied:
-        number, times = Counter(supplied).most_common(1)[0]
-        if times > 1:
-            raise _build_number_taken_error(number)
-        for start in range(0, len(supplied), _CHUNK):
-            chunk = supplied[start : start + _CHUNK]
-            existing = unit.session.query(Membership.number).filter(Membership.number.in_(chunk)).first()
-            if existing is not None:
-                raise _build_number_taken_error(existing.number)
-    wanted = len(numbers) - len(supplied)
-    first = 0
-    if wanted:
-        counted = unit.take_number(NUMBER_SERIES)
-        first = compute_next_member_number(unit.session, counted, supplied)
-        unit.reserve_undoable_numbers(NUMBER_SERIES, counted, first + wanted - 1)
-    width = compute_number_width([*supplied, *load_latest_numbers(unit.session)]) if wanted else 0
-    following = iter([str(number).zfill(width) for number in range(first, first + wanted)])
-    return [number or next(following) for number in numbers]
+        _check_numbers_are_free(unit, supplied)
+
+    missing_count = len(numbers) - len(supplied)
+    if missing_count == 0:
+        return supplied
+    new_numbers = iter(_take_free_numbers(unit, missing_count, supplied))
+    return [number or next(new_numbers) for number in numbers]
+
+
+def _check_numbers_are_free(unit: WriteUnit, numbers: list[str]) -> None:
+    number, times = Counter(numbers).most_common(1)[0]
+    if times > 1:
+        raise _build_number_taken_error(number)
+
+    for start in range(0, len(numbers), _CHUNK):
+        chunk = numbers[start : start + _CHUNK]
+        existing = unit.session.query(Membership.number).filter(Membership.number.in_(chunk)).first()
+        if existing is not None:
+            raise _build_number_taken_error(existing.number)
+
+
+def _take_free_numbers(unit: WriteUnit, count: int, supplied: list[str]) -> list[str]:
+    """Reserve consecutive numbers, and pad them with zeros like the latest and the ``supplied`` ones."""
+    counter = unit.take_number(NUMBER_SERIES)
+    first = compute_next_member_number(unit.session, counter, supplied)
+    unit.reserve_undoable_numbers(NUMBER_SERIES, counter, first + count - 1)
+
+    width = compute_number_width([*supplied, *load_latest_numbers(unit.session)])
+    return [str(number).zfill(width) for number in range(first, first + count)]
 
 
 def _build_number_taken_error(number: str) -> NumberTakenError:
@@ -233,21 +254,26 @@ def _build_number_taken_error(number: str) -> NumberTakenError:
 
 
 def _build_party_columns(columns: Columns) -> Columns:
+    """Build the columns of the party table, with the names, keys and départements that are derived from the fields."""
     party_columns = {name: columns[name] for name in ("kind", *PARTY_FACTS)}
     kinds = columns["kind"]
     firsts = columns["first_name"]
     lasts = columns["last_name"]
     names = columns["name"]
+
     has_persons = PartyKind.PERSON in kinds
     if has_persons:
         names = [format_party_name(*name_parts) for name_parts in zip(kinds, names, firsts, lasts, strict=True)]
     folded = columns.get("folded_name") or [normalize(name) for name in names]
-    computed = list(map(cache(find_departement_or_province), columns["postcode"], columns["city"], columns["country"]))
-    supplied = columns["departement"]
     if has_persons:
         sort_keys = [build_party_sort_key(*name_parts) for name_parts in zip(kinds, names, firsts, lasts, strict=True)]
     else:
         sort_keys = list(map(sort_name_from_normalized, names, folded))
+
+    find_departement = cache(find_departement_or_province)  # many members share a town
+    computed = list(map(find_departement, columns["postcode"], columns["city"], columns["country"]))
+    supplied = columns["departement"]
+
     return party_columns | {
         "name": names,
         "sort_key": sort_keys,
@@ -279,6 +305,7 @@ def _insert_activities(unit: WriteUnit, member_ids: Sequence[int], activity_ids:
         for party_id, taken in zip(member_ids, activity_ids, strict=True)
         for activity_id in sorted(set(taken))
     ]
+
     for activity_id in {row["activity_id"] for row in rows}:
         unit.get(Activity, activity_id)  # it may have been deleted while the form was open
     unit.insert_rows(MemberActivity, rows)
@@ -304,10 +331,17 @@ def _insert_memberships(unit: WriteUnit, member_ids: list[int], columns: Columns
     joined = columns["joined_on"]
     left = columns["left_on"]
     ended = [state in ENDED for state in states]
+
+    # The state dates from the departure or from the joining, unless it has its own date.
     since = [
-        state_since or (last if has_ended else first) or today
-        for state_since, has_ended, first, last in zip(columns["state_since"], ended, joined, left, strict=True)
+        state_since or (left_on if has_ended else joined_on) or today
+        for state_since, has_ended, joined_on, left_on in zip(columns["state_since"], ended, joined, left, strict=True)
     ]
+    leaving_dates = [
+        left_on or (state_since if has_ended else None)
+        for left_on, has_ended, state_since in zip(left, ended, since, strict=True)
+    ]
+
     ids = unit.allocate_ids(Membership, len(member_ids))
     unit.insert_by_column(
         Membership,
@@ -318,39 +352,46 @@ def _insert_memberships(unit: WriteUnit, member_ids: list[int], columns: Columns
             "category_id": columns["category_id"],
             "college_id": columns["college_id"],
             "joined_on": joined,
-            "left_on": [
-                last or (day if has_ended else None) for last, has_ended, day in zip(left, ended, since, strict=True)
-            ],
+            "left_on": leaving_dates,
             "admitted_by": columns["admitted_by"],
             "admitted_on": columns["admitted_on"],
             "state": states,
             "state_since": since,
         },
     )
+    _insert_membership_states(unit, ids, columns, ended, since)
+
+
+def _insert_membership_states(
+    unit: WriteUnit, membership_ids: list[int], columns: Columns, ended: list[bool], since: list[date]
+) -> None:
+    """Insert the current state of each membership, preceded by an active state for the members who have left."""
+    joined = columns["joined_on"]
     deciders = columns["admitted_by"]
-    # Members who have left also get an earlier active state.
-    before = [index for index in compress(range(len(ids)), ended) if joined[index]]
+    leavers = [index for index, has_ended in enumerate(ended) if has_ended and joined[index]]
+    # Who admitted a member did not decide the departure.
+    current_deciders = ["" if has_ended else decider for has_ended, decider in zip(ended, deciders, strict=True)]
+
     unit.insert_by_column(
         MembershipState,
         {
-            "id": unit.allocate_ids(MembershipState, len(before) + len(ids)),
-            "membership_id": [ids[index] for index in before] + ids,
-            "state": [State.ACTIVE] * len(before) + states,
-            "since": [joined[index] for index in before] + since,
-            "decided_by": [deciders[index] for index in before]
-            + ["" if has_ended else decider for has_ended, decider in zip(ended, deciders, strict=True)],
+            "id": unit.allocate_ids(MembershipState, len(leavers) + len(membership_ids)),
+            "membership_id": [membership_ids[index] for index in leavers] + membership_ids,
+            "state": [State.ACTIVE] * len(leavers) + columns["state"],
+            "since": [joined[index] for index in leavers] + since,
+            "decided_by": [deciders[index] for index in leavers] + current_deciders,
         },
     )
 
 
 def _insert_domains(unit: WriteUnit, member_ids: Sequence[int], domains: Sequence[tuple[str, ...]]) -> None:
     ids = get_or_create_domain_ids(unit, (name for names in domains for name in names))
-    rows = [
-        {"party_id": id_, "domain_id": domain_id}
-        for id_, names in zip(member_ids, domains, strict=True)
-        if names
-        for domain_id in sorted({ids[normalize(name)] for name in names if name.strip()})
-    ]
+
+    rows: list[Row] = []
+    for party_id, names in zip(member_ids, domains, strict=True):
+        if names:
+            domain_ids = {ids[normalize(name)] for name in names if name.strip()}
+            rows += [{"party_id": party_id, "domain_id": domain_id} for domain_id in sorted(domain_ids)]
     unit.insert_rows(PartyDomain, rows)
 
 
@@ -358,7 +399,7 @@ def _insert_contacts(
     unit: WriteUnit, member_ids: Sequence[int], columns: Columns, persons: ContactPersonResolver
 ) -> None:
     contacts: list[Row] = []
-    roles: list[tuple[int, Row]] = []
+    roles: list[tuple[int, Row]] = []  # each with the index of its contact, which has no id yet
     for id_, name, joined_on, member_contacts in zip(
         member_ids, columns["name"], columns["joined_on"], columns["contacts"], strict=True
     ):
@@ -366,10 +407,11 @@ def _insert_contacts(
             raise TwoRepresentativesError(
                 N_("“{name}” can have only one representative. Make the other person the alternate."), name=name
             )
+
         for position, contact in enumerate(member_contacts):
-            # not today: the import date is not the contact's start date
-            since = contact.since or joined_on
+            since = contact.since or joined_on  # not today: the import date is not the contact's start date
             roles += [(len(contacts), {"role": role, "since": since}) for role in contact.roles]
             contacts.append(build_contact_values(id_, persons.get_person_id(contact), contact, position, since))
+
     contact_ids = unit.insert_rows(Contact, contacts)
     unit.insert_rows(ContactRole, [{"contact_id": contact_ids[index], **row} for index, row in roles])

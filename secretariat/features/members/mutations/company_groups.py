@@ -44,6 +44,7 @@ def detach_subsidiaries(unit: WriteUnit, parents: Sequence[Party]) -> None:
     """Detach the subsidiaries of parties about to be deleted. Sister companies keep a group of the same name."""
     deleted = {party.id: party for party in parents}
     subsidiaries = unit.session.scalars(select(Party).where(Party.parent_id.in_(deleted))).all()
+
     for parent in parents:
         remaining = [party for party in subsidiaries if party.parent_id == parent.id and party.id not in deleted]
         group_id = None

@@ -14,7 +14,8 @@ def withdraw_party_consent(unit: WriteUnit, party_id: int, purpose: str, on: dat
     If the party has no consent record for that purpose, record an opt-out with ``text``.
     """
     consents = unit.session.query(Consent).filter_by(party_id=party_id, purpose=purpose).all()
-    for consent in (row for row in consents if row.withdrawn_on is None):
-        consent.withdrawn_on = max(on, consent.given_on)
+    for consent in consents:
+        if consent.withdrawn_on is None:
+            consent.withdrawn_on = max(on, consent.given_on)
     if not consents:
         unit.add(Consent(party_id=party_id, purpose=purpose, wording=text, given_on=on, withdrawn_on=on))

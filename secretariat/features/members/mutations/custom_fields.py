@@ -14,8 +14,10 @@ from secretariat.features.members.rules.extra_fields import PROGRAM_FIELDS, Extr
 def declare_custom_fields(unit: WriteUnit, names: Iterable[str], kind: ExtraKind = ExtraKind.TEXT) -> None:
     """Create a custom field, after the existing ones, for each key of ``Party.extra`` in ``names`` that has none."""
     built_in = {field.name for field in PROGRAM_FIELDS}
-    if not (wanted := [name for name in dict.fromkeys(names) if name not in built_in]):
+    wanted = [name for name in dict.fromkeys(names) if name not in built_in]
+    if not wanted:
         return
+
     positions = dict(unit.session.execute(select(CustomField.name, CustomField.position)).all())
     missing = [name for name in wanted if name not in positions]
     for position, name in enumerate(missing, start=max(positions.values(), default=0) + 1):

@@ -19,6 +19,7 @@ def set_activities(unit: WriteUnit, party_id: int, activity_ids: Collection[int]
     links = load_records_by(unit.session, MemberActivity.party_id, party_id)
     if {link.activity_id for link in links} == set(activity_ids):
         return
+
     _touch_record(unit, party_id)
     for link in links:
         if link.activity_id not in activity_ids:
@@ -33,6 +34,7 @@ def set_discount(unit: WriteUnit, party_id: int, discount: Discount | None) -> N
     current = None if row is None else copy_fields(Discount, row)
     if discount == current:
         return
+
     _touch_record(unit, party_id)
     # The row is replaced rather than updated, so that the journal holds both discounts whole for the history.
     if row is not None:

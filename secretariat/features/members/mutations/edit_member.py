@@ -6,7 +6,6 @@ from collections.abc import Sequence
 from dataclasses import fields
 from datetime import date, timedelta
 from typing import Any
-from zoneinfo import ZoneInfo
 
 from sqlalchemy import or_
 
@@ -16,7 +15,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.text_normalization import is_named_in, name_key, normalize, tidy_name_case
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.queries import load_time_zone
+from secretariat.features.association.queries import load_today
 from secretariat.features.members.commands import EditMember, NewAddress
 from secretariat.features.members.models import (
     Contact,
@@ -73,21 +72,26 @@ def record_rename(unit: WriteUnit, party: Party, old_name: str) -> None:
 
     Users still search for old names and imported lists still use them. A mere spelling fix adds no former name.
     """
-    if name_key(old_name) != name_key(party.name):
+    old_key = name_key(old_name)
+    new_key = name_key(party.name)
+    if old_key != new_key:
         from rapidfuzz import fuzz
 
-        is_other = fuzz.ratio(name_key(old_name), name_key(party.name)) < _TYPO_MIN_SIMILARITY
-        today = unit.now.astimezone(ZoneInfo(load_time_zone(unit.session))).date()
+        today = load_today(unit)
         names = [row.name for row in _load_former_name_rows(unit, party)]
-        if is_other:
+        is_spelling_fix = fuzz.ratio(old_key, new_key) >= _TYPO_MIN_SIMILARITY
+        if not is_spelling_fix:
             names.append(old_name)
         set_former_names(unit, party, names, today)
+
     update_name_references(unit, old_name, party.name)
 
 
 def set_former_names(unit: WriteUnit, party: Party, names: Sequence[str], until: date | None = None) -> None:
     """Replace a party's former names, ignoring its current name. New entries end on ``until``."""
+    # The list is read backwards, so that the first spelling of a name wins.
     wanted = {name_key(name): name for name in reversed(names) if name_key(name) not in ("", name_key(party.name))}
+
     for row in _load_former_name_rows(unit, party):
         if wanted.pop(name_key(row.name), None) is None:
             unit.delete(row)
@@ -106,6 +110,7 @@ def update_name_references(unit: WriteUnit, old_name: str, new_name: str) -> Non
     names = [row.name for row in unit.session.query(CustomField.name).filter_by(kind=ExtraKind.MEMBER)]
     if not names:
         return
+
     for party in unit.session.query(Party).filter(Party.extra != {}):
         if changed := {name: new_name for name in names if party.extra.get(name) == old_name}:
             party.extra = party.extra | changed
@@ -124,6 +129,7 @@ def toggle_party_kind(unit: WriteUnit, party: Party) -> None:
             N_("“{name}” has contacts or is a contact of an organisation. Remove these contacts first."),
             name=party.name,
         )
+
     if party.kind is PartyKind.PERSON:
         unlink_person(unit, party.id)
         party.kind = PartyKind.ORGANISATION
@@ -132,13 +138,14 @@ def toggle_party_kind(unit: WriteUnit, party: Party) -> None:
         party.kind = PartyKind.PERSON
         party.civility, party.first_name, party.last_name, function = split_full_name(party.name)
         party.profession = party.profession or function
+
     old_name = party.name
     update_party_names(party)
     update_name_references(unit, old_name, party.name)
 
 
 def load_latest_membership(unit: WriteUnit, party_id: int) -> Membership:
-    """Load the latest membership period of a party. Raises ``UserError`` if there is none."""
+    """Load the latest membership period of a party. Raises ``NotFoundError`` if there is none."""
     membership = unit.session.query(Membership).filter_by(party_id=party_id).order_by(Membership.id.desc()).first()
     if membership is None:
         raise NotFoundError(N_("This person or organisation is not a member."))
@@ -146,26 +153,28 @@ def load_latest_membership(unit: WriteUnit, party_id: int) -> Membership:
 
 
 def edit_party(unit: WriteUnit, command: EditMember) -> Party:
-    """Apply an edit to a member, and recompute its display name, sort key and département."""
+    """Apply an edit to a member, and recompute its display name, sort key and département.
+
+    Raises ``UserError`` if the new member number is taken or the discount is invalid.
+    """
     party = unit.edit(Party, command.party_id, command.version)
     changes = {name: getattr(command, name) for name in (*PARTY_FACTS, *MEMBERSHIP_FACTS)}
     changes = {name: value for name, value in changes.items() if value is not UNCHANGED}
     if command.parent_name:
         changes["parent_id"] = find_or_add_parents(unit, [(party.id, command.parent_name)]).get(party.id)
     declare_custom_fields(unit, changes.get("extra", ()))
+
     # Edit the membership first: a query after the party has changed would flush the party in two updates.
-    if changes.keys() & {*MEMBERSHIP_FACTS}:
-        present = load_latest_membership(unit, command.party_id)
-        membership = unit.edit(Membership, present.id, command.membership_version)
-        if changes.get("number", membership.number) != membership.number:
-            check_number(unit, changes["number"], party.id)
-        for name in changes.keys() & {*MEMBERSHIP_FACTS}:
-            setattr(membership, name, changes[name])
+    membership_changes = {name: changes.pop(name) for name in MEMBERSHIP_FACTS if name in changes}
+    if membership_changes:
+        _edit_membership(unit, command, membership_changes)
+
     previous_name = party.name
-    for name in changes.keys() - {*MEMBERSHIP_FACTS}:
-        setattr(party, name, dict(changes[name]) if name == "extra" else changes[name])
+    for name, value in changes.items():
+        setattr(party, name, dict(value) if name == "extra" else value)
     update_party_names(party)
     set_departement(party, command.departement)
+
     if not isinstance(command.domains, Unchanged):
         set_domains(unit, party.id, command.domains)
     if not isinstance(command.addresses, Unchanged):
@@ -173,11 +182,22 @@ def edit_party(unit: WriteUnit, command: EditMember) -> Party:
     if not isinstance(command.former_names, Unchanged):
         set_former_names(unit, party, command.former_names)
     record_rename(unit, party, previous_name)  # after all its fields, because its query flushes the party
+
     if not isinstance(command.activity_ids, Unchanged):
         set_activities(unit, party.id, command.activity_ids)
     if not isinstance(command.discount, Unchanged):
         set_discount(unit, party.id, command.discount)
     return party
+
+
+def _edit_membership(unit: WriteUnit, command: EditMember, changes: dict[str, Any]) -> None:
+    latest = load_latest_membership(unit, command.party_id)
+    membership = unit.edit(Membership, latest.id, command.membership_version)
+    if "number" in changes and changes["number"] != membership.number:
+        check_number(unit, changes["number"], command.party_id)
+
+    for name, value in changes.items():
+        setattr(membership, name, value)
 
 
 def set_departement(party: Party, typed: str | Unchanged = UNCHANGED) -> None:
@@ -192,11 +212,9 @@ def set_departement(party: Party, typed: str | Unchanged = UNCHANGED) -> None:
 
 def set_domains(unit: WriteUnit, party_id: int, names: Sequence[str]) -> None:
     """Replace a party's domains of competence with the named ones, creating unknown domains."""
-    wanted = set()
     ids = get_or_create_domain_ids(unit, names)
-    for name in names:
-        if name.strip():
-            wanted.add(ids[normalize(name)])
+    wanted = {ids[normalize(name)] for name in names if name.strip()}
+
     rows = unit.session.query(PartyDomain).filter_by(party_id=party_id).all()
     for row in rows:
         if row.domain_id not in wanted:
@@ -212,6 +230,7 @@ def set_addresses(unit: WriteUnit, party_id: int, addresses: Sequence[NewAddress
     for kind, row in existing.items():
         if kind not in new_addresses:
             unit.delete(row)
+
     for kind, address in new_addresses.items():
         values: dict[str, Any] = {field.name: getattr(address, field.name) for field in fields(address)}
         if kind in existing:
@@ -236,17 +255,20 @@ def set_roles(unit: WriteUnit, contact: Contact, roles: Sequence[ContactRoleKind
     for role, row in present.items():
         if role not in roles:
             end_role(unit, row, since)
+
     for role in dict.fromkeys(roles):
         if role in present:
             continue
         if role is ContactRoleKind.REPRESENTATIVE:
-            siblings = [
-                row.id for row in unit.session.query(Contact.id).filter_by(organisation_id=contact.organisation_id)
-            ]
-            for other in _load_current_roles(unit, siblings, since):
-                if other.role is ContactRoleKind.REPRESENTATIVE:
-                    end_role(unit, other, since)
+            _end_representative_role(unit, contact.organisation_id, since)
         unit.add(ContactRole(contact_id=contact.id, role=role, since=since))
+
+
+def _end_representative_role(unit: WriteUnit, organisation_id: int, on: date) -> None:
+    contact_ids = [row.id for row in unit.session.query(Contact.id).filter_by(organisation_id=organisation_id)]
+    for row in _load_current_roles(unit, contact_ids, on):
+        if row.role is ContactRoleKind.REPRESENTATIVE:
+            end_role(unit, row, on)
 
 
 def end_role(unit: WriteUnit, row: ContactRole, on: date) -> None:
@@ -260,12 +282,15 @@ def end_role(unit: WriteUnit, row: ContactRole, on: date) -> None:
 def end_contact(unit: WriteUnit, contact: Contact, on: date) -> None:
     """End a contact and its roles on the day before ``on``, or delete them if they had not begun by then."""
     _remove_from_addresses(unit, contact, on)
+
+    has_begun = contact.since is None or contact.since < on
     for row in unit.session.query(ContactRole).filter_by(contact_id=contact.id).all():
-        if contact.since is not None and contact.since >= on:
+        if not has_begun:
             unit.delete(row)
         elif row.until is None or row.until >= on:
             end_role(unit, row, on)
-    if contact.since is not None and contact.since >= on:
+
+    if not has_begun:
         unit.delete(contact)
     else:
         contact.until = on - timedelta(days=1)
@@ -278,12 +303,16 @@ def _remove_from_addresses(unit: WriteUnit, contact: Contact, on: date) -> None:
     for address in unit.session.query(PartyAddress).filter_by(party_id=firm.id).all():
         if is_named_in(person.name, address.attention):
             address.attention = ""
+
     email = firm.email.casefold()
     if not email or email not in (contact.email.casefold(), person.email.casefold()) or is_general_email(email):
         return
-    others = [other for id_, other in load_contact_emails(unit.session, firm.id, on).items() if id_ != person.id]
-    if email in others:
+    contact_emails = load_contact_emails(unit.session, firm.id, on)
+    other_emails = [other for person_id, other in contact_emails.items() if person_id != person.id]
+    if email in other_emails:
         return
+
+    # The user is asked only if the organisation would be left without any e-mail address.
     question = ActionQuestion(
         title=_("Stop writing to {address}?", address=firm.email),
         text=_(
@@ -293,7 +322,7 @@ def _remove_from_addresses(unit: WriteUnit, contact: Contact, on: date) -> None:
         proposed=_("Stop using this address"),
         alternative=_("Keep this address"),
     )
-    if any(others) or not chooses_alternative(question):
+    if any(other_emails) or not chooses_alternative(question):
         firm.email = ""
 
 

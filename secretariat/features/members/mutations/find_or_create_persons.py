@@ -43,35 +43,44 @@ class ContactPersonResolver:
     def __init__(self, unit: WriteUnit, contacts: Sequence[NewContact]) -> None:
         contacts = [contact for contact in contacts if contact.person_id is None]
         self._existing_ids = find_existing_persons(unit, contacts)
-        self._new: list[NewContact] = []
-        self._index: dict[object, int] = {}
+        self._new_contacts: list[NewContact] = []
+        self._new_indexes: dict[object, int] = {}
+        self._new_ids: list[int] = []
+
         for contact in contacts:
-            key = build_person_key(contact) or id(contact)
-            if key not in self._existing_ids and key not in self._index:
-                self._index[key] = len(self._new)
-                self._new.append(contact)
-        self._ids: list[int] = []
+            key = _get_batch_key(contact)
+            if key not in self._existing_ids and key not in self._new_indexes:
+                self._new_indexes[key] = len(self._new_contacts)
+                self._new_contacts.append(contact)
 
     @property
     def count(self) -> int:
         """Return the number of persons to insert."""
-        return len(self._new)
+        return len(self._new_contacts)
 
     def assign_ids(self, ids: list[int]) -> None:
         """Set the party ids reserved for the new persons."""
-        self._ids = ids
+        self._new_ids = ids
 
     def get_person_id(self, contact: NewContact) -> int:
         """Return the contact's person id: the one given, an existing match, or the one just inserted."""
         if contact.person_id is not None:
             return contact.person_id
-        key = build_person_key(contact)
-        existing_id = self._existing_ids.get(key) if key else None
-        return self._ids[self._index[key or id(contact)]] if existing_id is None else existing_id
+
+        key = _get_batch_key(contact)
+        if key in self._existing_ids:
+            return self._existing_ids[key]
+        return self._new_ids[self._new_indexes[key]]
 
     def build_rows(self) -> list[Row]:
         """Build the party rows of the new persons."""
-        return [build_person_values(id_, contact) for id_, contact in zip(self._ids, self._new, strict=True)]
+        pairs = zip(self._new_ids, self._new_contacts, strict=True)
+        return [build_person_values(party_id, contact) for party_id, contact in pairs]
+
+
+def _get_batch_key(contact: NewContact) -> object:
+    """Return what identifies a person within a batch. Contacts without an e-mail are never taken for one another."""
+    return build_person_key(contact) or id(contact)
 
 
 def build_person_values(id_: int, contact: NewContact) -> Row:
@@ -96,11 +105,13 @@ def build_person_key(contact: NewContact) -> tuple[str, str] | None:
 def find_existing_persons(unit: WriteUnit, contacts: Sequence[NewContact]) -> dict[object, int]:
     """Return the ids of stored persons who have a contact's e-mail, keyed as by :func:`build_person_key`."""
     emails = sorted({contact.email.lower() for contact in contacts if contact.email})
-    ids: dict[object, int] = {}
+
     is_person = Party.kind == literal_column("'person'")  # a literal, or the partial index is not used
     query = unit.session.query(Party.id, Party.folded_name, Party.email).filter(
         is_person, Party.id.not_in(select_absorbed_ids())
     )
+
+    ids: dict[object, int] = {}
     for start in range(0, len(emails), _CHUNK):
         for row in query.filter(func.lower(Party.email).in_(emails[start : start + _CHUNK])):
             ids.setdefault((row.folded_name, row.email.lower()), row.id)

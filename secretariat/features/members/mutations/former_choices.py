@@ -56,11 +56,12 @@ def keep_former_records(unit: WriteUnit) -> None:
     if not memberships:
         return
 
-    first = len(unit.row_changes)
+    first_new_change = len(unit.row_changes)
     today = load_today(unit)
     activity_ids = load_member_activity_ids(unit.session)
     discounts = load_discounts(unit.session) | former_discounts
     for party_id, (membership_id, category_id) in memberships.items():
+        # Toggling the same activities again gives those that the member had before.
         choice = SeasonChoice(
             category_id=former_rate_ids.get(membership_id, category_id),
             activity_ids=frozenset(activity_ids.get(party_id, set()) ^ toggled_ids[party_id]),
@@ -70,7 +71,7 @@ def keep_former_records(unit: WriteUnit) -> None:
 
     unit.session.flush()
     if unit.journal_entry_id is not None:
-        unit.append_to_journal(unit.journal_entry_id, unit.row_changes[first:])
+        unit.append_to_journal(unit.journal_entry_id, unit.row_changes[first_new_change:])
 
 
 def find_first_new_id(unit: WriteUnit, kind: type[Record]) -> int | None:

@@ -24,33 +24,47 @@ def get_home_address(party: Party) -> dict[str, str]:
 
 
 def move_household(unit: WriteUnit, party: Party, old: dict[str, str], today: date) -> None:
-    """Give a person's new address to those who lived with them, unless the user says that the person moves alone."""
+    """Give a person's new address to those who lived with them, unless the user says that the person moves alone.
+
+    ``old`` is the result of :func:`get_home_address` before the change.
+    """
     new = get_home_address(party)
     if not new or new == old:
         return
+
     housemates = [unit.get(Party, row.party_id) for row in load_housemates(unit.session, party.id, today)]
-    relatives = [one for one in _load_guardian_and_wards(unit, party, today) if old and get_home_address(one) == old]
-    others = [one for one in dict.fromkeys((*housemates, *relatives)) if get_home_address(one) != new]
-    # Nobody moves when the first address of a household is entered.
-    if not others or not (old or any(map(get_home_address, others))):
+    family = _load_guardian_and_wards(unit, party, today)
+    family_at_home = [person for person in family if old and get_home_address(person) == old]
+    others = [person for person in dict.fromkeys((*housemates, *family_at_home)) if get_home_address(person) != new]
+    if not others:
         return
-    text = _("The new address can also be saved for {names}.", names=format_list([one.name for one in others]))
-    leaves_household = any(one in others for one in housemates)
+    # Nobody moves when the first address of a household is entered.
+    if not old and not any(get_home_address(person) for person in others):
+        return
+
+    leaves_household = any(person in others for person in housemates)
+    if not _ask_if_moving_alone(party, others, leaves_household):
+        _set_address(others, new)
+        return
+
+    if leaves_household:
+        remove_from_household(unit, party.id)
+    # Those who stay may have been written to at this person's address.
+    _set_address([person for person in others if not get_home_address(person)], old)
+
+
+def _ask_if_moving_alone(party: Party, others: list[Party], leaves_household: bool) -> bool:
+    text = _("The new address can also be saved for {names}.", names=format_list([person.name for person in others]))
     if leaves_household:
         text = join_texts(text, _("Otherwise, {name} leaves the household.", name=party.name))
+
     question = ActionQuestion(
         title=_("Is the whole household moving?"),
         text=text,
         proposed=_("Change for everybody"),
         alternative=_("Change for this person only"),
     )
-    if chooses_alternative(question):
-        if leaves_household:
-            remove_from_household(unit, party.id)
-        # Those who stay may have been written to at this person's address.
-        _set_address([one for one in others if not get_home_address(one)], old)
-    else:
-        _set_address(others, new)
+    return chooses_alternative(question)
 
 
 def _load_guardian_and_wards(unit: WriteUnit, party: Party, today: date) -> list[Party]:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from datetime import date
-from zoneinfo import ZoneInfo
 
 from sqlalchemy import select
 
@@ -15,7 +14,7 @@ from secretariat.core.locale_formatting import format_list
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.text_normalization import name_key
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.queries import load_time_zone
+from secretariat.features.association.queries import load_today
 from secretariat.features.members.commands import AddMember, GuardianDetails, NewContact, NewGuardian
 from secretariat.features.members.models import Guardianship, Household, HouseholdMember, Membership, Party
 from secretariat.features.members.mutations.find_or_create_persons import build_person_values
@@ -35,16 +34,20 @@ def group_into_household(unit: WriteUnit, party_ids: Collection[int]) -> int:
         raise UserError(N_("Select at least two people to make a household."))
     for party_id in party_ids:
         _check_is_person(unit, party_id)
+
     their_households = select(HouseholdMember.household_id).where(HouseholdMember.party_id.in_(party_ids))
     links = unit.session.scalars(
         select(HouseholdMember).where(HouseholdMember.household_id.in_(their_households))
     ).all()
     household_ids = sorted({link.household_id for link in links})
+
+    # The oldest of their households takes in the others.
     household_id = household_ids[0] if household_ids else unit.add(Household()).id
     for link in links:
         link.household_id = household_id
     for party_id in sorted(set(party_ids) - {link.party_id for link in links}):
         unit.add(HouseholdMember(household_id=household_id, party_id=party_id))
+
     unit.session.flush()
     for emptied_id in household_ids[1:]:
         unit.delete(unit.get(Household, emptied_id))
@@ -58,6 +61,7 @@ def remove_from_household(unit: WriteUnit, party_id: int) -> None:
         return
     household_id = link.household_id
     unit.delete(link)
+
     others = unit.session.scalars(select(HouseholdMember).where(HouseholdMember.household_id == household_id)).all()
     if len(others) == 1:
         unit.delete(others[0])
@@ -73,6 +77,7 @@ def set_guardian(unit: WriteUnit, minor_id: int, guardian: int | NewGuardian | N
     link = unit.session.scalar(select(Guardianship).where(Guardianship.minor_id == minor_id))
     former_id = link.guardian_id if link else None
     guardian_id = _find_or_add_guardian(unit, guardian) if isinstance(guardian, NewGuardian) else guardian
+
     if guardian_id is not None:
         _check_can_be_guardian(unit, minor_id, guardian_id)
         if link is None:
@@ -82,6 +87,7 @@ def set_guardian(unit: WriteUnit, minor_id: int, guardian: int | NewGuardian | N
     elif link is not None:
         unit.delete(link)
     unit.session.flush()
+
     if former_id is not None and former_id != guardian_id:
         _delete_if_unreferenced(unit, former_id)
     return guardian_id
@@ -156,10 +162,13 @@ def merge_family_links(unit: WriteUnit, kept_id: int, absorbed_id: int) -> None:
     if len(session.scalars(select(HouseholdMember).where(HouseholdMember.party_id.in_(both))).all()) == len(both):
         group_into_household(unit, both)
         remove_from_household(unit, absorbed_id)
+
+    # One guardianship stays: that of the kept record, if it has a valid one.
     links = session.scalars(select(Guardianship).where(Guardianship.minor_id.in_(both))).all()
-    valid = sorted((link for link in links if link.guardian_id not in both), key=lambda link: link.minor_id != kept_id)
+    valid_links = {link.minor_id: link for link in links if link.guardian_id not in both}
+    kept_link = valid_links.get(kept_id) or valid_links.get(absorbed_id)
     for link in links:
-        if link not in valid[:1]:
+        if link is not kept_link:
             unit.delete(link)
 
 
@@ -172,9 +181,11 @@ def _find_or_add_guardian(unit: WriteUnit, guardian: NewGuardian) -> int:
     )
     for person in unit.session.scalars(namesakes.order_by(Party.id)):
         has_same_email = guardian.email and person.email.lower() == guardian.email.lower()
-        if has_same_email or (guardian.phone and guardian.phone in (person.phone, person.mobile)):
+        has_same_phone = guardian.phone and guardian.phone in (person.phone, person.mobile)
+        if has_same_email or has_same_phone:
             person.email = person.email or guardian.email
             return person.id
+
     contact = NewContact(first_name=guardian.first_name, last_name=guardian.last_name, email=guardian.email)
     values = build_person_values(0, contact) | {"phone": guardian.phone}
     del values["id"]
@@ -186,8 +197,9 @@ def _check_can_be_guardian(unit: WriteUnit, minor_id: int, guardian_id: int) -> 
         raise UserError(N_("Choose another person as the legal guardian."))
     _check_is_person(unit, minor_id)
     _check_is_person(unit, guardian_id)
+
     guardian = unit.get(Party, guardian_id)
-    today = unit.now.astimezone(ZoneInfo(load_time_zone(unit.session))).date()
+    today = load_today(unit)
     has_guardian = load_guardian(unit.session, guardian_id, today) is not None
     if is_minor(guardian.born_on, today) or (has_guardian and not is_adult(guardian.born_on, today)):
         raise UserError(N_("{name} is a minor. Choose an adult as the legal guardian."), name=guardian.name)

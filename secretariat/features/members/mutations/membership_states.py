@@ -38,6 +38,27 @@ def change_membership_state(
             membership.left_on = None
         if state is membership.state:
             return
+
+    _check_state_change(unit, membership, state, since, today)
+    new_row = unit.add(
+        MembershipState(membership_id=membership.id, state=state, since=since, decided_by=decided_by, reason=reason)
+    )
+    if state is State.DECEASED:
+        from secretariat.features.members.mutations.households import end_guardianships  # not needed at start
+
+        end_guardianships(unit, membership.party_id)
+    if state in ENDED:
+        # Set at once: a member leaving on 31 December must get no dues call for next year, nor be on its rolls.
+        membership.left_on = since
+
+    if since <= today:
+        _apply_state(membership, new_row)
+    elif membership.state_since is None:
+        membership.state_since = min(membership.joined_on or today, today)
+
+
+def _check_state_change(unit: WriteUnit, membership: Membership, state: State, since: date, today: date) -> None:
+    """Raise ``WrongStateError`` or ``UserError`` unless the membership can enter the state on that date."""
     current_label = _(membership.state.label)
     new_label = _(state.label)
     if state not in TRANSITIONS[membership.state]:
@@ -46,9 +67,11 @@ def change_membership_state(
                 N_("This membership has ended ({state}). Readmit the member instead."), state=current_label
             )
         raise WrongStateError(N_("A member cannot go from “{now}” to “{then}”."), now=current_label, then=new_label)
+
     check_not_far_future(since, today)
     if state is State.DECEASED and since > today:
         raise WrongStateError(N_("{date} is in the future. Check the date of death."), date=format_short_date(since))
+
     last = (
         unit.session.query(MembershipState)
         .filter_by(membership_id=membership.id)
@@ -61,20 +84,6 @@ def change_membership_state(
             now=current_label,
             date=format_short_date(last.since),
         )
-    entered = unit.add(
-        MembershipState(membership_id=membership.id, state=state, since=since, decided_by=decided_by, reason=reason)
-    )
-    if state is State.DECEASED:
-        from secretariat.features.members.mutations.households import end_guardianships  # not needed at start
-
-        end_guardianships(unit, membership.party_id)
-    if state in ENDED:
-        # Set at once: a member leaving on 31 December must get no dues call for next year, nor be on its rolls.
-        membership.left_on = since
-    if since <= today:
-        _apply_state(membership, entered)
-    elif membership.state_since is None:
-        membership.state_since = min(membership.joined_on or today, today)
 
 
 def apply_scheduled_states(store: Store) -> int:
@@ -99,6 +108,7 @@ def _restore_memberships(unit: WriteUnit, changes: Sequence[RowChange]) -> None:
         membership = unit.session.get(Membership, change.first_id)
         if membership is None or (membership.state_since or today) <= today:
             continue
+
         for name in change.before.keys() - {"version"}:
             if to_journal_value(getattr(membership, name)) == change.after[name]:
                 setattr(membership, name, from_journal_value(Membership.__table__.c[name], change.before[name]))
@@ -109,6 +119,7 @@ def _apply_due_states(store: Store) -> int:
         today = store.clock.today(load_time_zone(unit.session))
         if not _load_due_state_ids(unit.session, today):
             return 0
+
     with write_calendar_entry(store) as unit:
         due = _load_due_state_ids(unit.session, today)
         for state_id in due:
@@ -138,6 +149,7 @@ def _apply_state(membership: Membership, row: MembershipState) -> None:
     was_member = membership.state is State.SUSPENDED  # an unknown joining date then stays unknown
     membership.state = row.state
     membership.state_since = row.since
+
     if row.state is State.ACTIVE and membership.joined_on is None and not was_member:
         membership.joined_on = row.since
     if row.state is State.ACTIVE and row.decided_by and not membership.admitted_by:
