@@ -352,7 +352,7 @@ def drop_repeated_association(text: str) -> str:
     return _REPEATED_ASSOCIATION.sub("", text)
 
 
-def initials(name: str) -> str:
+def build_avatar_initials(name: str) -> str:
     """Return one or two capital initials for an avatar, or ``?`` for an empty name.
 
     For example, « Les Ateliers du Numérique » gives AN.

@@ -35,7 +35,7 @@ TYPED_UNSIGNED: dict[str, object] = {"is_typed_unsigned": True}
 """Column ``info`` for an amount that is typed without a sign, and stored as negative for an expense."""
 
 
-def needs(permission: Permission) -> dict[str, object]:
+def build_permission_info(permission: Permission) -> dict[str, object]:
     """Build the ``info`` of a column whose update needs another permission than its table."""
     return {"permission": permission}
 

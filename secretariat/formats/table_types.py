@@ -9,6 +9,7 @@ from itertools import chain
 from typing import NamedTuple
 
 from secretariat.core.errors import UserError
+from secretariat.core.i18n import _
 
 ZIP_SIGNATURES = (b"PK\x03\x04", b"PK\x05\x06", b"PK\x07\x08")
 """First bytes of an archive or an office file. « PK » alone may begin a text."""
@@ -108,3 +109,13 @@ class VoteFile:
     questions: Sequence[VoteFileQuestion] = ()
     results: Sequence[Sequence[int]] = ()
     warnings: Sequence[str] = ()
+
+
+def format_column_title(header: str, position: int) -> str:
+    """Return a column's header, or « Column N » if it has none. ``position`` counts from 0."""
+    return header or _("Column {number}", number=position + 1)
+
+
+def get_column_title(table: ParsedTable | VoteFile, position: int) -> str:
+    """Return the title under which a file's column is shown to the user."""
+    return format_column_title(table.headers[position], position)

@@ -5,9 +5,8 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
-from secretariat.core import name_recognition
 from secretariat.core.identifier_validation import are_sirets
-from secretariat.core.name_recognition import is_civility, is_organisation_name
+from secretariat.core.name_recognition import is_civility, is_first_name, is_organisation_name
 from secretariat.core.postcode_lookup import find_communes, is_commune
 from secretariat.core.text_normalization import NO_WORDS, YES_WORDS, normalize
 from secretariat.importing.fields import CellTest
@@ -91,18 +90,18 @@ def is_written_civility(cell: str) -> bool:
     return len(cell) > 1 and is_civility(cell)
 
 
-def is_first_name(cell: str) -> bool:
+def is_first_name_cell(cell: str) -> bool:
     """Return whether a cell holds only common first names: « Anne Marie » but not « Camille Morel »."""
-    return all(map(name_recognition.is_first_name, cell.split()))
+    return all(map(is_first_name, cell.split()))
 
 
-def is_person_name(cell: str) -> bool:
+def is_person_name_cell(cell: str) -> bool:
     """Return whether a cell holds a person's whole name: « Mme Aubert », « Caron Paul », « KERVELLA Maïwenn »."""
     words = cell.replace(",", " ").split()
     if not 1 < len(words) < 5 or is_organisation_name(cell) or normalize(words[0]) == "chez":
         return False
     is_listed = len(words[0]) > 4 and words[0].isupper() and words[-1].istitle()
-    return is_listed or is_civility(words[0]) or is_first_name(words[0]) or is_first_name(words[-1])
+    return is_listed or is_civility(words[0]) or is_first_name_cell(words[0]) or is_first_name_cell(words[-1])
 
 
 def compute_share(test: CellTest, cells: Sequence[str]) -> float:
@@ -169,7 +168,7 @@ def are_people(cells: Sequence[str], are_expected: bool = False) -> bool:
     Half of the names suffice if people ``are_expected``, for example beside birth dates.
     """
     names = [cell for cell in cells if not is_organisation_name(cell)]
-    count = sum(map(is_person_name, names))
+    count = sum(map(is_person_name_cell, names))
     if len(names) * 3 < len(cells) * 2 or not count:
         return False
     return count * 2 >= len(names) if are_expected else count * 4 >= max(len(names), 2) * 3
@@ -186,7 +185,7 @@ def are_name_halves(family_names: Sequence[str], first_names: Sequence[str]) -> 
 
 def are_mixed_names(cells: Sequence[str]) -> bool:
     """Return whether a column of organisations also has persons."""
-    count = sum(map(name_recognition.is_person_name, cells))
+    count = sum(map(is_person_name, cells))
     return count > 1 and count * 5 >= len(cells)
 
 

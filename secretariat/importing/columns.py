@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
-from secretariat.importing.cells import are_distinct, are_mostly, compute_share, is_email, is_first_name
+from secretariat.importing.cells import are_distinct, are_mostly, compute_share, is_email, is_first_name_cell
 from secretariat.importing.fields import ImportField, Subject
 from secretariat.importing.headers import Evidence
 
@@ -55,8 +55,8 @@ class ImportColumn:
 
     def proves(self, field: ImportField) -> bool:
         """Return whether the cells can hardly be anything but values of a field."""
-        if field.proof is is_first_name:  # only common first names are known, and one of them may be a family name
-            return len(self.cells) > 1 and are_distinct(self.cells) and are_mostly(is_first_name, self.cells)
+        if field.proof is is_first_name_cell:  # only common first names are known, and one of them may be a family name
+            return len(self.cells) > 1 and are_distinct(self.cells) and are_mostly(is_first_name_cell, self.cells)
         return field.proof is not None and compute_share(field.proof, self.cells) >= 2 / 3
 
 

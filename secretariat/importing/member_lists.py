@@ -479,4 +479,4 @@ class MemberListRules:
 
 
 def _holds_first_names(column: ImportColumn) -> bool:
-    return are_mostly(cells.is_first_name, column.cells)
+    return are_mostly(cells.is_first_name_cell, column.cells)

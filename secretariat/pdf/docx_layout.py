@@ -34,7 +34,7 @@ from secretariat.core.rich_text import (
     parse_markdown,
 )
 from secretariat.pdf.letterhead import Letterhead
-from secretariat.pdf.logo import MAX_LOGO_ASPECT_RATIO, initials
+from secretariat.pdf.logo import MAX_LOGO_ASPECT_RATIO, build_logo_initials
 from secretariat.pdf.markdown_layout import MARGIN_TIME_PATTERN, MAX_PICTURE_HEIGHT
 from secretariat.pdf.signature_blocks import DocumentSignatory
 from secretariat.pdf.styles import (
@@ -377,7 +377,7 @@ def _add_letterhead(header: Any, head: Letterhead) -> None:
         _shade(emblem, head.accent)
         paragraph.alignment = WD_ALIGN_PARAGRAPH.CENTER
         paragraph.paragraph_format.space_before = paragraph.paragraph_format.space_after = Mm(1.8)
-        _add_text(paragraph, initials(head.name), is_bold=True, size=14.0, colour=WHITE)
+        _add_text(paragraph, build_logo_initials(head.name), is_bold=True, size=14.0, colour=WHITE)
     _set_widths(table, (width, TEXT_WIDTH - width))
     name = names.paragraphs[0]
     details = names.add_paragraph(style="Header")

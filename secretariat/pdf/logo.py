@@ -17,7 +17,7 @@ _STOP_WORDS = frozenset(
 MAX_LOGO_ASPECT_RATIO = 2.5
 
 
-def initials(name: str) -> str:
+def build_logo_initials(name: str) -> str:
     """Return up to two initials of a name, skipping minor words: « Cluster d’Aunis » gives CA."""
     words = [word for word in re.split(r"[\s'’\-–.,·&/()«»\u00a0\u202f]+", name) if word]
     chosen = [word for word in words if word.casefold() not in _STOP_WORDS] or words
@@ -36,7 +36,7 @@ def draw_emblem(
         canvas.draw_image(picture, x, y + (side - high) / 2, wide, high, alternative=_("Logo of {name}", name=name))
         return max(wide, 0.1)
     canvas.draw_rect(x, y, side, side, radius=side * 0.22, fill=accent)
-    letters = initials(name)
+    letters = build_logo_initials(name)
     # The initials are not read aloud, because the full name is printed beside them.
     size = side * MM * (0.46 if len(letters) > 1 else 0.58)
     # Capitals of Inter are 0.727 of the size high: half of that below the middle centres them.

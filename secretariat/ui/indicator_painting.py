@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from PySide6.QtCore import QPointF, QRect, QRectF, QSize, Qt
 from PySide6.QtGui import QColor, QFontMetrics, QPainter, QPainterPath, QPen, QPixmap
 
-from secretariat.core.text_normalization import initials
+from secretariat.core.text_normalization import build_avatar_initials
 from secretariat.core.tones import Tone
 from secretariat.ui import theme
 
@@ -130,7 +130,7 @@ def avatar_pixmap(name: str, size: int, ratio: float, square: bool = False) -> Q
     else:
         font_step = "caption"
     painter.setFont(look.font(font_step, 600))
-    painter.drawText(QRect(0, 0, size, size), Qt.AlignmentFlag.AlignCenter, initials(name))
+    painter.drawText(QRect(0, 0, size, size), Qt.AlignmentFlag.AlignCenter, build_avatar_initials(name))
     painter.end()
     _pixmaps[key] = pixmap
     return pixmap

@@ -11,9 +11,9 @@ from hypothesis import strategies as st
 from secretariat.core import text_normalization as texts
 from secretariat.core.i18n import _, get_language, set_language
 from secretariat.core.text_normalization import (
+    build_avatar_initials,
     collapse_spaces,
     compute_name_keys,
-    initials,
     matches_search_key,
     name_key,
     normalize,
@@ -113,7 +113,7 @@ def test_names_sort_without_their_legal_form_but_with_their_article(name: str, k
     ],
 )
 def test_an_avatar_shows_the_telling_letters(name: str, letters: str) -> None:
-    assert initials(name) == letters
+    assert build_avatar_initials(name) == letters
 
 
 def test_squeezing_leaves_one_line_and_single_spaces() -> None:

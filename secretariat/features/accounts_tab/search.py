@@ -30,7 +30,7 @@ from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry, SearchEntr
 
 
 @SEARCH_SOURCES.implement(FEATURE, order=66)
-def iter_transaction_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
+def iter_labelled_transaction_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
     """Yield a search entry for each transaction that has a label, the many payments of places apart."""
     of_tickets = select(Split.transaction_id).join(Receivable).where(Receivable.kind == ReceivableKind.TICKET)
     query = select(Transaction, Party.name).outerjoin(Party, Party.id == Transaction.party_id)

@@ -10,7 +10,7 @@ from secretariat.core.i18n import N_
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.roles import Permission, Role
 from secretariat.db.column_types import EnumType, Json, JsonOrNone
-from secretariat.db.model_base import DERIVED, Record, needs
+from secretariat.db.model_base import DERIVED, Record, build_permission_info
 from secretariat.db.personal_data import (
     LegalRetention,
     PersonalDataSpec,
@@ -48,10 +48,10 @@ class Association(Record):
     territory: Mapped[Territory] = mapped_column(EnumType(Territory), default=Territory.METROPOLE)
     currency: Mapped[str] = mapped_column(default="EUR")
     time_zone: Mapped[str] = mapped_column(default="Europe/Paris")
-    iban: Mapped[str] = mapped_column(default="", info=needs(Permission.MONEY))
-    bic: Mapped[str] = mapped_column(default="", info=needs(Permission.MONEY))
-    account_holder: Mapped[str] = mapped_column(default="", info=needs(Permission.MONEY))
-    enrolment_url: Mapped[str] = mapped_column(default="", info=needs(Permission.MONEY))
+    iban: Mapped[str] = mapped_column(default="", info=build_permission_info(Permission.MONEY))
+    bic: Mapped[str] = mapped_column(default="", info=build_permission_info(Permission.MONEY))
+    account_holder: Mapped[str] = mapped_column(default="", info=build_permission_info(Permission.MONEY))
+    enrolment_url: Mapped[str] = mapped_column(default="", info=build_permission_info(Permission.MONEY))
     year_kind: Mapped[MembershipYearKind] = mapped_column(
         EnumType(MembershipYearKind), default=MembershipYearKind.CIVIL
     )
@@ -70,12 +70,16 @@ class Association(Record):
     season_start_month: Mapped[int] = mapped_column(default=9)  # no longer read (decision 054)
     late_pay_as_guests: Mapped[bool] = mapped_column(default=True)
     # The names of optional features.
-    enabled_features: Mapped[list[Any]] = mapped_column(Json, default=list, info=needs(Permission.ADMINISTRATION))
+    enabled_features: Mapped[list[Any]] = mapped_column(
+        Json, default=list, info=build_permission_info(Permission.ADMINISTRATION)
+    )
     member_kind: Mapped[MemberKind] = mapped_column(EnumType(MemberKind), default=MemberKind.BOTH)
     # Members owe their rate without a call in the years from this date on. Set only in an association of persons.
     automatic_dues_from: Mapped[date | None] = mapped_column(default=None)
     # An ``AccountingBasis`` of the ledger feature; by default it follows the kind of members.
-    accounting_basis: Mapped[str | None] = mapped_column(String(32), default=None, info=needs(Permission.MONEY))
+    accounting_basis: Mapped[str | None] = mapped_column(
+        String(32), default=None, info=build_permission_info(Permission.MONEY)
+    )
 
     def set_financial_years(self, years: FinancialYears) -> None:
         """Store the financial years, or let them follow the seasons if they have the same dates."""

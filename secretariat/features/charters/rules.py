@@ -100,7 +100,7 @@ def find_most_active_lobbyist(approaches: Iterable[tuple[str, date]], on: date) 
     return (names[0] if names else ""), len(names)
 
 
-def compute_declaration_deadline(closing: date) -> date:
+def compute_lobbying_deadline(closing: date) -> date:
     """Return the lobbying declaration deadline: end of the third month after closing."""
     year, month = divmod(closing.year * 12 + closing.month + 3, 12)
     return date(year, month + 1, 1) - timedelta(days=1)

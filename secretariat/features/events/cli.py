@@ -267,7 +267,7 @@ def add_commands(commands: Subparsers) -> None:
     )
     list_parser.add_argument("--year", type=parse_year_argument, metavar="Y")
 
-    calendar = add_command(events, "ics", write_calendar, _("export the calendar for other programs"))
+    calendar = add_command(events, "ics", export_event_calendar, _("export the calendar for other programs"))
     calendar.add_argument("target", metavar="TARGET.ics")
     calendar.add_argument("--year", type=parse_year_argument, metavar="Y")
 
@@ -345,7 +345,7 @@ def list_events(context: CommandContext, arguments: argparse.Namespace) -> None:
     )
 
 
-def write_calendar(context: CommandContext, arguments: argparse.Namespace) -> None:
+def export_event_calendar(context: CommandContext, arguments: argparse.Namespace) -> None:
     """Export a season's events as an iCalendar file."""
     target = check_document_path(arguments.target, ending=".ics")
     period = context.app.association.period(date(_get_season_year(context, arguments), 12, 31))

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 from secretariat.core.i18n import N_
 from secretariat.core.roles import Permission
 from secretariat.db.column_types import Cents, EnumType, Json, NameKeyType, UtcDateTime
-from secretariat.db.model_base import ANNOUNCED, FREE_FIELDS, Record, needs
+from secretariat.db.model_base import ANNOUNCED, FREE_FIELDS, Record, build_permission_info
 from secretariat.db.personal_data import (
     PersonalDataSpec,
     erased_column,
@@ -134,7 +134,7 @@ class Registration(Record):
     listed_state: Mapped[RegistrationState | None] = mapped_column(EnumType(RegistrationState), default=None)
     listed_at: Mapped[datetime | None] = mapped_column(UtcDateTime, default=None)
     receivable_id: Mapped[int | None] = mapped_column(
-        ForeignKey("due.id"), default=None, index=True, info=needs(Permission.COMMON)
+        ForeignKey("due.id"), default=None, index=True, info=build_permission_info(Permission.COMMON)
     )
 
 

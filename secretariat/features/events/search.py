@@ -108,7 +108,7 @@ def iter_guest_entries(session: Session, _now: datetime, _today: date) -> Iterat
 
 
 @SEARCH_SOURCES.implement(FEATURE, order=50)
-def iter_remark_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
+def iter_registration_remark_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
     """Yield a search entry for each remark on a registration."""
     zone = ZoneInfo(load_time_zone(session))
     remarks = select(Event.id, Event.title, Event.starts_at, Registration.name, Registration.note, Registration.id)

@@ -26,7 +26,7 @@ def add_commands(commands: Subparsers) -> None:
     votes = commands.add_parser("votes", help=_("manage the online votes of a meeting"))
     votes.add_argument("reference", metavar="REF")
     actions = votes.add_subparsers(dest="action", required=True)
-    voters = add_command(actions, "voters", write_voters, _("export the list of voters for a voting site"))
+    voters = add_command(actions, "voters", export_voters, _("export the list of voters for a voting site"))
     voters.add_argument("--tool", choices=_TOOLS, default="table")
     voters.add_argument("target", metavar="TARGET")
     add_command(actions, "questions", show_questions, _("show the questions to paste into a voting site"))
@@ -53,7 +53,7 @@ def _prepare_meeting(context: CommandContext, arguments: Namespace) -> int:
     return meeting_id
 
 
-def write_voters(context: CommandContext, arguments: Namespace) -> None:
+def export_voters(context: CommandContext, arguments: Namespace) -> None:
     """Export a meeting's voters in the format of an online voting tool."""
     from secretariat.features.evoting.rules.voter_list_export import VotingTool
 
@@ -85,7 +85,7 @@ def import_votes(context: CommandContext, arguments: Namespace) -> None:
     from secretariat.features.evoting.commands import ImportOnlineVotes
     from secretariat.features.evoting.rules.ballot_lines import BallotStatus, format_ballot_status
     from secretariat.features.evoting.rules.import_preview import VoteImportOptions, preview_vote_import
-    from secretariat.features.meetings.voting.rules.enums import VoteChannel
+    from secretariat.features.meetings.rules.vote_enums import VoteChannel
     from secretariat.features.meetings.voting.text import format_turnout
     from secretariat.formats.sandboxed_readers import open_votes
 

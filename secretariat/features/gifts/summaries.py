@@ -85,7 +85,7 @@ def iter_todo_items(session: Session, today: date) -> Iterator[TodoItem]:
         )
 
 
-def iter_timeline_entries(session: Session, party_id: int, currency: str) -> Iterator[MemberTimelineEntry]:
+def iter_receipt_timeline_entries(session: Session, party_id: int, currency: str) -> Iterator[MemberTimelineEntry]:
     """Yield a member's tax receipts as entries of their activity."""
     for row, route in iter_routed_receipts(session, party_id):
         detail = join_details(format_money(row.amount, currency), _("cancelled") if row.cancelled_on else "")

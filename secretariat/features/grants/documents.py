@@ -427,7 +427,7 @@ def build_dossier_zip(dossier: GrantDossier, files: Sequence[DossierFile]) -> tu
     return buffer.getvalue(), pending
 
 
-def build_dossier_pdf(
+def build_grant_dossier_pdf(
     dossier: GrantDossier, files: Sequence[DossierFile], render_checklist: Callable[[Sequence[str]], bytes]
 ) -> tuple[bytes, list[str]]:
     """Return (merged PDF, items still to supply) for a dossier.

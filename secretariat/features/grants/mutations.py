@@ -198,7 +198,7 @@ def _load_receivables(unit: WriteUnit, row: GrantRow) -> list[GrantReceivable]:
     return list(unit.session.scalars(select(GrantReceivable).filter_by(grant_id=row.id).order_by(GrantReceivable.id)))
 
 
-def record_payment(
+def record_grant_payment(
     unit: WriteUnit,
     row: GrantRow,
     transaction_id: int | None,

@@ -56,7 +56,7 @@ from secretariat.features.grants.mutations import (
     get_or_create_action,
     get_or_create_funder,
     give_up,
-    record_payment,
+    record_grant_payment,
     set_award,
     set_budget,
 )
@@ -544,7 +544,7 @@ class GrantDossierActions(GrantServiceBase):
         Until the step is marked as sent, the latest copy (25 MB at most) is archived with the grant. Sends nothing and
         completes no step. Raises ``UserError`` or ``InfrastructureError``, and can be cancelled.
         """
-        from secretariat.features.grants.documents import build_dossier_pdf, build_dossier_zip
+        from secretariat.features.grants.documents import build_dossier_zip, build_grant_dossier_pdf
 
         dossier = self.dossier(subsidy_id, step)
         if not dossier.required_documents:
@@ -553,7 +553,7 @@ class GrantDossierActions(GrantServiceBase):
         if target.suffix.lower() == ".pdf":
             with self._store.read() as unit:
                 writer = self._build_writer(unit.session, dossier)
-            content, pending = build_dossier_pdf(dossier, files, writer.render_checklist)
+            content, pending = build_grant_dossier_pdf(dossier, files, writer.render_checklist)
         else:
             content, pending = build_dossier_zip(dossier, files)
         write_untrusted_file(target, content)
@@ -744,7 +744,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
             if on is not None:
                 given_up = _choose_given_up(unit, row, command.kind, existing, left - amount)
                 give_up(unit, row, min(row.given_up, given_up), on)
-                transaction_id = record_payment(
+                transaction_id = record_grant_payment(
                     unit, row, command.transaction_id, command.account_id, amount, on, is_another=command.is_another
                 )
                 last_id = transaction_id - 1

@@ -74,9 +74,9 @@ def _load_letters(app: Application, route: ComposerRoute, _added: Mapping[int, s
 
 @TIMELINE_ENTRIES.implement(FEATURE)
 def _load_timeline_entries(session: Session, party_id: int, currency: str) -> Iterable[MemberTimelineEntry]:
-    from secretariat.features.invoices.service import iter_timeline_entries
+    from secretariat.features.invoices.service import iter_invoice_timeline_entries
 
-    return iter_timeline_entries(session, party_id, currency)
+    return iter_invoice_timeline_entries(session, party_id, currency)
 
 
 @PALETTE_COMMANDS.implement(FEATURE)

@@ -536,7 +536,7 @@ def _format_registration_numbers(siret: str, ridet: str, vat: str) -> list[str]:
     return [f"{label}{locale_formatting.NO_BREAK}{formatter(value)}" for label, value, formatter in numbers if value]
 
 
-def iter_timeline_entries(session: Session, party_id: int, currency: str) -> Iterator[MemberTimelineEntry]:
+def iter_invoice_timeline_entries(session: Session, party_id: int, currency: str) -> Iterator[MemberTimelineEntry]:
     """Yield a member's invoices and credit notes as entries of their activity."""
     for invoice in session.scalars(select(Invoice).where(Invoice.party_id == party_id).order_by(Invoice.id.desc())):
         title = _("Credit note {number}") if invoice.cancels_id else _("Invoice {number}")

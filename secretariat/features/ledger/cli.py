@@ -43,7 +43,7 @@ def add_commands(commands: Subparsers) -> None:
 
     accounts = add_command_group(finance, "account", _("manage the accounts: bank, savings, cash"))
     add_command(accounts, "list", print_accounts, _("list the accounts with their balances"), has_json=True)
-    account = add_command(accounts, "add", add_account, _("add an account"), has_json=True)
+    account = add_command(accounts, "add", create_account, _("add an account"), has_json=True)
     kinds = [kind.value for kind in AccountKind if kind is not AccountKind.CHEQUES]
     account.add_argument("--kind", choices=kinds, default=AccountKind.BANK.value)
     account.add_argument("--opening", metavar=_("AMOUNT"), default="", help=_("its balance on the morning of that day"))
@@ -102,7 +102,7 @@ def print_categories(context: CommandContext, arguments: Namespace) -> None:
         echo_table((_("Category"), _("Number")), [(row.name, row.ledger_number) for row in rows])
 
 
-def add_account(context: CommandContext, arguments: Namespace) -> None:
+def create_account(context: CommandContext, arguments: Namespace) -> None:
     app = context.app
     command = SaveAccount(
         name=arguments.name,

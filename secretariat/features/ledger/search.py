@@ -21,7 +21,7 @@ from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry, SearchEntr
 
 
 @SEARCH_SOURCES.implement(FEATURE, order=81)
-def iter_transaction_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
+def iter_other_transaction_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
     """Yield an entry per transaction, found by its amount or label; none while no page lists the transactions."""
     if "accounts_tab" not in load_enabled_features(session):
         return

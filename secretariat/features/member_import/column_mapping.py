@@ -35,6 +35,7 @@ from secretariat.features.members.fields.importable_fields import (
 )
 from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.table_reader import ParsedTable, compute_header_signature
+from secretariat.formats.table_types import get_column_title
 from secretariat.importing.cells import SAMPLE_ROW_COUNT, are_people, is_yes_no
 from secretariat.importing.columns import ImportColumn
 from secretariat.importing.fields import ImportField, Subject
@@ -348,11 +349,6 @@ def resolve_field_key(wanted: str, hidden: Collection[str] = ()) -> str:
 def compute_layout_signature(table: ParsedTable, mapping: MemberColumnMapping) -> str:
     """Return the key under which a file layout is saved: from its headers, or its field keys if it has none."""
     return compute_header_signature(table.headers if table.has_header else ("#", *mapping.keys))
-
-
-def get_column_title(table: ParsedTable, position: int) -> str:
-    """Return a column's header, or « Column N » if it has none."""
-    return table.headers[position] or _("Column {number}", number=position + 1)
 
 
 @lru_cache(8)

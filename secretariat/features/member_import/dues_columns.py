@@ -19,7 +19,7 @@ from secretariat.features.member_import.price_inference import PricedLine, count
 from secretariat.features.member_import.total_rows import find_column_prices, is_summary_row, read_column_totals
 from secretariat.features.members.fields.importable_fields import FIELDS, KEPT_AS_EXTRA
 from secretariat.formats.table_reader import ParsedTable
-from secretariat.importing.cells import SAMPLE_ROW_COUNT, are_mostly, compute_share, is_label, is_person_name
+from secretariat.importing.cells import SAMPLE_ROW_COUNT, are_mostly, compute_share, is_label, is_person_name_cell
 
 NAME_KEYS = ("last_name", "first_name", *WHOLE_NAME_KEYS)
 _WEAK_KEYS = ("", KEPT_AS_EXTRA, *(field.key for field in FIELDS if field.may_hold_dues))
@@ -210,7 +210,7 @@ class DuesColumnDetector:
 
         names = [build_rate_key(name) for cell in cells for name in split_activities(cell, self._is_activity)]
         are_repeated = 1 < len(set(names)) <= min(len(names) * 2 / 3, _MAX_NAMES)
-        are_labels = are_mostly(is_label, cells) and not are_mostly(is_person_name, cells)
+        are_labels = are_mostly(is_label, cells) and not are_mostly(is_person_name_cell, cells)
         return ColumnRole.ACTIVITIES if are_labels and (are_repeated or _CLASS_TITLE.match(title)) else None
 
     def _find_priced_columns(self, candidates: dict[int, ColumnRole], price_position: int | None) -> set[int]:

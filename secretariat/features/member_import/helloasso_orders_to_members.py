@@ -31,7 +31,7 @@ def convert_orders_to_members(source: MemberImportSource, emails: Collection[str
         row
         for row in table.rows
         if wanted.intersection(map(str.casefold, row.cells))
-        and all(bank_keywords.is_booked(row.cells[index]) is not False for index in states)
+        and all(bank_keywords.is_booked_status(row.cells[index]) is not False for index in states)
     ]
     order_columns = [
         index

@@ -37,7 +37,6 @@ from secretariat.features.member_import.club_columns import GUARDIAN_ROLES, PRIC
 from secretariat.features.member_import.column_mapping import (
     describe_mapping,
     detect_other_parent_roles,
-    get_column_title,
     is_record_export,
     list_skipped_columns,
 )
@@ -96,7 +95,6 @@ from secretariat.features.member_import.rate_matching import (
     RATE_NAMES_KEY,
     RateMatcher,
     find_rate_by_price,
-    load_rate_names,
 )
 from secretariat.features.member_import.repeated_lines import (
     MemberImportMatches,
@@ -143,6 +141,7 @@ from secretariat.features.members.mutations.company_groups import set_parents_by
 from secretariat.features.members.mutations.custom_fields import declare_custom_fields
 from secretariat.features.members.queries.addressees import load_family_contacts
 from secretariat.features.members.queries.custom_fields import load_extra_fields
+from secretariat.features.members.queries.dues_options import load_rate_names
 from secretariat.features.members.queries.former_identities import load_former_identities
 from secretariat.features.members.queries.members import select_current_memberships
 from secretariat.features.members.queries.season_members import load_season_finder
@@ -155,6 +154,7 @@ from secretariat.features.members.rules.field_definitions import (
 )
 from secretariat.features.members.rules.members import ENDED, PartyKind, State
 from secretariat.formats.statements.bank_keywords import is_refunded
+from secretariat.formats.table_types import get_column_title
 
 _IDENTIFYING_KEYS = list_fields_tagged(REGISTRY_ID, CONTACT_DETAIL, LOCATION)
 
@@ -252,7 +252,8 @@ class MemberImporter:
             values = self._drafts[index].values
             if party_id in self._exported and values.get("category") == self._exported[party_id].rate:
                 del values["category"]
-        self.rates = RateMatcher(unit.session, load_rate_names(unit.session), self._answers.rates, RATE_NAMES_KEY)
+        rate_names = list(load_rate_names(unit.session).values())
+        self.rates = RateMatcher(unit.session, rate_names, self._answers.rates, RATE_NAMES_KEY)
         activity_names = tuple(self._dues.activity_amounts) if self._dues else ()
         self.activities = RateMatcher(unit.session, activity_names, self._answers.activities, ACTIVITY_NAMES_KEY)
         self._last_hashes = load_imported_hashes(unit.session) if self._members else {}

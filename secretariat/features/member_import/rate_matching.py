@@ -14,7 +14,7 @@ from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import group_key
 from secretariat.features.member_import.club_columns import build_rate_key
 from secretariat.features.member_import.rows import ImportReport, RateAnswer, RateQuestion
-from secretariat.features.members.models import Category, ImportMapping
+from secretariat.features.members.models import ImportMapping
 
 RATE_NAMES_KEY = "rates"
 """Key under which a saved layout stores the rate that the user chose for each unknown name."""
@@ -28,11 +28,6 @@ class UnknownRatesError(UserError):
 
 class UnknownActivitiesError(UserError):
     """Raised when a list is imported before the user has said what its unknown activities are."""
-
-
-def load_rate_names(session: Session) -> list[str]:
-    """Load the names of the member categories, in display order."""
-    return list(session.scalars(select(Category.name).order_by(Category.position, Category.id)))
 
 
 class RateMatcher:

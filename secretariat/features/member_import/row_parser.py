@@ -18,7 +18,7 @@ from secretariat.core.name_recognition import is_person_name
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import collapse_spaces, name_key, normalize
 from secretariat.features.association.rules import Territory
-from secretariat.features.member_import.column_mapping import MemberColumnMapping, get_column_title
+from secretariat.features.member_import.column_mapping import MemberColumnMapping
 from secretariat.features.member_import.couples import WHOLE_NAME_KEYS, split_couple_line
 from secretariat.features.member_import.imported_line_draft import (
     LARGE_VALUE_KEYS,
@@ -57,6 +57,7 @@ from secretariat.features.members.rules.members import PartyKind, State
 from secretariat.features.members.rules.name_parsing import NameOrder, detect_name_order
 from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.table_reader import ParsedTable, Row
+from secretariat.formats.table_types import get_column_title
 from secretariat.importing.cells import (
     DITTO_MARKS,
     SAMPLE_ROW_COUNT,

@@ -194,7 +194,7 @@ def _list_phones(row: Any, work_phone: str = "") -> tuple[tuple[str, str], ...]:
 
 
 @SEARCH_SOURCES.implement(FEATURE, order=45)
-def iter_remark_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
+def iter_member_remark_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
     """Yield a search entry for the remarks and custom fields of each member."""
     records_query = select(Party.id, Party.name, Party.notes, Party.extra).where(
         (Party.notes != "") | (Party.extra != {}), Party.id.in_(select_current_memberships(Membership.party_id))

@@ -29,7 +29,11 @@ from secretariat.features.member_import.errors import (
     UnpricedSeasonError,
 )
 from secretariat.features.members.cli import find_member_id
-from secretariat.features.members_tab.member_display_status import STATUS_LABELS, MemberStatus, format_payment_status
+from secretariat.features.members_tab.member_display_status import (
+    STATUS_LABELS,
+    MemberStatus,
+    format_member_payment_status,
+)
 from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
@@ -184,7 +188,9 @@ def add_commands(commands: Subparsers) -> None:
     photos_parser = add_command(members, "photos", import_photos, photos_help)
     photos_parser.add_argument("folder", metavar="FOLDER")
 
-    export_parser = add_command(members, "export", export_members, _("export the members (.csv, .xlsx, .ods or .vcf)"))
+    export_parser = add_command(
+        members, "export", write_member_list, _("export the members (.csv, .xlsx, .ods or .vcf)")
+    )
     export_parser.add_argument("target", metavar="TARGET")
     export_parser.add_argument("--search", default="", metavar="TEXT")
     export_parser.add_argument("--year", type=parse_year_argument, metavar="Y", help=season_help)
@@ -248,7 +254,7 @@ def _echo_persons(app: Application, rows: Sequence[MemberRow]) -> None:
                 format_phone(row.phone_or_mobile) if row.phone_or_mobile else "",
                 row.email,
                 row.category,
-                format_payment_status(row.status, row.balance, currency, row.household_balance, row.renewal),
+                format_member_payment_status(row.status, row.balance, currency, row.household_balance, row.renewal),
                 *(format_extra_value(row.extra[name]) if name in row.extra else "" for name in field_names),
             )
             for row in rows
@@ -499,7 +505,7 @@ def import_photos(context: CommandContext, arguments: Namespace) -> None:
         raise UserError(N_("Some pictures were left out."))
 
 
-def export_members(context: CommandContext, arguments: Namespace) -> None:
+def write_member_list(context: CommandContext, arguments: Namespace) -> None:
     """Export members to a CSV, XLSX, ODS or vCard file."""
     target = check_document_path(arguments.target)
     result = context.app.overview.export_members(

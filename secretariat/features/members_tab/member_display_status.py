@@ -63,7 +63,7 @@ def is_state_offered(state: State | MemberStatus, member_kind: MemberKind) -> bo
     return member_kind.has_organisations or state.value not in (State.PROSPECT, State.DISSOLVED)
 
 
-def format_payment_status(
+def format_member_payment_status(
     status: MemberStatus, balance: Decimal, currency: str, household_balance: Decimal, renewal: Decimal | None
 ) -> str:
     """Format a status as an association of persons reads it: « Payé », « Doit 40,00 € », or the membership state."""

@@ -28,7 +28,7 @@ class ContactKind(TextChoices):
     PARTNER = "partner", N_("Partner")
 
 
-def clean_link(typed: str) -> str:
+def clean_web_address(typed: str) -> str:
     """Strip tracking parameters and the fragment from a URL. Raises ``UserError`` if invalid."""
     text = typed.strip()
     try:
@@ -238,7 +238,7 @@ class SavePressCoverage:
         check.require("title", N_("Type the title of the article or of the broadcast."))
         check.require("medium", N_("Enter the name of the media outlet or partner."))
         check.require("published_on")
-        check.parse("link", clean_link)
+        check.parse("link", clean_web_address)
         if len(self.note) > LONGEST_NOTE:
             check.add_error("note", N_("Summarise the article in one sentence. Copying it requires permission."))
         check.check_years()

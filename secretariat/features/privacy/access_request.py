@@ -39,7 +39,7 @@ from secretariat.features.members.rules.consents import format_consent_answer
 from secretariat.features.members.rules.extra_fields import format_extra_value, get_extra_title
 from secretariat.features.members.rules.field_definitions import PARTY_FACTS
 from secretariat.features.members.rules.members import Purpose
-from secretariat.features.privacy.documents import build_dossier_json, build_dossier_pdf
+from secretariat.features.privacy.documents import build_dossier_json, build_personal_data_pdf
 from secretariat.features.privacy.models import DataRequest
 from secretariat.features.privacy.queries.data_subjects import (
     load_selected_subjects,
@@ -322,7 +322,7 @@ def load_subject_files(session: Session, person: DataSubjectRow) -> tuple[MailAt
 
 def export_dossier(session: Session, person_id: int, target: Path, today: date, actor: str) -> None:
     """Write all data held on a person as JSON if ``target`` ends in ``.json``, else as a PDF."""
-    build_file = build_dossier_json if target.suffix.lower() == ".json" else build_dossier_pdf
+    build_file = build_dossier_json if target.suffix.lower() == ".json" else build_personal_data_pdf
     (person,) = load_selected_subjects(session, [person_id], today)
     export = build_file(load_dossier(session, person, today), load_stationery(session, today, actor))
     with write_atomically(target, kind=PdfWriteError) as file:

@@ -28,7 +28,7 @@ def format_dossier_title(dossier: PersonalDataDossier) -> str:
     return _("Data kept about {name}", name=dossier.person.name)
 
 
-def build_dossier_pdf(dossier: PersonalDataDossier, stationery: Stationery) -> MailAttachment:
+def build_personal_data_pdf(dossier: PersonalDataDossier, stationery: Stationery) -> MailAttachment:
     """Build the PDF of a person's data: a table per category, then the legally required notices."""
     dateline = _("Data as of {date}", date=format_date(dossier.on))
     notes = (join_details(dateline, stationery.actor and _("Handled by {name}", name=stationery.actor)),)

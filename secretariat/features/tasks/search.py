@@ -67,7 +67,7 @@ def iter_objective_entries(session: Session, _now: datetime, _today: date) -> It
 
 
 @STORED_FILES.implement(FEATURE)
-def iter_stored_files(session: Session) -> Iterator[StoredFile]:
+def iter_member_files(session: Session) -> Iterator[StoredFile]:
     """Yield the files kept with members' records."""
     zone = ZoneInfo(load_time_zone(session))
     party_files = select(PartyFile, Party.name).join(Party, Party.id == PartyFile.party_id)

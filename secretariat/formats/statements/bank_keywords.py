@@ -151,7 +151,7 @@ def parse_debit_credit_sign(cell: str) -> int:
 
 
 @lru_cache(maxsize=100)
-def is_booked(state: str) -> bool | None:
+def is_booked_status(state: str) -> bool | None:
     """Return whether a status means that the transaction is booked; None if it is unclear."""
     if is_offline(state) or normalize(state) == "a venir":
         return False
@@ -179,7 +179,7 @@ def parse_campaign_type(text: str) -> tuple[str, Decimal]:
 
 def is_refunded(state: str) -> bool:
     """Return whether a status means that the payment was fully refunded."""
-    return is_booked(state) is False and normalize(state).startswith(("rembourse", "refunded"))
+    return is_booked_status(state) is False and normalize(state).startswith(("rembourse", "refunded"))
 
 
 def is_refused(state: str) -> bool:

@@ -24,7 +24,7 @@ _TEXT_CODES = frozenset(("LIB", "LCC", "LC2", "LCS", "RCN"))
 _PAYER_CODES = ("NPY", "NBE", "NPO", "NBU")
 
 
-def read(text: str) -> Iterator[StatementEvent]:
+def parse_cfonb(text: str) -> Iterator[StatementEvent]:
     """Parse CFONB text into statement events; an unfinished account has no ``StatementEnd``."""
     line: ParsedTransaction | None = None
     complements: list[tuple[str, str]] = []
@@ -66,7 +66,7 @@ def read(text: str) -> Iterator[StatementEvent]:
             )
 
 
-def is_whole(text: str) -> bool:
+def is_whole_cfonb(text: str) -> bool:
     """Return whether a CFONB file is complete, that is, ends with a closing balance record."""
     last = text.rstrip().rpartition("\n")[2]
     return last[(len(last) - 1) // _WIDTH * _WIDTH :].startswith("07")

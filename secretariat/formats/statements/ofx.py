@@ -21,7 +21,7 @@ _CREDIT_TYPES = ("CREDIT", "DEP", "DIRECTDEP", "DIV", "INT")
 _BALANCE = ("BALAMT", "DTASOF")
 
 
-def read(text: str) -> Iterator[StatementEvent]:
+def parse_ofx(text: str) -> Iterator[StatementEvent]:
     """Parse OFX text into statement events, account by account."""
     account_fields: dict[str, str] = {}
     line: dict[str, str] | None = None
@@ -48,7 +48,7 @@ def read(text: str) -> Iterator[StatementEvent]:
             (account_fields if line is None else line)[name] = value
 
 
-def is_whole(text: str) -> bool:
+def is_whole_ofx(text: str) -> bool:
     """Return whether an OFX file is complete, that is, ends with ``</OFX>``."""
     return text.rstrip()[-20:].upper().endswith("</OFX>")
 

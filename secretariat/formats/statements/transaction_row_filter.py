@@ -56,7 +56,7 @@ class StatementRowFilter:
     def is_booked(self, row: Row) -> bool:
         """Return whether a row's status allows it to count as a booked transaction."""
         state = get_cell(row.cells, self.status)
-        return not state or (state not in self.excluded_states and bank_keywords.is_booked(state) is not False)
+        return not state or (state not in self.excluded_states and bank_keywords.is_booked_status(state) is not False)
 
     def is_foreign(self, row: Row) -> bool:
         """Return whether a row is in another currency than the account."""
@@ -151,7 +151,9 @@ def _find_excluded_states(
     has_balances = any(get_cell(row.cells, balance) for row in lines)
     excluded = set()
     for state in (
-        candidate for candidate in states if len(states) <= _MAX_STATES and bank_keywords.is_booked(candidate) is None
+        candidate
+        for candidate in states
+        if len(states) <= _MAX_STATES and bank_keywords.is_booked_status(candidate) is None
     ):
         state_rows = [row for row in lines if get_cell(row.cells, status) == state]
         subject = f"state {bank_keywords.normalize_bank_status(state)}"

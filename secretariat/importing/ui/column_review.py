@@ -10,6 +10,7 @@ from PySide6.QtGui import QResizeEvent, QWheelEvent
 from PySide6.QtWidgets import QLabel, QSizePolicy, QWidget
 
 from secretariat.core.i18n import _
+from secretariat.formats.table_types import format_column_title
 from secretariat.importing.fields import ColumnMatch, ImportField
 from secretariat.importing.values import ValueAnswers, ValueQuestion
 from secretariat.ui import theme
@@ -198,7 +199,7 @@ class ColumnReview(QWidget):
         rows = []
         for position, (header, match) in enumerate(zip(headers, matches, strict=True)):
             cells = [cells[position] for cells in sample_rows if position < len(cells)]
-            rows.append(self._build_row(header or _("Column {number}", number=position + 1), cells, match))
+            rows.append(self._build_row(format_column_title(header, position), cells, match))
         self._list.show_rows(rows)
         previous.deleteLater()
         self.questions.set_questions(())

@@ -9,7 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from secretariat.features.charters.rules import (
-    compute_declaration_deadline,
+    compute_lobbying_deadline,
     find_most_active_lobbyist,
     organisation_name_key,
 )
@@ -20,13 +20,13 @@ DAY = date(2027, 6, 1)
 
 
 def test_accounts_closed_on_31_december_are_declared_by_31_march() -> None:
-    assert compute_declaration_deadline(date(2026, 12, 31)) == date(2027, 3, 31)
-    assert compute_declaration_deadline(date(2027, 11, 30)) == date(2028, 2, 29)
+    assert compute_lobbying_deadline(date(2026, 12, 31)) == date(2027, 3, 31)
+    assert compute_lobbying_deadline(date(2027, 11, 30)) == date(2028, 2, 29)
 
 
 @given(st.dates(date(2000, 1, 1), date(2100, 1, 1)))
 def test_the_declaration_is_due_at_the_end_of_the_third_month(closing: date) -> None:
-    due = compute_declaration_deadline(closing)
+    due = compute_lobbying_deadline(closing)
     assert ((due + timedelta(days=1)).day, (due.year - closing.year) * 12 + due.month - closing.month) == (1, 3)
 
 

@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 from secretariat.core.errors import OperationCancelledError
 from secretariat.core.progress import Progress
 from secretariat.features.members.membership_card_pdf import CardIssuer, write_cards
-from secretariat.pdf.logo import initials
+from secretariat.pdf.logo import build_logo_initials
 from secretariat.pdf.qr import qr_code
 from secretariat.pdf.writer import NothingToPrintError, UnreadableImageError
 from tests.helpers.pdf.pdf_samples import card, find_printed_bounds, flat, fonts, picture, render_grey_page, texts
@@ -189,4 +189,4 @@ def test_the_same_cards_give_the_same_bytes() -> None:
     [("Arvenne Numérique", "AN"), ("Cluster d’Aunis", "CA"), ("Les Amis de la Loire", "AL"), ("Pixel", "P"), ("", "")],
 )
 def test_initials_skip_small_words(name: str, letters: str) -> None:
-    assert initials(name) == letters
+    assert build_logo_initials(name) == letters

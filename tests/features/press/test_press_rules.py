@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from secretariat.core.errors import UserError
-from secretariat.features.press.records import article_key, clean_link, is_stale
+from secretariat.features.press.records import article_key, clean_web_address, is_stale
 from secretariat.features.press.text import format_embargo, format_time_in_zone
 
 pytestmark = pytest.mark.quick
@@ -40,14 +40,14 @@ def test_an_embargo_at_six_in_paris_ends_at_sixteen_in_noumea() -> None:
     ],
 )
 def test_a_link_is_one_article_with_or_without_what_follows_its_readers(typed: str, is_same: bool) -> None:
-    one, other = (article_key(clean_link(link), "", "", DAY) for link in ("https://eco.example/a?id=3", typed))
+    one, other = (article_key(clean_web_address(link), "", "", DAY) for link in ("https://eco.example/a?id=3", typed))
     assert (one == other) is is_same
 
 
 @pytest.mark.parametrize("typed", ["javascript:alert(1)", "file:///c:/a.exe", "un article", "https://[", "a@b.example"])
 def test_what_is_no_web_address_is_refused(typed: str) -> None:
     with pytest.raises(UserError, match="navigateur"):
-        clean_link(typed)
+        clean_web_address(typed)
 
 
 def test_a_contact_is_kept_for_three_years() -> None:

@@ -68,7 +68,7 @@ from secretariat.features.mail.ui.mailing_detail_panel import FailedDeliveryRow
 from secretariat.features.mail.ui.page import MailPage
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.live_meeting.commands import OpenLiveMeeting
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.routes import LiveMeetingRoute
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.ui.decisions_page import DecisionsPage
@@ -108,7 +108,7 @@ from secretariat.features.privacy.routes import DataRequestsRoute, PersonalDataR
 from secretariat.features.privacy.ui.data_requests import open_data_request_dialog
 from secretariat.features.related_members.routes import RelatedVotersRoute
 from secretariat.features.related_members.ui import RelatedVotersDialog
-from secretariat.features.tasks.ui.shared.note_dialog import open_note_dialog
+from secretariat.features.tasks.ui.shared.note_dialog import open_member_note_dialog
 from secretariat.features.tasks.ui.shared.task_dialogs import open_objective_dialog, open_task_dialog
 from secretariat.features.tasks.ui.shared.task_list import open_task_editor
 from secretariat.features.volunteering.routes import VolunteerHoursRoute
@@ -236,7 +236,7 @@ def duplicate_a_training(window: MainWindow) -> None:
 def a_note(window: MainWindow) -> None:
     page = get_members_page(window)
     note = page.app.notes.notes_of(next(task.party_id for task in page.app.notes.tasks() if task.party_id))[0]
-    form = open_note_dialog(page, page.app.members.member(note.party_id), note).form
+    form = open_member_note_dialog(page, page.app.members.member(note.party_id), note).form
     if not form.build_draft():  # left as it is, it records nothing
         set_control_value(form.fields["text"].control, f"{note.text}.")
 
@@ -462,7 +462,7 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     "members, notes": [
         (open_objective_dialog, rename_an_objective),
         (open_task_dialog, lambda window: open_task_editor(get_members_page(window), party=(company(window).id, ""))),
-        (open_note_dialog, a_note),
+        (open_member_note_dialog, a_note),
     ],
     "members, lives": [
         (

@@ -35,7 +35,7 @@ SINCE_ALWAYS = date(1901, 7, 1)
 _ARTICLE_NUMBER = re.compile(r"\d|[IVXL]+\b")
 
 
-def format_article(text: str) -> str:
+def prefix_article_number(text: str) -> str:
     """Prefix an article number with « art. »; return any other text stripped but unchanged."""
     article = text.strip()
     return f"art.\u00a0{article}" if _ARTICLE_NUMBER.match(article) else article
@@ -351,4 +351,4 @@ def resolve_statutes(parameters: Iterable[DatedParameter], kind: MeetingKind, on
 
 
 def _format_articles(articles: Mapping[str, str]) -> dict[str, str]:
-    return {name: format_article(article) for name, article in articles.items() if article.strip()}
+    return {name: prefix_article_number(article) for name, article in articles.items() if article.strip()}

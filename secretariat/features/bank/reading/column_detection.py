@@ -44,7 +44,7 @@ from secretariat.formats.statements.transaction_row_filter import (
     StatementRowFilter,
     build_row_filter,
 )
-from secretariat.formats.table_types import Row, UnreadableFileError
+from secretariat.formats.table_types import Row, UnreadableFileError, format_column_title
 from secretariat.importing.cells import SAMPLE_ROW_COUNT, are_mostly, compute_share, is_email, is_iban
 from secretariat.importing.fields import CellTest, Subject
 from secretariat.importing.headers import get_vocabulary, normalize_header
@@ -567,7 +567,7 @@ class StatementColumnDetector:
     def _describe_column(self, position: int) -> str:
         """Describe a column to the user by its header or number and its first values."""
         header = self._headers[position] if self._headers else ""
-        name = header or _("Column {number}", number=position + 1)
+        name = format_column_title(header, position)
         return f"{name} ({', '.join(self._columns[position][:_SAMPLE_CELLS])}…)"
 
 

@@ -101,10 +101,11 @@ def _build_reader(
         return _build_structured_reader(kind, partial(camt.parse_camt, data, file_name), answers)
     if kind in ("ofx", "cfonb"):
         text = fix_mojibake(decode_text(data)[0])
-        module = ofx if kind == "ofx" else cfonb
-        if not module.is_whole(text):
+        is_whole = ofx.is_whole_ofx if kind == "ofx" else cfonb.is_whole_cfonb
+        if not is_whole(text):
             raise UnreadableFileError(camt.TRUNCATED_MESSAGE, file=file_name)
-        return _build_structured_reader(kind, partial(module.read, text), answers)
+        parse = ofx.parse_ofx if kind == "ofx" else cfonb.parse_cfonb
+        return _build_structured_reader(kind, partial(parse, text), answers)
     rows: Callable[[], Iterable[Row]]
     if kind == "qif":
         rows = partial(qif.parse_qif_rows, fix_mojibake(decode_text(data)[0]))

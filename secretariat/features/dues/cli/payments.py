@@ -56,7 +56,9 @@ def add_commands(commands: Subparsers) -> None:
     _add_edit_options(edit_parser)
     bank_parser = add_command(payments, "bank", record_cheque_deposit, _("mark a cheque as deposited, without a slip"))
     cancel_parser = add_command(payments, "cancel", cancel_payment, _("cancel a payment: its dues are owed again"))
-    refund_parser = add_command(payments, "refund", refund_credit, _("record the refund of a credit by transfer"))
+    refund_parser = add_command(
+        payments, "refund", record_credit_refund, _("record the refund of a credit by transfer")
+    )
     give_parser = add_command(payments, "give", give_credit, _("turn the credit of a payment into a gift"))
     for parser in (share_parser, assign_parser, edit_parser, bank_parser, cancel_parser, refund_parser, give_parser):
         parser.add_argument("number", metavar="PAI-…")
@@ -178,7 +180,7 @@ def cancel_payment(context: CommandContext, arguments: Namespace) -> None:
     _echo_payment(app, arguments, _("Payment {number} cancelled", number=row.number))
 
 
-def refund_credit(context: CommandContext, arguments: Namespace) -> None:
+def record_credit_refund(context: CommandContext, arguments: Namespace) -> None:
     """Record that part or all of a payment's credit was refunded."""
     app = context.app
     row = find_payment_by_number(context.app, arguments.number)
@@ -244,9 +246,11 @@ def add_deposit_slip_commands(commands: Subparsers) -> None:
     make_parser.add_argument("--on", metavar=_("DATE"), default="")
     make_parser.add_argument("--account", metavar=_("NAME"), default="")
     print_parser = add_command(
-        deposit_slips, "print", print_deposit_slip, _("print both copies of a slip"), has_json=True
+        deposit_slips, "print", write_deposit_slip_pdf, _("print both copies of a slip"), has_json=True
     )
-    undo_parser = add_command(deposit_slips, "undo", cancel_deposit_slip, _("cancel a deposit slip"), has_json=True)
+    undo_parser = add_command(
+        deposit_slips, "undo", record_slip_cancellation, _("cancel a deposit slip"), has_json=True
+    )
     for parser in (print_parser, undo_parser):
         parser.add_argument("number", metavar="REM-…")
     print_parser.add_argument("target", metavar="TARGET.pdf")
@@ -305,7 +309,7 @@ def create_deposit_slip(context: CommandContext, arguments: Namespace) -> None:
         )
 
 
-def print_deposit_slip(context: CommandContext, arguments: Namespace) -> None:
+def write_deposit_slip_pdf(context: CommandContext, arguments: Namespace) -> None:
     """Write the two copies of a deposit slip as a PDF."""
     app = context.app
     target = check_document_path(arguments.target, ending=".pdf")
@@ -313,7 +317,7 @@ def print_deposit_slip(context: CommandContext, arguments: Namespace) -> None:
     echo_saved(target, as_json=arguments.json)
 
 
-def cancel_deposit_slip(context: CommandContext, arguments: Namespace) -> None:
+def record_slip_cancellation(context: CommandContext, arguments: Namespace) -> None:
     """Cancel a deposit slip, so that its cheques can be deposited again."""
     context.app.dues.undo_deposit_slip(_find_deposit_slip(context.app, arguments.number).id)
     if arguments.json:

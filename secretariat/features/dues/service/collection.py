@@ -57,10 +57,10 @@ from secretariat.features.ledger.models import (
 from secretariat.features.ledger.mutations import (
     reallocate,
 )
-from secretariat.features.ledger.queries import receivable_balances
 from secretariat.features.ledger.queries.allocations import (
     load_allocations,
 )
+from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind
 from secretariat.features.ledger.service import check_field_amount
 from secretariat.features.members.models import Party
@@ -125,7 +125,7 @@ class DueActions(BaseService):
             due = unit.load(Due, command.id, command.version)
             currency = load_currency(unit.session)
             amount = check_field_amount(unit, "amount", command.amount)
-            called, paid = load_amount_and_paid(unit, due)
+            called, paid = load_amount_and_paid(unit.session, due.id)
 
             # Saving the same amount is how the user corrects the reason of the last change.
             if amount == called:
@@ -163,7 +163,7 @@ class DueActions(BaseService):
                 change = -amount if kind is AdjustmentKind.REDUCTION else amount
                 _add_line(unit, due, kind, change, command.reason, on, is_new=on == changed_on)
 
-            called, paid = load_amount_and_paid(unit, due)
+            called, paid = load_amount_and_paid(unit.session, due.id)
             if command.vat_rate is not None:
                 tax = compute_vat(called, command.vat_rate, currency)
                 _add_line(unit, due, AdjustmentKind.VAT, tax, command.reason, on)
@@ -200,7 +200,7 @@ class DueActions(BaseService):
             currency = load_currency(unit.session)
             today = self._today(unit)
 
-            called, paid = load_amount_and_paid(unit, due)
+            called, paid = load_amount_and_paid(unit.session, due.id)
             if command.parts and sum(part.amount for part in command.parts) != called - paid:
                 error = UserError(
                     N_("The instalments must add up to the balance of {amount}."),
@@ -227,7 +227,7 @@ class DueActions(BaseService):
                 if command.ends_enrolment:
                     is_paid = has_own_payment(unit, due)
                 else:
-                    _called, paid = load_amount_and_paid(unit, due)
+                    _called, paid = load_amount_and_paid(unit.session, due.id)
                     is_paid = paid > 0
                 if is_paid:
                     raise DuePaidError(
@@ -331,7 +331,7 @@ def _choose_line_date(unit: WriteUnit, due: Due, changed_on: date | None, decrea
 
 def waive_due(unit: WriteUnit, due: Due, reason: str) -> None:
     """Reduce a due to what was paid, so that it is not called again. Raises ``UserError`` if it is invoiced."""
-    called, paid = load_amount_and_paid(unit, due)
+    called, paid = load_amount_and_paid(unit.session, due.id)
     if paid < called:
         on = find_correction_date(unit, load_amount_date(unit, due))
         _add_line(unit, due, AdjustmentKind.REDUCTION, paid - called, reason, on)
@@ -341,11 +341,6 @@ def _cancel(unit: WriteUnit, due: Due, on: date, reason: str) -> None:
     credit_active_invoice(unit, due, reason)
     due.cancelled_on = on
     due.reason = reason
-
-
-def load_amount_and_paid(unit: WriteUnit, due: Due) -> tuple[Decimal, Decimal]:
-    """Return a due's current amount and the total paid on it."""
-    return receivable_balances.load_amount_and_paid(unit.session, due.id)
 
 
 def _get_debtor_name(unit: WriteUnit, due: Receivable) -> str:
@@ -405,7 +400,7 @@ def merge_dues(unit: WriteUnit, survivor: Due, other: Due, on: date | None = Non
             issue_credit_note(unit, unit.get(Invoice, row.id), reason)
 
     survivor_allocations = load_allocations(unit.session, Split.receivable_id == survivor.id)
-    called, _paid = load_amount_and_paid(unit, survivor)
+    called, _paid = load_amount_and_paid(unit.session, survivor.id)
     balance = called - sum((allocation.amount for allocation in survivor_allocations), ZERO)
     moving = load_allocations(unit.session, Split.receivable_id == other.id)
     balance -= _merge_settlements(unit, survivor, other, balance - sum(part.amount for part in moving), on)

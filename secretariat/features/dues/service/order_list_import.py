@@ -359,7 +359,9 @@ class OrderListImporter(DuesPaymentImporter):
         columns = self._order_columns
         status = columns.get_cell(cells, "status")
         is_offline = bank_keywords.is_offline(status)
-        if not columns.get_cell(cells, "order") or (status and not (is_offline or bank_keywords.is_booked(status))):
+        if not columns.get_cell(cells, "order") or (
+            status and not (is_offline or bank_keywords.is_booked_status(status))
+        ):
             return None
         amount = columns.read_total(cells)
         if amount is None or amount != round(amount, self._currency.decimals):

@@ -252,7 +252,7 @@ class EventPanel(SidePanel):
         kind = event_text.format_kind_label(event, has_families=not self._is_club)
         self._kind.set_state(kind, event_text.GROUP_TONES[event.group])
         self._kind.setToolTip(event.kind_name)
-        state = event_text.build_status_pill(event.status)
+        state = event_text.build_event_status_pill(event.status)
         self._state.set_state(state.text, state.tone, state.sign)
         self._title.setText(event.title)
         self._when.setText(event_text.format_long_schedule(event.starts_at, event.ends_at))

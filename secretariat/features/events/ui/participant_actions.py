@@ -90,7 +90,7 @@ def build_caterer_list(detail: EventDetail) -> ExportableList:
     waiting = detail.row.counts.waiting
     waiting_text = ngettext("{count} on the waiting list", "{count} on the waiting list", waiting) if waiting else ""
     totals = (
-        event_text.format_answer(
+        event_text.format_question_with_answer(
             (question, ", ".join(f"{answer} × {times}" for answer, times in answers) or _("nobody"))
         )
         for question, answers in requests.items()
@@ -101,7 +101,7 @@ def build_caterer_list(detail: EventDetail) -> ExportableList:
     ]
     return ExportableList(
         title=_("For the caterer: {title}", title=detail.row.title),
-        notes=(event_text.format_answer((_("Event"), when)), join_details(count, waiting_text), *totals),
+        notes=(event_text.format_question_with_answer((_("Event"), when)), join_details(count, waiting_text), *totals),
         columns=(TableColumn(key="name", title=lambda: _("Name"), width=200), *map(_build_question_column, requests)),
         rows=sorted(requesters or coming, key=lambda row: row.sort_key or row.search_key),
     )

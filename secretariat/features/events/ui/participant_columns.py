@@ -45,7 +45,7 @@ def build_participant_columns(is_over: Any, second_line: Any) -> tuple[TableColu
             title=lambda: _("Name"),
             second=second_line,
             tip=lambda row: "\n".join(
-                (row.name, second_line(row), *map(event_text.format_answer, row.options), row.note)
+                (row.name, second_line(row), *map(event_text.format_question_with_answer, row.options), row.note)
             ).strip(),
             kind="two_lines",
             width=200,
@@ -86,7 +86,7 @@ def build_wide_participant_columns(is_over: Any, second_line: Any) -> tuple[Tabl
 
 
 def _format_answers(row: RegistrationRow) -> str:
-    return join_details(row.tariff, *map(event_text.format_answer, row.options), row.note)
+    return join_details(row.tariff, *map(event_text.format_question_with_answer, row.options), row.note)
 
 
 _NON_SIGNING_STATES = (RegistrationState.WAITING, RegistrationState.EXCUSED, RegistrationState.CANCELLED)

@@ -24,7 +24,7 @@ from secretariat.features.evoting.rules.value_matching import (
     starts_with_date,
 )
 from secretariat.formats.header_detection import split_header_words
-from secretariat.formats.table_types import VoteFile
+from secretariat.formats.table_types import VoteFile, get_column_title
 from secretariat.importing.cells import compute_share, is_email, is_yes_no
 from secretariat.importing.fields import CellTest, ImportField
 from secretariat.importing.headers import Evidence, get_vocabulary
@@ -125,11 +125,6 @@ def build_column_options(polls: Sequence[Poll], *, is_short: bool = False) -> tu
         *roles[len(IDENTITY_ROLES) :],
         *poll_options[len(polls) :],
     )
-
-
-def get_column_title(file: VoteFile, index: int) -> str:
-    """Return a column's header, or « Column N » if it has none."""
-    return file.headers[index] or _("Column {number}", number=index + 1)
 
 
 def is_submission_time_header(header: str) -> bool:

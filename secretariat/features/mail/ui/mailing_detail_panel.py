@@ -412,7 +412,7 @@ class MailingPanel(SidePanel):
         mailing = self._row
         topic = mailing_text.find_topic(mailing, self._context.features)
         self.family.set_state(_(topic.label) if topic and topic.label else _("Mail"))
-        state = mailing_text.build_status_pill(mailing)
+        state = mailing_text.build_mailing_status_pill(mailing)
         self.state.set_state(state.text, state.tone, state.sign)
         self.title.setText(mailing.title)
         created_at = self._context.to_local_time(mailing.created_at)

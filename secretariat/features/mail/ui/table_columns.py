@@ -65,9 +65,9 @@ def build_mailing_columns(local: mailing_text.ToLocalTime, today: Callable[[], d
             title=lambda: pgettext("mailing", "State"),
             width=138,
             kind="pill",
-            text=lambda row: mailing_text.build_status_pill(row).text,
-            tone=lambda row: mailing_text.build_status_pill(row).tone,
-            sign=lambda row: mailing_text.build_status_pill(row).sign,
+            text=lambda row: mailing_text.build_mailing_status_pill(row).text,
+            tone=lambda row: mailing_text.build_mailing_status_pill(row).tone,
+            sign=lambda row: mailing_text.build_mailing_status_pill(row).sign,
         ),
     )
 

@@ -19,13 +19,17 @@ from secretariat.core.text_normalization import is_name_prefix, search_key
 from secretariat.core.tones import Tone
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.committees.ui.shared.officers_dialog import ask_officers, find_page, format_members_question
+from secretariat.features.committees.ui.shared.officers_dialog import (
+    ask_officers,
+    find_parent_page,
+    format_members_question,
+)
 from secretariat.features.meetings.commands import RecordPresence
-from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.minutes.rules.attendance_text import format_attendance_totals
 from secretariat.features.meetings.planning.rows import SecondMeetingWindow
-from secretariat.features.meetings.proxies.rules import VOID_STATUSES
 from secretariat.features.meetings.rows import MeetingAttendanceRow, MeetingDetail, TotalsFormData
+from secretariat.features.meetings.rules.presence import QuorumCount
+from secretariat.features.meetings.rules.proxies import VOID_STATUSES
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES, PRESENCE_LABELS, AttendanceStatus, MeetingState
 from secretariat.features.meetings.text.meeting_phrases import format_quorum_count
 from secretariat.features.meetings.ui.meeting_forms import SecondMeetingDialog
@@ -517,7 +521,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
     def _ask_members(self) -> None:
         if self._committee is not None and self._detail is not None:
             kind, body_id = self._committee
-            ask_officers(find_page(self), kind=kind, body_id=body_id, held_on=self._detail.held_on)
+            ask_officers(find_parent_page(self), kind=kind, body_id=body_id, held_on=self._detail.held_on)
 
     def _show_attendance(
         self, detail: MeetingDetail, rows: Sequence[MeetingAttendanceRow], quorum: QuorumCount

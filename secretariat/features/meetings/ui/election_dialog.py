@@ -24,19 +24,19 @@ from secretariat.features.committees.rules import (
     format_offices_title,
     parse_offices,
 )
-from secretariat.features.committees.ui.shared.officers_dialog import find_page
+from secretariat.features.committees.ui.shared.officers_dialog import find_parent_page
 from secretariat.features.committees.ui.shared.person_choices import (
     announce_new_person,
     build_person_picker,
 )
-from secretariat.features.meetings.minutes.commands import StatedBallots, StatedCandidate, TypeUpElection
-from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesPosition
-from secretariat.features.meetings.offices.rows import ElectableBody, ElectionChoices, SittingMember
+from secretariat.features.meetings.offices.commands import StatedBallots, StatedCandidate, TypeUpElection
+from secretariat.features.meetings.offices.rows import ElectableBody, ElectionChoices
+from secretariat.features.meetings.rules.minutes_structure import MinutesPosition
+from secretariat.features.meetings.rules.vote_enums import BallotChoice, VoteProcedure
 from secretariat.features.meetings.ui.election_fields import OfficeField, SegmentedField
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
-from secretariat.features.meetings.voting.rows import ElectionRow
+from secretariat.features.meetings.voting.rows import ElectionRow, SittingMember
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.list_vote import ListVote
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
@@ -83,7 +83,7 @@ def open_election_dialog(
     add_actions: Callable[[FactDialog], None] | None = None,
 ) -> None:
     """Open the dialog on a new election, or on ``election_id``. ``add_actions`` replaces its removal button."""
-    context = find_page(owner).context
+    context = find_parent_page(owner).context
     service = context.opened.minutes
 
     def show(choices: ElectionChoices) -> None:

@@ -54,7 +54,7 @@ from secretariat.features.members.rules.extra_fields import format_extra_value
 from secretariat.features.members.rules.members import ContactRoleKind
 from secretariat.features.members.rules.required_papers import MissingPaper
 from secretariat.features.members_tab.queries.member_list import load_joining_details
-from secretariat.features.privacy.documents import build_dossier_json, build_dossier_pdf
+from secretariat.features.privacy.documents import build_dossier_json, build_personal_data_pdf
 from secretariat.features.privacy.rows import PersonalDataDossier
 from secretariat.pdf.letter_content import LetterPart, LetterTable
 
@@ -190,7 +190,7 @@ class MemberLetters(LetterCorrespondence):
         """Add the member's personal data export, as PDF or JSON, to the enclosures if requested."""
         builders = (
             make
-            for key, make in ((DATA_PDF_KEY, build_dossier_pdf), (DATA_JSON_KEY, build_dossier_json))
+            for key, make in ((DATA_PDF_KEY, build_personal_data_pdf), (DATA_JSON_KEY, build_dossier_json))
             if key in keys
         )
         files = (make(self.dossier(addressee.party_id), self.stationery) for make in builders if self.dossier)

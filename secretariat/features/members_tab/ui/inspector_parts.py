@@ -22,7 +22,11 @@ from secretariat.features.mail.ui.shared import delivery_status_text as mailing_
 from secretariat.features.members.rows import ContactRow, MemberDetail
 from secretariat.features.members.rules.members import ROLE_LABELS, STATE_LABELS, PartyKind, State
 from secretariat.features.members.text import format_discount_size
-from secretariat.features.members_tab.member_display_status import MemberStatus, format_payment_status, format_renewal
+from secretariat.features.members_tab.member_display_status import (
+    MemberStatus,
+    format_member_payment_status,
+    format_renewal,
+)
 from secretariat.features.members_tab.rows import (
     AttendedRow,
     FullMemberRecord,
@@ -119,7 +123,7 @@ class MemberHeader(Panel):
             if setting.member_kind.has_organisations:
                 status_text = cell_values.format_member_status(member.status)
             else:
-                status_text = format_payment_status(
+                status_text = format_member_payment_status(
                     member.status,
                     member.dues_status.unpaid,
                     setting.currency,

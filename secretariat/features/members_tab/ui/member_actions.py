@@ -27,7 +27,7 @@ from secretariat.features.members_tab.rows import MemberRow
 from secretariat.features.members_tab.ui.filter_controller import MemberFilterController, open_saved_list_dialog
 from secretariat.features.members_tab.ui.notes_controller import MemberNotesController
 from secretariat.features.members_tab.ui.page_base import BaseMembersPage
-from secretariat.features.members_tab.ui.table_columns import build_season_columns
+from secretariat.features.members_tab.ui.table_columns import build_exported_season_columns
 from secretariat.features.privacy.routes import PersonalDataRoute
 from secretariat.ui.actions import act
 from secretariat.ui.list_export import build_exportable_list, export_list_to_file, preview_list_print
@@ -481,7 +481,7 @@ class MemberActions(QObject):
     def export(self, rows: Sequence[MemberRow]) -> None:
         """Export the rows to a file, with the visible columns, the season and who is enrolled for it."""
         table = build_exportable_list(self.page.view, rows)
-        columns = (*table.columns, *build_season_columns(self.page.setting.season.label))
+        columns = (*table.columns, *build_exported_season_columns(self.page.setting.season.label))
         export_list_to_file(
             self.page.context, self.page, replace(table, title=self._format_export_title(), columns=columns)
         )

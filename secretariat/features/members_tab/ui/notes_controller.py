@@ -29,7 +29,7 @@ from secretariat.features.members_tab.ui.timeline import (
 )
 from secretariat.features.tasks.rows import PartyFileRow
 from secretariat.features.tasks.rules.tasks import EDITABLE_NOTE_KINDS
-from secretariat.features.tasks.ui.shared.note_dialog import open_note_dialog
+from secretariat.features.tasks.ui.shared.note_dialog import open_member_note_dialog
 from secretariat.features.tasks.ui.shared.task_list import edit_focused_task
 from secretariat.ui.actions import act
 from secretariat.ui.icons import icon
@@ -250,7 +250,7 @@ class MemberNotesController(QObject):
     @needs(Permission.COMMON)
     def _edit(self, line: MemberTimelineEntry) -> None:
         if self._page.member is not None:
-            open_note_dialog(self._page, self._page.member.detail, line.note)
+            open_member_note_dialog(self._page, self._page.member.detail, line.note)
 
     @needs(Permission.COMMON)
     def _edit_pinned(self) -> None:

@@ -23,7 +23,7 @@ from secretariat.features.members.rules.extra_fields import (
 from secretariat.features.members.rules.field_definitions import OrganisationField
 from secretariat.features.members.rules.members import CHANNEL_LABELS, PARTY_KIND_LABELS, get_category_title
 from secretariat.features.members.text import format_discount, format_image_answer
-from secretariat.features.members_tab.member_display_status import format_payment_status
+from secretariat.features.members_tab.member_display_status import format_member_payment_status
 from secretariat.features.members_tab.rows import OTHER_FIELDS, MemberRow
 from secretariat.features.members_tab.ui import cell_values
 from secretariat.features.members_tab.ui.page_data import MemberPageSettings
@@ -55,7 +55,7 @@ def build_member_columns(setting: Callable[[], MemberPageSettings]) -> tuple[Tab
     return columns if setting().member_kind.has_organisations else _adapt_columns_to_persons(columns, setting)
 
 
-def build_season_columns(season_label: str) -> tuple[TableColumn, ...]:
+def build_exported_season_columns(season_label: str) -> tuple[TableColumn, ...]:
     """Build the columns that an exported list adds to those on screen."""
     season_header, enrolled_header = get_season_headers()
     return (
@@ -131,7 +131,7 @@ def _adapt_columns_to_persons(
             general["status"],
             key="dues",
             title=lambda: pgettext("one year", "Dues"),
-            text=lambda row: format_payment_status(
+            text=lambda row: format_member_payment_status(
                 row.status, row.balance, setting().currency, row.household_balance, row.renewal
             ),
             sort=lambda row: (row.is_unpaid, row.balance, row.status, row.renewal or 0),

@@ -16,6 +16,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_, _, document_language, ngettext, pgettext
 from secretariat.core.locale_formatting import NO_BREAK, format_date, format_day_month, format_list, format_number
+from secretariat.core.rich_text import escape_markdown_inline
 from secretariat.core.text_normalization import normalize
 from secretariat.db.attachments import load_attachment_content
 from secretariat.features.committees.models import Committee
@@ -30,8 +31,7 @@ from secretariat.features.committees.rules import (
 )
 from secretariat.features.events.models import Event
 from secretariat.features.ledger.rules.periods import AccountingPeriod
-from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.rules.states import HELD_MEETING_STATES
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules.members import Gender, infer_gender
@@ -54,7 +54,7 @@ _MAX_LISTED_TITLES = 25  # beyond that, events are grouped by kind
 _MAX_LISTED_DATES = 4  # beyond that, a repeated event is counted
 
 
-def list_events(context: ReportContext, span: AccountingPeriod) -> str:
+def format_events_held(context: ReportContext, span: AccountingPeriod) -> str:
     """List the events held by name and date, a repeated event once."""
     events = load_held_events(context.session, span, context.now)
     present = Counter(entry.event.id for entry in load_participations(context.session, span, context.now))
@@ -235,7 +235,7 @@ def _format_president_title(session: Session, on: date) -> str:
 
 _SOURCES = (
     ChapterSource(PRESIDENT_CHAPTER, N_("A word from the presidency"), None, order=0),
-    ChapterSource("events", N_("The year’s events"), list_events, order=10, card=ReportCard.KINDS),
+    ChapterSource("events", N_("The year’s events"), format_events_held, order=10, card=ReportCard.KINDS),
     ChapterSource("actions", N_("Actions completed"), list_actions, order=30),
     ChapterSource("commissions", N_("Commissions and working groups"), list_commissions, order=40),
     ChapterSource("bodies", N_("Life of the association"), list_governing_bodies, 60, ReportCard.MEETINGS),

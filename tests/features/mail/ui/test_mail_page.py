@@ -438,7 +438,7 @@ def test_a_suspended_mailing_is_told_on_the_first_page_and_its_rest_can_be_given
     assert not page.card.isVisible()
     assert driver.app.outbox.claim_next_email(SENDER) is None
     assert [row.reply for row in driver.app.outbox.messages(calls)] == ["250 ok", *[StaleReason.GIVEN_UP] * 3]
-    assert mailing_text.build_status_pill(driver.app.outbox.mailings()[0]).text == "1 envoyé sur 4"
+    assert mailing_text.build_mailing_status_pill(driver.app.outbox.mailings()[0]).text == "1 envoyé sur 4"
     assert driver.app.undo_log.next_undo() is None, "its readers may be written to anew: they would get two"
 
 

@@ -123,7 +123,7 @@ class OfficersForm(FormWidget):
         )
 
 
-def find_page(widget: QWidget) -> Page:
+def find_parent_page(widget: QWidget) -> Page:
     """Return the page that holds a widget."""
     parent: QWidget | None = widget
     while parent is not None and not isinstance(parent, Page):

@@ -87,7 +87,7 @@ PARTICIPANT_FIELDS: tuple[ImportField, ...] = (
     _declare(
         ParticipantColumn.FIRST_NAME,
         "prenom participant, attendee first name, prenom, first name",
-        proof=cells.is_first_name,
+        proof=cells.is_first_name_cell,
         is_strict=False,
     ),
     _declare(

@@ -78,7 +78,7 @@ def build_event_entry(row: EventRow) -> EventCalendarEntry:
         ends_at=row.ends_at,
         registered=event_text.format_registered_count(row),
         present=str(row.counts.present) if row.counts.present else "",
-        state=event_text.build_status_pill(row.status),
+        state=event_text.build_event_status_pill(row.status),
         search_key=row.search_key,
         is_cancelled=row.status in (EventStatus.CANCELLED, EventStatus.POSTPONED),
         is_draft=row.status is EventStatus.DRAFT,

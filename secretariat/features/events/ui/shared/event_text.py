@@ -80,7 +80,7 @@ def list_legend_items() -> tuple[tuple[str, str], ...]:
     )
 
 
-def build_status_pill(status: EventStatus) -> PillSpec:
+def build_event_status_pill(status: EventStatus) -> PillSpec:
     """Return the text, colour and sign that display an event status."""
     states: dict[EventStatus, tuple[str, Tone, str]] = {
         EventStatus.DRAFT: (pgettext("event", "To prepare"), "neutral", "none"),
@@ -193,7 +193,7 @@ def format_participant_subtitle(row: RegistrationRow, detail: EventDetail) -> st
     return f"{where} · {locale_formatting.format_money(row.price, detail.currency)}" if row.price else where
 
 
-def format_answer(option: tuple[str, str]) -> str:
+def format_question_with_answer(option: tuple[str, str]) -> str:
     """Format a (question, answer) pair, such as « Repas : végétarien »."""
     return _("{question}: {answers}", question=option[0], answers=option[1])
 

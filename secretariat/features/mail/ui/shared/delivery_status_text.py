@@ -41,7 +41,7 @@ def count_not_withdrawn(counts: Mapping[MessageState, int]) -> int:
     return sum(number for state, number in counts.items() if state not in _WITHDRAWN_STATES)
 
 
-def build_status_pill(row: MailingRow) -> PillSpec:
+def build_mailing_status_pill(row: MailingRow) -> PillSpec:
     """Build the status pill of a mailing. States that need user action take priority."""
     to_redo = row.count(NEEDS_REVIEW_STATES)
     drafted = row.count((MessageState.DRAFTED,))

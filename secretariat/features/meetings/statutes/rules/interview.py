@@ -12,7 +12,7 @@ from secretariat.core.i18n import _
 from secretariat.features.association.rules import PARAMETERS_BY_NAME, MeetingKind
 from secretariat.features.association.rules.statutes_in_force import (
     DatedParameter,
-    format_article,
+    prefix_article_number,
     select_rules_in_force,
 )
 
@@ -161,7 +161,9 @@ def build_answer(
             lines[line.key] = {
                 key: _find_blank_value(blank, all_values, line.kind) for key, blank in line.blanks.items()
             }
-            articles[line.key] = next((format_article(rule.article) for rule in current.values() if rule.article), "")
+            articles[line.key] = next(
+                (prefix_article_number(rule.article) for rule in current.values() if rule.article), ""
+            )
     is_answered = any(
         rule.name in question.main.names
         for rule in select_rules_in_force(question_rules, question.main.kind, on).values()

@@ -29,10 +29,10 @@ def _build_pill(row: MeetingRow) -> PillSpec:
     if state is MeetingState.QUORUM_FAILED:
         return PillSpec(text=_("Quorum not reached"), tone="warn", sign="act")
     if state is MeetingState.OPEN:
-        return event_text.build_status_pill(EventStatus.RUNNING)
+        return event_text.build_event_status_pill(EventStatus.RUNNING)
     if state is MeetingState.CANCELLED:
-        return event_text.build_status_pill(EventStatus.CANCELLED)
-    return event_text.build_status_pill(EventStatus.HELD)
+        return event_text.build_event_status_pill(EventStatus.CANCELLED)
+    return event_text.build_event_status_pill(EventStatus.HELD)
 
 
 def build_meeting_entry(row: MeetingRow, zone: str) -> EventCalendarEntry:

@@ -16,7 +16,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_date
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
-from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS, format_article
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS, prefix_article_number
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
 from secretariat.features.meetings.statutes.rows import StatutesInterview
 from secretariat.features.meetings.statutes.rules.interview import (
@@ -332,7 +332,7 @@ class QuestionCard(CardPanel):
         article = answer.articles.get(main.key, "")
         if passage is not None and answer.since is None:
             filled = passage.fill_blanks(main, filled)
-            article = format_article(passage.article)
+            article = prefix_article_number(passage.article)
         extracted = passage.blanks if passage is not None else {}
         is_new = was_read and answer.since is None
         doubtful = passage.doubtful if passage is not None else ()
@@ -463,7 +463,7 @@ class QuestionCard(CardPanel):
         field.setText(text)
         field.setCursorPosition(0)
         field.textEdited.connect(self._on_edited)
-        field.editingFinished.connect(lambda: field.setText(format_article(field.text())))
+        field.editingFinished.connect(lambda: field.setText(prefix_article_number(field.text())))
         return field
 
     def _build_passage_panel(self, passage: StatutesPassage) -> QWidget:

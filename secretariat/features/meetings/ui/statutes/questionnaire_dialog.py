@@ -21,7 +21,7 @@ from secretariat.core.roles import Permission
 from secretariat.core.routes import StatutesRoute
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.core.tones import Tone
-from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS, format_article
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS, prefix_article_number
 from secretariat.features.meetings.routes import StatuteSettingsRoute
 from secretariat.features.meetings.statutes.rows import StatuteEffectsPreview, StatutesInterview, StatutesText
 from secretariat.features.meetings.statutes.rules.interview import StatuteAnswer
@@ -372,7 +372,7 @@ class StatutesDialog(StatutesDialogBase):
         self._since_row.setVisible(day != SINCE_ALWAYS)
 
     def _open_first_question(self, interview: StatutesInterview) -> None:
-        article = format_article(self._route.article)
+        article = prefix_article_number(self._route.article)
         cited = interview.find_questions_citing(self._route.article)
         if article and not cited:
             self.show_message(

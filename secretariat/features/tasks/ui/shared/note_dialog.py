@@ -20,7 +20,7 @@ from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 
-def open_note_dialog(page: Page, detail: MemberDetail, note: PartyNoteRow | None) -> FormDialog:
+def open_member_note_dialog(page: Page, detail: MemberDetail, note: PartyNoteRow | None) -> FormDialog:
     """Open a dialog to edit a note, or the member's free-text notes field if ``note`` is None."""
     app = page.context.opened
     text = QPlainTextEdit()
