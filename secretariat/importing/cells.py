@@ -6,7 +6,7 @@ import re
 from collections.abc import Sequence
 
 from secretariat.core.identifier_validation import are_sirets
-from secretariat.core.name_recognition import is_civility, is_first_name, is_organisation_name
+from secretariat.core.name_recognition import is_civility, is_first_name, is_organisation_name, is_person_name
 from secretariat.core.postcode_lookup import find_communes, is_commune
 from secretariat.core.text_normalization import NO_WORDS, YES_WORDS, normalize
 from secretariat.importing.fields import CellTest

@@ -39,7 +39,7 @@ from secretariat.features.ledger.bank_matches import (
 )
 from secretariat.features.ledger.bank_models import BankLine, BankMatch
 from secretariat.features.ledger.commands import SplitDraft
-from secretariat.features.ledger.models import Account, Payment, Receivable, Refund, Reversal, Transaction
+from secretariat.features.ledger.models import Account, Payment, Receivable, Reversal, Transaction
 from secretariat.features.ledger.mutations import (
     add_account,
     add_transaction,
@@ -275,10 +275,10 @@ class BankMatchRecorder:
         gift_id = find_returned_gift(self._unit.session, -share.amount, day, f"{line.text} {line.payer}")
         if gift_id is None:
             return None
-        refund = Refund(
-            payment_id=gift_id, account_id=line.account_id, paid_on=day, method=_detect_method(line), is_cleared=True
+        split = self._build_splits(line, share, may_keep_credit=False)[0]
+        return refund_income(
+            self._unit, gift_id, split, on=day, account_id=line.account_id, method=_detect_method(line), is_cleared=True
         )
-        return refund_income(self._unit, refund, self._build_splits(line, share, may_keep_credit=False)[0])
 
     def _refund_credit(self, line: BankMovement, share: BankLineShare) -> Transaction:
         day = self._get_booking_date(line)

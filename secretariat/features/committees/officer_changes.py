@@ -18,6 +18,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import AssociationSignatory
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.models import Committee, Mandate
+from secretariat.features.committees.new_mandates import build_mandate, build_rest_of_term, format_stored_title
 from secretariat.features.committees.queries.mandates import (
     find_committee_by_kind,
     find_committee_by_name,
@@ -348,10 +349,11 @@ class _Seating:
             if any(row.body_id in (body_id, self._bureau_id) and self._is_running(row) for row in mandates):
                 continue
             if former := next((row for row in mandates if row.id in ended_ids), None):
-                seat = Mandate(
+                seat = build_mandate(
                     body_id=body_id,
                     person_id=person_id,
                     organisation_id=former.organisation_id,
+                    starts_on=self._day,
                     planned_end_on=former.planned_end_on,
                 )
                 self._add(seat, set())
@@ -396,16 +398,7 @@ class _Seating:
         if is_bureau and is_elected and not continues_term:
             following = self._build_bureau_mandate(mandate.person_id, mandate.organisation_id)
         else:
-            following = Mandate(
-                body_id=mandate.body_id,
-                person_id=mandate.person_id,
-                organisation_id=mandate.organisation_id,
-                planned_end_on=mandate.planned_end_on,
-                origin=mandate.origin,
-                lot=mandate.lot,
-                ratified_on=mandate.ratified_on,
-                replaces_id=mandate.id,
-            )
+            following = build_rest_of_term(mandate, self._day)
         following.ended_on = mandate.ended_on
         following.end_reason = mandate.end_reason
         self._update(mandate, ended_on=self._day)
@@ -414,10 +407,11 @@ class _Seating:
 
     def _build_bureau_mandate(self, person_id: int, organisation_id: int | None) -> Mandate:
         assert self._bureau_id is not None
-        mandate = Mandate(
+        mandate = build_mandate(
             body_id=self._bureau_id,
             person_id=person_id,
             organisation_id=organisation_id,
+            starts_on=self._day,
             planned_end_on=self._renewal.ends_on,
         )
         if self._bureau_id == self._renewal.body.id:
@@ -431,7 +425,7 @@ class _Seating:
         won = self._renewal.elected.get(mandate.person_id, ElectedPerson())
         ranked = sorted(offices, key=PROTOCOL_ORDER.__getitem__) or [MandateFunction.MEMBER]
         civility = self._unit.get(Party, mandate.person_id).civility
-        usual_title = format_offices_title(ranked, civility) if ranked[1:] else ""
+        usual_title = format_stored_title(ranked, civility)
         values: dict[str, Any] = {"function": ranked[0], "title": won.title or usual_title}
         if offices and (former := self._former_mandates.get((mandate.person_id, frozenset(offices)))):
             values["signature"] = former.signature
@@ -440,7 +434,6 @@ class _Seating:
         return values
 
     def _add(self, mandate: Mandate, offices: set[MandateFunction]) -> None:
-        mandate.starts_on = self._day
         if mandate.planned_end_on is not None:  # The seat that it continues may already await its renewal.
             mandate.planned_end_on = max(mandate.planned_end_on, self._day)
         for field, value in self._build_office_values(mandate, offices).items():

@@ -30,6 +30,7 @@ from secretariat.features.committees.commands import (
 from secretariat.features.committees.documents import write_officers
 from secretariat.features.committees.hookspecs import ASSEMBLY_DATES, COMMITTEE_WARNINGS
 from secretariat.features.committees.models import Committee, Declaration, Mandate
+from secretariat.features.committees.new_mandates import build_mandate
 from secretariat.features.committees.officer_changes import (
     CommitteeNameTakenError,
     add_person_by_name,
@@ -59,7 +60,6 @@ from secretariat.features.committees.rules import (
     MandateOrigin,
     compute_planned_end,
     do_periods_overlap,
-    format_offices_title,
     get_mandate_end,
 )
 from secretariat.features.members.models import Party
@@ -203,18 +203,16 @@ def _add_commission_members(unit: WriteUnit, body: Committee, command: NameOffic
             seat.starts_on = min(seat.starts_on, starts_on)
             continue
 
-        title = format_offices_title(offices, unit.get(Party, person_id).civility)
-        unit.add(
-            Mandate(
-                body_id=body.id,
-                person_id=person_id,
-                organisation_id=command.organisation_ids.get(person_id),
-                function=offices[0],
-                title=title if offices[1:] else "",
-                starts_on=starts_on,
-                planned_end_on=end_on,
-            )
+        mandate = build_mandate(
+            body_id=body.id,
+            person_id=person_id,
+            organisation_id=command.organisation_ids.get(person_id),
+            starts_on=starts_on,
+            planned_end_on=end_on,
+            offices=offices,
+            civility=unit.get(Party, person_id).civility,
         )
+        unit.add(mandate)
 
 
 def _find_next_assembly_date(session: Session, today: date) -> date | None:
@@ -333,15 +331,13 @@ class CommitteesService(BaseService):
                 raise UserError(N_("The officers are already recorded. Use “New mandate” to add a person."))
             needs_signatory = not association_queries.load_signatories(unit.session)
             for person_id, offices in resolve_officers(unit, command.officers).items():
-                person = unit.get(Party, person_id)
-                title = format_offices_title(offices, person.civility)
-                mandate = Mandate(
+                mandate = build_mandate(
                     body_id=body.id,
                     person_id=person_id,
                     organisation_id=command.organisation_ids.get(person_id),
-                    function=offices[0],
-                    title=title if offices[1:] else "",
                     starts_on=SINCE_ALWAYS,
+                    offices=offices,
+                    civility=unit.get(Party, person_id).civility,
                 )
                 mandate.ended_on = find_successor_start(unit, mandate, SINCE_ALWAYS)
                 unit.add(mandate)

@@ -327,8 +327,29 @@ def refund_credit(
     account_id = account_id or load_account_id_for(session, method)
 
     unit.touch(payment)
-    refund = Refund(payment_id=payment_id, account_id=account_id, paid_on=on, amount=-amount, method=method)
-    return add_transaction(unit, refund, [SplitDraft(-amount)])
+    return add_refund(unit, payment_id, SplitDraft(-amount), on=on, account_id=account_id, method=method)
+
+
+def add_refund(
+    unit: WriteUnit,
+    payment_id: int,
+    split: SplitDraft,
+    *,
+    on: date,
+    account_id: int | None,
+    method: PaymentMethod,
+    is_cleared: bool = False,
+) -> Refund:
+    """Save the refund of a payment or an income, with its one negative split. The caller checks the amount."""
+    refund = Refund(
+        payment_id=payment_id,
+        account_id=account_id,
+        paid_on=on,
+        amount=split.amount,
+        method=method,
+        is_cleared=is_cleared,
+    )
+    return add_transaction(unit, refund, [split])
 
 
 def _is_reimbursed_voucher(unit: WriteUnit, payment: Payment, amount: Decimal) -> bool:

@@ -16,7 +16,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.models import Receivable, Refund, Split, Transaction
-from secretariat.features.ledger.mutations import add_transaction
+from secretariat.features.ledger.mutations import add_refund
 from secretariat.features.ledger.queries.accounts import load_category_id
 from secretariat.features.ledger.queries.allocations import (
     is_booked,
@@ -27,20 +27,28 @@ from secretariat.features.ledger.queries.allocations import (
 from secretariat.features.ledger.queries.payers import PayingAdults
 from secretariat.features.ledger.queries.transactions import load_transaction_rows
 from secretariat.features.ledger.rows.book import TransactionFilter, TransactionRow
-from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey
+from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey, PaymentMethod
 
 _MAX_QUESTIONS = 3
 
 
-def refund_income(unit: WriteUnit, refund: Refund, split: SplitDraft) -> Refund:
-    """Save a refund with its one negative split. Raises ``ValidationError`` for more than is left in that category."""
-    income_id = refund.payment_id or 0
+def refund_income(
+    unit: WriteUnit,
+    income_id: int,
+    split: SplitDraft,
+    *,
+    on: date,
+    account_id: int | None,
+    method: PaymentMethod,
+    is_cleared: bool = False,
+) -> Refund:
+    """Refund an income by one negative split. Raises ``ValidationError`` for more than is left in its category."""
     unit.session.execute(select(Transaction.id).where(Transaction.id == income_id).with_for_update())
     left = _load_amounts_left(unit.session, split.category_id, is_of_payments([income_id]))
     _check_refund_amount(unit.session, -split.amount, left.get(income_id, ZERO))
+
     unit.touch(unit.get(Transaction, income_id))
-    refund.amount = split.amount
-    return add_transaction(unit, refund, [split])
+    return add_refund(unit, income_id, split, on=on, account_id=account_id, method=method, is_cleared=is_cleared)
 
 
 def check_expense_refund(session: Session, expense_id: int, split: SplitDraft, corrected_id: int = 0) -> None:
@@ -65,24 +73,31 @@ def find_returned_gift(session: Session, amount: Decimal, on: date, bank_text: s
     """
     category_id = load_category_id(session, CategoryKey.GIFTS)
     left = _load_amounts_left(session, category_id)
-    gifts = {
-        row.payment_id or row.id: row
-        for row in load_transaction_rows(session, TransactionFilter(last_on=on, category_id=category_id))
-        if row.refundable_splits and left.get(row.payment_id or row.id, ZERO) >= amount
-    }
+    gifts = {}
+    for row in load_transaction_rows(session, TransactionFilter(last_on=on, category_id=category_id)):
+        gift_id = row.payment_id or row.id
+        if row.refundable_splits and left.get(gift_id, ZERO) >= amount:
+            gifts[gift_id] = row
+
     adults = PayingAdults(session)
     words = _split_words(bank_text)
 
     def is_named(gift: TransactionRow) -> bool:
-        name = (adults.find_donor(gift.party_id, gift.booked_on, gift.payer_name, gift.guardian_id) or gift).name
+        donor = adults.find_donor(gift.party_id, gift.booked_on, gift.payer_name, gift.guardian_id)
+        name = gift.name if donor is None else donor.name
         return bool(name) and _split_words(name) <= words
 
     named_ids = [id_ for id_, gift in gifts.items() if is_named(gift)]
     if len(named_ids) == 1:
         return named_ids[0]
+
+    # Ask first about the gifts of exactly this amount.
     named_ids.sort(key=lambda id_: left[id_] != amount)
     likely_ids = named_ids or [id_ for id_ in gifts if left[id_] == amount]
-    return next((id_ for id_ in likely_ids[:_MAX_QUESTIONS] if _is_confirmed(session, gifts[id_])), None)
+    for gift_id in likely_ids[:_MAX_QUESTIONS]:
+        if _is_confirmed(session, gifts[gift_id]):
+            return gift_id
+    return None
 
 
 def _split_words(text: str) -> set[str]:

@@ -511,13 +511,14 @@ def _record_refund(unit: WriteUnit, command: RecordRefund) -> Transaction:
         )
         if method is PaymentMethod.CHEQUE or lacks_vouchers:
             raise ValidationError({"account_id": UserError(N_("Choose the account from which the money was paid."))})
-        refund = Refund(
-            payment_id=original.payment_id or original.id,
+        return refund_income(
+            unit,
+            original.payment_id or original.id,
+            split._replace(amount=-amount),
+            on=command.refunded_on,
             account_id=command.account_id,
-            paid_on=command.refunded_on,
             method=method,
         )
-        return refund_income(unit, refund, split._replace(amount=-amount))
     # What a supplier pays back is money received like any other: its cheque goes on a slip, and may bounce.
     check_expense_refund(unit.session, original.id, split)
     label = original.description if original.description != original.name else parts[0].destination

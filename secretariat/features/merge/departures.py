@@ -24,6 +24,7 @@ from secretariat.features.association.queries import load_currency, load_time_zo
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.models import Committee, Mandate
+from secretariat.features.committees.new_mandates import copy_mandate
 from secretariat.features.committees.queries.mandates import load_unended_mandate_ids
 from secretariat.features.committees.rules import JOINABLE_KINDS, JOINING_LABELS, format_mandate_title
 from secretariat.features.events.models import Event, Registration
@@ -33,7 +34,7 @@ from secretariat.features.ledger.models import Split
 from secretariat.features.ledger.queries.allocations import is_booked, select_splits
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.stale_mail import DEATH_RECORDED
-from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, RollLine
+from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem, RollLine
 from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations
 from secretariat.features.meetings.queries.meetings import load_roll_record
 from secretariat.features.meetings.service.agenda import insert_agenda_item
@@ -437,7 +438,7 @@ def _leave_club(unit: WriteUnit, mandate: Mandate, since: date, follows_to: Part
         mandate.organisation_id = follows_to.id
         return
     if follows_to is not None:
-        unit.add(Mandate(**Mandate.column_values(mandate) | {"organisation_id": follows_to.id, "starts_on": since}))
+        unit.add(copy_mandate(mandate, follows_to.id, since))
     mandate.ended_on = max(since - timedelta(days=1), mandate.starts_on)
     mandate.end_reason = _("Changed organisation")
 

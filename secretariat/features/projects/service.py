@@ -20,7 +20,8 @@ from secretariat.db.version_conflicts import check_value_unchanged
 from secretariat.features.association.base_service import query_method
 from secretariat.features.association.queries import load_association_detail, load_stationery
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.committees.models import Committee, Mandate
+from secretariat.features.committees.models import Committee
+from secretariat.features.committees.new_mandates import build_mandate
 from secretariat.features.committees.officer_changes import add_person_by_name
 from secretariat.features.committees.rows import CommitteePersonChoice
 from secretariat.features.committees.rules import JOINABLE_KINDS, CommitteeKind
@@ -30,20 +31,17 @@ from secretariat.features.mail.rows import Enclosure, build_addressee
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
 from secretariat.features.mail.text.template_engine import TemplateType
 from secretariat.features.meetings.commands import SaveMeeting
-from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
-from secretariat.features.meetings.queries.meetings import load_agenda_records
+from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.models.voting import Recusal, Resolution
+from secretariat.features.meetings.planning.agenda_numbering import renumber_agenda_items
+from secretariat.features.meetings.queries.meetings import load_agenda_records, load_resolutions
 from secretariat.features.meetings.queries.members_to_convene import load_meeting_mandates
 from secretariat.features.meetings.rules.states import Ballot
-from secretariat.features.meetings.service.agenda import (
-    check_agenda_not_fixed,
-    insert_agenda_item,
-    renumber_agenda_items,
-)
+from secretariat.features.meetings.rules.vote_enums import ResolutionState
+from secretariat.features.meetings.service.agenda import insert_agenda_item
 from secretariat.features.meetings.service.meetings import add_meeting
-from secretariat.features.meetings.service.service_base import check_meeting_editable
-from secretariat.features.meetings.voting.models import Recusal, Resolution
-from secretariat.features.meetings.voting.queries.resolutions import load_recusal_rows, load_resolutions
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.features.meetings.service_base import check_agenda_not_fixed, check_meeting_editable
+from secretariat.features.meetings.voting.queries.resolutions import load_recusal_rows
 from secretariat.features.meetings.voting.service.resolution_setup import add_resolution, delete_votes
 from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.queries.addressees import load_addressees
@@ -450,7 +448,7 @@ class ProjectsService(LetterServiceBase):
             return replace(
                 letters,
                 subtitle=subtitle,
-                called=f"{letters.title} · {subtitle}",
+                outbox_title=f"{letters.title} · {subtitle}",
                 enclosures=(*letters.enclosures, *attestations),
             )
 
@@ -529,7 +527,7 @@ class ProjectsService(LetterServiceBase):
         return ProjectLeadLetters(
             **self._load_letter_fields(unit, kind, recipients.values(), attach_letter=kind is NOTIFICATION),
             title=_(kind.label),
-            called=_(kind.label),
+            outbox_title=_(kind.label),
             about_table=Project.__tablename__,
             detail_title=_("Project"),
             projects=by_carrier,
@@ -594,14 +592,10 @@ def _seat_members(unit: WriteUnit, meeting: Meeting, members: Sequence[Committee
             organisation_id = member.organisation_id
         if person_id not in seated_ids:
             seated_ids.add(person_id)
-            unit.add(
-                Mandate(
-                    body_id=meeting.body_id,
-                    person_id=person_id,
-                    organisation_id=organisation_id,
-                    starts_on=on,
-                )
+            mandate = build_mandate(
+                body_id=meeting.body_id, person_id=person_id, organisation_id=organisation_id, starts_on=on
             )
+            unit.add(mandate)
 
 
 def _check_reviewer_conflicts(before: ProjectRow, conflicts: dict[int, tuple[str, bool]]) -> None:

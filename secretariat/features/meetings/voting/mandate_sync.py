@@ -1,0 +1,285 @@
+"""Keep the mandates in step with the elections, whether these were counted live or entered as a result."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
+from datetime import date
+from functools import partial
+from typing import Any
+
+from sqlalchemy import select
+
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.field_copying import copy_fields
+from secretariat.core.i18n import N_
+from secretariat.db.statement_cache import load_records_by
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association import queries as association_queries
+from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
+from secretariat.features.committees.models import Committee, Mandate
+from secretariat.features.committees.new_mandates import build_mandate
+from secretariat.features.committees.officer_changes import (
+    CommitteeRenewal,
+    ElectedPerson,
+    end_at_successor,
+    seat_officers,
+    unseat_officers,
+)
+from secretariat.features.committees.queries.mandates import load_committee_mandates
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.models.voting import Candidate, Election
+from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MeetingState
+from secretariat.features.meetings.text.meeting_phrases import format_reasons
+from secretariat.features.meetings.voting.queries import elections as election_queries
+from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
+from secretariat.features.members.queries.members import resolve_merged_party_id
+
+_NEW_MANDATE = (Mandate.__tablename__, "insert")
+
+
+class CandidatePersonRequiredError(UserError):
+    """Raised when an elected candidate has no person to hold the seat."""
+
+
+class SeatNotAllowedError(UserError):
+    """Raised when a winner already has a mandate, or the organisation has reached its seat limit."""
+
+
+@contextmanager
+def reapply_elections(unit: WriteUnit, since: date) -> Iterator[None]:
+    """Take back the offices won from ``since`` on, run the block, then apply the closed elections in date order.
+
+    The offices then do not depend on the order in which facts were typed. The elections of finished minutes take
+    part only if an earlier election changes.
+    """
+    query = (
+        select(Election, Meeting)
+        .join(Meeting, Meeting.id == Election.meeting_id)
+        .join(Committee, Committee.id == Election.body_id)
+        .where(Election.is_closed, Meeting.held_on >= since)
+        # On the same day, the bureau is chosen from the new board.
+        .order_by(Meeting.held_on, Committee.kind == CommitteeKind.BUREAU, Election.id)
+    )
+    finished = unit.session.scalars(query.where(Meeting.minutes_state.in_(LOCKED_MINUTES))).all()
+    kept_ids = [row.id for row in finished if since == SINCE_ALWAYS or not _has_all_its_mandates(unit, row)]
+    query = query.where(Election.id.not_in(kept_ids))
+
+    applied = [row for row in unit.session.scalars(query) if row.mandate_changes]
+    edits = {row.id: _reverse(unit, row) for row in sorted(applied, key=_get_applied_order, reverse=True)}
+    yield
+    for election, meeting in unit.session.execute(query.where(Meeting.state != MeetingState.CANCELLED)).all():
+        _apply(unit, meeting, election, edits.get(election.id, {}))
+    unit.session.flush()
+
+
+def _get_applied_order(election: Election) -> tuple[str, bool, int]:
+    changes = election.mandate_changes or {}
+    return changes["day"], changes.get("is_bureau", False), election.id
+
+
+def _has_all_its_mandates(unit: WriteUnit, election: Election) -> bool:
+    """Return whether an election can be applied again without bringing back a mandate that a user deleted."""
+    if not election.mandate_changes:
+        return False
+    mandate_ids = list(election.mandate_changes["added"])
+    if unit.get(Committee, election.body_id).kind is not CommitteeKind.BUREAU:
+        candidates = election_queries.load_candidates(unit.session, election.id)
+        mandate_ids += [row.mandate_id for row in candidates if keeps_seat(row)]
+    return all(mandate_id and unit.session.get(Mandate, mandate_id) for mandate_id in mandate_ids)
+
+
+# By (committee id, person id): the values that a mandate has now, and those that the election gave it.
+_LaterEdits = dict[tuple[int, int], tuple[dict[str, Any], dict[str, str]]]
+_EDITABLE_COLUMNS = (
+    Mandate.function,
+    Mandate.title,
+    Mandate.planned_end_on,
+    Mandate.ended_on,
+    Mandate.end_reason,
+    Mandate.signature,
+    Mandate.lot,
+)
+
+
+def _read_editable_values(mandate: Mandate) -> dict[str, Any]:
+    return {column.key: getattr(mandate, column.key) for column in _EDITABLE_COLUMNS}
+
+
+def _reverse(unit: WriteUnit, election: Election) -> _LaterEdits:
+    """Take back the offices of an election, and return what was entered on their mandates since."""
+    changes = election.mandate_changes or {}
+    meeting = unit.get(Meeting, election.meeting_id)
+    edits: _LaterEdits = {}
+    for mandate in unit.session.scalars(select(Mandate).where(Mandate.id.in_(changes["added"]))).all():
+        granted = changes.get("granted", {}).get(str(mandate.id), {"ended_on": "", "end_reason": "", "signature": ""})
+        edits[mandate.body_id, mandate.person_id] = (_read_editable_values(mandate), granted)
+    candidates = election_queries.load_candidates(unit.session, election.id)
+    for candidate in candidates:
+        if candidate.mandate_id in changes["added"]:
+            candidate.mandate_id = None
+    unseat_officers(unit, changes)
+    if _is_outdated(election, meeting):
+        for candidate in candidates:
+            take_back_seat(unit, candidate)
+    election.mandate_changes = None
+    return edits
+
+
+def _apply(unit: WriteUnit, meeting: Meeting, election: Election, edits: _LaterEdits) -> None:
+    body = unit.get(Committee, election.body_id)
+    resolve = partial(resolve_merged_party_id, unit.session)
+    candidates = election_queries.load_candidates(unit.session, election.id)
+    winners = {resolve(row.person_id): row for row in candidates if row.person_id and keeps_seat(row)}
+    if body.kind is not CommitteeKind.BUREAU:  # A seat in the bureau comes and goes with its office.
+        _grant_seats(unit, meeting, election, winners)
+    renewal = CommitteeRenewal(
+        body=body,
+        day=meeting.held_on,
+        ends_on=election_queries.compute_mandate_end(election, meeting, body),
+        lot=election.lot,
+        elected={person_id: copy_fields(ElectedPerson, candidate) for person_id, candidate in winners.items()},
+        leaving_ids=[resolve(person_id) for person_id in election_queries.load_leaving_ids(unit.session, election)],
+        staying_ids=[resolve(person_id) for person_id in election.staying_ids or ()],
+        keeps_terms=not (meeting.kind in ASSEMBLIES or election.mandate_ends_on or election.ends_at_next_assembly),
+    )
+    changes = seat_officers(unit, renewal) | {"granted": {}, "is_bureau": body.kind is CommitteeKind.BUREAU}
+    for mandate_id in changes["added"]:
+        mandate = unit.get(Mandate, mandate_id)
+        granted = {name: str(value or "") for name, value in _read_editable_values(mandate).items()}
+        changes["granted"][str(mandate_id)] = granted
+        values, granted_before = edits.get((mandate.body_id, mandate.person_id), ({}, {}))
+        # What was entered since, such as a resignation, stands unless the correction changes that very value.
+        for name, value in values.items():
+            if granted[name] == granted_before.get(name):
+                setattr(mandate, name, value)
+        winner = winners.get(mandate.person_id)
+        if winner is not None and winner.mandate_id is None and mandate.body_id == body.id:
+            winner.mandate_id = mandate_id
+    election.mandate_changes = changes
+
+
+def _grant_seats(unit: WriteUnit, meeting: Meeting, election: Election, winners: Mapping[int, Candidate]) -> None:
+    """Seat the winners who have no mandate from this election yet. A re-election ends the former mandate."""
+    body = unit.get(Committee, election.body_id)
+    waiting = {person_id: candidate for person_id, candidate in winners.items() if candidate.mandate_id is None}
+    mandates = load_committee_mandates(unit.session, body.id)
+    for mandate in mandates:
+        if mandate.person_id in waiting and election_queries.is_outgoing(mandate, meeting.held_on, mandates):
+            mandate.ended_on = meeting.held_on
+
+    for person_id, candidate in waiting.items():
+        mandate = build_mandate(
+            body_id=body.id,
+            person_id=person_id,
+            organisation_id=candidate.organisation_id,
+            starts_on=meeting.held_on,
+            planned_end_on=election_queries.compute_mandate_end(election, meeting, body),
+            lot=election.lot,
+        )
+        candidate.mandate_id = unit.add(mandate).id
+        end_at_successor(unit, mandate, meeting.held_on)
+
+
+def check_seats_allowed(unit: WriteUnit, meeting: Meeting, election: Election) -> None:
+    """Check that the new winners have no mandate in the way, and that their organisations keep within the limit."""
+    session = unit.session
+    body = unit.get(Committee, election.body_id)
+    winners = [row for row in election_queries.load_candidates(session, election.id) if keeps_seat(row)]
+    conflicts = election_queries.find_conflicting_mandates(session, meeting, election)
+    if body.kind is CommitteeKind.BUREAU and election.stated is not None:
+        conflicts = {}  # An office typed up late ends where the next one starts.
+    limit = association_queries.load_statutes_on(session, MeetingKind.BOARD, meeting.held_on).seats_per_organisation
+    waiting = [row for row in winners if row.mandate_id is None]
+    freed_ids = {*(election.leaving_ids or ()), *(row.person_id for row in waiting)}
+    organisation_ids = election_queries.load_seated_organisation_ids(session, body.id, meeting.held_on, freed_ids)
+    for candidate in waiting:
+        if candidate.person_id is None:
+            raise CandidatePersonRequiredError(
+                N_(
+                    "{name} is elected, but a seat must be held by a person. Name that person, or withdraw the "
+                    "candidacy."
+                ),
+                name=candidate.name,
+            )
+        if reason := conflicts.get(candidate.person_id):
+            raise SeatNotAllowedError(
+                N_("In “{body}”, {person} {reason}."),
+                body=body.name,
+                person=candidate.name,
+                reason=format_reasons((reason,)),
+            )
+        if (
+            candidate.organisation_id
+            and limit is not None
+            and organisation_ids.count(candidate.organisation_id) >= limit
+        ):
+            raise SeatNotAllowedError(
+                N_(
+                    "{organisation} already has the maximum number of seats ({limit}). Withdraw the candidacy of "
+                    "{person}."
+                ),
+                organisation=candidate.organisation or candidate.name,
+                limit=limit,
+                person=candidate.name,
+            )
+        organisation_ids.append(candidate.organisation_id)
+
+
+def take_back_seat(unit: WriteUnit, candidate: Candidate) -> None:
+    """Delete the mandate that an election granted, and resume the one that it renewed."""
+    if candidate.mandate_id is None:
+        return
+    mandate = unit.get(Mandate, candidate.mandate_id)
+    candidate.mandate_id = None
+    for other in load_committee_mandates(unit.session, mandate.body_id):
+        if other.person_id == mandate.person_id and other.ended_on == mandate.starts_on and not other.end_reason:
+            is_within_term = mandate.ended_on and mandate.ended_on < (other.planned_end_on or date.max)
+            other.ended_on = mandate.ended_on if is_within_term else None
+        if other.replaces_id == mandate.id:
+            other.replaces_id = None
+    unit.session.flush()
+    unit.delete(mandate)
+
+
+def set_term(unit: WriteUnit, election: Election, ends_on: date | None, *, ends_at_next_assembly: bool = False) -> None:
+    """Change when the mandates of an election end. Call it inside :func:`reapply_elections`."""
+    meeting = unit.get(Meeting, election.meeting_id)
+    if (ends_on, ends_at_next_assembly) == (election.mandate_ends_on, election.ends_at_next_assembly):
+        return
+    if ends_on is not None and ends_on <= meeting.held_on:
+        raise ValidationError({"ends_on": UserError(N_("Mandates must end after the meeting. Enter a later date."))})
+    election.mandate_ends_on = ends_on
+    election.ends_at_next_assembly = ends_at_next_assembly
+    end = election_queries.compute_mandate_end(election, meeting, unit.get(Committee, election.body_id))
+    for candidate in election_queries.load_candidates(unit.session, election.id):
+        if candidate.mandate_id is not None:
+            unit.get(Mandate, candidate.mandate_id).planned_end_on = end
+
+
+def _is_outdated(election: Election, meeting: Meeting) -> bool:
+    """Return whether a meeting was moved or cancelled since its election was applied."""
+    changes = election.mandate_changes
+    return changes is not None and (
+        meeting.state is MeetingState.CANCELLED or changes["day"] != meeting.held_on.isoformat()
+    )
+
+
+def sync_elections(unit: WriteUnit) -> None:
+    """Apply elections again after their meeting was moved or cancelled, or the former officers were entered."""
+    if unit.kind != "do":
+        return
+    entered = [change.first_id for change in unit.row_changes if (change.table, change.operation) == _NEW_MANDATE]
+    if entered and unit.session.scalar(
+        select(Mandate.id).where(Mandate.id.in_(entered), Mandate.starts_on == SINCE_ALWAYS).limit(1)
+    ):
+        with reapply_elections(unit, SINCE_ALWAYS):
+            pass
+    for meeting_id in unit.find_changed_rows(Meeting, "held_on", "state"):
+        for election in load_records_by(unit.session, Election.meeting_id, meeting_id):
+            meeting = unit.get(Meeting, meeting_id)
+            if election.mandate_changes and _is_outdated(election, meeting):
+                with reapply_elections(unit, min(meeting.held_on, date.fromisoformat(election.mandate_changes["day"]))):
+                    pass
