@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from functools import cached_property
 from operator import attrgetter
-from typing import Any
+from typing import Any, NamedTuple
 
 from sqlalchemy import Select, and_, case, func, or_, select
 from sqlalchemy.orm import Session
@@ -54,7 +54,11 @@ from secretariat.features.members.rules.name_parsing import is_general_email
 LETTER_RECIPIENT_ROLES = (ContactRoleKind.CONVOCATIONS, ContactRoleKind.REPRESENTATIVE, ContactRoleKind.ALTERNATE)
 """Contact roles that receive an organisation's letters, in order of preference."""
 
+DUES_RECIPIENT_ROLES = (ContactRoleKind.INVOICING, ContactRoleKind.REPRESENTATIVE, ContactRoleKind.ALTERNATE)
+"""Contact roles that receive an organisation's dues calls, in order of preference."""
+
 _MIN_PARENT_AGE = 16
+_get_template_fields = attrgetter(*TEMPLATE_FACTS)
 _RELATIVE_COLUMNS = (
     Party.id,
     Party.kind,
@@ -70,6 +74,8 @@ _RELATIVE_COLUMNS = (
     Party.extra,
     *(getattr(Party, name) for name in ADDRESS_FACTS if name in Party.__table__.c),
 )
+
+# (person id, role held or None, e-mail address), once for each role of each contact.
 _People = list[tuple[int, ContactRoleKind | None, str]]
 
 
@@ -83,6 +89,7 @@ class MemberEmailResolver:
         contact = Contact.__table__.c
         role = ContactRole.__table__.c
         person = Party.__table__.c
+
         is_role_held = and_(
             role.contact_id == contact.id,
             role.since.is_(None) | (role.since <= on),
@@ -99,10 +106,12 @@ class MemberEmailResolver:
         )
         if party_ids is not None:
             query = query.where(contact.organisation_id.in_(party_ids) | contact.person_id.in_(party_ids))
+
         self._people: dict[int, _People] = defaultdict(list)
         self._work_emails: dict[int, list[str]] = defaultdict(list)
         self._left_emails: dict[int, set[str]] = defaultdict(set)
         self._deceased_emails: dict[int, set[str]] = defaultdict(set)
+
         for row in session.execute(query).yield_per(1_000):
             organisation_id, person_id, held_role, work_email, private_email, has_gone, until = row
             if not has_gone:
@@ -130,8 +139,18 @@ class MemberEmailResolver:
         people = self._people.get(party_id, [])
         if own_email.casefold() in self._deceased_emails.get(party_id, ()) and not is_general_email(own_email):
             own_email = ""
-        chosen = next((email for wanted in roles for _id, role, email in people if role is wanted), "")
-        return _find_first_usable((chosen, own_email, *(email for _id, _role, email in people)))
+
+        preferred = self._find_role_email(people, roles)
+        return _find_first_usable((preferred, own_email, *(email for _id, _role, email in people)))
+
+    @staticmethod
+    def _find_role_email(people: _People, roles: Sequence[ContactRoleKind]) -> str:
+        """Return the e-mail, even an empty one, of the holder of the first of ``roles`` that anybody holds."""
+        for wanted in roles:
+            for _person_id, role, email in people:
+                if role is wanted:
+                    return email
+        return ""
 
     def get_person_email(self, party_id: int, own_email: str, organisation_id: int | None = None) -> str:
         """Return a person's e-mail at the given organisation, else ``own_email``, else any other work address."""
@@ -144,12 +163,6 @@ class MemberEmailResolver:
 
 def _find_first_usable(addresses: Iterable[str]) -> str:
     return next((address for address in addresses if address and has_ascii_local_part(address)), "")
-
-
-DUES_RECIPIENT_ROLES = (ContactRoleKind.INVOICING, ContactRoleKind.REPRESENTATIVE, ContactRoleKind.ALTERNATE)
-"""Contact roles that receive an organisation's dues calls, in order of preference."""
-
-_get_template_fields = attrgetter(*TEMPLATE_FACTS)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -176,14 +189,15 @@ class AddressBook:
     ) -> None:
         self._session = session
         self._on = on
-        self._home = _load_home_country(session)
+        self._home_country = _load_home_country(session)
         self._role_holders = load_role_holders(session, on, party_ids)
         self._emails = MemberEmailResolver(session, on, party_ids)
         self._addresses = {(row.party_id, row.kind): row for row in session.scalars(select(PartyAddress))}
-        self._chosen: dict[int, tuple[Contact, Party]] = {}
+
+        self._chosen_contacts: dict[int, tuple[Contact, Party]] = {}
         if contact_ids:
             rows = session.execute(_select_current_contacts(on).where(Contact.id.in_(contact_ids)))
-            self._chosen = {contact.organisation_id: (contact, person) for contact, person in rows}
+            self._chosen_contacts = {contact.organisation_id: (contact, person) for contact, person in rows}
 
     def find_reader(
         self,
@@ -209,34 +223,43 @@ class AddressBook:
         postal = self._addresses.get((place.id, AddressKind.POSTAL))
         if ContactRoleKind.INVOICING in roles:
             postal = self._addresses.get((place.id, AddressKind.BILLING), postal)
+
         if is_email_final:
             person = party if party.kind is PartyKind.PERSON else None
-            return _build_addressee(party, person, number, given_email, postal, self._home, employer)
+            return _build_addressee(party, person, number, given_email, postal, self._home_country, employer)
+
         if party.kind is PartyKind.ORGANISATION:
             contact, email, contact_id = self._find_contact(party, roles)
-            reader = _build_addressee(party, contact, number, given_email or email, postal, self._home, employer)
+            reader = _build_addressee(
+                party, contact, number, given_email or email, postal, self._home_country, employer
+            )
             return replace(reader, contact_id=contact_id) if contact_id else reader
+
         if employer and self._emails.has_left_address(party.id, given_email, employer.id):
             given_email = ""
         email = given_email or self._emails.get_person_email(party.id, party.email, employer.id if employer else None)
-        reader = _build_addressee(party, party, number, email, postal, self._home, employer)
+        reader = _build_addressee(party, party, number, email, postal, self._home_country, employer)
+
         if employer:
             return reader
+
         routed = self._families.route(reader)
-        is_child = routed.family is not None and routed.family.children
-        return reader if is_private and not is_child else routed
+        is_child = routed.family is not None and bool(routed.family.children)
+        if is_private and not is_child:
+            return reader
+        return routed
 
     def _find_contact(
         self, party: Party, roles: Sequence[ContactRoleKind]
     ) -> tuple[ContactInfo | None, str, int | None]:
         """Return (the person addressed at an organisation, the e-mail address, the contact's id if it was chosen)."""
-        if party.id in self._chosen:
-            contact, person = self._chosen[party.id]
+        if party.id in self._chosen_contacts:
+            contact, person = self._chosen_contacts[party.id]
             info = copy_fields(ContactInfo, person, person_id=person.id, role=roles[0], function=contact.function)
             return info, contact.email or person.email, contact.id
-        people = [
-            one for one in self._role_holders.get(party.id, ()) if self._emails.is_contact(one.person_id, party.id)
-        ]
+
+        holders = self._role_holders.get(party.id, ())
+        people = [holder for holder in holders if self._emails.is_contact(holder.person_id, party.id)]
         holder = find_contact_by_role(people, *roles) or next(iter(people), None)
         return holder, self._emails.get_organisation_email(party.id, party.email, roles), None
 
@@ -264,12 +287,17 @@ def load_addressees(
         with_non_members: Also load those of ``party_ids`` who never were members; they have no number.
     """
     book = AddressBook(session, on, party_ids, contact_ids=contact_ids)
+
     query = select_current_memberships(Party, Membership.number).join(Party, Party.id == Membership.party_id)
     if party_ids is not None:
         query = query.where(Party.id.in_(party_ids))
     parties: list[tuple[Party, str]] = [(party, number) for party, number in session.execute(query)]
-    if with_non_members and (other_ids := set(party_ids or ()) - {party.id for party, _number in parties}):
-        parties += ((party, "") for party in session.scalars(select(Party).where(Party.id.in_(other_ids))))
+
+    if with_non_members and party_ids:
+        other_ids = set(party_ids) - {party.id for party, _number in parties}
+        if other_ids:
+            parties += [(party, "") for party in session.scalars(select(Party).where(Party.id.in_(other_ids)))]
+
     return {party.id: book.find_reader(party, roles, number=number, is_private=is_private) for party, number in parties}
 
 
@@ -296,6 +324,7 @@ def load_ids_reached_elsewhere(session: Session, on: date) -> set[int]:
         (Party.postcode == "") | (Party.city == ""),
         or_(*(Party.id.in_(select(column)) for column in links)),
     )
+
     parties = session.scalars(query).all()
     if not parties:
         return set()
@@ -342,20 +371,39 @@ class _Relative:
         return _find_first_usable((str(self.party.extra.get(SECOND_EMAIL.name) or ""),))
 
 
+class _Readers(NamedTuple):
+    """Hold who reads a person's mail, and whose addresses it may use."""
+
+    adults: list[_Relative]
+    address_owners: list[_Relative]  # best first
+
+
 class FamilyDirectory:
     """Apply the rules of households and guardians, for everybody or only for the person ``only_id``."""
 
     def __init__(self, session: Session, on: date, only_id: int | None = None) -> None:
         self._on = on
-        self._home = _load_home_country(session)
+        self._home_country = _load_home_country(session)
         self._household_ids = load_household_ids(session)
         self._guardian_ids = load_guardian_ids(session)
+        self._living = self._load_living(session, only_id)
+
+        self._by_household: defaultdict[int, list[_Relative]] = defaultdict(list)
+        self._wards: defaultdict[int, list[_Relative]] = defaultdict(list)
+        for party_id, relative in self._living.items():
+            if relative.is_archived:
+                continue
+            if party_id in self._household_ids:
+                self._by_household[self._household_ids[party_id]].append(relative)
+            if party_id in self._guardian_ids and self._is_child(relative):
+                self._wards[self._guardian_ids[party_id]].append(relative)
+
+    def _load_living(self, session: Session, only_id: int | None) -> dict[int, _Relative]:
+        """Load by party id the living persons who are minors, or have a household, a guardian or a ward."""
+        links = (HouseholdMember.party_id, Guardianship.minor_id, Guardianship.guardian_id)
         is_concerned = or_(
-            Party.born_on > add_months(on, -12 * AGE_OF_MAJORITY - 1),
-            *(
-                Party.id.in_(select(column))
-                for column in (HouseholdMember.party_id, Guardianship.minor_id, Guardianship.guardian_id)
-            ),
+            Party.born_on > add_months(self._on, -12 * AGE_OF_MAJORITY - 1),
+            *(Party.id.in_(select(column)) for column in links),
         )
         # Plain columns: whole records would slow the list of members.
         query = (
@@ -367,87 +415,86 @@ class FamilyDirectory:
         if only_id is not None:
             query = query.where(Party.id.in_(self._list_family_ids(only_id)))
 
-        self._living: dict[int, _Relative] = {}
+        living = {}
         for party in session.execute(query.order_by(Party.sort_key, Party.id)):
-            self._living[party.id] = _Relative(
-                NamedPerson(party.id, party.civility, party.first_name, party.last_name or party.name),
-                party.born_on,
-                party.is_archived,
-                party.channel,
-                _find_first_usable((party.email,)),
-                party,
-                party.PartyAddress,
-                self._home,
+            living[party.id] = _Relative(
+                person=NamedPerson(party.id, party.civility, party.first_name, party.last_name or party.name),
+                born_on=party.born_on,
+                is_archived=party.is_archived,
+                channel=party.channel,
+                email=_find_first_usable((party.email,)),
+                party=party,
+                postal=party.PartyAddress,
+                home_country=self._home_country,
             )
-        self._by_household: defaultdict[int, list[_Relative]] = defaultdict(list)
-        self._wards: defaultdict[int, list[_Relative]] = defaultdict(list)
-        for party_id, relative in self._living.items():
-            if relative.is_archived:
-                continue
-            if party_id in self._household_ids:
-                self._by_household[self._household_ids[party_id]].append(relative)
-            if party_id in self._guardian_ids and self._is_child(relative):
-                self._wards[self._guardian_ids[party_id]].append(relative)
+        return living
 
     def route(self, addressee: MemberAddressee) -> MemberAddressee:
         """Return a person's addressee with its ``family``, and with a relative's addresses where they apply."""
-        person = NamedPerson(addressee.party_id, addressee.civility, addressee.first_name, addressee.last_name)
-        own = self._living.get(person.party_id)
-        if own is None:
-            lines = addressee.address_lines[1:]
-            alone = FamilyMail(
-                home_key=_build_single_home_key(person.party_id),
-                members=(person,),
-                adults=(person,),
-                street_lines=lines,
-            )
-            return replace(addressee, family=alone)
-        own = replace(own, email=addressee.email)
-        readers, sources = self._find_readers(own)
-        head = (readers or [own])[0]
-        channel = head.channel if own.channel is Channel.EMAIL else own.channel
-        mailbox = _find_mailbox(sources)
-        home = next((one for one in (*sources, own) if one.street_lines), own)
-        head_id = (readers or self._list_guardians_with(own) or [own])[0].person.party_id
+        subject = self._living.get(addressee.party_id)
+        if subject is None:
+            return replace(addressee, family=_build_single_family(addressee))
+
+        subject = replace(subject, email=addressee.email)
+        readers, address_owners = self._find_readers(subject)
+        mailbox = _find_mailbox(address_owners)
+        home = next((relative for relative in (*address_owners, subject) if relative.street_lines), subject)
         family = FamilyMail(
-            home_key=self._household_ids.get(head_id, _build_single_home_key(head_id)),
-            members=(own.person,),
+            home_key=self._find_home_key(subject, readers),
+            members=(subject.person,),
             adults=sort_persons(reader.person for reader in readers),
             street_lines=home.street_lines,
-            mailbox_owner_id=None if mailbox is None or mailbox is own else mailbox.person.party_id,
-            second_parent_email=own.second_email if self._is_child(own) else "",
+            mailbox_owner_id=None if mailbox is None or mailbox is subject else mailbox.person.party_id,
+            second_parent_email=subject.second_email if self._is_child(subject) else "",
         )
-        channel = Channel.PAPER if channel is Channel.EMAIL and mailbox is None else channel
-        is_unchanged = family.is_for_one_adult and home is own
+
+        # Mail goes by post if the person or the first reader asked for it, or if there is no mailbox.
+        channel = subject.channel
+        if channel is Channel.EMAIL and readers:
+            channel = readers[0].channel
+        if channel is Channel.EMAIL and mailbox is None:
+            channel = Channel.PAPER
+
+        is_unchanged = family.is_for_one_adult and home is subject
         error = find_address_error(home.address) if channel.is_posted else None
         return replace(
             addressee,
             family=family,
             channel=channel,
             email=mailbox.email if mailbox else "",
-            address=addressee.address if home is own else home.address,
+            address=addressee.address if home is subject else home.address,
             address_lines=addressee.address_lines if is_unchanged else family.address_lines,
             address_problem=(error.message, dict(error.values)) if error else None,
         )
 
+    def _find_home_key(self, subject: _Relative, readers: list[_Relative]) -> int:
+        """Return the key of the home of the first reader, else of a housemate's guardian, else of the person."""
+        heads = readers or self._list_guardians_with(subject) or [subject]
+        head_id = heads[0].person.party_id
+        return self._household_ids.get(head_id, _build_single_home_key(head_id))
+
     def find_mailbox_borrowers(self, owner_ids: Collection[int]) -> set[int]:
         """Return the ids of the persons whose e-mails go to the address of one of these parties."""
-        mailboxes = {id_: _find_mailbox(self._find_readers(own)[1]) for id_, own in self._living.items()}
-        return {id_ for id_, mailbox in mailboxes.items() if mailbox and mailbox.person.party_id in owner_ids}
+        borrower_ids = set()
+        for party_id, relative in self._living.items():
+            mailbox = _find_mailbox(self._find_readers(relative).address_owners)
+            if mailbox and mailbox.person.party_id in owner_ids:
+                borrower_ids.add(party_id)
+        return borrower_ids
 
     def list_contacts(self, emails: MemberEmailResolver) -> dict[int, FamilyContact]:
         """List by party id how those who are reached through a relative are written to and called."""
         contacts = {}
         for party_id, relative in self._living.items():
             email = emails.get_person_email(party_id, relative.email)
-            own = relative if email == relative.email else replace(relative, email=email)
-            readers, sources = self._find_readers(own)
+            subject = relative if email == relative.email else replace(relative, email=email)
+            readers, address_owners = self._find_readers(subject)
 
-            mailbox = _find_mailbox(sources)
-            parents = (reader.party for reader in readers if reader is not own)
+            mailbox = _find_mailbox(address_owners)
+            parents = (reader.party for reader in readers if reader is not subject)
             parent = next((party for party in parents if party.mobile or party.phone), None)
             contact = NO_FAMILY_CONTACT
-            if mailbox is not None and mailbox is not own:
+            if mailbox is not None and mailbox is not subject:
                 contact = FamilyContact(email=mailbox.email, email_owner=mailbox.party.name)
             if parent is not None:
                 contact = contact._replace(phone=parent.mobile or parent.phone, phone_owner=parent.name)
@@ -468,30 +515,36 @@ class FamilyDirectory:
                 return family_ids
             family_ids |= linked_ids
 
-    def _find_readers(self, own: _Relative) -> tuple[list[_Relative], list[_Relative]]:
-        """Return (the adults who read a person's mail, the persons whose addresses may be used, best first)."""
-        guardian = self._living.get(self._guardian_ids.get(own.person.party_id, 0))
-        if not self._is_child(own):
-            has_no_address = not own.email and not own.street_lines
-            return [own], [own, *self._list_adults_with(own), *([guardian] if guardian and has_no_address else [])]
-        adults = self._list_adults_with(own)
-        children = [one for one in self._list_housemates(own) if self._is_child(one)]
+    def _find_readers(self, subject: _Relative) -> _Readers:
+        guardian = self._living.get(self._guardian_ids.get(subject.person.party_id, 0))
+        adults = self._list_adults_with(subject)
+        if not self._is_child(subject):
+            address_owners = [subject, *adults]
+            if guardian is not None and not subject.email and not subject.street_lines:
+                address_owners.append(guardian)
+            return _Readers([subject], address_owners)
+
+        children = [housemate for housemate in self._list_housemates(subject) if self._is_child(housemate)]
         if guardian is not None:
             wards = self._wards.get(guardian.person.party_id, ())
-            return [guardian], [guardian, own, *self._list_adults_with(guardian), *adults, *wards, *children]
-        parents = [adult for adult in adults if _may_be_parent(adult.born_on, own.born_on)] or adults
+            address_owners = [guardian, subject, *self._list_adults_with(guardian), *adults, *wards, *children]
+            return _Readers([guardian], address_owners)
+
+        parents = [adult for adult in adults if _may_be_parent(adult.born_on, subject.born_on)] or adults
         # A list often gives a child the e-mail address of the parent to write to.
-        parents.sort(key=lambda parent: (not parent.email, parent.email.casefold() != own.email.casefold()))
-        owners = [parent for parent in parents if own.email and parent.email.casefold() == own.email.casefold()]
-        return parents, [*owners, own, *parents, *adults, *self._list_guardians_with(own), *children]
+        child_email = subject.email.casefold()
+        parents.sort(key=lambda parent: (not parent.email, parent.email.casefold() != child_email))
+        email_owners = [parent for parent in parents if child_email and parent.email.casefold() == child_email]
+        address_owners = [*email_owners, subject, *parents, *adults, *self._list_guardians_with(subject), *children]
+        return _Readers(parents, address_owners)
 
     def _list_housemates(self, relative: _Relative) -> list[_Relative]:
         household = self._by_household.get(self._household_ids.get(relative.person.party_id, 0), ())
-        return [one for one in household if one.person != relative.person]
+        return [housemate for housemate in household if housemate.person != relative.person]
 
     def _list_adults_with(self, relative: _Relative) -> list[_Relative]:
         """List the other adults of a person's household."""
-        return [one for one in self._list_housemates(relative) if not self._is_child(one)]
+        return [housemate for housemate in self._list_housemates(relative) if not self._is_child(housemate)]
 
     def _list_guardians_with(self, relative: _Relative) -> list[_Relative]:
         """List the guardians of the other children of a person's household."""
@@ -505,14 +558,28 @@ class FamilyDirectory:
         return is_minor(relative.born_on, self._on)
 
 
+def _build_single_family(addressee: MemberAddressee) -> FamilyMail:
+    """Build the family of a person who has no relative on record."""
+    person = NamedPerson(addressee.party_id, addressee.civility, addressee.first_name, addressee.last_name)
+    return FamilyMail(
+        home_key=_build_single_home_key(person.party_id),
+        members=(person,),
+        adults=(person,),
+        street_lines=addressee.address_lines[1:],  # the first line is the name
+    )
+
+
 def _build_single_home_key(party_id: int) -> int:
     """Return the home key of a person without a household: negative, so that it equals no household's id."""
     return -party_id
 
 
-def _find_mailbox(sources: Sequence[_Relative]) -> _Relative | None:
+def _find_mailbox(address_owners: Sequence[_Relative]) -> _Relative | None:
     """Return the first person with an e-mail address. One who asked for paper reads no e-mail for the others."""
-    return next((one for one in sources if one.email and (one is sources[0] or one.channel is Channel.EMAIL)), None)
+    for relative in address_owners:
+        if relative.email and (relative is address_owners[0] or relative.channel is Channel.EMAIL):
+            return relative
+    return None
 
 
 def _may_be_parent(born_on: date | None, child_born_on: date | None) -> bool:
@@ -522,7 +589,8 @@ def _may_be_parent(born_on: date | None, child_born_on: date | None) -> bool:
 
 def find_contact_ids_by_name(session: Session, on: date, names: Mapping[int, str]) -> list[int]:
     """Return the ids of the current contacts that match ``names``, a map of organisation id to person name."""
-    rows = session.execute(_select_current_contacts(on).where(Contact.organisation_id.in_([*filter(names.get, names)])))
+    organisation_ids = [organisation_id for organisation_id, name in names.items() if name]
+    rows = session.execute(_select_current_contacts(on).where(Contact.organisation_id.in_(organisation_ids)))
     return [contact.id for contact, person in rows if person.name == names[contact.organisation_id]]
 
 
@@ -543,30 +611,30 @@ def _build_addressee(
     number: str,
     email: str,
     postal: PartyAddress | None,
-    home: str,
+    home_country: str,
     organisation: Party | None,
 ) -> MemberAddressee:
-    """Build the addressee of one member. A person representing ``organisation`` is written to at its address.
-
-    ``home`` is the association's country code.
-    """
-    is_organisation = party.kind is PartyKind.ORGANISATION
-    civility, first_name, last_name = (person.civility, person.first_name, person.last_name) if person else ("",) * 3
+    """Build the addressee of one member. A person representing ``organisation`` is written to at its address."""
+    civility = person.civility if person else ""
+    first_name = person.first_name if person else ""
+    last_name = person.last_name if person else ""
     address = _build_address(organisation or party, postal, format_polite_name(civility, first_name, last_name))
     error = find_address_error(address)
     channel = Channel.PAPER if party.channel is Channel.EMAIL and not email else party.channel
+
     if isinstance(person, ContactInfo):
         representative = person.name
     elif organisation:
         representative = organisation.name
     else:
         representative = ""
+
     return MemberAddressee(
         party_id=party.id,
         number=number,
         name=party.name,
         sort_key=party.sort_key,
-        is_organisation=is_organisation,
+        is_organisation=party.kind is PartyKind.ORGANISATION,
         civility=civility,
         first_name=first_name,
         last_name=last_name,
@@ -575,7 +643,7 @@ def _build_addressee(
         channel=channel,
         email=email,
         address=address,
-        address_lines=() if error is not None else format_address_lines(address, home),
+        address_lines=() if error is not None else format_address_lines(address, home_country),
         address_problem=((error.message, dict(error.values)) if error is not None and channel.is_posted else None),
         facts=_get_template_fields(party),
     )
@@ -588,6 +656,7 @@ def load_role_holders(
     query = _select_role_holders(on)
     if organisation_ids is not None:
         query = query.where(Contact.organisation_id.in_(organisation_ids))
+
     by_organisation: dict[int, list[ContactInfo]] = {}
     for organisation_id, person_id, role, name, civility, first_name, last_name, function in session.execute(query):
         by_organisation.setdefault(organisation_id, []).append(
@@ -626,7 +695,16 @@ def format_polite_name(civility: str, first_name: str, last_name: str) -> str:
 
 def _build_address(party: Party, postal: PartyAddress | None, person: str) -> PostalAddress:
     """Return the postal address if there is one, else the main address, for the attention of the person."""
-    is_organisation = party.kind is PartyKind.ORGANISATION
+    if party.kind is PartyKind.ORGANISATION:
+        name = party.name
+        attention = person
+    else:
+        name = person or party.name
+        attention = ""
+    if postal is not None:
+        name = postal.name or name
+        attention = postal.attention or attention
+
     source: Party | PartyAddress = postal or party
     return PostalAddress(
         building=source.building,
@@ -635,8 +713,8 @@ def _build_address(party: Party, postal: PartyAddress | None, person: str) -> Po
         postcode=source.postcode,
         city=source.city,
         country=source.country,
-        name=(postal.name if postal else "") or (party.name if is_organisation else person or party.name),
-        attention=(postal.attention if postal else "") or (person if is_organisation else ""),
+        name=name,
+        attention=attention,
     )
 
 
@@ -674,10 +752,12 @@ def load_payer_rows(session: Session, on: date) -> tuple[PayerRow, ...]:
         .group_by(Party.id, Party.name, Party.sort_key, *search_columns)
         .order_by(has_left, Party.sort_key, Party.id)
     )
+
     people: defaultdict[int, list[str]] = defaultdict(list)
     contacts = select(Contact.organisation_id, Party.name).join(Party, Party.id == Contact.person_id)
     for organisation_id, name in session.execute(contacts.where(Contact.until.is_(None)).order_by(Contact.position)):
         people[organisation_id].append(name)
+
     details = load_search_details(session, on)
     return tuple(
         PayerRow(

@@ -19,9 +19,10 @@ from secretariat.features.members.rules.extra_fields import PROGRAM_FIELDS, Extr
 def load_custom_fields(session: Session) -> tuple[CustomFieldRow, ...]:
     """Load all custom fields in display order, each with the number of records that use it."""
     rows = session.scalars(select(CustomField).order_by(CustomField.position, CustomField.id)).all()
-    used_names = (
-        [extra.keys() for extra in session.scalars(select(Party.extra).where(Party.extra != {}))] if rows else []
-    )
+    if not rows:
+        return ()
+
+    used_names = [extra.keys() for extra in session.scalars(select(Party.extra).where(Party.extra != {}))]
     return tuple(
         copy_fields(
             CustomFieldRow, row, choices=tuple(row.choices), used_count=sum(row.name in names for names in used_names)

@@ -31,44 +31,58 @@ def find_duplicate_members(session: Session) -> tuple[DuplicatePairRow, ...]:
     Pairs are sorted by name, and legal forms in names are ignored. Archived members, pairs marked as distinct and pairs
     of two former members are left out.
     """
+    groups = _group_by_shared_value(session)
+    if not groups:
+        return ()
+    distinct_pairs = load_non_duplicate_pairs(session)
+
+    duplicates: dict[frozenset[int], DuplicatePairRow] = {}
+    for (column_name, _value), rows in groups.items():
+        for first, second in combinations(rows[:_MAX_GROUP_SIZE], 2):
+            pair = frozenset((first.id, second.id))
+            have_both_left = first.state in ENDED and second.state in ENDED
+            if first.kind is not second.kind or have_both_left or pair in distinct_pairs:
+                continue
+            if column_name == "folded_name" and not _is_same_party(first, second):
+                continue
+
+            duplicates[pair] = DuplicatePairRow(
+                one_id=first.id,
+                other_id=second.id,
+                name=first.name,
+                other=second.name,
+                number=first.number,
+                other_number=second.number,
+            )
+    return tuple(duplicates.values())
+
+
+def _group_by_shared_value(session: Session) -> dict[tuple[str, str], list[Any]]:
+    """Load the members who share a SIRET, a RIDET or a name with others, by (column name, value)."""
     members = select_current_memberships(Party.id).join_from(Membership, Party).where(~Party.is_archived)
-    repeated = (
-        members.with_only_columns(column)
-        .where(column != "")
-        .group_by(column)
-        .having(func.count().between(2, _MAX_GROUP_SIZE))
-        for column in _MATCH_COLUMNS
-    )
     stripped_names = _load_shared_stripped_names(session, members)
-    query = members.add_columns(Party.kind, Party.name, Party.postcode, Party.email, Party.born_on, Membership.state)
-    query = query.add_columns(Membership.number, *_MATCH_COLUMNS).where(
-        or_(
-            Party.id.in_(stripped_names),
-            *(column.in_(values.correlate(None)) for column, values in zip(_MATCH_COLUMNS, repeated, strict=True)),
+
+    conditions = [Party.id.in_(stripped_names)]
+    for column in _MATCH_COLUMNS:
+        shared_values = (
+            members.with_only_columns(column)
+            .where(column != "")
+            .group_by(column)
+            .having(func.count().between(2, _MAX_GROUP_SIZE))
         )
-    )
+        conditions.append(column.in_(shared_values.correlate(None)))
+    query = members.add_columns(Party.kind, Party.name, Party.postcode, Party.email, Party.born_on, Membership.state)
+    query = query.add_columns(Membership.number, *_MATCH_COLUMNS).where(or_(*conditions))
+
     groups: dict[tuple[str, str], list[Any]] = defaultdict(list)
     for row in session.execute(query.order_by(Party.sort_key, Party.id)):
-        for key in (column.key for column in _MATCH_COLUMNS if getattr(row, column.key)):
-            value = stripped_names.get(row.id, row.folded_name) if key == Party.folded_name.key else getattr(row, key)
-            groups[key, value].append(row)
-    distinct_pairs = load_non_duplicate_pairs(session) if groups else set()
-    pairs = {
-        frozenset((first.id, second.id)): DuplicatePairRow(
-            one_id=first.id,
-            other_id=second.id,
-            name=first.name,
-            other=second.name,
-            number=first.number,
-            other_number=second.number,
-        )
-        for (key, _value), rows in groups.items()
-        for first, second in combinations(rows[:_MAX_GROUP_SIZE], 2)
-        if first.kind is second.kind
-        and not {first.state, second.state} <= ENDED
-        and (key != Party.folded_name.key or _is_same_party(first, second))
-    }
-    return tuple(row for pair, row in pairs.items() if pair not in distinct_pairs)
+        if row.siret:
+            groups["siret", row.siret].append(row)
+        if row.ridet:
+            groups["ridet", row.ridet].append(row)
+        if row.folded_name:
+            groups["folded_name", stripped_names.get(row.id, row.folded_name)].append(row)
+    return groups
 
 
 def _load_shared_stripped_names(session: Session, members: Any) -> dict[int, str]:
@@ -79,20 +93,35 @@ def _load_shared_stripped_names(session: Session, members: Any) -> dict[int, str
         parts = name.casefold().replace(".", "").split()
         is_plain = LEGAL_FORMS.isdisjoint(parts)
         names[id_] = folded if is_plain else name_key(" ".join(part for part in parts if part not in LEGAL_FORMS))
+
     counts = Counter(names.values())
     return {id_: name for id_, name in names.items() if name and 2 <= counts[name] <= _MAX_GROUP_SIZE}
 
 
 def _is_same_party(first: Any, second: Any) -> bool:
     """Return whether two namesakes match: organisations unless details differ, persons if a detail agrees."""
-
-    def compare(*columns: Any) -> list[bool]:
-        pairs = ((getattr(first, column.key), getattr(second, column.key)) for column in columns)
-        return [left == right for left, right in pairs if left and right]
-
     if first.kind is PartyKind.PERSON:
-        return all(compare(Party.born_on)) and any(compare(Party.born_on, Party.email, Party.postcode))
-    return all(compare(Party.siret, Party.ridet)) and (all(compare(Party.postcode)) or any(compare(Party.email)))
+        if _differ(first.born_on, second.born_on):
+            return False
+        return (
+            _agree(first.born_on, second.born_on)
+            or _agree(first.email, second.email)
+            or _agree(first.postcode, second.postcode)
+        )
+
+    if _differ(first.siret, second.siret) or _differ(first.ridet, second.ridet):
+        return False
+    return not _differ(first.postcode, second.postcode) or _agree(first.email, second.email)
+
+
+def _agree(left: object, right: object) -> bool:
+    """Return whether two details are both known and equal."""
+    return bool(left and right) and left == right
+
+
+def _differ(left: object, right: object) -> bool:
+    """Return whether two details are both known and different."""
+    return bool(left and right) and left != right
 
 
 def load_merge_survivors(session: Session) -> dict[int, int]:

@@ -17,6 +17,7 @@ from secretariat.features.members.queries.members import select_current_membersh
 from secretariat.features.members.rules.extra_fields import SECOND_EMAIL
 
 TextsByParty = Mapping[int, tuple[str, ...]]
+_PartyTexts = list[Sequence[Any]]  # (party id, text) pairs
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -38,48 +39,75 @@ def load_former_identities(session: Session) -> FormerIdentities:
     Nothing is stored for this purpose, so anonymising a person leaves none of her names or addresses.
     """
     kept_ids = dict(session.execute(select(PartyMerge.absorbed_id, PartyMerge.kept_id)).all())
+    return FormerIdentities(
+        names=_load_former_names(session, kept_ids),
+        emails=_load_former_emails(session, kept_ids),
+        numbers=_load_former_numbers(session, kept_ids),
+    )
 
-    def load_past(owner: InstrumentedAttribute[int], column: InstrumentedAttribute[str]) -> list[Sequence[Any]]:
-        of_absorbed = select(owner, column).where(owner.in_(select(PartyMerge.absorbed_id)))
-        return [*session.execute(of_absorbed), *_iter_replaced_values(session, owner, column)]
 
-    def group(
-        past: Iterable[Sequence[Any]], current: Iterable[str], key: Callable[[str], str]
-    ) -> dict[int, tuple[str, ...]]:
-        taken = {"", *map(key, current)}
-        texts: defaultdict[int, dict[str, str]] = defaultdict(dict)
-        for party_id, text in past:
-            if key(text) not in taken:
-                texts[kept_ids.get(party_id, party_id)].setdefault(key(text), text)
-        return {party_id: tuple(by_key.values()) for party_id, by_key in texts.items()}
+def _load_former_names(session: Session, kept_ids: Mapping[int, int]) -> TextsByParty:
+    past = _load_past_values(session, Party.id, Party.name)
+    current = _load_current_values(session, Party.name) if past else ()
+    replaced = _group_by_party(past, kept_ids, key=name_key, excluded=current)
 
-    def load_current(column: InstrumentedAttribute[str], past: list[Sequence[Any]]) -> Iterable[str]:
-        return session.scalars(select(column).where(Party.id.not_in(select(PartyMerge.absorbed_id)))) if past else ()
+    # The former names shown on a record are listed even if another party bears them now.
+    names: _PartyTexts = list(session.execute(select(PartyName.party_id, PartyName.name).order_by(PartyName.id)))
+    for party_id, texts in replaced.items():
+        names += [(party_id, name) for name in texts]
+    return _group_by_party(names, kept_ids, key=name_key, excluded=())
 
-    past_names = load_past(Party.id, Party.name)
-    replaced_names = group(past_names, load_current(Party.name, past_names), name_key)
-    names = [
-        *session.execute(select(PartyName.party_id, PartyName.name).order_by(PartyName.id)),
-        *((party_id, name) for party_id, texts in replaced_names.items() for name in texts),
-    ]
+
+def _load_former_emails(session: Session, kept_ids: Mapping[int, int]) -> TextsByParty:
     with_second_email = select(Party.id, Party.extra).where(cast(Party.extra, String).contains(SECOND_EMAIL.name))
-    emails = [
+    emails: _PartyTexts = [
         *((party_id, extra.get(SECOND_EMAIL.name) or "") for party_id, extra in session.execute(with_second_email)),
-        *load_past(Party.id, Party.email),
-        *load_past(Contact.person_id, Contact.email),
+        *_load_past_values(session, Party.id, Party.email),
+        *_load_past_values(session, Contact.person_id, Contact.email),
         *session.execute(select(Contact.person_id, Contact.email).where(Contact.until.is_not(None))),
     ]
-    work_emails = session.scalars(select(Contact.email).where(Contact.until.is_(None))) if emails else ()
+    if not emails:
+        return {}
+
+    work_emails = session.scalars(select(Contact.email).where(Contact.until.is_(None)))
+    current = (*work_emails, *_load_current_values(session, Party.email))
+    return _group_by_party(emails, kept_ids, key=str.lower, excluded=current)
+
+
+def _load_former_numbers(session: Session, kept_ids: Mapping[int, int]) -> TextsByParty:
     earlier_periods = select(Membership.party_id, Membership.number).where(
         Membership.id.not_in(select_current_memberships(Membership.id).correlate(None))
     )
-    numbers = [*session.execute(earlier_periods), *load_past(Membership.party_id, Membership.number)]
-    current_numbers = session.scalars(select_current_memberships(Membership.number)) if numbers else ()
-    return FormerIdentities(
-        names=group(names, (), name_key),
-        emails=group(emails, (*load_current(Party.email, emails), *work_emails), str.lower),
-        numbers=group(numbers, current_numbers, lambda number: number.lstrip("0")),
-    )
+    numbers = [*session.execute(earlier_periods), *_load_past_values(session, Membership.party_id, Membership.number)]
+    if not numbers:
+        return {}
+
+    current = session.scalars(select_current_memberships(Membership.number))
+    return _group_by_party(numbers, kept_ids, key=lambda number: number.lstrip("0"), excluded=current)
+
+
+def _group_by_party(
+    pairs: _PartyTexts, kept_ids: Mapping[int, int], *, key: Callable[[str], str], excluded: Iterable[str]
+) -> TextsByParty:
+    """Group texts under the party that holds them after any merge. Texts with the same ``key`` count as one."""
+    excluded_keys = {"", *map(key, excluded)}
+    texts: defaultdict[int, dict[str, str]] = defaultdict(dict)
+    for party_id, text in pairs:
+        if key(text) not in excluded_keys:
+            texts[kept_ids.get(party_id, party_id)].setdefault(key(text), text)
+    return {party_id: tuple(by_key.values()) for party_id, by_key in texts.items()}
+
+
+def _load_current_values(session: Session, column: InstrumentedAttribute[str]) -> Iterable[str]:
+    return session.scalars(select(column).where(Party.id.not_in(select(PartyMerge.absorbed_id))))
+
+
+def _load_past_values(
+    session: Session, owner: InstrumentedAttribute[int], column: InstrumentedAttribute[str]
+) -> _PartyTexts:
+    """Load the values of a column that merged records had, then those that an action replaced."""
+    of_absorbed = select(owner, column).where(owner.in_(select(PartyMerge.absorbed_id)))
+    return [*session.execute(of_absorbed), *_iter_replaced_values(session, owner, column)]
 
 
 def _iter_replaced_values(

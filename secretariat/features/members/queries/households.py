@@ -57,7 +57,8 @@ def _load_relatives(session: Session, party_ids: Select[Any], on: date) -> list[
         Party,
         exists().where(Membership.party_id == Party.id),
         exists().where(Guardianship.minor_id == Party.id).correlate(Party),
-    )
+    ).where(Party.id.in_(party_ids.correlate(None)))
+
     return [
         RelativeRow(
             party_id=party.id,
@@ -70,7 +71,5 @@ def _load_relatives(session: Session, party_ids: Select[Any], on: date) -> list[
             is_member=bool(is_member),
             is_minor=not is_adult(party.born_on, on) if has_guardian else is_minor(party.born_on, on),
         )
-        for party, is_member, has_guardian in session.execute(
-            query.where(Party.id.in_(party_ids.correlate(None))).order_by(Party.sort_key, Party.id)
-        )
+        for party, is_member, has_guardian in session.execute(query.order_by(Party.sort_key, Party.id))
     ]

@@ -58,6 +58,10 @@ from secretariat.features.members.rules.members import ContactRoleKind, PartyKin
 
 _MIN_SIMILARITY = 88
 _MIN_SIMILARITY_OTHER_POSTCODE = 95
+_EXACT_MATCH_SCORE = 100
+_MIN_COMPARED_NAME_LENGTH = 3
+_MAX_SIMILAR_MEMBERS = 5
+_MAX_ROTATIONS = 5
 _MAX_SEQUENTIAL_DIGITS = 9
 _ROLE_ORDER = {role: rank for rank, role in enumerate(ContactRoleKind)}
 
@@ -86,7 +90,12 @@ def load_colleges(session: Session) -> tuple[CollegeRow, ...]:
         .group_by(College.id)
         .order_by(College.position, College.id)
     )
-    return tuple(copy_fields(CollegeRow, row, used_count=count) for row, count in session.execute(query))
+    return tuple(
+        CollegeRow(
+            id=row.id, version=row.version, name=row.name, position=row.position, weight=row.weight, used_count=count
+        )
+        for row, count in session.execute(query)
+    )
 
 
 def load_domains(session: Session) -> tuple[DomainRow, ...]:
@@ -137,8 +146,11 @@ def load_former_numbers(session: Session) -> dict[str, str]:
 def load_former_names(session: Session, party_id: int | None = None) -> dict[int, tuple[str, ...]]:
     """Load the former names of all parties, or of one, by party id and oldest first."""
     query = select(PartyName.party_id, PartyName.name).order_by(PartyName.id)
+    if party_id is not None:
+        query = query.where(PartyName.party_id == party_id)
+
     names: dict[int, tuple[str, ...]] = {}
-    for id_, name in session.execute(query if party_id is None else query.where(PartyName.party_id == party_id)):
+    for id_, name in session.execute(query):
         names[id_] = (*names.get(id_, ()), name)
     return names
 
@@ -174,23 +186,22 @@ def load_current_memberships(session: Session) -> tuple[CurrentMembershipRow, ..
 
 def count_active_members(session: Session, on: date) -> int:
     """Count the active, unarchived members who had joined by a date."""
-    return (
-        session.scalar(select_joined_members(on, func.count(Membership.id)).where(Membership.state == State.ACTIVE))
-        or 0
-    )
+    query = select_joined_members(on, func.count(Membership.id)).where(Membership.state == State.ACTIVE)
+    return session.scalar(query) or 0
 
 
 def load_member_detail(session: Session, party_id: int, on: date) -> MemberDetail:
-    """Load a member's full record, with contact roles as of a date. Raises ``UserError`` if it is gone."""
+    """Load a member's full record, with contact roles as of a date. Raises ``NotFoundError`` if it is gone."""
     parent = alias(Party, "parent")
     row = session.execute(
         select(Party, parent.name).join(parent, parent.id == Party.parent_id, isouter=True).where(Party.id == party_id)
     ).first()
     if row is None:
         raise NotFoundError(N_("This record no longer exists: it was deleted elsewhere."))
+
     party, parent_name = row
     values = {field.name: getattr(party, field.name) for field in fields(MemberDetail) if hasattr(party, field.name)}
-    tags = (
+    domain_names = (
         select(CompetenceDomain.name)
         .join(PartyDomain, PartyDomain.domain_id == CompetenceDomain.id)
         .where(PartyDomain.party_id == party_id)
@@ -198,6 +209,7 @@ def load_member_detail(session: Session, party_id: int, on: date) -> MemberDetai
     )
     is_person = party.kind is PartyKind.PERSON
     activities = load_taken_activities(session, party_id).get(party_id, {})
+
     return MemberDetail(
         **values,
         parent=parent_name or "",
@@ -206,7 +218,7 @@ def load_member_detail(session: Session, party_id: int, on: date) -> MemberDetai
         represents=load_contacts(session, on, person_ids=[party_id]),
         addresses=_load_child_rows(session, PartyAddress, AddressRow, party_id, PartyAddress.kind),
         headcounts=_load_child_rows(session, Headcount, MemberHeadcountRow, party_id, Headcount.counted_on.desc()),
-        domains=tuple(session.scalars(tags)),
+        domains=tuple(session.scalars(domain_names)),
         former_names=load_former_names(session, party_id).get(party_id, ()),
         consents=_load_child_rows(session, Consent, ConsentRow, party_id, Consent.given_on.desc()),
         household=load_housemates(session, party_id, on) if is_person else (),
@@ -225,8 +237,12 @@ def find_contact_by_card_number(session: Session, party_id: int, number: str) ->
     """
     if len(list_candidate_member_numbers(number)) == 1 or find_party_by_number(session, number) is not None:
         return None
-    ranked = iter_ranked_contacts(session, party_id)
-    return next((contact for rank, contact in ranked if rank == int(number[-2:]) and contact.until is None), None)
+
+    card_rank = int(number[-2:])
+    for rank, contact in iter_ranked_contacts(session, party_id):
+        if rank == card_rank and contact.until is None:
+            return contact
+    return None
 
 
 def find_party_by_number(session: Session, *numbers: str) -> int | None:
@@ -261,6 +277,7 @@ def compute_next_member_number(session: Session, counter_value: int, supplied: I
         (number != "") & (func.length(number) <= _MAX_SEQUENTIAL_DIGITS) & (func.ltrim(number, "0123456789") == "")
     )
     highest = session.scalar(select(func.max(cast(number, BigInteger))).where(is_sequential)) or 0
+
     supplied_numbers = (int(text) for text in supplied if text.isdecimal() and len(text) <= _MAX_SEQUENTIAL_DIGITS)
     return max(
         counter_value if counter_value < 10**_MAX_SEQUENTIAL_DIGITS else 1,
@@ -271,14 +288,16 @@ def compute_next_member_number(session: Session, counter_value: int, supplied: I
 
 def load_memberships(session: Session, party_id: int) -> tuple[MembershipRow, ...]:
     """Load a party's membership periods with their state history, latest first."""
-    states: dict[int, list[StateRow]] = defaultdict(list)
-    for row in session.scalars(
+    history = (
         select(MembershipState)
         .join(Membership, Membership.id == MembershipState.membership_id)
         .where(Membership.party_id == party_id)
         .order_by(MembershipState.since.desc(), MembershipState.id.desc())
-    ):
+    )
+    states: dict[int, list[StateRow]] = defaultdict(list)
+    for row in session.scalars(history):
         states[row.membership_id].append(copy_fields(StateRow, row))
+
     query = (
         select(Membership, Category.name, College.name)
         .join(Category, Category.id == Membership.category_id)
@@ -309,6 +328,7 @@ def load_contacts(
         ContactRole.until.is_(None) | (ContactRole.until >= on),
         ContactRole.since.is_(None) | (ContactRole.since <= on),
     )
+
     if organisation_ids is not None:
         query = query.where(Contact.organisation_id.in_(organisation_ids))
         role_query = role_query.join(Contact, Contact.id == ContactRole.contact_id).where(
@@ -319,9 +339,11 @@ def load_contacts(
         role_query = role_query.join(Contact, Contact.id == ContactRole.contact_id).where(
             Contact.person_id.in_(person_ids)
         )
+
     roles: dict[int, list[ContactRoleKind]] = defaultdict(list)
     for contact_id, role in session.execute(role_query):
         roles[contact_id].append(role)
+
     rows = [
         ContactRow(
             id=contact.id,
@@ -338,22 +360,20 @@ def load_contacts(
         )
         for contact, party in session.execute(query)
     ]
-    last = len(_ROLE_ORDER)
-    rows.sort(
-        key=lambda row: (
-            row.organisation_id,
-            _ROLE_ORDER[row.roles[0]] if row.roles else last,
-            row.position,
-            row.id,
-        )
-    )
-    return tuple(rows)
+    return tuple(sorted(rows, key=_get_contact_sort_key))
+
+
+def _get_contact_sort_key(row: ContactRow) -> tuple[int, ...]:
+    role_rank = _ROLE_ORDER[row.roles[0]] if row.roles else len(_ROLE_ORDER)
+    return row.organisation_id, role_rank, row.position, row.id
 
 
 def _merge_person_fields(contact: Contact, party: Party) -> dict[str, Any]:
     """Return a person's fields, preferring the e-mail and phone used in the organisation."""
     facts: dict[str, Any] = {name: getattr(party, name) for name in PERSON_FACTS}
-    return facts | {name: text for name in ("email", "phone") if (text := getattr(contact, name))}
+    facts["email"] = contact.email or party.email
+    facts["phone"] = contact.phone or party.phone
+    return facts
 
 
 def iter_ranked_contacts(session: Session, organisation_id: int | None = None) -> Iterator[tuple[int, Any]]:
@@ -366,6 +386,7 @@ def iter_ranked_contacts(session: Session, organisation_id: int | None = None) -
     query = select(*columns).join(Party, Party.id == Contact.person_id)
     if organisation_id is not None:
         query = query.where(Contact.organisation_id == organisation_id)
+
     ranks: dict[int, int] = defaultdict(int)
     for contact in session.execute(query.order_by(Contact.organisation_id, Contact.id)):
         ranks[contact.organisation_id] += 1
@@ -380,30 +401,22 @@ def find_similar_members(
     An equal SIRET or e-mail is a match. Otherwise the normalized names must be close, and closer still if the postcodes
     differ.
     """
-    from rapidfuzz import fuzz, process
-
     query = select_current_memberships(
         Party.id, Membership.number, Party.name, Party.sort_key, Party.postcode, Party.city, Party.siret, Party.email
     ).join(Party, Party.id == Membership.party_id)
     rows = [row for row in session.execute(query) if row.id != except_id]
-    scores: dict[int, int] = {}
+
+    scores: dict[int, int] = {}  # by index in ``rows``
     for index, row in enumerate(rows):
         if (siret and row.siret == siret) or (email and row.email.lower() == email.lower()):
-            scores[index] = 100
-    wanted = _strip_punctuation(sort_name(name))
-    if len(wanted) >= 3:
-        name_keys = [name_key_from_normalized(row.sort_key) for row in rows]
-        for typed, choices, scorer in (
-            (wanted, [_strip_punctuation(row.sort_key) for row in rows], fuzz.token_sort_ratio),
-            *((rotation, name_keys, fuzz.ratio) for rotation in _rotate_words(wanted)),
-        ):
-            for _choice, score, index in process.extract(
-                typed, choices, scorer=scorer, limit=20, score_cutoff=_MIN_SIMILARITY
-            ):
-                is_near = not postcode or not rows[index].postcode or rows[index].postcode == postcode
-                if is_near or score >= _MIN_SIMILARITY_OTHER_POSTCODE:
-                    scores[index] = max(scores.get(index, 0), int(score))
-    best = sorted(scores.items(), key=lambda item: (-item[1], rows[item[0]].name))[:5]
+            scores[index] = _EXACT_MATCH_SCORE
+
+    for index, score in _iter_close_names(name, [row.sort_key for row in rows]):
+        is_near = not postcode or not rows[index].postcode or rows[index].postcode == postcode
+        if is_near or score >= _MIN_SIMILARITY_OTHER_POSTCODE:
+            scores[index] = max(scores.get(index, 0), int(score))
+
+    best_indexes = sorted(scores, key=lambda index: (-scores[index], rows[index].name))[:_MAX_SIMILAR_MEMBERS]
     return tuple(
         SimilarRow(
             party_id=rows[index].id,
@@ -411,10 +424,29 @@ def find_similar_members(
             name=rows[index].name,
             postcode=rows[index].postcode,
             city=rows[index].city,
-            score=score,
+            score=scores[index],
         )
-        for index, score in best
+        for index in best_indexes
     )
+
+
+def _iter_close_names(name: str, sort_keys: Sequence[str]) -> Iterator[tuple[int, float]]:
+    """Yield (index, similarity out of 100) for the sort keys that resemble a name. An index may come several times."""
+    from rapidfuzz import fuzz, process
+
+    wanted = _strip_punctuation(sort_name(name))
+    if len(wanted) < _MIN_COMPARED_NAME_LENGTH:
+        return
+
+    # Compare the words in any order, then without their spaces, so that « Le Goff » finds « Legoff ».
+    searches = [(wanted, [_strip_punctuation(key) for key in sort_keys], fuzz.token_sort_ratio)]
+    name_keys = [name_key_from_normalized(key) for key in sort_keys]
+    searches += [(rotation, name_keys, fuzz.ratio) for rotation in _rotate_words(wanted)]
+
+    for typed, choices, scorer in searches:
+        matches = process.extract(typed, choices, scorer=scorer, limit=20, score_cutoff=_MIN_SIMILARITY)
+        for _choice, score, index in matches:
+            yield index, score
 
 
 def _strip_punctuation(name: str) -> str:
@@ -425,7 +457,7 @@ def _strip_punctuation(name: str) -> str:
 def _rotate_words(name: str) -> set[str]:
     """Return the word rotations of a name, without spaces: « yannlegoff », « legoffyann », « goffyannle »."""
     parts = name.split()
-    return {"".join(parts[index:] + parts[:index]) for index in range(min(len(parts), 5))}
+    return {"".join(parts[index:] + parts[:index]) for index in range(min(len(parts), _MAX_ROTATIONS))}
 
 
 def _load_child_rows(

@@ -51,6 +51,7 @@ def load_card_contacts(session: Session) -> dict[int, list[CardContact]]:
     """Load the current contacts of each organisation, by the organisation's party id."""
     is_held = (ContactRole.role == ContactRoleKind.REPRESENTATIVE, ContactRole.until.is_(None))
     representatives = set(session.scalars(select(ContactRole.contact_id).where(*is_held)))
+
     contacts: dict[int, list[CardContact]] = {}
     for rank, contact in iter_ranked_contacts(session):
         if contact.until is None:
@@ -62,24 +63,26 @@ def load_card_contacts(session: Session) -> dict[int, list[CardContact]]:
 def load_card_holders(session: Session) -> dict[str, int]:
     """Map each card number to its holder's party id: a contact, the representative or else the member."""
     contacts = load_card_contacts(session)
-    bearers = dict[str, int]()
     former_numbers = load_former_identities(session).numbers
     merged_numbers = load_former_numbers(session)
+
+    holder_ids: dict[str, int] = {}
     for party_id, number in session.execute(select_current_memberships(Membership.party_id, Membership.number)):
         people = contacts.get(party_id, ())
-        bearers |= {contact.format_card_number(number): contact.person_id for contact in people}
-        bearers[number] = next((contact.person_id for contact in people if contact.is_representative), party_id)
-        for old in former_numbers.get(party_id, ()):
-            bearers[old] = bearers[number]
-            if old not in merged_numbers:  # after a merge, the ranks of the contacts are no longer those printed
-                bearers |= {contact.format_card_number(old): contact.person_id for contact in people}
-    return bearers
+        holder_ids |= {contact.format_card_number(number): contact.person_id for contact in people}
+        holder_ids[number] = next((contact.person_id for contact in people if contact.is_representative), party_id)
+
+        for old_number in former_numbers.get(party_id, ()):
+            holder_ids[old_number] = holder_ids[number]
+            if old_number not in merged_numbers:  # after a merge, the ranks of the contacts are no longer those printed
+                holder_ids |= {contact.format_card_number(old_number): contact.person_id for contact in people}
+    return holder_ids
 
 
 def load_door_code_reader(session: Session, on: date, meetings: Collection[str] = ()) -> ScannedCodeVerifier:
     """Return a verifier of codes on a date that also accepts last year's card of an active member."""
     numbers = set(session.scalars(select(Membership.number).where(Membership.state == State.ACTIVE)))
-    numbers.update([old for old, current in load_former_numbers(session).items() if current in numbers])
+    numbers.update([old_number for old_number, current in load_former_numbers(session).items() if current in numbers])
     return replace(load_code_reader(session, on, meetings), active_numbers=frozenset(numbers))
 
 
@@ -138,25 +141,29 @@ def _load_card_rows(
         .outerjoin(College, College.id == Membership.college_id)
         .order_by(Party.sort_key, Membership.number, Membership.id)
     )
+
     people = load_card_contacts(session)
     members = load_members_on(session, day, party_ids, with_coming=True)
-    holder_ids = {one.membership_id for one in members.values() if one.state in (State.ACTIVE, State.SUSPENDED)}
+    card_states = (State.ACTIVE, State.SUSPENDED)
+    membership_ids = {member.membership_id for member in members.values() if member.state in card_states}
     details = load_card_details(session, members)
     photos = load_photos(session, party_ids)
     rates = load_rate_names(session)
 
     rows: list[CardRow] = []
     for membership, name, college in session.execute(query):
-        if membership.id not in holder_ids:
+        if membership.id not in membership_ids:
             continue
         contacts = people.get(membership.party_id, [])
         period: MembershipPeriod = compute_membership_period(
             association.year_kind, association.year_start_month, day, membership.joined_on
         )
+
         holders = [(contact.format_card_number(membership.number), contact.name) for contact in contacts]
         if not with_contacts or not holders:
             representative = next((contact.name for contact in contacts if contact.is_representative), "")
             holders = [(membership.number, representative)]
+
         rows += [
             CardRow(
                 party_id=membership.party_id,

@@ -25,6 +25,7 @@ def load_member_coverage(session: Session, now: datetime) -> MembershipHistoryCo
         .limit(1)
     )
     entered_on = min(first_entry_at or now, now).astimezone(ZoneInfo(load_time_zone(session))).date()
+
     undated_member = session.scalar(
         select(Membership.id)
         .join(MembershipState)
@@ -34,6 +35,7 @@ def load_member_coverage(session: Session, now: datetime) -> MembershipHistoryCo
     )
     if undated_member is not None:  # earlier years cannot be counted without every joining date
         return MembershipHistoryCoverage(entered_on)
+
     departures = select(Membership.left_on).where(Membership.left_on < entered_on, Membership.joined_on.is_not(None))
     return MembershipHistoryCoverage(entered_on, tuple(filter(None, session.scalars(departures.distinct()))))
 

@@ -37,6 +37,7 @@ class PhotoOwnerFinder:
     def __init__(self, session: Session) -> None:
         self._by_name = NamesakeGroups[int]()
         self._by_number: defaultdict[str, set[int]] = defaultdict(set)
+
         query = (
             select_current_memberships(Membership.party_id, Membership.number, Party.name)
             .join(Party, Party.id == Membership.party_id)
