@@ -85,7 +85,7 @@ class Correspondence(ABC):
         template: Template type; ``kinds`` lists the alternatives.
         body: Current text in the composer, like ``subject``.
         title: Heading of the composer, above ``subtitle``.
-        called: Name in the list of mailings.
+        outbox_title: Name in the list of mailings.
         about_table: Table of the record ``about_id`` that the mail is about.
         detail_title: Heading of the addressees' details.
         versions_title: Heading of the names of the text variants.
@@ -106,7 +106,7 @@ class Correspondence(ABC):
     title: str
     subject: str = ""
     kinds: tuple[TemplateType, ...] = ()
-    called: str = ""
+    outbox_title: str = ""
     subtitle: str = ""
     about_table: str = ""
     about_id: int | None = None
@@ -135,8 +135,9 @@ class Correspondence(ABC):
 
     @property
     def mailing_title(self) -> str:
-        """Return ``called``, else the subject if it has no merge fields, else the title."""
-        return self.called or ("" if "{" in self.subject else self.subject) or for_document(self.title)
+        """Return ``outbox_title``, else the subject if it has no merge fields, else the title."""
+        plain_subject = "" if "{" in self.subject else self.subject
+        return self.outbox_title or plain_subject or for_document(self.title)
 
     def with_screen_labels(self) -> Self:
         """Return a copy in which the texts that only the composer shows are in the screens' language."""

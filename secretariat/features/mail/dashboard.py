@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from datetime import datetime, timedelta
+from typing import NamedTuple
 
 from secretariat.application import Application
 from secretariat.core.i18n import _, ngettext
@@ -20,72 +21,86 @@ from secretariat.hookspecs.dashboard import (
 _SENDING_GRACE_PERIOD = timedelta(minutes=15)  # newer mailings may still be sending automatically
 
 
+class _MessageSummary(NamedTuple):
+    """Sum up the messages that are in some states; ``title`` names the first mailing that has any."""
+
+    message_count: int
+    mailing_count: int
+    title: str
+
+
+def _summarize(
+    all_mailings: Sequence[MailingRow], states: Collection[MessageState], created_before: datetime
+) -> _MessageSummary:
+    """Count the messages in ``states``. A mailing newer than ``created_before`` counts only if paused or held."""
+    mailings = [row for row in all_mailings if row.is_paused or row.hold or row.created_at <= created_before]
+    mailings = [mailing for mailing in mailings if mailing.count(states)]
+
+    title = mailings[0].title if mailings else ""
+    if len(mailings) > 1:
+        title += "…"
+    message_count = sum(mailing.count(states) for mailing in mailings)
+    return _MessageSummary(message_count=message_count, mailing_count=len(mailings), title=title)
+
+
 def iter_mailing_todos(all_mailings: Sequence[MailingRow], now: datetime) -> Iterator[TodoItem]:
     """Yield to-do items for waiting, failed, printed and drafted messages.
 
     Failures are counted in mailings, to agree with the page that the item opens.
     """
-
-    def summarize(*states: MessageState, created_before: datetime = now) -> tuple[int, str, int]:
-        matching = [row for row in all_mailings if row.is_paused or row.hold or row.created_at <= created_before]
-        matching = [mailing for mailing in matching if mailing.count(states)]
-        title = matching[0].title if matching else ""
-        if len(matching) > 1:
-            title += "…"
-        return sum(mailing.count(states) for mailing in matching), title, len(matching)
-
-    count, titles, _mailings = summarize(*QUEUED_STATES)
-    if count:
-        is_late = summarize(MessageState.WAITING, created_before=now - _SENDING_GRACE_PERIOD)[0] > 0
-        title = ngettext("{count} e-mail has not been sent yet", "{count} e-mails have not been sent yet", count)
+    queued = _summarize(all_mailings, QUEUED_STATES, now)
+    if count := queued.message_count:
+        overdue = _summarize(all_mailings, (MessageState.WAITING,), now - _SENDING_GRACE_PERIOD)
+        is_late = overdue.message_count > 0
         yield TodoItem(
             key="mail-waiting",
             urgency=Urgency.URGENT if is_late else Urgency.TODAY,
             icon="mail",
             tone="bad" if is_late else "warn",
-            title=title,
-            detail=titles,
+            title=ngettext("{count} e-mail has not been sent yet", "{count} e-mails have not been sent yet", count),
+            detail=queued.title,
             is_late=is_late,
             verb=_("See"),
             route=MailRoute(),
         )
-    count, titles, mailings = summarize(*NEEDS_REVIEW_STATES)
-    if count:
-        title = ngettext("{count} mailing has messages to check", "{count} mailings have messages to check", mailings)
-        detail = ngettext("{count} recipient: {title}", "{count} recipients: {title}", count, title=titles)
+
+    failed = _summarize(all_mailings, NEEDS_REVIEW_STATES, now)
+    if count := failed.message_count:
         yield TodoItem(
             key="mail-redo",
             urgency=Urgency.TODAY,
             icon="mail",
             tone="bad",
-            title=title,
-            detail=detail,
+            title=ngettext(
+                "{count} mailing has messages to check", "{count} mailings have messages to check", failed.mailing_count
+            ),
+            detail=ngettext("{count} recipient: {title}", "{count} recipients: {title}", count, title=failed.title),
             verb=_("See"),
             route=FailedDeliveriesRoute(),
         )
-    count, titles, _mailings = summarize(MessageState.PRINTED)
-    if count:
-        title = ngettext("{count} letter to post", "{count} letters to post", count)
+
+    printed = _summarize(all_mailings, (MessageState.PRINTED,), now)
+    if count := printed.message_count:
         yield TodoItem(
             key="mail-post",
             urgency=Urgency.TODAY,
             icon="printer",
             tone="warn",
-            title=title,
-            detail=titles,
+            title=ngettext("{count} letter to post", "{count} letters to post", count),
+            detail=printed.title,
             verb=_("See"),
             route=LettersToPostRoute(),
         )
-    count, titles, _mailings = summarize(MessageState.DRAFTED)
-    if count:
-        title = ngettext("{count} draft to send", "{count} drafts to send", count)
+
+    drafted = _summarize(all_mailings, (MessageState.DRAFTED,), now)
+    if count := drafted.message_count:
         yield TodoItem(
             key="mail-send",
             urgency=Urgency.TODAY,
             icon="send",
             tone="warn",
-            title=title,
-            detail=titles,
+            title=ngettext("{count} draft to send", "{count} drafts to send", count),
+            detail=drafted.title,
             verb=_("See"),
             route=MailRoute(),
         )

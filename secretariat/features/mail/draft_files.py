@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from pathlib import Path
 
 from secretariat.core.error_trace import suppress_and_log
@@ -35,20 +34,22 @@ class DraftFiles:
         files = list[Path]()
         self._files_by_mailing[mailing_id] = files
         drafts = [row for row in self._outbox.messages(mailing_id) if row.state is MessageState.DRAFTED]
+
         try:
             if drafts and any(folder.glob("*.eml")):
                 folder = find_unused_path(folder / safe_file_name(drafts[0].title))
             ensure_folder(folder)
             for first, *others in self._group_identical_drafts(drafts):
                 file = find_unused_path(folder / f"{safe_file_name(first.addressed_to or first.name)}.eml")
-                content = replace(first, files=replace(first, also_for=tuple(others)).all_files)
+                content = first.with_files_of(others)
                 write_mail(file, build_outbox_mail(ClaimedEmail(number="", kind="", content=content)))
                 files.append(file)
                 progress.update(len(files), len(drafts))
         except (SecretariatError, OperationCancelledError):
             self.withdraw_mailing(mailing_id)
             raise
-        # the user may have deleted a file whose name is now reused
+
+        # A name is reused if the user deleted the file: withdrawing the earlier mailing must not delete the new one.
         for earlier in self._files_by_mailing.keys() - {mailing_id}:
             self._files_by_mailing[earlier] = list(set(self._files_by_mailing[earlier]) - set(files))
         return files
@@ -58,6 +59,7 @@ class DraftFiles:
         by_address = defaultdict(list)
         for row in drafts:
             by_address[row.address.casefold()].append(row.id)
+
         for ids in by_address.values():
             by_text = defaultdict(list)
             for message in map(self._outbox.message_content, ids):
@@ -77,6 +79,6 @@ class DraftFiles:
 
     def _delete(self, mailing_id: int) -> None:
         for file in self._files_by_mailing.pop(mailing_id, ()):
-            # The mail program has it open.
+            # This fails if the mail program has the file open.
             with suppress_and_log("an e-mail draft was not deleted", OSError):
                 file.unlink()

@@ -7,7 +7,6 @@ from collections import defaultdict
 from collections.abc import Hashable, Iterable, Sequence
 from dataclasses import replace
 from html import escape
-from itertools import takewhile
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list
@@ -55,18 +54,17 @@ def address_together(group: Sequence[Addressee]) -> list[Addressee]:
 def address_second_parents(emailed: Sequence[Addressee]) -> list[list[Addressee]]:
     """Readdress children to their second parents, grouped by address, unless that address gets the mail already."""
     served = {"", *(addressee.email.casefold() for addressee in emailed)}
-    return group_addressees(
-        replace(
-            child,
-            channel=Channel.EMAIL,
-            email=family.second_parent_email,
-            # Parents may be separated: the copy is not headed with the other's name or home.
-            address_lines=(),
-            family=FamilyMail(home_key=family.home_key, members=family.members, adults=()),
-        )
-        for child in emailed
-        if (family := child.family) and family.second_parent_email.casefold() not in served
-    )
+    copies = []
+    for child in emailed:
+        family = child.family
+        if not family or family.second_parent_email.casefold() in served:
+            continue
+
+        # Parents may be separated: the copy is not headed with the other's name or home.
+        children_only = FamilyMail(home_key=family.home_key, members=family.members, adults=())
+        email = family.second_parent_email
+        copies.append(replace(child, channel=Channel.EMAIL, email=email, address_lines=(), family=children_only))
+    return group_addressees(copies)
 
 
 def may_hold_ballot_link(subject: str, text: str, *, is_for_one_address: bool = False) -> bool:
@@ -140,9 +138,11 @@ def add_children_note(letter: Letter, family: FamilyMail | None) -> Letter:
     """Name the children whom a letter concerns, below its greeting if it has one."""
     if not (note := format_children_note(family)):
         return letter
+
     parts = _split_paragraphs(letter.parts)
-    has_greeting = any(isinstance(part, LetterParagraphs) and part.paragraphs[0].endswith(",") for part in parts[:1])
-    parts.insert(int(has_greeting), LetterParagraphs(paragraphs=(note,)))
+    first = parts[0] if parts else None
+    has_greeting = isinstance(first, LetterParagraphs) and first.paragraphs[0].endswith(",")
+    parts.insert(1 if has_greeting else 0, LetterParagraphs(paragraphs=(note,)))
     return replace(letter, parts=_join_paragraphs(parts))
 
 
@@ -154,31 +154,49 @@ def combine_letters(letters: Sequence[tuple[str, Letter]], *, is_about_money: bo
     first = letters[0][1]
     if len(letters) == 1:
         return first
+
     texts = [_split_paragraphs(letter.parts) for _name, letter in letters]
-    opening = _find_common_start(texts)[: 1 if is_about_money else None]
+    opening = _find_common_start(texts)
+    if is_about_money:
+        opening = opening[:1]
     texts = [parts[len(opening) :] for parts in texts]
     closing = _find_common_start([parts[::-1] for parts in texts])[::-1]
+
     names_by_passage: defaultdict[tuple[LetterPart, ...], list[str]] = defaultdict(list)
     for (name, _letter), parts in zip(letters, texts, strict=True):
         if passage := tuple(parts[: len(parts) - len(closing)]):
             names_by_passage[passage].append(escape(name, quote=False))
+
     middle: list[LetterPart] = []
     for passage, names in names_by_passage.items():
-        title = _("For {names}:", names=format_list(names))
-        start, *rest = passage
-        heading = f"<b>{title}</b>"
-        # In one paragraph, so that the common text below does not seem to concern these members alone.
-        if isinstance(start, LetterParagraphs) and not rest:
-            (text,) = start.paragraphs
-            middle.append(start if names[0] in text else replace(start, paragraphs=(f"{heading} {text}",)))
-        else:
-            middle += (LetterParagraphs(paragraphs=(heading,)), *passage)
+        middle += _add_names_heading(passage, names)
+
     subject = " / ".join(dict.fromkeys(letter.subject for _name, letter in letters))
     return replace(first, subject=subject, parts=_join_paragraphs([*opening, *middle, *closing]))
 
 
+def _add_names_heading(passage: Sequence[LetterPart], names: Sequence[str]) -> list[LetterPart]:
+    """Return a passage headed with the members whom it concerns, unless it is one paragraph that names the first."""
+    title = _("For {names}:", names=format_list(names))
+    heading = f"<b>{title}</b>"
+    start, *rest = passage
+    if rest or not isinstance(start, LetterParagraphs):
+        return [LetterParagraphs(paragraphs=(heading,)), *passage]
+
+    (text,) = start.paragraphs
+    if names[0] in text:
+        return [start]
+    # In one paragraph, so that the common text below does not seem to concern these members alone.
+    return [replace(start, paragraphs=(f"{heading} {text}",))]
+
+
 def _find_common_start(texts: Sequence[Sequence[LetterPart]]) -> list[LetterPart]:
-    return [parts[0] for parts in takewhile(lambda parts: len(set(parts)) == 1, zip(*texts, strict=False))]
+    common = []
+    for parts in zip(*texts, strict=False):
+        if len(set(parts)) != 1:
+            break
+        common.append(parts[0])
+    return common
 
 
 def _split_paragraphs(parts: Iterable[LetterPart]) -> list[LetterPart]:

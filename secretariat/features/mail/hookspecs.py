@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cache
+from itertools import chain
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import ngettext
@@ -51,8 +52,8 @@ def find_mailing_kinds(name: str, about_table: str = "") -> tuple[MailingKind, .
     A name belongs to one feature. The one whose topic is ``about_table`` is tried first, to avoid importing the others.
     """
     for feature in sorted(get_features(), key=lambda feature: not _has_topic(feature, about_table)):
-        kinds = tuple(kind for declared in MAILING_KINDS.enabled([feature]) for kind in declared if kind.name == name)
-        if kinds:
+        declared = chain.from_iterable(MAILING_KINDS.enabled([feature]))
+        if kinds := tuple(kind for kind in declared if kind.name == name):
             return kinds
     return ()
 

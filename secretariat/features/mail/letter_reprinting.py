@@ -5,7 +5,6 @@ from __future__ import annotations
 import io
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
-from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -65,14 +64,15 @@ def _group_by_envelope(rows: Iterable[MessageRow]) -> list[list[MessageRow]]:
     envelopes: defaultdict[int | str, list[MessageRow]] = defaultdict(list)
     for row in rows:
         if row.state is MessageState.PRINTED:
-            envelopes[row.address if row.addressed_to and row.channel is Channel.PAPER else row.id].append(row)
+            is_family_letter = row.addressed_to and row.channel is Channel.PAPER
+            envelopes[row.address if is_family_letter else row.id].append(row)
     return list(envelopes.values())
 
 
 def _load_envelope_files(app: Application, rows: Sequence[MessageRow]) -> tuple[MailAttachment, ...]:
     """Load the stored files of one envelope; a letter that serves several members comes once."""
     first, *others = (app.outbox.message_content(row.id) for row in rows)
-    return replace(first, also_for=tuple(others)).all_files
+    return first.with_files_of(others).files
 
 
 def _build_email_cover_paragraphs(message: OutgoingMessage) -> tuple[str, ...]:
@@ -82,30 +82,39 @@ def _build_email_cover_paragraphs(message: OutgoingMessage) -> tuple[str, ...]:
     """
     if not message.text:
         return ()
+
     explanation = _("This message could not reach you by e-mail. Please tell us an address that works.")
-    lines = message.text.partition("\n-- \n")[0].replace(" \n", " ").splitlines()
-    return (explanation,) if message.digest else (explanation, *filter(str.strip, lines))
+    if message.digest:
+        return (explanation,)
+
+    without_signature = message.text.partition("\n-- \n")[0]
+    lines = without_signature.replace(" \n", " ").splitlines()  # a trailing space marks a wrapped line
+    return (explanation, *(line for line in lines if line.strip()))
 
 
 @document_language()
 def print_letters(app: Application, mailing_id: int, target: Path, progress: Progress | None = None) -> int:
     """Reprint the unposted letters of a mailing from their stored copies and return their number.
 
-    Resent letters come first, each behind a cover page with the current address.
+    Resent letters come first, each behind a cover page with the current address. Raises ``UserError`` if no copy was
+    kept.
     """
     progress = progress or Progress()
     letters = [row for row in app.outbox.messages(mailing_id) if row.state is MessageState.PRINTED]
     envelopes = _group_by_envelope(row for row in letters if not row.replaces_id)
+
     resent_count = 0
     pages: list[bytes] = []
     if any(row.replaces_id for row in letters):
         resent_pdf = io.BytesIO()
         resent_count = print_resent_letters(app, mailing_id, resent_pdf)
         pages.append(resent_pdf.getvalue())
+
     for count, rows in enumerate(envelopes, start=1):
         files = _load_envelope_files(app, rows)
         pages += [sanitize_enclosure(file.name, file.content) for file in files if is_pdf(file.content)]
         progress.update(count, len(envelopes))
+
     if not pages:
         raise UserError(N_("No copy of these letters was kept: write them again."))
     concatenate_pdfs(target, pages)

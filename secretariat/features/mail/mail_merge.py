@@ -28,7 +28,7 @@ from secretariat.features.mail.family_letters import (
     hide_typed_links,
     may_hold_ballot_link,
 )
-from secretariat.features.mail.rows import Addressee, ClaimedEmail, MailAttachment, OutgoingMessage
+from secretariat.features.mail.rows import NO_PARTY_ID, Addressee, ClaimedEmail, MailAttachment, OutgoingMessage
 from secretariat.features.mail.rules.message_states import SEND_DELAY_S
 from secretariat.features.mail.sender import build_outbox_mail
 from secretariat.features.members.rules.members import Channel
@@ -55,20 +55,27 @@ class MailMerge:
 
     def iter_messages(self, progress: Progress) -> Iterator[OutgoingMessage]:
         """Yield the e-mails, then the printed letters, in recipient order."""
-        done = 0
         total = sum(map(len, self.channels_by_party.values()))
-        by_address: defaultdict[tuple[str, bool], list[Addressee]] = defaultdict(list)
         emailed = self._select_recipients({Channel.EMAIL})
+        yield from self._iter_emails(emailed, progress, total)
+        yield from self._iter_printed_letters(progress, len(emailed), total)
+
+    def _iter_emails(self, emailed: Sequence[Addressee], progress: Progress, total: int) -> Iterator[OutgoingMessage]:
+        """Yield the recipients' e-mails, then the copies for second parents."""
+        by_address: defaultdict[tuple[str, bool], list[Addressee]] = defaultdict(list)
         for addressee in emailed:
             by_address[addressee.email.casefold(), addressee.family is None].append(addressee)
         groups = list(by_address.values())
+
+        done = 0
         for start in range(0, len(groups), _BATCH_SIZE):
             batch = groups[start : start + _BATCH_SIZE]
             self.text.prerender_attachments(
                 [recipient for recipients in batch for recipient in self.text.join_addressees(recipients)],
                 self.enclosures,
             )
-            # composing a batch and then storing it is faster than alternating
+
+            # Composing a batch and then storing it is faster than alternating.
             emails: list[OutgoingMessage] = []
             for recipients in batch:
                 emails += self._build_shared_address_emails(recipients)
@@ -76,8 +83,12 @@ class MailMerge:
                 progress.update(done, total)
             yield from emails
             emails.clear()
+
         for children in self.text.list_parent_copies(emailed):
             yield self._build_parent_copy(children, is_for_one_address=len(groups) == 1)
+
+    def _iter_printed_letters(self, progress: Progress, done: int, total: int) -> Iterator[OutgoingMessage]:
+        """Yield each recipient's printed letter; progress goes on from ``done``."""
         envelopes = group_addressees(self._select_recipients(_PRINTED_CHANNELS))
         for start in range(0, len(envelopes), _BATCH_SIZE):
             batch = envelopes[start : start + _BATCH_SIZE]
@@ -85,10 +96,12 @@ class MailMerge:
             self.text.prerender_attachments(
                 [letter for letters in contents for letter in letters], {self.text.letter_key}
             )
+
             for group, letters in zip(batch, contents, strict=True):
+                messages = [self._build_printed_letter(letter) for letter in letters]
                 # If one letter serves the whole group, each member's record gets a copy of it.
-                copies = cycle([self._build_printed_letter(letter) for letter in letters])
-                yield from map(_assign_to, copies, address_together(group))
+                for message, member in zip(cycle(messages), address_together(group)):
+                    yield _assign_to(message, member)
                 done += len(group)
                 progress.update(done, total)
 
@@ -98,12 +111,12 @@ class MailMerge:
 
     def _select_recipients(self, channels: Collection[Channel]) -> list[Addressee]:
         """Return the recipients reached through one of ``channels``, each with that channel set."""
-        return [
-            replace(recipient, channel=channel)
-            for recipient in self.text.addressees
-            for channel in self.channels_by_party.get(recipient.party_id, ())
-            if channel in channels
-        ]
+        recipients = []
+        for recipient in self.text.addressees:
+            for channel in self.channels_by_party.get(recipient.party_id, ()):
+                if channel in channels:
+                    recipients.append(replace(recipient, channel=channel))
+        return recipients
 
     def _build_shared_address_emails(self, recipients: Sequence[Addressee]) -> Iterator[OutgoingMessage]:
         """Yield the e-mails for recipients who share an address.
@@ -122,6 +135,7 @@ class MailMerge:
         text = render_letter_text(letter)
         page = render_letter_html(letter)
         attachments = self.text.build_group_attachments(group, self.enclosures)
+
         for recipient, together, files in zip(group, address_together(group), attachments, strict=True):
             email = OutgoingMessage(
                 party_id=recipient.record_id,
@@ -140,7 +154,9 @@ class MailMerge:
 
     def _build_parent_copy(self, children: Sequence[Addressee], *, is_for_one_address: bool) -> OutgoingMessage:
         """Build a second parent's e-mail, without personal documents such as the proxy form and its code."""
-        personal_keys = {self.text.letter_key, *(one.key for one in self.text.enclosures if one.is_personal)}
+        personal_keys = {enclosure.key for enclosure in self.text.enclosures if enclosure.is_personal}
+        personal_keys.add(self.text.letter_key)
+
         letter = self.text.build_email_letter(children)
         may_vote = may_hold_ballot_link(
             letter.subject, render_letter_text(letter), is_for_one_address=is_for_one_address
@@ -151,7 +167,7 @@ class MailMerge:
         note = _("This is a copy for your information. Personal documents go to the legal guardian only.")
         letter = replace(letter, parts=(LetterParagraphs(paragraphs=(note,), is_boxed=True), *letter.parts))
         return OutgoingMessage(
-            party_id=0,
+            party_id=NO_PARTY_ID,
             name=_("{names} (copy)", names=format_list([child.name for child in children])),
             channel=Channel.EMAIL,
             address=children[0].email,
@@ -166,15 +182,15 @@ class MailMerge:
     def _build_printed_letter(self, recipient: Addressee) -> OutgoingMessage:
         (document,) = self.text.build_enclosures(recipient, {self.text.letter_key})
         is_handed = recipient.channel is Channel.HAND
-        if any(
-            is_pdf(file.content)
-            for file in self.text.build_attachments(recipient, self.text.filter_printed_keys(self.enclosures))
-        ):
+
+        # The stored copy includes the printed enclosures.
+        enclosed = self.text.build_attachments(recipient, self.text.filter_printed_keys(self.enclosures))
+        if any(is_pdf(file.content) for file in enclosed):
             pages = io.BytesIO()
-            self.text.write_pages(
-                pages, (replace(recipient, channel=Channel.PAPER) if is_handed else recipient,), self.enclosures
-            )
+            printed_for = replace(recipient, channel=Channel.PAPER) if is_handed else recipient
+            self.text.write_pages(pages, (printed_for,), self.enclosures)
             document = replace(document, content=pages.getvalue())
+
         files = (replace(document, name=f"{self.text.mailing_title}.pdf"),)
         return OutgoingMessage(
             party_id=recipient.record_id,
@@ -237,6 +253,7 @@ def queue_mailing(
         is_erratum=text.is_erratum,
         stamp=text.stamp,
     )
+
     if letters_to is None:
         return app.outbox.enqueue(command)
     with write_atomically(letters_to, kind=PdfWriteError) as pages:  # keep the PDF only if queuing succeeds
@@ -248,18 +265,24 @@ def queue_mailing(
 def send_test_email(
     app: Application, text: Correspondence, *group: Addressee, enclosures: Collection[str], sender: str
 ) -> str:
-    """Send the e-mail of a recipient or a family to the sender's own address, bypassing the outbox; return it."""
+    """Send the e-mail of a recipient or a family to the sender's own address, bypassing the outbox.
+
+    Returns that address. Raises ``UserError`` if ``sender`` is not an account, and ``MailAccountError`` if sending
+    fails.
+    """
     account = next((candidate for candidate in app.accounts() if candidate.address == sender), None)
     if account is None:
         raise UserError(N_("Choose an address to send from first."))
+
     email, *others = MailMerge(text=text, channels_by_party={}, enclosures=enclosures).build_emails(
         [replace(recipient, channel=Channel.EMAIL) for recipient in group]
     )
-    email = replace(email, files=replace(email, also_for=tuple(others)).all_files)
+    email = email.with_files_of(others)
     trial = replace(email, address=account.address, subject=_("Test: {subject}", subject=email.subject))
-    due = ClaimedEmail(number=generate_message_id(account.address), kind=text.mailing_kind, content=trial)
+    claimed = ClaimedEmail(number=generate_message_id(account.address), kind=text.mailing_kind, content=trial)
+
     with account.create_connection() as connection:
-        send_test(account, connection, build_eml_bytes(build_outbox_mail(due, account, app.clock.now())))
+        send_test(account, connection, build_eml_bytes(build_outbox_mail(claimed, account, app.clock.now())))
     return account.address
 
 
@@ -270,6 +293,7 @@ def read_mail_attachment(path: Path) -> MailAttachment:
     except OSError as error:
         raise UserError(N_("“{name}” cannot be read: {reason}"), name=path.name, reason=error.strerror) from error
     check_attachment_size(content, path.name)
+
     file = MailAttachment(name=path.name, content=content, media_type=guess_media_type(path.name))
     if file.is_pdf and not sanitize_pdf(content):
         raise UserError(N_("“{name}” is damaged or is not a PDF. Choose another file."), name=path.name)

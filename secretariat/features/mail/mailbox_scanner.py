@@ -65,7 +65,7 @@ class BounceAndUnsubscribeScanner:
     def _scan_account(self, account: MailAccount, result: MailboxScanResult) -> None:
         with account.create_mailbox() as box, self._disconnect_on_timeout(box):
             box.open()
-            # locked after connecting, so that closing never waits for a silent server
+            # The lock is taken after connecting, so that ``stop`` never waits for a silent server.
             with self._lock:
                 if not box.is_aborted:
                     self._process_new_messages(box, f"{account.address} {box.validity}", result)
@@ -87,16 +87,19 @@ class BounceAndUnsubscribeScanner:
     def _process_new_messages(self, box: ImapMailbox, mailbox_key: str, result: MailboxScanResult) -> None:
         """Fetch only likely bounces and unsubscribe requests, and save the position for the next scan."""
         outbox = self._outbox
-        numbers = box.search_uids(outbox.load_mailbox_position(mailbox_key), self._clock.now() - _INITIAL_LOOKBACK)
-        for start in range(0, len(numbers), _BATCH_SIZE):
-            block = numbers[start : start + _BATCH_SIZE]
-            heads = dict(box.fetch_headers(block))
-            for (number, head), answer in zip(heads.items(), parse_reply_headers([*heads.values()]), strict=True):
-                if may_be_bounce(head):
-                    if (row := outbox.import_bounce_report(box.fetch_message(number))) is not None:
+        uids = box.search_uids(outbox.load_mailbox_position(mailbox_key), self._clock.now() - _INITIAL_LOOKBACK)
+        for start in range(0, len(uids), _BATCH_SIZE):
+            batch = uids[start : start + _BATCH_SIZE]
+            headers_by_uid = dict(box.fetch_headers(batch))
+            replies = parse_reply_headers(list(headers_by_uid.values()))
+
+            for (uid, headers), reply in zip(headers_by_uid.items(), replies, strict=True):
+                if may_be_bounce(headers):
+                    if (row := outbox.import_bounce_report(box.fetch_message(uid))) is not None:
                         result.messages.append(row)
-                elif any(handler.matches_subject(answer.subject) for handler in UNSUBSCRIBE_HANDLERS.all()):
+                elif any(handler.matches_subject(reply.subject) for handler in UNSUBSCRIBE_HANDLERS.all()):
                     with suppress(UserError):  # the sender is not a subscriber
-                        if notice := outbox.import_unsubscribe_reply(box.fetch_message(number), is_automatic=True):
+                        if notice := outbox.import_unsubscribe_reply(box.fetch_message(uid), is_automatic=True):
                             result.opt_outs.append(notice)
-            outbox.save_mailbox_position(mailbox_key, block[-1])
+
+            outbox.save_mailbox_position(mailbox_key, batch[-1])

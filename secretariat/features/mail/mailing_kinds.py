@@ -22,7 +22,7 @@ from secretariat.features.members.queries.required_papers import load_missing_pa
 
 def _has_all_papers(message: PendingMessage) -> bool:
     today = message.at.astimezone(ZoneInfo(load_time_zone(message.session))).date()
-    return 0 not in message.party_ids and not load_missing_papers(message.session, today, message.party_ids)
+    return not message.has_guest and not load_missing_papers(message.session, today, message.party_ids)
 
 
 MEMBER_LETTERS = (

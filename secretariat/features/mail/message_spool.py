@@ -25,7 +25,7 @@ class MessageSpool:
         self._file = TemporaryFile(buffering=0)  # noqa: SIM115  # it lives as long as the spool
         weakref.finalize(self, self._file.close)
         self._key = EncryptionKey.generate() if has_keys() else None
-        self._extents: list[tuple[int, int]] = []
+        self._extents: list[tuple[int, int]] = []  # (offset, size) of each message
 
     def append(self, message: Any) -> None:
         """Write a message after the others."""

@@ -23,7 +23,14 @@ from secretariat.db.model_base import Record
 from secretariat.db.statement_cache import alias, cache_statement
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.mail.models import Mailing, Message, MessageFile
-from secretariat.features.mail.rows import MailAttachment, MailingRow, MessageRow, OutgoingMessage, to_recipient_id
+from secretariat.features.mail.rows import (
+    NO_PARTY_ID,
+    MailAttachment,
+    MailingRow,
+    MessageRow,
+    OutgoingMessage,
+    to_recipient_id,
+)
 from secretariat.features.mail.rules.message_states import (
     BILLING_MAILING_KINDS,
     NEEDS_REVIEW_STATES,
@@ -46,6 +53,7 @@ TEXT_MEDIA_TYPE = "text/plain"
 HTML_MEDIA_TYPE = "text/html"
 _MAX_RESULTS = 50
 _SHARED_CHANNELS = (Channel.EMAIL, Channel.PAPER)
+_NOT_RECEIVED_STATES = UNDELIVERED_STATES | {MessageState.WITHDRAWN}
 _BAD_ADDRESS_REASONS = NONEXISTENT_ADDRESS_REASONS | {BounceReason.MALFORMED}
 _FILE = MessageFile.__table__.c
 _PARTS = (
@@ -53,6 +61,9 @@ _PARTS = (
     .where(_FILE.message_id.between(bindparam("first"), bindparam("last")))
     .order_by(_FILE.message_id, _FILE.position)
 )
+
+_StateCounts = dict[int, dict[MessageState, int]]
+"""Numbers of messages, by mailing id and then by state."""
 
 
 @cache_statement
@@ -69,36 +80,71 @@ def load_mailings(session: Session, search: str = "", mailing_id: int | None = N
     ``search`` keeps those with all its words in the title, a subject or a recipient.
     """
     counted = _is_current() if mailing_id is None else _is_current() & (Message.mailing_id == mailing_id)
-    counts: dict[int, dict[bool, dict[MessageState, int]]] = defaultdict(lambda: {True: {}, False: {}})
-    by_state = select(Message.mailing_id, Message.channel, Message.state, func.count()).where(counted)
-    for row_mailing_id, channel, state, count in session.execute(by_state.group_by(*by_state.selected_columns[:3])):
-        state_counts = counts[row_mailing_id][channel is Channel.EMAIL]
-        state_counts[state] = state_counts.get(state, 0) + count
-    shared = by_state.where(Message.addressed_to != "", Message.address != "", Message.channel.in_(_SHARED_CHANNELS))
-    shared = shared.group_by(*by_state.selected_columns[:3], func.lower(Message.address))
-    for row_mailing_id, channel, state, count in session.execute(shared):
-        counts[row_mailing_id][channel is Channel.EMAIL][state] -= count - 1
-    guest_key = -Message.id  # counts each guest once, and cannot equal a party id
-    reader = case((~Message.is_parent_copy, func.coalesce(Message.party_id, guest_key)))
-    name = func.coalesce(func.min(case((~Message.is_parent_copy, Message.name))), func.min(Message.name))
-    readers = select(Message.mailing_id, name, func.count(distinct(reader))).where(counted)
-    recipients = {row[0]: row[1:] for row in session.execute(readers.group_by(Message.mailing_id))}
+    emails, letters = _count_messages(session, counted)
+    recipients = _summarize_recipients(session, counted)
+
     words = normalize(search)[:MAX_SEARCH_LENGTH].split()
-    matching_ids = _search_by_recipient(session, words) | _search_by_subject(session, words) if words else frozenset()
+    matching_ids: frozenset[int] = frozenset()
+    if words:
+        matching_ids = _search_by_recipient(session, words) | _search_by_subject(session, words)
+
     query = select(Mailing).order_by(Mailing.created_at.desc(), Mailing.id.desc())
-    return tuple(
-        copy_fields(
-            MailingRow,
-            mailing,
-            emails=counts[mailing.id][True],
-            letters=counts[mailing.id][False],
-            reader=recipients[mailing.id][0],
-            reader_count=recipients[mailing.id][1] or 1,
-        )
-        for mailing in session.scalars(query if mailing_id is None else query.where(Mailing.id == mailing_id))
-        if mailing.id in recipients
-        and (mailing.id in matching_ids or all(word in normalize(mailing.title) for word in words))
-    )
+    if mailing_id is not None:
+        query = query.where(Mailing.id == mailing_id)
+
+    rows = []
+    for mailing in session.scalars(query):
+        if mailing.id not in recipients:
+            continue
+        if mailing.id in matching_ids or _contains_all_words(mailing.title, words):
+            first_name, recipient_count = recipients[mailing.id]
+            row = copy_fields(
+                MailingRow,
+                mailing,
+                emails=emails[mailing.id],
+                letters=letters[mailing.id],
+                reader=first_name,
+                reader_count=recipient_count or 1,
+            )
+            rows.append(row)
+    return tuple(rows)
+
+
+def _count_messages(session: Session, condition: ColumnElement[bool]) -> tuple[_StateCounts, _StateCounts]:
+    """Count the e-mails and the letters that match a condition, and return them in that order."""
+    emails: _StateCounts = defaultdict(dict)
+    letters: _StateCounts = defaultdict(dict)
+    keys = (Message.mailing_id, Message.channel, Message.state)
+    query = select(*keys, func.count()).where(condition)
+    for mailing_id, channel, state, count in session.execute(query.group_by(*keys)):
+        counts = emails[mailing_id] if channel is Channel.EMAIL else letters[mailing_id]
+        counts[state] = counts.get(state, 0) + count
+
+    # Each member of a family has a row, but their e-mail or envelope counts once.
+    shared = query.where(Message.addressed_to != "", Message.address != "", Message.channel.in_(_SHARED_CHANNELS))
+    for mailing_id, channel, state, count in session.execute(shared.group_by(*keys, func.lower(Message.address))):
+        counts = emails[mailing_id] if channel is Channel.EMAIL else letters[mailing_id]
+        counts[state] -= count - 1
+    return emails, letters
+
+
+def _summarize_recipients(session: Session, condition: ColumnElement[bool]) -> dict[int, tuple[str, int]]:
+    """Load (alphabetically first recipient, number of recipients) by mailing id. Second parents do not count."""
+    is_recipient = ~Message.is_parent_copy
+    first_name = func.coalesce(func.min(case((is_recipient, Message.name))), func.min(Message.name))
+    party_count = func.count(distinct(case((is_recipient, Message.party_id))))
+    guest_count = func.count(case((is_recipient & Message.party_id.is_(None), Message.id)))
+
+    query = select(Message.mailing_id, first_name, party_count + guest_count).where(condition)
+    rows = session.execute(query.group_by(Message.mailing_id))
+    return {mailing_id: (name, count) for mailing_id, name, count in rows}
+
+
+def _contains_all_words(text: str, words: Collection[str]) -> bool:
+    if not words:
+        return True
+    normalized = normalize(text)
+    return all(word in normalized for word in words)
 
 
 def load_withdrawn_mailing_ids(session: Session) -> frozenset[int]:
@@ -116,7 +162,7 @@ def _search_by_recipient(session: Session, words: Iterable[str]) -> frozenset[in
 def _search_by_subject(session: Session, words: Collection[str]) -> frozenset[int]:
     """Return the ids of the mailings with a message whose subject has all the words."""
     subjects = session.execute(select(Message.mailing_id, Message.subject).distinct())
-    return frozenset(mailing_id for mailing_id, subject in subjects if all(map(normalize(subject).__contains__, words)))
+    return frozenset(mailing_id for mailing_id, subject in subjects if _contains_all_words(subject, words))
 
 
 def _matches_recipient(word: str) -> ColumnElement[bool]:
@@ -163,7 +209,7 @@ def load_messages_by_document(
     session: Session, document_numbers: Collection[str], on: date
 ) -> Mapping[str, MessageRow]:
     """Load the latest sent or pending message for each document number, ignoring failed deliveries."""
-    is_undelivered = Message.state.in_(UNDELIVERED_STATES | {MessageState.WITHDRAWN})
+    is_undelivered = Message.state.in_(_NOT_RECEIVED_STATES)
     query = (
         _select_messages()
         .where(Message.paper.in_(document_numbers), _is_current(), ~is_undelivered)
@@ -205,10 +251,12 @@ def _build_row(message: Message, title: str, kind: str, sender: str, address: st
     trouble = classify_reply(message.reply, sender=sender, recipient=message.address).reason if is_bounced else None
     if trouble in NONEXISTENT_ADDRESS_REASONS and message.state is MessageState.LATER:  # the reply is still in doubt
         trouble = BounceReason.OTHER
+
     may_help = address != message.address or (is_bounced and trouble not in _BAD_ADDRESS_REASONS)
     can_resend = (
         message.state not in (MessageState.UNCERTAIN, MessageState.PRINTED) and trouble is not BounceReason.HEAVY
     )
+
     return copy_fields(
         MessageRow,
         message,
@@ -234,14 +282,16 @@ def load_bounced_addresses(session: Session) -> dict[str, date]:
         later.state == MessageState.ACCEPTED,
         later.state_at > Message.state_at,
     )
-    query = select(Message.address, Message.reply, Message.state_at, Mailing.sender).join_from(Message, Mailing)
+    query = (
+        select(Message.address, Message.reply, Message.state_at, Mailing.sender)
+        .join_from(Message, Mailing)
+        .where(Message.state == MessageState.REFUSED, ~exists().where(*accepted_later))
+        .order_by(Message.state_at)
+    )
+
     return {
         address.casefold(): bounced_at.astimezone(zone).date()
-        for address, reply, bounced_at, sender in session.execute(
-            query.where(Message.state == MessageState.REFUSED, ~exists().where(*accepted_later)).order_by(
-                Message.state_at
-            )
-        )
+        for address, reply, bounced_at, sender in session.execute(query)
         if classify_reply(reply, sender=sender, recipient=address).reason in NONEXISTENT_ADDRESS_REASONS
     }
 
@@ -255,17 +305,18 @@ def load_current_addresses(
         message_kinds: Pairs of a message and the kind of its mailing.
         by_post: Return postal addresses, whatever the channel of the message.
     """
-    addresses: dict[int, str] = {}
     by_roles: dict[tuple[tuple[ContactRoleKind, ...], int | None], list[Message]] = defaultdict(list)
     for message, kind in message_kinds:
-        by_roles[
-            DUES_RECIPIENT_ROLES if kind in BILLING_MAILING_KINDS else LETTER_RECIPIENT_ROLES, message.contact_id
-        ].append(message)
+        roles = DUES_RECIPIENT_ROLES if kind in BILLING_MAILING_KINDS else LETTER_RECIPIENT_ROLES
+        by_roles[roles, message.contact_id].append(message)
+
+    addresses: dict[int, str] = {}
     for (roles, contact_id), group in by_roles.items():
         party_ids = {message.party_id for message in group if message.party_id}
         recipients = load_addressees(
             session, on, roles, party_ids, contact_ids=[contact_id] if contact_id else (), with_non_members=True
         )
+
         for message in group:
             reader = recipients.get(message.party_id) if message.party_id is not None else None
             if by_post:
@@ -273,10 +324,10 @@ def load_current_addresses(
             elif reader is None or reader.contact_id != contact_id:
                 # A guest, or a contact who has left: do not redirect the message to a colleague.
                 addresses[message.id] = message.address
+            elif message.channel is Channel.EMAIL:
+                addresses[message.id] = reader.email
             else:
-                addresses[message.id] = (
-                    reader.email if message.channel is Channel.EMAIL else _format_envelope(message, reader)
-                )
+                addresses[message.id] = _format_envelope(message, reader)
     return addresses
 
 
@@ -299,9 +350,15 @@ def load_companion_messages(session: Session, message: Message) -> Sequence[Mess
     """Load the other members' messages that are in the same state and in the same family e-mail or envelope."""
     if not message.addressed_to or not message.address or message.channel not in _SHARED_CHANNELS:
         return ()
-    columns = (Message.mailing_id, Message.channel, Message.address, Message.addressed_to, Message.state)
-    same = (column == getattr(message, column.key) for column in columns)
-    return session.scalars(select(Message).where(*same, Message.id != message.id)).all()
+    query = select(Message).where(
+        Message.mailing_id == message.mailing_id,
+        Message.channel == message.channel,
+        Message.address == message.address,
+        Message.addressed_to == message.addressed_to,
+        Message.state == message.state,
+        Message.id != message.id,
+    )
+    return session.scalars(query).all()
 
 
 def load_message_files(session: Session, message: Message) -> Sequence[Any]:
@@ -327,7 +384,7 @@ def is_superseded(session: Session, message: Message, mailing: Mailing) -> bool:
     if message.party_id is None or (mailing.about_id is None and mailing.kind not in REMINDER_MAILING_KINDS):
         return False
     about = (Mailing.kind == mailing.kind, Mailing.about_table == mailing.about_table, Mailing.id > mailing.id)
-    is_undelivered = Message.state.in_(UNDELIVERED_STATES | {MessageState.WITHDRAWN})
+    is_undelivered = Message.state.in_(_NOT_RECEIVED_STATES)
     same = (Mailing.about_id == mailing.about_id, Message.party_id == message.party_id, Message.paper == message.paper)
     return session.scalar(select(Message.id).join(Mailing).where(*about, *same, ~is_undelivered).limit(1)) is not None
 
@@ -370,6 +427,7 @@ def load_message_content(
     files = tuple(
         MailAttachment(name=part.name, content=data, media_type=part.media_type) for part, data in parts if part.name
     )
+
     prepared = copy_fields(
         OutgoingMessage,
         message,
@@ -394,9 +452,7 @@ def has_changed_since_mailing(
 ) -> bool:
     """Return whether any row of ``model`` matching the condition changed after the mailing was queued."""
     change = journal_change.c
-    queued_entry = select(change.entry_id).where(
-        change.table_name == Mailing.__tablename__, change.first_id == mailing_id, change.operation == "insert"
-    )
+    queued_entry = select(change.entry_id).where(*_is_insertion_of_mailing(mailing_id))
     since = select(change.id).where(
         change.entry_id > queued_entry.scalar_subquery(),
         change.table_name == model.__tablename__,
@@ -405,14 +461,21 @@ def has_changed_since_mailing(
     return session.scalar(since.limit(1)) is not None
 
 
+def _is_insertion_of_mailing(mailing_id: int) -> tuple[ColumnElement[bool], ...]:
+    """Build the SQL conditions for the journal's change that created a mailing."""
+    change = journal_change.c
+    return change.table_name == Mailing.__tablename__, change.first_id == mailing_id, change.operation == "insert"
+
+
 def load_changes_since_mailing(
     session: Session, mailing_id: int, model: type[Record], condition: ColumnElement[bool]
 ) -> dict[int, dict[str, Any]]:
-    """Load by id, for the matching rows, the journal's values at the queuing of the columns that now differ."""
+    """Load the columns of the matching rows that have changed since the mailing was queued.
+
+    Returns {row id: {column name: value when the mailing was queued}}, as the journal recorded it.
+    """
     change = journal_change.c
-    queued_entry = select(func.min(change.entry_id)).where(
-        change.table_name == Mailing.__tablename__, change.first_id == mailing_id, change.operation == "insert"
-    )
+    queued_entry = select(func.min(change.entry_id)).where(*_is_insertion_of_mailing(mailing_id))
     query = select(change.first_id, change.before, change.after).where(
         change.entry_id > queued_entry.correlate(None).scalar_subquery(),
         change.table_name == model.__tablename__,
@@ -424,6 +487,8 @@ def load_changes_since_mailing(
     latest: dict[int, dict[str, Any]] = {}
     for id_, before, after in session.execute(query.order_by(change.id)):
         written = unpack_row_values(after) or {}
+
+        # The earliest change of a column gives its former value, which is None for an inserted row.
         former[id_] = {**dict.fromkeys(written), **(unpack_row_values(before) or {}), **former.get(id_, {})}
         latest.setdefault(id_, {}).update(written)
 
@@ -434,7 +499,7 @@ def load_changes_since_mailing(
 
 
 class PendingMessage(NamedTuple):
-    """Describe a letter or e-mail about to be sent, for staleness checks. A guest has party id 0."""
+    """Describe a letter or e-mail about to be sent, for staleness checks. A guest has ``NO_PARTY_ID``."""
 
     session: Session
     mailing: Mailing
@@ -443,6 +508,11 @@ class PendingMessage(NamedTuple):
     at: datetime
     message_id: int | None = None
     is_parent_copy: bool = False  # ``party_ids`` are then the children
+
+    @property
+    def has_guest(self) -> bool:
+        """Return whether a recipient has no party record."""
+        return NO_PARTY_ID in self.party_ids
 
     def has_changed(self, model: type[Record], condition: ColumnElement[bool]) -> bool:
         """Return whether any row of ``model`` matching the condition changed since this mail was queued."""

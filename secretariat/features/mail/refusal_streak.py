@@ -60,14 +60,15 @@ class RefusalStreak:
         fingerprint = fingerprint_reply(email.reply)
         reason = email.refusal.reason
         is_confirmed = self.is_repeated(email.number, email.reply) and fingerprint not in self._doubted
-        # Waiting does not make a message smaller or mend an address.
-        if reason in (BounceReason.HEAVY, BounceReason.MALFORMED) or (
-            is_confirmed and reason is not BounceReason.LIMIT
-        ):
+        if reason in (BounceReason.HEAVY, BounceReason.MALFORMED):
+            return False  # waiting does not make a message smaller or mend an address
+        if is_confirmed and reason is not BounceReason.LIMIT:
             return False
+
         if self._identical and fingerprint_reply(self._identical[0].reply) != fingerprint:
             self._identical.clear()
         self._identical.append(email)
+
         if len(self._identical) >= _MAX_IN_A_ROW:
             self.in_doubt += [other for other in self._identical if other not in self.in_doubt]
         elif email.refusal.scope is RefusalScope.SENDER or fingerprint in self._doubted:

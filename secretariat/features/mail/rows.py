@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping
-from dataclasses import dataclass, field
+from collections.abc import Callable, Collection, Iterable, Mapping
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from typing import NamedTuple
 
@@ -17,6 +17,9 @@ from secretariat.features.members.rules.family_mail import FamilyMail
 from secretariat.features.members.rules.members import Channel
 from secretariat.features.members.rules.name_parsing import split_full_name
 from secretariat.net.smtp_replies import TOO_LARGE_REPLY, BounceReason
+
+NO_PARTY_ID = 0
+"""Party id of a stored message whose recipient has no record: a guest, or a second parent."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -88,7 +91,7 @@ def format_delivery_mention(channel: Channel) -> str:
 
 def to_recipient_id(party_id: int | None) -> int:
     """Return a stored message's party id or, for a guest, an id that matches no party."""
-    return 0 if party_id is None else party_id
+    return NO_PARTY_ID if party_id is None else party_id
 
 
 def _is_party_id(recipient_id: int) -> bool:
@@ -134,6 +137,7 @@ def build_addressee(
     is_out_of_reach = not reader.address_lines and (is_registered or not reader.email)
     if is_out_of_reach:
         exclusion_reason = reader.address_problem or (N_("has no postal address"), {})
+
     return Addressee(
         party_id=reader.party_id,
         name=reader.name,
@@ -221,6 +225,10 @@ class OutgoingMessage:
         if not self.also_for:
             return self.files
         return tuple({file.content: file for message in (self, *self.also_for) for file in message.files}.values())
+
+    def with_files_of(self, others: Iterable[OutgoingMessage]) -> OutgoingMessage:
+        """Return a copy that also carries the attachments of other members' messages, without duplicates."""
+        return replace(self, files=replace(self, also_for=tuple(others)).all_files)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

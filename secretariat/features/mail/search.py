@@ -30,11 +30,11 @@ def iter_mailing_entries(session: Session, _now: datetime, _today: date) -> Iter
     """Yield a search entry for the title of each mailing."""
     zone = ZoneInfo(load_time_zone(session))
     category = _("Mailings")
-    for id_, title, at in session.execute(select(Mailing.id, Mailing.title, Mailing.created_at)):
-        day = at.astimezone(zone).date()
+    for mailing_id, title, created_at in session.execute(select(Mailing.id, Mailing.title, Mailing.created_at)):
+        day = created_at.astimezone(zone).date()
         yield SearchEntry(
             SearchGroup.DOCUMENTS,
-            MailingRoute(id_),
+            MailingRoute(mailing_id),
             SearchEntrySource(category, format_long_date(day)),
             text=title,
             detail=category,

@@ -54,11 +54,15 @@ logger = logging.getLogger(__name__)
 
 _MAX_ENTRIES = 20_000
 _DISCARDED = b"-"
+"""Prefix of a line of the log that cancels an earlier one."""
+_SHORT_PAUSE_MINUTES = 1
+_PAUSE_MINUTES = 15
+_LONG_PAUSE_MINUTES = 60
 _HALTS = {
-    MailConnectionFault.UNREACHABLE: (SendingHaltReason.NETWORK, 1),
-    MailConnectionFault.PASSWORD: (SendingHaltReason.PASSWORD, 60),
-    MailConnectionFault.SIGN_IN: (SendingHaltReason.SIGN_IN, 60),
-    MailConnectionFault.BUSY: (SendingHaltReason.LIMIT, 15),
+    MailConnectionFault.UNREACHABLE: (SendingHaltReason.NETWORK, _SHORT_PAUSE_MINUTES),
+    MailConnectionFault.PASSWORD: (SendingHaltReason.PASSWORD, _LONG_PAUSE_MINUTES),
+    MailConnectionFault.SIGN_IN: (SendingHaltReason.SIGN_IN, _LONG_PAUSE_MINUTES),
+    MailConnectionFault.BUSY: (SendingHaltReason.LIMIT, _PAUSE_MINUTES),
 }
 """By connection fault, the reason for pausing delivery and the minutes before the next attempt."""
 _MAX_PACE_S = 60
@@ -79,6 +83,7 @@ class SentMailLog:
             if len(lines) > 2 * _MAX_ENTRIES:
                 with write_atomically(self._file) as shorter:
                     shorter.write_bytes(b"".join(lines[-_MAX_ENTRIES:]))
+
         self._lines: set[bytes] = set()
         for line in lines:
             if line.startswith(_DISCARDED):
@@ -146,27 +151,30 @@ class MailSender:
         accounts = self._accounts()
         senders = [account.address for account in accounts]
         has_changed = bool(self._outbox.mark_interrupted_uncertain())
+
         halted = None
         sent = 0
         undelivered = tuple[UndeliveredEmail, ...]()
         for account in accounts:
-            due = self._outbox.find_next_due_time([account.address])
-            if due is not None and due <= self._clock.now() and not progress.is_cancelled:
-                result = _AccountDelivery(self._outbox, account, self._clock, progress, self.pace_s).run()
-                logger.info(
-                    "sent e-mails: accepted=%d undelivered=%d halt=%s",
-                    result.sent,
-                    len(result.undelivered),
-                    result.halt,
-                )
-                sent = sent + result.sent
-                has_changed = True
-                undelivered += result.undelivered
-                halted = result if result.halt else halted
+            due_at = self._outbox.find_next_due_time([account.address])
+            if due_at is None or due_at > self._clock.now() or progress.is_cancelled:
+                continue
+
+            result = _AccountDelivery(self._outbox, account, self._clock, progress, self.pace_s).run()
+            logger.info(
+                "sent e-mails: accepted=%d undelivered=%d halt=%s", result.sent, len(result.undelivered), result.halt
+            )
+            has_changed = True
+            sent += result.sent
+            undelivered += result.undelivered
+            if result.halt:
+                halted = result
+
         if has_changed:
             self._outbox.finish_delivery_run()
         if halted is not None:
             return replace(halted, sent=sent, undelivered=undelivered)
+
         lacks_account = self._outbox.is_sender_account_missing(senders)
         return DeliveryResult(
             sent=sent,
@@ -190,69 +198,29 @@ class _AccountDelivery:
         self._sent_count = 0
         self._sent_log = SentMailLog()
         self._pending_result: SendOutcome | None = None  # outcome of the last message, not saved yet
-        self._host = find_provider_by_smtp_server(account.server)
+        self._provider = find_provider_by_smtp_server(account.server)
         self._quota = self._compute_quota()
         self._refusals = outbox.load_refusal_streak(account.address)
         self._undelivered: list[UndeliveredEmail] = []
 
     def _compute_quota(self) -> int | None:
         """Return how many more messages the mail provider accepts for now, or None if there is no limit."""
-        if self._host is None or not self._host.max_emails:
+        if self._provider is None or not self._provider.max_emails:
             return None
-        since = self._clock.now() - timedelta(hours=self._host.hours)
-        return self._host.max_emails - self._outbox.count_sent_since(self._account.address, since)
+        since = self._clock.now() - timedelta(hours=self._provider.hours)
+        return self._provider.max_emails - self._outbox.count_sent_since(self._account.address, since)
 
     def run(self) -> DeliveryResult:
         """Send until nothing is due, the run is cancelled, or the server accepts no more."""
         if not self._account.has_credentials:
             halt = SendingHaltReason.SIGN_IN if self._account.client_id else SendingHaltReason.UNTYPED
-            return self._build_halted_result(halt, 1, self._account.address)
+            return self._build_halted_result(halt, _SHORT_PAUSE_MINUTES, self._account.address)
+
         with self._account.create_connection() as connection, closing(self._sent_log), ExitStack() as on_exit:
             on_exit.callback(self._save_pending_result)
-            while not self._progress.is_cancelled:
-                if delay_s := connection.delay_s:
-                    self._save_pending_result()
-                    due_at = self._outbox.find_next_due_time([self._account.address])
-                    if due_at is None or due_at > self._clock.now():
-                        break
-                    if delay_s >= _MAX_PACE_S:
-                        return self._build_halted_result(
-                            SendingHaltReason.LIMIT, delay_s / 60, _name_limit("Microsoft")
-                        )
-                    self._progress.sleep(delay_s)
-                    continue
-                began = time.monotonic()
-                if self._quota is not None and self._sent_count >= self._quota:
-                    return self._build_halted_result(
-                        SendingHaltReason.LIMIT, 60, _name_limit(self._host.name if self._host else "")
-                    )
-                try:
-                    if not connection.is_open:
-                        self._save_pending_result()
-                        connection.open()
-                    due = self._outbox.claim_next_email(self._account.address, self._pending_result)
-                    self._pending_result = None
-                    if due is None:
-                        break
-                    self._send(connection, due)
-                    if self._refusals.must_stop:
-                        break
-                except MailConnectionError as fault:
-                    logger.info("the mail connection failed: %s", fault.fault, exc_info=True)
-                    if fault.fault is MailConnectionFault.SENDER and self._account.client_id:
-                        advice = str(build_account_error(self._account, fault))
-                        halted = self._build_halted_result(SendingHaltReason.SERVER, 15, advice)
-                        return replace(halted, is_sender_refused=True)
-                    if fault.fault is MailConnectionFault.SENDER and fault.reply:
-                        return self._build_refused_result(fault.reply)
-                    if fault.fault is MailConnectionFault.THROTTLED:
-                        continue
-                    if fault.fault is not MailConnectionFault.BUSY or not self._slow_down():
-                        halt, minutes = _HALTS.get(fault.fault, (SendingHaltReason.SERVER, 15))
-                        return self._build_halted_result(halt, minutes, self._format_halt_detail(halt, fault))
-                if time.monotonic() < began + self._pace_s:
-                    self._save_pending_result()
-                self._progress.sleep(max(began + self._pace_s - time.monotonic(), 0))
+            if halted := self._send_due_emails(connection):
+                return halted
+
         in_doubt = self._refusals.in_doubt
         if not self._refusals.must_stop:  # one or two refusals among accepted e-mails are deferred like any other
             in_doubt = [email for email in in_doubt if not self._outbox.has_accepted_others(email.number)]
@@ -260,6 +228,78 @@ class _AccountDelivery:
             self._outbox.keep_queued(in_doubt)
             return self._build_refused_result(in_doubt[-1].reply)
         return DeliveryResult(sent=self._sent_count, undelivered=tuple(self._undelivered))
+
+    def _send_due_emails(self, connection: SmtpConnection | GraphConnection) -> DeliveryResult | None:
+        """Send e-mails one by one. Returns a result only if a limit or a connection fault halts the run."""
+        while not self._progress.is_cancelled:
+            # Microsoft sets its own delay between e-mails. A short one is waited out, and a long one ends the run.
+            if delay_s := connection.delay_s:
+                self._save_pending_result()
+                due_at = self._outbox.find_next_due_time([self._account.address])
+                if due_at is None or due_at > self._clock.now():
+                    return None
+                if delay_s >= _MAX_PACE_S:
+                    return self._build_halted_result(SendingHaltReason.LIMIT, delay_s / 60, _name_limit("Microsoft"))
+                self._progress.sleep(delay_s)
+                continue
+
+            began = time.monotonic()
+            if self._quota is not None and self._sent_count >= self._quota:
+                detail = _name_limit(self._provider_name)
+                return self._build_halted_result(SendingHaltReason.LIMIT, _LONG_PAUSE_MINUTES, detail)
+
+            try:
+                email = self._claim_next_email(connection)
+                if email is None:
+                    return None
+                self._send(connection, email)
+                if self._refusals.must_stop:
+                    return None
+            except MailConnectionError as fault:
+                logger.info("the mail connection failed: %s", fault.fault, exc_info=True)
+                if fault.fault is MailConnectionFault.THROTTLED:
+                    continue
+                if halted := self._handle_fault(fault):
+                    return halted
+
+            self._wait_until(began + self._pace_s)
+        return None
+
+    def _claim_next_email(self, connection: SmtpConnection | GraphConnection) -> ClaimedEmail | None:
+        """Open the connection if needed, then save the last outcome and claim the next e-mail, if any is due."""
+        if not connection.is_open:
+            self._save_pending_result()
+            connection.open()
+        email = self._outbox.claim_next_email(self._account.address, self._pending_result)
+        self._pending_result = None
+        return email
+
+    def _handle_fault(self, fault: MailConnectionError) -> DeliveryResult | None:
+        """Return the result of a run that a connection fault halts, or slow down and return None."""
+        if fault.fault is MailConnectionFault.SENDER and self._account.client_id:
+            advice = str(build_account_error(self._account, fault))
+            halted = self._build_halted_result(SendingHaltReason.SERVER, _PAUSE_MINUTES, advice)
+            return replace(halted, is_sender_refused=True)
+        if fault.fault is MailConnectionFault.SENDER and fault.reply:
+            return self._build_refused_result(fault.reply)
+
+        if fault.fault is MailConnectionFault.BUSY:
+            self._pace_s = max(2 * self._pace_s, 1)
+            if self._pace_s <= _MAX_PACE_S:
+                return None
+
+        halt, minutes = _HALTS.get(fault.fault, (SendingHaltReason.SERVER, _PAUSE_MINUTES))
+        return self._build_halted_result(halt, minutes, self._format_halt_detail(halt, fault))
+
+    def _wait_until(self, monotonic_time: float) -> None:
+        """Sleep until the next e-mail may leave, after saving the last outcome if there is time to wait."""
+        if time.monotonic() < monotonic_time:
+            self._save_pending_result()
+        self._progress.sleep(max(monotonic_time - time.monotonic(), 0))
+
+    @property
+    def _provider_name(self) -> str:
+        return self._provider.name if self._provider else self._account.server
 
     def _save_pending_result(self) -> None:
         """Save the outcome of the last message, which is otherwise saved when the next one is fetched."""
@@ -272,17 +312,19 @@ class _AccountDelivery:
             return self._account.address
         if halt is SendingHaltReason.LIMIT and fault.reply:
             return self._quote_server(fault.reply)
-        name = self._host.name if self._host else self._account.server
-        return str(build_account_error(self._account, fault)) if halt is SendingHaltReason.SERVER else name
+        if halt is SendingHaltReason.SERVER:
+            return str(build_account_error(self._account, fault))
+        return self._provider_name
 
     def _quote_server(self, reply: str) -> str:
-        return _("{name} answers: “{reply}”", name=self._host.name if self._host else self._account.server, reply=reply)
+        return _("{name} answers: “{reply}”", name=self._provider_name, reply=reply)
 
     def _build_refused_result(self, reply: str) -> DeliveryResult:
         """Build the result of a run that stops because the server refuses the sender."""
         is_limit = classify_reply(reply).reason is BounceReason.LIMIT
         halt = SendingHaltReason.LIMIT if is_limit else SendingHaltReason.SERVER
-        return replace(self._build_halted_result(halt, 15, self._quote_server(reply)), is_sender_refused=True)
+        halted = self._build_halted_result(halt, _PAUSE_MINUTES, self._quote_server(reply))
+        return replace(halted, is_sender_refused=True)
 
     def _build_halted_result(self, halt: SendingHaltReason, minutes: float, detail: str) -> DeliveryResult:
         return DeliveryResult(
@@ -293,35 +335,33 @@ class _AccountDelivery:
             undelivered=tuple(self._undelivered),
         )
 
-    def _slow_down(self) -> bool:
-        """Double the delay between messages and return whether it is still within the maximum."""
-        self._pace_s = max(2 * self._pace_s, 1)
-        return self._pace_s <= _MAX_PACE_S
-
-    def _send(self, connection: SmtpConnection | GraphConnection, due: ClaimedEmail) -> None:
-        if due.number in self._sent_log:  # already sent from a copy of this file
-            self._pending_result = due.number, MessageState.UNCERTAIN, ""
+    def _send(self, connection: SmtpConnection | GraphConnection, claimed: ClaimedEmail) -> None:
+        if claimed.number in self._sent_log:  # already sent from a copy of this file
+            self._pending_result = SendOutcome(claimed.number, MessageState.UNCERTAIN, "")
             return
+
         try:
-            content = build_eml_bytes(build_outbox_mail(due, self._account, self._clock.now()))
-            recipient = to_ascii_address(due.content.address)
+            content = build_eml_bytes(build_outbox_mail(claimed, self._account, self._clock.now()))
+            recipient = to_ascii_address(claimed.content.address)
         except InvalidMailAddressError:
             content = b""
+
         # Logged first: after a crash, a colleague's copy may replace the file that holds the claim.
-        self._sent_log.add(due.number)
+        self._sent_log.add(claimed.number)
         try:
             if content:
                 answer = connection.send(self._account.address, recipient, content)
             else:
                 answer = SmtpResult(SmtpOutcome.REFUSED, BAD_ADDRESS_REPLY)
         except MailConnectionError as fault:
-            self._sent_log.discard(due.number)
-            self._requeue(due.number, fault)
+            self._sent_log.discard(claimed.number)
+            self._requeue(claimed.number, fault)
             raise
+
         # An uncertain e-mail may have left, so it stays in the log.
         if answer.outcome not in (SmtpOutcome.ACCEPTED, SmtpOutcome.UNCERTAIN):
-            self._sent_log.discard(due.number)
-        self._pending_result = due.number, self._judge_answer(due, answer), answer.reply
+            self._sent_log.discard(claimed.number)
+        self._pending_result = SendOutcome(claimed.number, self._judge_answer(claimed, answer), answer.reply)
 
     def _requeue(self, number: str, fault: MailConnectionError) -> None:
         """Queue an unsent e-mail again. The attempt only counts if it is put off again while others have left."""
@@ -332,17 +372,18 @@ class _AccountDelivery:
         else:
             self._outbox.requeue(number, defer=True, reply=fault.reply)
 
-    def _judge_answer(self, due: ClaimedEmail, answer: SmtpResult) -> MessageState:
+    def _judge_answer(self, claimed: ClaimedEmail, answer: SmtpResult) -> MessageState:
         """Count the server's answer to an e-mail, and return the state that it gives to the e-mail."""
         if answer.outcome is SmtpOutcome.ACCEPTED:
             self._sent_count += 1
             self._refusals.add_acceptance()
             return MessageState.ACCEPTED
-        content = due.content
+
+        content = claimed.content
         self._undelivered.append(UndeliveredEmail(name=content.name, address=content.address, reply=answer.reply))
         if answer.outcome is not SmtpOutcome.UNCERTAIN and answer.reply:
             refusal = classify_reply(answer.reply, answer.step, sender=self._account.address, recipient=content.address)
-            if self._refusals.add_refusal(RefusedEmail(due.number, answer.reply, refusal)):
+            if self._refusals.add_refusal(RefusedEmail(claimed.number, answer.reply, refusal)):
                 return MessageState.LATER
         return MessageState(answer.outcome.value)
 
@@ -353,14 +394,15 @@ def _name_limit(provider: str) -> str:
 
 @document_language()
 def build_outbox_mail(
-    due: ClaimedEmail, account: MailAccount | None = None, sent_at: datetime | None = None
+    claimed: ClaimedEmail, account: MailAccount | None = None, sent_at: datetime | None = None
 ) -> ComposedMail:
     """Build the e-mail for an outbox message; without ``account``, build a draft with no sender."""
-    content = due.content
+    content = claimed.content
     unsubscribe_subject = _("No more letters")
-    can_unsubscribe = any(kind.can_unsubscribe for kind in find_mailing_kinds(due.kind)) or (
-        due.kind == COPY_MAILING_KIND and f"subject={quote(unsubscribe_subject)}" in content.page
-    )
+    can_unsubscribe = any(kind.can_unsubscribe for kind in find_mailing_kinds(claimed.kind))
+    if claimed.kind == COPY_MAILING_KIND and f"subject={quote(unsubscribe_subject)}" in content.page:
+        can_unsubscribe = True  # the original has a link to unsubscribe
+
     return ComposedMail(
         name=content.addressed_to or content.name,
         email=content.address,
@@ -373,7 +415,7 @@ def build_outbox_mail(
         sender=account.address if account else "",
         sender_name=account.name if account else "",
         reply_to=account.reply_to if account else "",
-        number=due.number,
+        number=claimed.number,
         at=sent_at,
         unsubscribe_subject=unsubscribe_subject if can_unsubscribe else "",
     )

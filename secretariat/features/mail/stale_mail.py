@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from datetime import date, datetime
+from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import bindparam, select
@@ -65,6 +66,14 @@ _CONTACTS_DELETED_SINCE_QUEUING = select(_change.before).where(
 )
 
 
+class _ContactLink(NamedTuple):
+    """Identify a person's link to an organisation, which may have been deleted since."""
+
+    organisation_id: int
+    person_id: int
+    work_email: str
+
+
 def is_for_deceased(message: PendingMessage) -> bool:
     """Return whether a reader has died, be it a member, a relative or the contact addressed at an organisation."""
     execute = message.session.connection().execute
@@ -75,12 +84,14 @@ def is_for_deceased(message: PendingMessage) -> bool:
         for person_id, email in execute(_CONTACTS_DECEASED_AS_MEMBERS, values).all():
             if _is_addressed_to(message, person_id, email):
                 return True
-    is_for_guest = 0 in message.party_ids
-    return any(
-        person_id in message.party_ids
-        or ((is_for_guest or organisation_id in message.party_ids) and _is_addressed_to(message, person_id, email))
-        for organisation_id, person_id, email in _find_deceased_contacts(message)
-    )
+
+    for organisation_id, person_id, work_email in _find_deceased_contacts(message):
+        if person_id in message.party_ids:
+            return True
+        may_reach_contact = message.has_guest or organisation_id in message.party_ids
+        if may_reach_contact and _is_addressed_to(message, person_id, work_email):
+            return True
+    return False
 
 
 def has_contact_left(message: PendingMessage) -> bool:
@@ -91,30 +102,32 @@ def has_contact_left(message: PendingMessage) -> bool:
         remaining = load_contact_emails(session, organisation_id, _to_local_date(message, message.at))
         if person_id in remaining or address in remaining.values():  # came back, or a colleague took the address over
             continue
+
         if organisation_id in message.party_ids:
-            is_kept = session.get_one(Party, organisation_id).email.casefold() == address
-            if not is_kept and _is_addressed_to(message, person_id, work_email):
+            is_general_address = session.get_one(Party, organisation_id).email.casefold() == address
+            if not is_general_address and _is_addressed_to(message, person_id, work_email):
                 return True
         elif work_email and address == work_email.casefold():
             # A member in their own right chose the address on their record.
-            own = load_addressees(session, message.at.date(), party_ids=[person_id]).get(person_id)
-            if own is None or own.email.casefold() != address:
+            member = load_addressees(session, message.at.date(), party_ids=[person_id]).get(person_id)
+            if member is None or member.email.casefold() != address:
                 return True
     return False
 
 
-def _find_departed_contacts(message: PendingMessage) -> Iterator[tuple[int, int, str]]:
-    """Yield (organisation id, person id, work e-mail) for the recipients' contacts that end after the queuing."""
+def _find_departed_contacts(message: PendingMessage) -> Iterator[_ContactLink]:
+    """Yield the recipients' contacts that end, or were deleted, after the queuing."""
     connection = message.session.connection()
     for party_id in message.party_ids:
         for row in connection.execute(_ENDING_CONTACTS, {"party_id": party_id}).all():
             was_planned = row.until >= _to_local_date(message, message.mailing.created_at)
             if was_planned or message.has_changed(Contact, Contact.id == row.id):
-                yield row.organisation_id, row.person_id, row.email
+                yield _ContactLink(row.organisation_id, row.person_id, row.email)
+
     for packed in connection.scalars(_CONTACTS_DELETED_SINCE_QUEUING, {"mailing_id": message.mailing.id}).all():
         values = unpack_row_values(packed)
         if values and {values["organisation_id"], values["person_id"]} & {*message.party_ids}:
-            yield values["organisation_id"], values["person_id"], values["email"]
+            yield _ContactLink(values["organisation_id"], values["person_id"], values["email"])
 
 
 def _to_local_date(message: PendingMessage, instant: datetime) -> date:
@@ -130,9 +143,12 @@ def has_family_changed(message: PendingMessage) -> bool:
     session = message.session
     if message.is_parent_copy:
         children = load_addressees(session, message.at.date(), party_ids=message.party_ids, with_non_members=True)
-        return not any(one.family and one.family.second_parent_email == message.address for one in children.values())
+        second_parent_emails = [child.family.second_parent_email for child in children.values() if child.family]
+        return message.address not in second_parent_emails
+
     if session.connection().scalar(_FAMILY_CHANGE_SINCE_QUEUING, {"mailing_id": message.mailing.id}) is None:
         return False
+
     relative_ids = _load_relative_ids(message)
     is_shared_email = bool(relative_ids) and "@" in message.address
     return any(
@@ -142,8 +158,8 @@ def has_family_changed(message: PendingMessage) -> bool:
     )
 
 
-def _find_deceased_contacts(message: PendingMessage) -> Iterator[tuple[int, int, str]]:
-    """Yield (organisation id, person id, work e-mail) for each contact whose death was recorded after the queuing.
+def _find_deceased_contacts(message: PendingMessage) -> Iterator[_ContactLink]:
+    """Yield each contact whose death was recorded after the queuing.
 
     Earlier deaths are left out: a successor may have taken over the address.
     """
@@ -153,9 +169,9 @@ def _find_deceased_contacts(message: PendingMessage) -> Iterator[tuple[int, int,
             if change.table != Contact.__tablename__ or not change.before:
                 continue
             if change.operation == "delete":
-                yield change.before["organisation_id"], change.before["person_id"], change.before["email"]
+                yield _ContactLink(change.before["organisation_id"], change.before["person_id"], change.before["email"])
             elif "until" in change.before and (contact := session.get(Contact, change.first_id)) is not None:
-                yield contact.organisation_id, contact.person_id, contact.email
+                yield _ContactLink(contact.organisation_id, contact.person_id, contact.email)
 
 
 def _is_addressed_to(message: PendingMessage, person_id: int, work_email: str) -> bool:
@@ -177,6 +193,7 @@ def _greets_at_general_address(message: PendingMessage, person: Party) -> bool:
     organisation = session.get_one(Party, record.party_id)
     if organisation.email.casefold() != message.address.casefold():
         return False
+
     greeting = load_message_content(session, record).text.partition("\n")[0]
     return any(
         is_named_in(name, greeting, ignored=split_words(organisation.name))
@@ -200,8 +217,10 @@ MEMBERS_ONLY: StaleChecks = {has_membership_ended: StaleReason.LEFT}
 
 def find_stale_reason(message: PendingMessage) -> StaleReason | None:
     """Return the reason why a queued message must no longer be sent, or None if it is still valid."""
-    if 0 in message.party_ids and (child_ids := _load_relative_ids(message)):
+    # A second parent's copy has no party of its own, so it is checked against the children.
+    if message.has_guest and (child_ids := _load_relative_ids(message)):
         message = message._replace(party_ids=child_ids, is_parent_copy=True)
+
     if is_absorbed(message.session, message.party_ids):
         return StaleReason.MERGED
     if is_for_deceased(message):
@@ -210,6 +229,9 @@ def find_stale_reason(message: PendingMessage) -> StaleReason | None:
         return StaleReason.CONTACT
     if has_family_changed(message):
         return StaleReason.FAMILY
-    kinds = find_mailing_kinds(message.mailing.kind, message.mailing.about_table)
-    checks = (check for kind in kinds for check in kind.stale_checks.items())
-    return next((reason for applies, reason in checks if applies(message)), None)
+
+    for kind in find_mailing_kinds(message.mailing.kind, message.mailing.about_table):
+        for applies, reason in kind.stale_checks.items():
+            if applies(message):
+                return reason
+    return None

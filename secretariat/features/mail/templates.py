@@ -88,7 +88,10 @@ def build_example_fields(template: TemplateType, text: str = "") -> Mapping[str,
     kind = get_letter_template(template.name)
     if kind.build_example_values is not None:
         return kind.build_example_values()
-    fields = {**template.fields, **(find_custom_merge_fields(text) if kind.has_custom_fields else {})}
+
+    fields = dict(template.fields)
+    if kind.has_custom_fields:
+        fields |= find_custom_merge_fields(text)
     return {name: _(field.label) if field.label else False for name, field in fields.items()}
 
 
@@ -102,7 +105,8 @@ def check_template_content(template: TemplateType, subject: str, body: str) -> N
 def load_correspondence(app: Application, route: ComposerRoute, added: Mapping[int, str]) -> Correspondence:
     """Load the text and recipients of a route, with the members ``added`` by hand as {party id: contact name}.
 
-    A negative key of ``added`` holds the text of an ``ExtraRecipient``.
+    A negative key of ``added`` holds the text of an ``ExtraRecipient``. Raises ``LookupError`` if no feature handles
+    the route.
     """
     if isinstance(route, EditTemplateRoute):
         return build_template_sample(app, route.name, is_copy=route.is_copy)
@@ -122,13 +126,17 @@ def build_template_sample(app: Application, name: str, *, is_copy: bool = False)
     if is_copy:
         is_copyable = name.startswith(CUSTOM_TEMPLATE_PREFIX) or kind.template in COPYABLE_TEMPLATES
         sample = build_template_sample(app, name if is_copyable else LETTER.name)
-        return replace(sample, template=NEW_TEMPLATE, title=_(NEW_TEMPLATE.label), subject="", called="", kinds=())
+        return replace(
+            sample, template=NEW_TEMPLATE, title=_(NEW_TEMPLATE.label), subject="", outbox_title="", kinds=()
+        )
+
     for sample in kind.iter_samples(app, kind.template):
         recipients = [
             replace(recipient, exclusion_reason=None) for recipient in sample.addressees if recipient.may_be_included
         ]
         if sample.kind == name and recipients:
             return replace(sample, addressees=tuple(recipients[:MAX_SAMPLE_RECIPIENTS]), obstacle="")
+
     sample = (kind.build_fictional_sample or _build_fictional_sample)(app, kind.template)
     return replace(sample, remark=_("Sample data, because this letter has no recipient yet"))
 

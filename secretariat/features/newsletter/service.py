@@ -81,7 +81,7 @@ class NewsletterLettersActions(LetterServiceBase):
             letters = NewsletterLetters(
                 **frame | {"subject": issue.subject, "body": greeting, "enclosures": ()},
                 title=_("Newsletter"),
-                called=_("Newsletter, week {week}", week=issue.number),
+                outbox_title=_("Newsletter, week {week}", week=issue.number),
                 about_table=Issue.__tablename__,
                 stamp=queries.compute_issue_stamp(issue),
                 issue=issue,

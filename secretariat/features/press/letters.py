@@ -116,7 +116,7 @@ class PressDocumentsService(LetterServiceBase):
                 title=_(RELEASE.label),
                 subtitle=release.title,
                 detail_title=_("Area covered"),
-                called=f"{_(RELEASE.label)} · {release.title}",
+                outbox_title=f"{_(RELEASE.label)} · {release.title}",
                 about_table=PressRelease.__tablename__,
                 about_id=release_id,
                 addressees=tuple(letter_addressees),

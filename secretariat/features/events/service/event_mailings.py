@@ -103,7 +103,7 @@ class EventLettersService(LetterServiceBase):
                 **frame,
                 title=_(chosen.label),
                 subtitle=detail.row.title,
-                called=f"{_(chosen.label)} · {detail.row.title}",
+                outbox_title=f"{_(chosen.label)} · {detail.row.title}",
                 about_table=Event.__tablename__,
                 about_id=event_id,
                 kinds=kinds,

@@ -112,7 +112,7 @@ class HoldReason(TextChoices):
     DATE = "date", N_("Check this computer’s date")
 
     def format_risk(self, today: date) -> str:
-        """Say what a person must know before she releases the e-mails."""
+        """Return what the user must know before releasing the e-mails."""
         if self is HoldReason.ELSEWHERE:
             return _(
                 "The other computer may have sent them already. Ask your colleague before you send them from here, "

@@ -111,9 +111,10 @@ def find_provider_by_domain(domain: str) -> MailProvider | None:
 def find_provider_by_mx(exchanger: str) -> MailProvider | None:
     """Return the e-mail provider that runs the given MX server, or None."""
     name = f".{exchanger.rstrip('.').lower()}"
-    return next(
-        (provider for provider in PROVIDERS if any(name.endswith(f".{end}") for end in provider.exchangers)), None
-    )
+    for provider in PROVIDERS:
+        if any(name.endswith(f".{suffix}") for suffix in provider.exchangers):
+            return provider
+    return None
 
 
 def find_provider_by_smtp_server(server: str) -> MailProvider | None:

@@ -52,11 +52,11 @@ def build_card_enclosure(store: Store, association: AssociationDetail, on: date)
         draft, rows = load_cards()
         if party_id not in rows:
             return ()
+
         page = io.BytesIO()
         write_card(page, build_card_issuer(draft), build_membership_card(draft, rows[party_id]))
-        return (
-            MailAttachment(name=f"{safe_file_name(f'{label} - {rows[party_id].name}')}.pdf", content=page.getvalue()),
-        )
+        name = safe_file_name(f"{label} - {rows[party_id].name}")
+        return (MailAttachment(name=f"{name}.pdf", content=page.getvalue()),)
 
     return Enclosure(key="card", label=label, is_selected=False, make=make)
 
@@ -73,9 +73,8 @@ def build_bank_details_enclosure(stationery: Stationery) -> tuple[Enclosure, ...
             (_("IBAN"), format_iban(association.iban)),
             (_("BIC"), association.bic),
         )
-        letter = Letter(
-            subject=label, parts=(PaymentInstructions(title=association.name, lines=tuple(filter(all, lines))),)
-        )
+        filled_lines = tuple((name, value) for name, value in lines if value)
+        letter = Letter(subject=label, parts=(PaymentInstructions(title=association.name, lines=filled_lines),))
         (content,) = build_letter_pdfs(
             build_letterhead(association, stationery.logo), (letter,), lambda item: item, title=label
         )
@@ -97,12 +96,8 @@ def build_previous_documents_enclosure(
 
     def make(party_id: int) -> tuple[MailAttachment, ...]:
         with store.read() as unit:
-            return tuple(
-                filter(
-                    None,
-                    (load_personal_document(unit.session, message_id) for message_id in messages.get(party_id, ())),
-                )
-            )
+            documents = [load_personal_document(unit.session, message_id) for message_id in messages.get(party_id, ())]
+        return tuple(document for document in documents if document is not None)
 
     if not messages:
         return ()
@@ -140,13 +135,17 @@ class LetterServiceBase(BaseService):
             annexes: Other enclosures to offer.
         """
         stationery = queries.load_stationery(unit.session, self._today(unit), self._store.person)
-        card = (build_card_enclosure(self._store, stationery.association, stationery.on),) if with_card else ()
-        enclosures = (*annexes, *card, *(build_bank_details_enclosure(stationery) if with_bank else ()))
+        optional_enclosures = list(annexes)
+        if with_card:
+            optional_enclosures.append(build_card_enclosure(self._store, stationery.association, stationery.on))
+        if with_bank:
+            optional_enclosures.extend(build_bank_details_enclosure(stationery))
+
         return {
             "template": kind,
             "subject": queries.load_template_subject(unit.session, kind.name),
             "body": queries.load_template_body(unit.session, kind.name),
-            "enclosures": (Enclosure(key=LETTER, label=_(kind.label), is_selected=attach_letter), *enclosures),
+            "enclosures": (Enclosure(key=LETTER, label=_(kind.label), is_selected=attach_letter), *optional_enclosures),
             "stationery": stationery,
             "readers": {reader.party_id: reader for reader in readers},
         }

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, datetime, timedelta
 from zoneinfo import ZoneInfo
@@ -68,9 +68,10 @@ class DeliveryTrackingActions(OutboxBase):
     def mailing(self, mailing_id: int) -> MailingRow:
         """Return one mailing. Raises ``NotFoundError`` if it does not exist or was withdrawn."""
         with self._store.read() as unit:
-            for row in self._add_holds(unit, queries.load_mailings(unit.session, mailing_id=mailing_id)):
-                return row
-        raise NotFoundError(N_("This mailing does not exist or was cancelled."))
+            rows = self._add_holds(unit, queries.load_mailings(unit.session, mailing_id=mailing_id))
+        if not rows:
+            raise NotFoundError(N_("This mailing does not exist or was cancelled."))
+        return rows[0]
 
     def _add_holds(self, unit: ReadUnit, rows: tuple[MailingRow, ...]) -> tuple[MailingRow, ...]:
         if not any(row.count(QUEUED_STATES) for row in rows):
@@ -110,7 +111,10 @@ class DeliveryTrackingActions(OutboxBase):
             )
 
     def search_posted_letters(self, text: str) -> tuple[MessageRow, ...]:
-        """Find posted letters by scanned member code or by name, in order to record a return."""
+        """Find posted letters by scanned member code or by name, in order to record a return.
+
+        Raises the ``UserError`` of a scanned code that is unknown or is a badge.
+        """
         with self._store.read() as unit:
             today = self._today(unit)
             code = load_code_reader(unit.session, today).read(text)
@@ -135,6 +139,7 @@ class DeliveryTrackingActions(OutboxBase):
             mailing = unit.get(Mailing, mailing_id)
             unit.label(N_("“{title}” posted or sent"), title=mailing.title)
             day = self._resolve_past_date(unit, on)
+
             query = select(Message).where(Message.mailing_id == mailing_id)
             if state is not None:
                 query = query.where(Message.state == state)
@@ -146,6 +151,7 @@ class DeliveryTrackingActions(OutboxBase):
             messages = unit.session.scalars(query).all()
             if not messages:
                 raise MessageStateError(N_("All the messages of this mailing have already been sent."))
+
             zone = ZoneInfo(load_time_zone(unit.session))
             created_on = max(message.state_at.astimezone(zone).date() for message in messages)
             if day < created_on:
@@ -153,6 +159,7 @@ class DeliveryTrackingActions(OutboxBase):
                     N_("These messages were prepared on {day}. The date of sending cannot be earlier."),
                     day=format_date(created_on),
                 )
+
             for message in messages:
                 message.state = _SENT_STATE_BY_CHANNEL[message.channel]
                 message.state_at = unit.now
@@ -169,8 +176,9 @@ class DeliveryTrackingActions(OutboxBase):
             mailing = unit.get(Mailing, mailing_id)
             query = select(Message.id, Message.party_id, Message.address).where(Message.mailing_id == mailing_id)
             messages = unit.session.execute(query.where(Message.state == MessageState.PRINTED)).all()
-            candidates = messages if len(messages) <= _MAX_STALE_CHECKS else ()
-            return tuple(message.id for message in candidates if self._find_stale_reason(unit, mailing, [message]))
+            if len(messages) > _MAX_STALE_CHECKS:
+                return ()
+            return tuple(message.id for message in messages if self._find_stale_reason(unit, mailing, [message]))
 
     def withdraw_letters(self, message_ids: Collection[int]) -> None:
         """Withdraw printed letters permanently (« Ne pas poster »).
@@ -181,6 +189,7 @@ class DeliveryTrackingActions(OutboxBase):
             query = select(Message).where(Message.id.in_(message_ids), Message.state == MessageState.PRINTED)
             if not (messages := unit.session.scalars(query.with_for_update()).all()):
                 raise MessageStateError(N_("This letter is not waiting to be posted any more."))
+
             unit.label(N_("The letter to {name} will not be posted"), name=format_recipient_names(messages))
             for message in messages:
                 stale_reason = self._find_stale_reason(unit, unit.get(Mailing, message.mailing_id), [message])
@@ -191,12 +200,16 @@ class DeliveryTrackingActions(OutboxBase):
             self._notify_if_fully_sent(unit, messages[0].mailing_id)
 
     def record_return(self, message_id: int, reason: str) -> None:
-        """Record that a letter or e-mail was returned; ``reason`` is a ``ReturnReason`` or free text."""
+        """Record that a letter or e-mail was returned; ``reason`` is a ``ReturnReason`` or free text.
+
+        Raises ``MessageStateError`` if the message was not sent.
+        """
         with self._store.write(N_("Letter returned")) as unit:
             message = unit.get(Message, message_id)
             unit.label(N_("Letter to {name} returned"), name=message.name)
             if message.state not in SENT_STATES:
                 raise MessageStateError(N_("Only a message that was sent can be marked as returned."))
+
             for returned in (message, *queries.load_companion_messages(unit.session, message)):
                 returned.state = MessageState.REFUSED if message.channel is Channel.EMAIL else MessageState.RETURNED
                 returned.state_at = unit.now
@@ -214,6 +227,7 @@ class DeliveryTrackingActions(OutboxBase):
             waiting = select(Message).where(Message.number == message.number, Message.state == MessageState.LATER)
             if not (messages := unit.session.scalars(waiting.with_for_update()).all()):
                 raise MessageStateError(N_("This e-mail is not waiting for another attempt any more."))
+
             for deferred in messages:
                 deferred.state = MessageState.REFUSED
                 deferred.state_at = unit.now
@@ -235,6 +249,7 @@ class DeliveryTrackingActions(OutboxBase):
             )
             if not (messages := unit.session.scalars(refused.with_for_update()).all()):
                 raise MessageStateError(N_("This mailing has no bounces to dismiss."))
+
             for message in messages:
                 message.reply = ""
             return len({message.address for message in messages})
@@ -263,8 +278,10 @@ class DeliveryTrackingActions(OutboxBase):
 
         With ``is_automatic`` the change cannot be undone. Raises ``UserError`` if the sender is unknown.
         """
-        notices = (handler.process(self._store, content, is_automatic) for handler in UNSUBSCRIBE_HANDLERS.all())
-        return next(filter(None, notices), "")
+        for handler in UNSUBSCRIBE_HANDLERS.all():
+            if notice := handler.process(self._store, content, is_automatic):
+                return notice
+        return ""
 
     def import_bounce_report(self, content: bytes) -> MessageRow | None:
         """Parse a bounce report, mark the message that it quotes as refused, and return that message.
@@ -274,10 +291,14 @@ class DeliveryTrackingActions(OutboxBase):
         report = parse_bounce(content)
         if report is None:
             return None
+
         with self._store.write(N_("Failure report read")) as unit:
             self._mark_automatic(unit)  # reported by a server, not by the user
             query = select(Message).where(Message.number.in_(report.message_ids), Message.number != "")
             messages = unit.session.scalars(query).all()
+            if not messages:
+                return None
+
             for message in messages:
                 if message.state is MessageState.REFUSED:
                     continue  # already processed
@@ -286,8 +307,7 @@ class DeliveryTrackingActions(OutboxBase):
                 message.state_at = unit.now
                 message.reply = report.reply
                 message.returned_on = self._today(unit)
-            if not messages:
-                return None
+
         first = messages[0]
         rows = self.party_messages(first.party_id) if first.party_id else self.messages(first.mailing_id)
         return next((row for row in rows if row.id == first.id), None)
@@ -303,44 +323,48 @@ class DeliveryTrackingActions(OutboxBase):
             by_post: Send paper letters to the postal addresses.
         """
         with self._store.write(N_("Sent again")) as unit:
-            session = unit.session
-            # On a server another workstation may be resending too: lock the rows, then see which remain.
-            conditions = (
-                Message.id.in_(message_ids),
-                Message.state.in_(NEEDS_REVIEW_STATES),
-                Message.reply != TOO_LARGE_REPLY,
-            )
-            messages = session.scalars(select(Message).where(*conditions).order_by(Message.id).with_for_update()).all()
-            replaced = set(session.scalars(select(Message.replaces_id).where(Message.replaces_id.in_(message_ids))))
-            remaining = [message for message in messages if message.id not in replaced]
-            is_deferred = (Message.id.in_(message_ids), Message.state == MessageState.LATER)
-            deferred = () if by_post else session.scalars(select(Message).where(*is_deferred).with_for_update()).all()
-            if not (resent := [*remaining, *deferred]):
+            failed = _lock_failed_messages(unit, message_ids)
+            deferred: Sequence[Message] = ()
+            if not by_post:
+                query = select(Message).where(Message.id.in_(message_ids), Message.state == MessageState.LATER)
+                deferred = unit.session.scalars(query.with_for_update()).all()
+            if not (resent := [*failed, *deferred]):
                 raise MessageStateError(N_("There is nobody left to resend this message to."))
+
+            send_at = unit.now + timedelta(seconds=held_s)
             for message in deferred:
-                message.next_at = unit.now + timedelta(seconds=held_s)
-            mailings = [unit.get(Mailing, message.mailing_id) for message in remaining]
-            message_kinds = zip(remaining, (mailing.kind for mailing in mailings), strict=True)
-            addresses = queries.load_current_addresses(session, message_kinds, self._today(unit), by_post=by_post)
-            new_numbers: dict[tuple[str, str], str] = {}  # two members who share an address and a text share a message
-            for message, mailing in zip(remaining, mailings, strict=True):
-                if by_post and not addresses[message.id]:
-                    raise MessageStateError(N_("{name} has no postal address: complete the record."), name=message.name)
-                copy = copy_fields(
-                    OutgoingMessage,
-                    message,
-                    address=addresses[message.id] or message.address,
-                    replaces_id=message.id,
-                    channel=Channel.PAPER if by_post else message.channel,
-                    party_id=to_recipient_id(message.party_id),
-                )
-                if copy.channel is not Channel.EMAIL:  # e-mails are checked when they are sent
-                    self._check_not_stale(unit, message, mailing)
-                next_at = unit.now + timedelta(seconds=held_s) if copy.channel is Channel.EMAIL else None
-                _add_replacement(unit, message, mailing, copy, new_numbers, next_at=next_at)
+                message.next_at = send_at
+            self._replace_failed_messages(unit, failed, send_at, by_post=by_post)
+
             title = unit.get(Mailing, resent[0].mailing_id).title
             unit.label(N_("“{title}” sent again to {name}"), title=title, name=format_recipient_names(resent))
             return len(resent)
+
+    def _replace_failed_messages(
+        self, unit: WriteUnit, messages: Sequence[Message], send_at: datetime, *, by_post: bool
+    ) -> None:
+        """Add a copy of each message for its recipient's current address; e-mails wait until ``send_at``."""
+        mailings = [unit.get(Mailing, message.mailing_id) for message in messages]
+        message_kinds = [(message, mailing.kind) for message, mailing in zip(messages, mailings, strict=True)]
+        addresses = queries.load_current_addresses(unit.session, message_kinds, self._today(unit), by_post=by_post)
+
+        new_numbers: dict[tuple[str, str], str] = {}
+        for message, mailing in zip(messages, mailings, strict=True):
+            if by_post and not addresses[message.id]:
+                raise MessageStateError(N_("{name} has no postal address: complete the record."), name=message.name)
+
+            copy = copy_fields(
+                OutgoingMessage,
+                message,
+                address=addresses[message.id] or message.address,
+                replaces_id=message.id,
+                channel=Channel.PAPER if by_post else message.channel,
+                party_id=to_recipient_id(message.party_id),
+            )
+            if copy.channel is not Channel.EMAIL:  # e-mails are checked when they are sent
+                self._check_not_stale(unit, message, mailing)
+            next_at = send_at if copy.channel is Channel.EMAIL else None
+            _add_replacement(unit, message, mailing, copy, new_numbers, next_at=next_at)
 
     def _check_not_stale(self, unit: WriteUnit, message: Message, mailing: Mailing) -> None:
         if stale_reason := self._find_stale_reason(unit, mailing, [message]):
@@ -355,6 +379,17 @@ class DeliveryTrackingActions(OutboxBase):
             )
 
 
+def _lock_failed_messages(unit: WriteUnit, message_ids: Collection[int]) -> list[Message]:
+    """Lock and return those of the messages that failed, can be resent and have not been yet."""
+    # On a server another workstation may be resending too: lock the rows, then see which remain.
+    query = select(Message).where(
+        Message.id.in_(message_ids), Message.state.in_(NEEDS_REVIEW_STATES), Message.reply != TOO_LARGE_REPLY
+    )
+    messages = unit.session.scalars(query.order_by(Message.id).with_for_update()).all()
+    replaced_ids = set(unit.session.scalars(select(Message.replaces_id).where(Message.replaces_id.in_(message_ids))))
+    return [message for message in messages if message.id not in replaced_ids]
+
+
 def _add_replacement(
     unit: WriteUnit,
     message: Message,
@@ -364,13 +399,20 @@ def _add_replacement(
     *,
     next_at: datetime | None,
 ) -> None:
+    """Store ``copy`` as the replacement of a message, with the same parts.
+
+    ``new_numbers`` maps (old ``Message-ID``, new address) to the new ``Message-ID`` and is updated, so that members who
+    shared an e-mail share it again if they still have the same address.
+    """
     row = build_message_columns(copy, mailing.sender)
     address = copy.address
     replacement = unit.add(
         Message(**row, mailing_id=mailing.id, state_at=unit.now, next_at=next_at, seat=unit.workstation)
     )
+
     if message.number and (shared_number := new_numbers.get((message.number, address))):
         replacement.number = shared_number
     new_numbers[message.number, address] = replacement.number
+
     for part in queries.load_message_files(unit.session, message):
         unit.add(MessageFile(**MessageFile.column_values(part) | {"message_id": replacement.id}))

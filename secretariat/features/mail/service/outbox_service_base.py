@@ -25,6 +25,8 @@ from secretariat.features.mail.stale_mail import find_stale_reason
 from secretariat.features.members.rules.members import Channel
 from secretariat.formats.eml_writer import generate_message_id
 
+_MAX_NAMED_RECIPIENTS = 3
+
 # Messages are sent in id order, so descending order finds a pending one fast. Abandoned ones count as unsent.
 _FIND_UNSENT = (
     select(Message.id)
@@ -66,6 +68,7 @@ class OutboxBase(BaseService):
         unit.session.flush()
         if unit.session.scalar(_FIND_UNSENT, {"mailing": mailing_id}) is not None:
             return
+
         mailing = unit.get(Mailing, mailing_id)
         change_count = len(unit.row_changes)
         for kind in find_mailing_kinds(mailing.kind, mailing.about_table):
@@ -78,7 +81,8 @@ class OutboxBase(BaseService):
 def format_recipient_names(messages: Collection[Message]) -> str:
     """Join the names of the first three recipients, with an ellipsis if there are more."""
     names = [message.name for message in messages]
-    return ", ".join(names[:3]) + ("…" if len(names) > 3 else "")
+    first_names = ", ".join(names[:_MAX_NAMED_RECIPIENTS])
+    return f"{first_names}…" if len(names) > _MAX_NAMED_RECIPIENTS else first_names
 
 
 def build_message_columns(message: OutgoingMessage, sender: str) -> dict[str, Any]:

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import timedelta
 from itertools import islice
-from typing import Any
+from typing import Any, NamedTuple
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import ColumnElement, case, func, select, update
@@ -58,6 +58,14 @@ WITHDRAW_ACTION = "mailing.take_back"
 _INSERT_BATCH_SIZE = 250
 
 
+class _PackedMessage(NamedTuple):
+    """Hold what one e-mail or letter adds to the database, with an entry in both lists for each member it serves."""
+
+    message_rows: list[dict[str, Any]]
+    part_rows: list[list[dict[str, Any]]]
+    new_pieces: dict[str, tuple[int, bytes]]
+
+
 class NothingToSendError(UserError):
     """Raised when a mailing has no message that can be sent."""
 
@@ -81,6 +89,7 @@ class EnqueueActions(OutboxBase):
             )
         by_microsoft = isinstance(options, dict) and bool(options.get("client_id"))
         spool = _spool_messages(command, progress, by_microsoft=by_microsoft)
+
         with self._store.write(N_("“{title}” added to the outbox"), title=command.title) as unit:
             held_until = unit.now + timedelta(seconds=command.held_s)
             mailing = Mailing(**Mailing.column_values(command), created_at=unit.now, held_until=held_until)
@@ -89,11 +98,13 @@ class EnqueueActions(OutboxBase):
             # Tells this file from a copy of it, whose queued e-mails may have been sent since.
             mailing.written_in = self._get_file_identity()
             unit.add(mailing)
+
             for kind in find_mailing_kinds(mailing.kind, mailing.about_table):
                 kind.on_queued(unit, mailing, command.stamp)
             messages = iter(spool)
             while block := list(islice(messages, _INSERT_BATCH_SIZE)):
                 _insert_messages(unit, mailing.id, block)
+
             _withdraw_superseded(unit, mailing)
             unit.set_undo_handler(WITHDRAW_ACTION, id=mailing.id)
             return mailing.id
@@ -101,7 +112,7 @@ class EnqueueActions(OutboxBase):
     def withdraw(self, mailing_id: int) -> str:
         """Undo the queueing of a mailing and return the label of the undone action.
 
-        Raises ``AlreadySentError``.
+        Raises ``AlreadySentError``, or ``NotFoundError`` if the journal no longer has the action.
         """
         change = journal_change.c
         of_mailing = (change.table_name == Mailing.__tablename__, change.first_id == mailing_id)
@@ -110,6 +121,7 @@ class EnqueueActions(OutboxBase):
             entry_id = unit.session.scalar(query)
         if entry_id is None:
             raise NotFoundError(N_("This record no longer exists: it was deleted elsewhere."))
+
         log = UndoLog(self._store)
         log.register(WITHDRAW_ACTION, undo_mailing)
         log.add_guard(guard_sent_messages)
@@ -126,17 +138,19 @@ class EnqueueActions(OutboxBase):
     def release(self, mailing_id: int) -> int:
         """Let this computer send a mailing's held e-mails, and return their count. Raises ``NothingToSendError``.
 
-        The caller first tells the user the risk, which ``HoldReason`` words.
+        The caller first shows the user ``HoldReason.format_risk``.
         """
         with self._store.write(N_("Mail sent")) as unit:
             mailing = unit.get(Mailing, mailing_id)
             held = select(Message).where(Message.mailing_id == mailing_id, Message.state.in_(QUEUED_STATES), IS_HELD)
             if not (messages := unit.session.scalars(held.with_for_update(), build_hold_parameters(self._store)).all()):
                 raise NothingToSendError(N_("This mailing has no pending messages."))
+
             unit.label(N_("“{title}” resumed"), title=mailing.title)
             unit.is_undoable = False  # an undo would hand back e-mails that may have left
             mailing.held_until = unit.now
             mailing.is_paused = False
+
             for message in messages:
                 # Through a shared folder, a computer sends only its own messages.
                 message.seat = unit.workstation
@@ -153,6 +167,7 @@ class EnqueueActions(OutboxBase):
             waiting = select(Message).where(Message.mailing_id == mailing_id, Message.state.in_(UNSENT_STATES))
             if not (rest := unit.session.scalars(waiting.with_for_update()).all()):
                 raise NothingToSendError(N_("This mailing has no pending messages."))
+
             unit.label(N_("The rest of “{title}” will not be sent"), title=mailing.title)
             for message in rest:
                 message.state = MessageState.WITHDRAWN
@@ -164,7 +179,8 @@ class EnqueueActions(OutboxBase):
     def send_copy(self, message_id: int, sender: str) -> int:
         """Queue a copy of an e-mail to the recipient's current address; return the new mailing's id.
 
-        The original remains the proof of the sending date.
+        The original remains the proof of the sending date. Raises ``UserError`` if the recipient is a contact who has
+        left, and as ``enqueue`` does.
         """
         with self._store.read() as unit:
             message = unit.get(Message, message_id)
@@ -173,11 +189,13 @@ class EnqueueActions(OutboxBase):
             # A new address must not receive the documents of the members who shared the old one.
             if not address or has_combined_attachments(unit.session, message):
                 address = message.address
+
             now = self._store.clock.now()
             if has_contact_left(
                 PendingMessage(unit.session, mailing, [to_recipient_id(message.party_id)], address, now)
             ):
                 raise UserError(N_("This contact has left the organisation. Write a new message to another contact."))
+
             copy = replace(load_message_content(unit.session, message), address=address, replaces_id=None)
             title = _("Copy: {title}", title=mailing.title)
         return self.enqueue(QueueMailing(kind=COPY_MAILING_KIND, title=title, sender=sender, messages=[copy]))
@@ -190,7 +208,7 @@ class EnqueueActions(OutboxBase):
 
 
 def undo_mailing(unit: WriteUnit, values: Mapping[str, Any]) -> None:
-    """Undo a mailing by withdrawing it, as long as none of it was sent."""
+    """Undo a mailing by withdrawing it. Raises ``AlreadySentError`` if any of it was sent."""
     mailing = unit.get(Mailing, int(values["id"]))
     in_mailing = Message.mailing_id == mailing.id
     is_unsent = Message.state.in_({MessageState.WAITING, MessageState.REFUSED, *MANUAL_SEND_STATES})
@@ -199,6 +217,7 @@ def undo_mailing(unit: WriteUnit, values: Mapping[str, Any]) -> None:
         .where(in_mailing, is_unsent, Message.attempts == 0)
         .values(state=MessageState.WITHDRAWN, state_at=unit.now, version=Message.version + 1)
     )
+
     if unit.session.scalar(select(func.count()).where(in_mailing, Message.state != MessageState.WITHDRAWN)):
         raise AlreadySentError(
             N_("“{title}” is already being sent and cannot be undone. Click “Suspend” to stop the remaining messages."),
@@ -211,13 +230,16 @@ def _withdraw_superseded(unit: WriteUnit, mailing: Mailing) -> None:
     """Withdraw unsent earlier messages of the same kind, about the same record, to the same recipients."""
     if mailing.about_id is None:
         return
+
     party_ids = select(Message.party_id).where(Message.mailing_id == mailing.id)
     guests = select(Message.address).where(Message.mailing_id == mailing.id, Message.party_id.is_(None))
     is_reader = Message.party_id.in_(party_ids) | (Message.party_id.is_(None) & Message.address.in_(guests))
     is_unsent = Message.state.in_({MessageState.WAITING, *MANUAL_SEND_STATES}) & (Message.attempts == 0)
+
     # The mailing's creation time is how ``_restore_superseded`` finds these messages again.
     withdrawn = {"state": MessageState.WITHDRAWN, "state_at": mailing.created_at, "version": Message.version + 1}
     unit.session.execute(update(Message).where(_in_earlier_mailings(mailing), is_unsent, is_reader).values(withdrawn))
+
     # Journal an empty change, so that the record cannot be undone once mail refers to it. A season is no record.
     if mailing.about_table in Mailing.metadata.tables:
         unit.row_changes.append(RowChange(mailing.about_table, mailing.about_id, mailing.about_id, "update", {}, {}))
@@ -245,7 +267,10 @@ def _in_earlier_mailings(mailing: Mailing) -> ColumnElement[bool]:
 
 
 def guard_sent_messages(unit: WriteUnit, images: Sequence[RowChange]) -> None:
-    """Reject a redo that would send mail, and an undo of a sent message or of its address."""
+    """Reject a redo that would send mail, and an undo of a sent message or of its address.
+
+    Raises ``UserError`` for the redo, and ``AlreadySentError`` for the undo.
+    """
     message_changes = [change for change in images if change.table == Message.__tablename__]
     inserted = {change.first_id for change in message_changes if change.operation == "insert"}
     corrected = {
@@ -253,10 +278,14 @@ def guard_sent_messages(unit: WriteUnit, images: Sequence[RowChange]) -> None:
         for change in message_changes
         if change.operation == "update" and "address" in (change.after or {})
     }
+
     query = select(Message).where(Message.id.in_(inserted | corrected)).order_by(Message.id).with_for_update()
     messages = unit.session.scalars(query).all() if inserted or corrected else []
-    if any(not change.first_id for change in message_changes) or not inserted <= {message.id for message in messages}:
+
+    has_missing_message = not inserted <= {message.id for message in messages}
+    if has_missing_message or any(not change.first_id for change in message_changes):
         raise UserError(N_("A cancelled mailing cannot be redone. Open the message again, then send it."))
+
     if sent := [message for message in messages if message.state not in UNSENT_STATES | {MessageState.WITHDRAWN}]:
         sent_at = min(message.state_at for message in sent).astimezone(ZoneInfo(load_time_zone(unit.session)))
         raise AlreadySentError(
@@ -278,14 +307,16 @@ def _spool_messages(command: QueueMailing, progress: Progress | None, *, by_micr
             raise UserError(TOO_LARGE_FOR_MICROSOFT)
         reply = _predict_rejection(message)
         can_send = can_send or not reply
+
         new_pieces: dict[str, tuple[int, bytes]] = {}
         files = [
             _pack_parts(member_message, packer, new_pieces, with_files=reply != TOO_LARGE_REPLY)
             for member_message in (message, *message.also_for)
         ]
-        spool.append((_build_rows(message, command.sender, reply), files, new_pieces))
+        spool.append(_PackedMessage(_build_rows(message, command.sender, reply), files, new_pieces))
         if progress is not None:
             progress.update(len(spool), 0, _("Preparing the messages"))
+
     if not spool:
         raise NothingToSendError(N_("Choose at least one person."))
     if not can_send:
@@ -315,9 +346,12 @@ def _pack_parts(
 ) -> list[dict[str, Any]]:
     """Return the rows of a message's parts, adding the chunks not yet packed to ``new_pieces``."""
     bodies = ((message.text, TEXT_MEDIA_TYPE), (message.page, HTML_MEDIA_TYPE))
-    body_parts = [MailAttachment(name="", content=text.encode(), media_type=kind) for text, kind in bodies if text]
+    parts = [MailAttachment(name="", content=text.encode(), media_type=kind) for text, kind in bodies if text]
+    if with_files:
+        parts.extend(message.files)
+
     rows = []
-    for position, part in enumerate([*body_parts, *(message.files if with_files else ())]):
+    for position, part in enumerate(parts):
         pieces, new = packer.pack(part.content, similarity_key=part.media_type)
         new_pieces |= new
         rows.append({"position": position, "name": part.name, "media_type": part.media_type, "pieces": pieces})
@@ -331,13 +365,20 @@ def _build_rows(message: OutgoingMessage, sender: str, reply: str) -> list[dict[
     return [row | {"number": first["number"]} | refused for row in (first, *others)]
 
 
-def _insert_messages(unit: WriteUnit, mailing_id: int, block: Sequence[tuple[Any, Any, Any]]) -> None:
+def _insert_messages(unit: WriteUnit, mailing_id: int, block: Sequence[_PackedMessage]) -> None:
     common = {"mailing_id": mailing_id, "state_at": unit.now, "seat": unit.workstation}
-    rows = [row | common for group, _files, _fresh in block for row in group]
-    ids = unit.insert_rows(Message, rows)
-    store_blob_pieces(
-        unit.session, {digest: piece for _own, _parts, new_pieces in block for digest, piece in new_pieces.items()}
-    )
-    parts_by_message = zip(ids, (parts for _own, files, _fresh in block for parts in files), strict=True)
-    files = [{**part, "message_id": message_id} for message_id, parts in parts_by_message for part in parts]
-    unit.insert_rows(MessageFile, files)
+    message_rows = []
+    parts_by_message = []
+    new_pieces: dict[str, tuple[int, bytes]] = {}
+    for packed in block:
+        message_rows += [row | common for row in packed.message_rows]
+        parts_by_message += packed.part_rows
+        new_pieces |= packed.new_pieces
+
+    message_ids = unit.insert_rows(Message, message_rows)
+    store_blob_pieces(unit.session, new_pieces)
+
+    file_rows = []
+    for message_id, parts in zip(message_ids, parts_by_message, strict=True):
+        file_rows += [{**part, "message_id": message_id} for part in parts]
+    unit.insert_rows(MessageFile, file_rows)

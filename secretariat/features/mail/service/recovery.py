@@ -1,4 +1,4 @@
-"""Bring back the mail that left from a version of the file that was set aside (decision 033)."""
+"""Recover the mail that was sent from a version of the file that was set aside (decision 033)."""
 
 from __future__ import annotations
 
@@ -40,15 +40,15 @@ from secretariat.features.members.models import Contact, Erasure, Party
 logger = logging.getLogger(__name__)
 
 _SETTLED_STATES = SENT_STATES | UNDELIVERED_STATES
-_LEFT_STATES = SENT_STATES | {MessageState.SENDING, MessageState.UNCERTAIN}
+_POSSIBLY_SENT_STATES = SENT_STATES | {MessageState.SENDING, MessageState.UNCERTAIN}
 
 
 class RecoveryActions(OutboxBase):
     """Keep the record of sent mail through a collision: unlike other lost work, it cannot be done again."""
 
     def recover_sent_mail(self, version: Path) -> None:
-        """Record as sent what left from a kept version, once. An unreadable version is skipped."""
-        # The mark is in the file, so that it is lost if the recovered mail is lost in its turn.
+        """Record as sent, once, the mail that was sent from a kept version. An unreadable version is skipped."""
+        # The mark is in the file, so that recovery runs again if this version is set aside in its turn.
         mark = f"recovered-{hash_name(version.name)}"
         with self._store.read() as reader:
             if reader.session.scalar(select(counter.c.next).where(counter.c.series == mark)):
@@ -101,6 +101,7 @@ class _MailCopier:
         self._unit = unit
         self._packer = BlobPacker()
         self._lost_numbers = {record.number for action in lost_actions for record in action.records}
+
         self._lost_ids: dict[str, set[int]] = defaultdict(set)
         change = journal_change.c
         insertions = select(change.table_name, change.first_id, change.last_id).where(
@@ -108,16 +109,18 @@ class _MailCopier:
         )
         for table, first_id, last_id in source.execute(insertions):
             self._lost_ids[table].update(range(first_id, last_id + 1))
+
         erasures = select(Erasure.id, Erasure.party_id)
-        self._erased_ids = {row.party_id for row in set(unit.session.execute(erasures)) - set(source.execute(erasures))}
+        later_erasures = set(unit.session.execute(erasures)) - set(source.execute(erasures))
+        self._erased_ids = {row.party_id for row in later_erasures}
 
     def copy_mailings(self) -> Iterator[int]:
-        """Copy the mailings of which something has left, and yield the ids here of those that changed."""
-        started = select(Message.mailing_id).where(Message.state.in_(_LEFT_STATES))
-        for theirs in self._source.scalars(select(Mailing).where(Mailing.id.in_(started)).order_by(Mailing.id)).all():
+        """Copy the mailings of which something may have been sent; yield this file's ids of those that changed."""
+        started = select(Message.mailing_id).where(Message.state.in_(_POSSIBLY_SENT_STATES))
+        for original in self._source.scalars(select(Mailing).where(Mailing.id.in_(started)).order_by(Mailing.id)).all():
             change_count = len(self._unit.row_changes)
-            mailing = self._find_mailing(theirs) or self._add_mailing(theirs)
-            self._copy_messages(theirs, mailing)
+            mailing = self._find_mailing(original) or self._add_mailing(original)
+            self._copy_messages(original, mailing)
             self._unit.session.flush()
             if len(self._unit.row_changes) > change_count:
                 yield mailing.id
@@ -129,73 +132,80 @@ class _MailCopier:
         table = Mailing.metadata.tables[table_name]
         return bool(self._unit.session.scalar(select(func.count()).where(table.c.id == row_id)))
 
-    def _find_mailing(self, theirs: Mailing) -> Mailing | None:
-        same = select(Mailing).where(Mailing.created_at == theirs.created_at, Mailing.seat == theirs.seat)
-        return self._unit.session.scalar(same.order_by(Mailing.id != theirs.id).limit(1))
+    def _find_mailing(self, original: Mailing) -> Mailing | None:
+        same = select(Mailing).where(Mailing.created_at == original.created_at, Mailing.seat == original.seat)
+        return self._unit.session.scalar(same.order_by(Mailing.id != original.id).limit(1))
 
-    def _add_mailing(self, theirs: Mailing) -> Mailing:
-        values = Mailing.column_values(theirs)
-        is_about_record = theirs.about_id is not None and theirs.about_table in Mailing.metadata.tables
-        if is_about_record and not self._is_common(theirs.about_table, theirs.about_id):
+    def _add_mailing(self, original: Mailing) -> Mailing:
+        values = Mailing.column_values(original)
+        is_about_record = original.about_id is not None and original.about_table in Mailing.metadata.tables
+        if is_about_record and not self._is_common(original.about_table, original.about_id):
             values |= {"kind": "", "about_table": "", "about_id": None}
         return self._unit.add(Mailing(**values))
 
-    def _copy_messages(self, their_mailing: Mailing, mailing: Mailing) -> None:
+    def _copy_messages(self, original_mailing: Mailing, mailing: Mailing) -> None:
         query = select(Message).order_by(Message.id)
         unmatched = {row.id: row for row in self._unit.session.scalars(query.filter_by(mailing_id=mailing.id))}
-        ids_here: dict[int | None, int] = {}
-        for theirs in self._source.scalars(query.filter_by(mailing_id=their_mailing.id)).all():
-            if theirs.id not in self._lost_ids[Message.__tablename__]:
-                message = unmatched.get(theirs.id)
+        new_ids: dict[int | None, int] = {}  # this file's message ids, by those of the other version
+
+        for original in self._source.scalars(query.filter_by(mailing_id=original_mailing.id)).all():
+            if original.id not in self._lost_ids[Message.__tablename__]:
+                message = unmatched.get(original.id)
             else:  # another computer may have recovered it already
-                message = next((row for row in unmatched.values() if _is_same_message(row, theirs)), None)
-                message = message or self._add_message(theirs, mailing, ids_here.get(theirs.replaces_id))
+                message = next((row for row in unmatched.values() if _is_same_message(row, original)), None)
+                message = message or self._add_message(original, mailing, new_ids.get(original.replaces_id))
             if message is not None:
                 unmatched.pop(message.id, None)
-                ids_here[theirs.id] = message.id
-                self._copy_outcome(theirs, message)
+                new_ids[original.id] = message.id
+                self._copy_outcome(original, message)
 
-    def _copy_outcome(self, theirs: Message, message: Message) -> None:
-        if theirs.state in _SETTLED_STATES and message.state not in _SETTLED_STATES:
-            message.state = theirs.state
-            message.state_at = theirs.state_at
-            message.attempts = theirs.attempts
-            message.next_at = theirs.next_at
-            message.sent_on = theirs.sent_on
-            message.returned_on = theirs.returned_on
-            message.return_reason = theirs.return_reason
-            message.reply = theirs.reply if message.address else ""  # a reply may quote an erased address
-        elif theirs.state in _LEFT_STATES and message.state in IN_PROGRESS_STATES:
+    def _copy_outcome(self, original: Message, message: Message) -> None:
+        if original.state in _SETTLED_STATES and message.state not in _SETTLED_STATES:
+            message.state = original.state
+            message.state_at = original.state_at
+            message.attempts = original.attempts
+            message.next_at = original.next_at
+            message.sent_on = original.sent_on
+            message.returned_on = original.returned_on
+            message.return_reason = original.return_reason
+            message.reply = original.reply if message.address else ""  # a reply may quote an erased address
+        elif original.state in _POSSIBLY_SENT_STATES and message.state in IN_PROGRESS_STATES:
             message.state = MessageState.UNCERTAIN
 
-    def _add_message(self, theirs: Message, mailing: Mailing, replaces_id: int | None) -> Message | None:
+    def _add_message(self, original: Message, mailing: Mailing, replaces_id: int | None) -> Message | None:
         """Add a message that this file lacks; return None if its recipient was erased since."""
-        if theirs.party_id in self._erased_ids:
+        if original.party_id in self._erased_ids:
             return None
-        values = Message.column_values(theirs) | {"mailing_id": mailing.id, "replaces_id": replaces_id}
+
+        values = Message.column_values(original) | {"mailing_id": mailing.id, "replaces_id": replaces_id}
         for name, model in (("party_id", Party), ("contact_id", Contact)):
             if not self._is_common(model.__tablename__, values[name]):
                 values[name] = None
         relative_ids = [
-            party_id for party_id in theirs.relative_ids or () if self._is_common(Party.__tablename__, party_id)
+            party_id for party_id in original.relative_ids or () if self._is_common(Party.__tablename__, party_id)
         ]
         values["relative_ids"] = relative_ids or None
-        if theirs.paper in self._lost_numbers:
+
+        if original.paper in self._lost_numbers:
             values["paper"] = ""
-        if theirs.state in IN_PROGRESS_STATES:  # its computer may have gone on sending
+        if original.state in IN_PROGRESS_STATES:  # its computer may have gone on sending
             values["state"] = MessageState.UNCERTAIN
+
         if self._erased_ids:
             # Any text or address may be that of the erased person, so only the proof of sending comes back.
             values |= {"address": "", "subject": "", "reply": "", "addressed_to": "", "relative_ids": None}
-            return self._unit.add(Message(**values)) if theirs.state in SENT_STATES else None
+            return self._unit.add(Message(**values)) if original.state in SENT_STATES else None
+
         message = self._unit.add(Message(**values))
-        for part, content in MessagePartsCache(1).load_parts(self._source, theirs):
+        self._copy_parts(original, message)
+        return message
+
+    def _copy_parts(self, original: Message, message: Message) -> None:
+        for part, content in MessagePartsCache(1).load_parts(self._source, original):
             pieces, new_pieces = self._packer.pack(content, similarity_key=part.media_type)
             store_blob_pieces(self._unit.session, new_pieces)
-            self._unit.add(
-                MessageFile(**MessageFile.column_values(part) | {"message_id": message.id, "pieces": pieces})
-            )
-        return message
+            values = MessageFile.column_values(part) | {"message_id": message.id, "pieces": pieces}
+            self._unit.add(MessageFile(**values))
 
 
 def _is_same_message(first: Message, second: Message) -> bool:

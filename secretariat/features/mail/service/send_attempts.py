@@ -12,7 +12,7 @@ from collections.abc import Collection, Sequence
 from datetime import date, datetime, timedelta
 from hashlib import sha256
 from operator import attrgetter
-from typing import Any
+from typing import Any, NamedTuple
 
 from sqlalchemy import Select, Update, and_, bindparam, func, or_, select, update
 
@@ -33,44 +33,59 @@ from secretariat.net.smtp_replies import RefusalScope, classify_reply
 _SENDING_TIMEOUT = timedelta(minutes=3)  # after this an e-mail is uncertain, although the reply may still arrive
 _NOTIFY_INTERVAL_S = 2.0
 _PREFETCH_COUNT = 32
+_MAX_MAILING_AGE = timedelta(days=7)  # older mailings are left out when recent e-mails are counted
+_PERSONAL_STALE_REASONS = (StaleReason.MERGED, StaleReason.DECEASED, StaleReason.CONTACT, StaleReason.LEFT)
+"""Reasons that concern one member of a shared e-mail; the others at this address still get it."""
 
-SendOutcome = tuple[str, MessageState, str]
-"""The ``Message-ID`` of an e-mail, its resulting state and the server's reply."""
 _COLUMNS = Message.__table__.c
-_Claimed = namedtuple("_Claimed", _COLUMNS.keys())  # type: ignore[misc]  # a message, to be looked at
+_Claimed = namedtuple("_Claimed", _COLUMNS.keys())  # type: ignore[misc]  # a read-only row of ``Message``
 _UPDATE_MESSAGE = update(Message.__table__).values(version=_COLUMNS.version + 1)  # type: ignore[arg-type]
 # Built once, because building the statement takes longer than executing it.
 _UPDATE_STATE = (
     _UPDATE_MESSAGE.where(
-        _COLUMNS.number == bindparam("of"), _COLUMNS.state.in_((bindparam("either"), bindparam("other")))
+        _COLUMNS.number == bindparam("message_number"),
+        _COLUMNS.state.in_((bindparam("old_state"), bindparam("other_old_state"))),
     )
     .values(
-        state=bindparam("to"),
-        state_at=bindparam("at"),
-        attempts=_COLUMNS.attempts + bindparam("more"),
-        reply=bindparam("said"),
-        next_at=bindparam("again"),
-        sent_on=bindparam("left"),
+        state=bindparam("new_state"),
+        state_at=bindparam("new_state_at"),
+        attempts=_COLUMNS.attempts + bindparam("attempts_delta"),
+        reply=bindparam("new_reply"),
+        next_at=bindparam("new_next_at"),
+        sent_on=bindparam("new_sent_on"),
     )
     .returning(_COLUMNS.mailing_id)
 )
 
 
+class SendOutcome(NamedTuple):
+    """Hold the ``Message-ID`` of an e-mail, its resulting state and the server's reply."""
+
+    number: str
+    state: MessageState
+    reply: str
+
+
+class _CachedMailing(NamedTuple):
+    """Hold a detached copy of the mailing that is being sent, and what sending its e-mails reads each time."""
+
+    mailing: Mailing
+    time_zone: str
+    parts: queries.MessagePartsCache
+
+
 class SendQueueActions(OutboxBase):
     """Manage the send queue. These actions are in no undo history, and notify screens only periodically."""
 
-    _mailing_cache: tuple[Mailing, str, queries.MessagePartsCache] | None = None
+    _mailing_cache: _CachedMailing | None = None
 
-    def _load_cached_mailing(self, unit: WriteUnit, mailing_id: int) -> tuple[Mailing, str, queries.MessagePartsCache]:
-        """Return (detached mailing, time zone, parts cache), cached for one delivery run."""
+    def _load_cached_mailing(self, unit: WriteUnit, mailing_id: int) -> _CachedMailing:
+        """Load a mailing, unless it is the last one used in this delivery run."""
         cached = self._mailing_cache
-        if cached is None or cached[0].id != mailing_id:
+        if cached is None or cached.mailing.id != mailing_id:
             copy = Mailing(id=mailing_id, **Mailing.column_values(unit.get(Mailing, mailing_id)))
-            cached = self._mailing_cache = (
-                copy,
-                load_time_zone(unit.session),
-                queries.MessagePartsCache(_PREFETCH_COUNT),
-            )
+            cached = _CachedMailing(copy, load_time_zone(unit.session), queries.MessagePartsCache(_PREFETCH_COUNT))
+            self._mailing_cache = cached
         return cached
 
     def claim_next_email(self, sender: str, previous_outcome: SendOutcome | None = None) -> ClaimedEmail | None:
@@ -84,49 +99,40 @@ class SendQueueActions(OutboxBase):
             previous_mailing_id = None
             if previous_outcome is not None:
                 previous_mailing_id = self._record_outcome(unit, *previous_outcome)
+
             while claimed := _claim(unit, sender, build_hold_parameters(self._store)):
                 message, *others = claimed
                 mailing, _zone, parts_cache = self._load_cached_mailing(unit, message.mailing_id)
                 if previous_mailing_id is not None and previous_mailing_id != mailing.id:
                     self._notify_if_fully_sent(unit, previous_mailing_id)
                 previous_mailing_id = mailing.id
-                number = message.number
+
                 if not (stale_reason := self._find_stale_reason(unit, mailing, claimed)):
                     content = queries.load_message_content(unit.session, message, others, parts_cache)
-                    return ClaimedEmail(number=number, kind=mailing.kind, content=content)
-                # The claim counted an attempt, which each case below takes back since nothing was sent.
-                if self._find_stale_reason(unit, mailing, claimed, at=mailing.held_until) is None:
-                    # Only the date makes it stale, and the clock may be wrong.
-                    _change_state(
-                        unit,
-                        number,
-                        {MessageState.SENDING},
-                        MessageState.WAITING,
-                        attempts_delta=-1,
-                        reply=HoldReason.DATE,
-                    )
-                # other members at this address still get the e-mail
-                elif stale_reason in (StaleReason.MERGED, StaleReason.DECEASED, StaleReason.CONTACT, StaleReason.LEFT):
-                    ids = [row.id for row in claimed if self._find_stale_reason(unit, mailing, [row]) is stale_reason]
-                    withdrawal = {
-                        "state": MessageState.WITHDRAWN,
-                        "reply": stale_reason,
-                        "attempts": _COLUMNS.attempts - 1,
-                    }
-                    unit.session.connection().execute(_UPDATE_MESSAGE.where(_COLUMNS.id.in_(ids)).values(withdrawal))
-                    _change_state(unit, number, {MessageState.SENDING}, MessageState.WAITING, attempts_delta=-1)
-                else:
-                    _change_state(
-                        unit,
-                        number,
-                        {MessageState.SENDING},
-                        MessageState.WITHDRAWN,
-                        attempts_delta=-1,
-                        reply=stale_reason,
-                    )
+                    return ClaimedEmail(number=message.number, kind=mailing.kind, content=content)
+                self._release_stale_email(unit, mailing, claimed, stale_reason)
+
             if previous_mailing_id is not None:
                 self._notify_if_fully_sent(unit, previous_mailing_id)
         return None
+
+    def _release_stale_email(
+        self, unit: WriteUnit, mailing: Mailing, claimed: Sequence[Any], stale_reason: StaleReason
+    ) -> None:
+        """Hold or withdraw a claimed e-mail that is out of date, and take back the attempt that the claim counted."""
+        number = claimed[0].number
+        sending = {MessageState.SENDING}
+
+        if self._find_stale_reason(unit, mailing, claimed, at=mailing.held_until) is None:
+            # Only the date makes it stale, and the clock may be wrong.
+            _change_state(unit, number, sending, MessageState.WAITING, attempts_delta=-1, reply=HoldReason.DATE)
+        elif stale_reason in _PERSONAL_STALE_REASONS:
+            ids = [row.id for row in claimed if self._find_stale_reason(unit, mailing, [row]) is stale_reason]
+            withdrawal = {"state": MessageState.WITHDRAWN, "reply": stale_reason, "attempts": _COLUMNS.attempts - 1}
+            unit.session.connection().execute(_UPDATE_MESSAGE.where(_COLUMNS.id.in_(ids)).values(withdrawal))
+            _change_state(unit, number, sending, MessageState.WAITING, attempts_delta=-1)
+        else:
+            _change_state(unit, number, sending, MessageState.WITHDRAWN, attempts_delta=-1, reply=stale_reason)
 
     def requeue(self, number: str, *, defer: bool = False, reply: str = "") -> None:
         """Return a claimed but unsent e-mail to the queue, without counting an attempt.
@@ -151,7 +157,8 @@ class SendQueueActions(OutboxBase):
     def keep_queued(self, emails: Collection[RefusedEmail]) -> None:
         """Queue again e-mails whose refusal may be the sender's problem; the next run tries them after the others.
 
-        A refusal that blames the sender counts as no attempt. The others are repeated less and less often, then stand.
+        A refusal that blames the sender counts as no attempt. The other e-mails are retried less and less often, and
+        stay refused after the last attempt.
         """
         with self._store.write_upkeep("") as unit:
             for email in emails:
@@ -159,6 +166,7 @@ class SendQueueActions(OutboxBase):
                 # A user may have resent or erased it in the meantime.
                 if message is None or unit.session.scalar(select(Message.id).where(Message.replaces_id == message.id)):
                     continue
+
                 blames_sender = email.refusal.scope is RefusalScope.SENDER
                 is_due = blames_sender or message.attempts <= 1
                 next_at = unit.now if is_due else compute_retry_time(message.attempts, unit.now)
@@ -168,7 +176,7 @@ class SendQueueActions(OutboxBase):
                         email.number,
                         {MessageState.REFUSED, MessageState.LATER},
                         MessageState.LATER,
-                        attempts_delta=-blames_sender,
+                        attempts_delta=-1 if blames_sender else 0,
                         reply=email.reply,
                         next_at=next_at,
                     )
@@ -183,15 +191,13 @@ class SendQueueActions(OutboxBase):
             rows = unit.session.execute(deferred).all()
             accepted = accepted.where(Message.state == MessageState.ACCEPTED, Mailing.sender == sender)
             accepted_at = unit.session.scalar(accepted) if rows else None
-        return RefusalStreak(
-            {row.number: row.reply for row in rows},
-            [
-                row.reply
-                for row in rows
-                if classify_reply(row.reply).scope is not RefusalScope.LATER
-                and (accepted_at is None or accepted_at <= row.state_at)
-            ],
-        )
+
+        doubted_replies = []
+        for row in rows:
+            is_permanent = classify_reply(row.reply).scope is not RefusalScope.LATER
+            if is_permanent and (accepted_at is None or accepted_at <= row.state_at):
+                doubted_replies.append(row.reply)
+        return RefusalStreak({row.number: row.reply for row in rows}, doubted_replies)
 
     def record_outcome(self, number: str, state: MessageState, reply: str = "") -> None:
         """Record the resulting state and server reply of the e-mail whose ``Message-ID`` is ``number``."""
@@ -206,15 +212,20 @@ class SendQueueActions(OutboxBase):
         if state is MessageState.LATER:
             attempts = unit.session.scalar(select(Message.attempts).where(Message.number == number).limit(1))
             next_at = compute_retry_time(attempts or 1, unit.now)
+
         # A late reply may settle an uncertain e-mail, but must not schedule an automatic retry.
-        from_states = {MessageState.SENDING} | ({MessageState.UNCERTAIN} if next_at is None else set())
-        if state is MessageState.LATER and next_at is None:
-            state = MessageState.REFUSED
-        zone = self._mailing_cache[1] if self._mailing_cache else load_time_zone(unit.session)
+        from_states = {MessageState.SENDING}
+        if next_at is None:
+            from_states.add(MessageState.UNCERTAIN)
+            if state is MessageState.LATER:  # there is no attempt left
+                state = MessageState.REFUSED
+
+        zone = self._mailing_cache.time_zone if self._mailing_cache else load_time_zone(unit.session)
         sent_on = self._store.clock.today(zone) if state is MessageState.ACCEPTED else None
         updated = _change_state(unit, number, from_states, state, reply=reply, next_at=next_at, sent_on=sent_on)
         if not updated:
             return None
+
         if time.monotonic() - self._notified_at > _NOTIFY_INTERVAL_S:
             self._notified_at = time.monotonic()
             unit.mark_table_changed(Message)
@@ -235,6 +246,7 @@ class SendQueueActions(OutboxBase):
             is_recent = (Message.state_at > now - _SENDING_TIMEOUT) & (Message.state_at <= now + CLOCK_TOLERANCE)
             is_stuck = (Message.state == MessageState.SENDING, ~is_recent)
             numbers = unit.session.scalars(select(Message.number).where(*is_stuck).distinct()).all()
+
         for number in numbers:
             self.record_outcome(number, MessageState.UNCERTAIN)
         return len(numbers)
@@ -249,6 +261,7 @@ class SendQueueActions(OutboxBase):
         with self._store.read() as unit:
             elsewhere = (Mailing.seat != self._store.workstation, Mailing.written_in != self._get_file_identity())
             numbers = set(unit.session.scalars(waiting.where(*elsewhere) if except_own else waiting))
+
         if numbers:
             with self._store.write_upkeep("") as unit:
                 for number in numbers:
@@ -262,10 +275,17 @@ class SendQueueActions(OutboxBase):
         due_at = func.coalesce(Message.next_at, Mailing.held_until, Mailing.created_at)
         with self._store.read() as unit:
             query = _select_queued(func.min(due_at)).where(Mailing.sender.in_(senders), ~IS_HELD)
-            due = unit.session.scalar(query, build_hold_parameters(self._store))
-            # An interrupted e-mail needs a run too, which marks it as uncertain.
-            sent = unit.session.scalar(select(func.min(Message.state_at)).where(Message.state == MessageState.SENDING))
-        return min(filter(None, (due, sent and sent + _SENDING_TIMEOUT)), default=None)
+            queued_due_at = unit.session.scalar(query, build_hold_parameters(self._store))
+            claimed_at = unit.session.scalar(
+                select(func.min(Message.state_at)).where(Message.state == MessageState.SENDING)
+            )
+
+        due_times: list[datetime] = []
+        if queued_due_at is not None:
+            due_times.append(queued_due_at)
+        if claimed_at is not None:  # an interrupted e-mail needs a run too, which marks it as uncertain
+            due_times.append(claimed_at + _SENDING_TIMEOUT)
+        return min(due_times, default=None)
 
     def is_sender_account_missing(self, senders: Collection[str]) -> bool:
         """Return whether e-mails queued at this workstation need a sender address not in ``senders``."""
@@ -275,17 +295,16 @@ class SendQueueActions(OutboxBase):
 
     def count_sent_since(self, sender: str, since: datetime) -> int:
         """Count the e-mails from a sender address that were accepted after the given time."""
-        lately = (Mailing.created_at > since - timedelta(days=7), Message.state_at > since)
+        lately = (Mailing.created_at > since - _MAX_MAILING_AGE, Message.state_at > since)
         count = select(func.count(Message.number.distinct())).join(Mailing).where(Mailing.sender == sender, *lately)
         with self._store.read() as unit:
             return unit.session.scalar(count.where(Message.state == MessageState.ACCEPTED)) or 0
 
     def load_mailbox_position(self, mailbox: str) -> int:
         """Return the number of the first unexamined message in a mailbox, or 0 if it was never read."""
+        query = select(counter.c.next).where(counter.c.series == _build_counter_name(mailbox))
         with self._store.read() as unit:
-            return (
-                unit.session.scalar(select(counter.c.next).where(counter.c.series == _build_counter_name(mailbox))) or 0
-            )
+            return unit.session.scalar(query) or 0
 
     def save_mailbox_position(self, mailbox: str, last: int) -> None:
         """Save the number of the last examined message in a mailbox, so that all workstations resume after it."""
@@ -303,9 +322,10 @@ def _claim(unit: WriteUnit, sender: str, hold_parameters: dict[str, Any]) -> lis
     execute = unit.session.connection().execute
     parameters = {"sender": sender, "now": unit.now, **hold_parameters}
     for query, claim in _CLAIM_STATEMENTS:
-        # On a server another workstation may have claimed it first.
-        while not (claimed := execute(claim, parameters).all()) and execute(query, parameters).first() is not None:
-            continue
+        claimed = execute(claim, parameters).all()
+        # On a server another workstation may have claimed it first: try again while anything is due.
+        while not claimed and execute(query, parameters).first() is not None:
+            claimed = execute(claim, parameters).all()
         if claimed:
             return sorted((_Claimed(*row) for row in claimed), key=attrgetter("id"))
     return []
@@ -329,15 +349,15 @@ def _change_state(
     changed = unit.session.connection().execute(
         _UPDATE_STATE,
         {
-            "of": number,
-            "either": min(states),
-            "other": max(states),
-            "to": state,
-            "at": unit.now,
-            "more": attempts_delta,
-            "said": reply,
-            "again": next_at,
-            "left": sent_on,
+            "message_number": number,
+            "old_state": min(states),
+            "other_old_state": max(states),
+            "new_state": state,
+            "new_state_at": unit.now,
+            "attempts_delta": attempts_delta,
+            "new_reply": reply,
+            "new_next_at": next_at,
+            "new_sent_on": sent_on,
         },
     )
     return changed.all()
@@ -353,9 +373,11 @@ def _build_claim_statements(state: MessageState) -> tuple[Select[Any], Update]:
     now = bindparam("now", type_=UtcDateTime())
     is_due = and_(*(or_(until.is_(None), until <= now) for until in (Mailing.held_until, Message.next_at)))
     query = _select_queued(Message.number).where(Message.state == state, Mailing.sender == bindparam("sender"), is_due)
+
     # Deferred e-mails take turns, so that those refused each time do not hold back the others.
     order = (Message.next_at, Message.id) if state is MessageState.LATER else (Message.id,)
     query = query.where(~IS_HELD).order_by(*order).limit(1).correlate(None)
+
     # The UPDATE tests the state again, so that two workstations cannot both claim the e-mail.
     claim = _UPDATE_MESSAGE.where(_COLUMNS.number == query.scalar_subquery(), _COLUMNS.state == state).values(
         state=MessageState.SENDING, state_at=now, attempts=_COLUMNS.attempts + 1, reply="", next_at=None, sent_on=None

@@ -99,11 +99,11 @@ def add_common_fields(
         (ASSOCIATION_FIELDS, MergeFieldOrigin.ASSOCIATION),
         (facts, MergeFieldOrigin.MEMBER),
     )
-    combined = {
-        name: replace(field, origin=field.origin or default_origin)
-        for group, default_origin in groups
-        for name, field in group.items()
-    }
+
+    combined = {}
+    for group, default_origin in groups:
+        for name, field in group.items():
+            combined[name] = replace(field, origin=field.origin or default_origin)
     return {**combined, **_DATE_FIELDS}
 
 
@@ -171,39 +171,48 @@ def build_recipient_values(
     ending = format_gender_ending(_list_civilities(recipient))
     first_names = [recipient.first_name] if family is None else [adult.first_name for adult in family.adults]
     first_name = format_list(first_names) if all(first_names) else ""
-    salutation = _("{civility}, dear member,", civility=call)
-    if (
-        not is_member
-        or (family is not None and not (family.adults and {*family.adults} <= {*family.members}))
-        or (ending == "(e)" and not recipient.is_organisation)
-    ):
-        salutation = f"{call},"
-    elif ending == "es":
-        salutation = pgettext("women", "{civility}, dear members,", civility=call)
-    elif ending == "s":
-        salutation = _("{civility}, dear members,", civility=call)
-    elif ending == "e":  # also for a representative: « Madame, cher adhérent » looks like a mistake
-        salutation = pgettext("woman", "{civility}, dear member,", civility=call)
-    address = recipient.address
+
     fact_values = dict(zip(TEMPLATE_FACTS, recipient.facts, strict=False))
+    formatted_facts = {}
+    for field in facts:
+        attribute = MEMBER_FACT_FIELDS[field]
+        formatted_facts[field] = format_field_value(attribute, fact_values.get(attribute))
+
+    full_name = " ".join(part for part in (recipient.first_name, recipient.last_name.upper()) if part)
+    address = recipient.address
     town = f"{address.postcode} {address.city}".strip()
     return {
-        **{
-            field: format_field_value(MEMBER_FACT_FIELDS[field], fact_values.get(MEMBER_FACT_FIELDS[field]))
-            for field in facts
-        },
+        **formatted_facts,
         "greeting": _("Hello {name},", name=first_name) if first_name else _("Hello,"),
-        "salutation": salutation,
+        "salutation": _format_salutation(recipient, call, ending) if is_member else f"{call},",
         "civility_call": call,
         "e": ending,
         "first_name": first_name,
         "member": recipient.name,
-        "giver": " ".join(part for part in (recipient.first_name, recipient.last_name.upper()) if part)
-        or recipient.representative,
+        "giver": full_name or recipient.representative,
         "member_address": ", ".join(part for part in (address.street, address.locality, town) if part),
         "number": recipient.number,
         "represents": recipient.is_organisation,
     }
+
+
+def _format_salutation(recipient: LetterRecipientData, call: str, ending: str) -> str:
+    """Return the opening of a letter to a member; ``ending`` comes from ``format_gender_ending``.
+
+    « Cher adhérent » is left out if an adult who reads the mail is no member, or if a person's gender is unknown.
+    """
+    family = recipient.family
+    is_read_by_members = family is None or (family.adults and set(family.adults) <= set(family.members))
+    if not is_read_by_members or (ending == "(e)" and not recipient.is_organisation):
+        return f"{call},"
+
+    if ending == "es":
+        return pgettext("women", "{civility}, dear members,", civility=call)
+    if ending == "s":
+        return _("{civility}, dear members,", civility=call)
+    if ending == "e":  # also for a representative: « Madame, cher adhérent » looks like a mistake
+        return pgettext("woman", "{civility}, dear member,", civility=call)
+    return _("{civility}, dear member,", civility=call)
 
 
 def build_association_values(association: AssociationDetail, on: date, *, by_email: bool = False) -> dict[str, Any]:

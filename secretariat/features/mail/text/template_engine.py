@@ -103,16 +103,17 @@ class TemplateType:
         _TEMPLATE_TYPES.append(self)
 
 
-_CUSTOM_FIELD = re.compile(r"\bown_((?:[0-9a-f]{2})+)\b")
+_CUSTOM_FIELD = re.compile(r"\bown_(?P<title>(?:[0-9a-f]{2})+)\b")
 _TEMPLATE_TYPES: list[TemplateType] = []
 """All template types. A field name or a placeholder has the same meaning in all of them."""
 
 
 def find_merge_field(name: str) -> MergeField | None:
     """Return the merge field with this name from any template type or custom field, or None."""
-    return next(
-        (kind.fields[name] for kind in _TEMPLATE_TYPES if name in kind.fields), None
-    ) or find_custom_merge_fields(name).get(name)
+    for kind in _TEMPLATE_TYPES:
+        if name in kind.fields:
+            return kind.fields[name]
+    return find_custom_merge_fields(name).get(name)
 
 
 def encode_custom_field_name(title: str) -> str:
@@ -122,11 +123,11 @@ def encode_custom_field_name(title: str) -> str:
 
 def find_custom_merge_fields(text: str) -> dict[str, MergeField]:
     """Return the custom fields used in a template by variable name, including deleted ones."""
-    titles = {match[0]: bytes.fromhex(match[1]).decode(errors="replace") for match in _CUSTOM_FIELD.finditer(text)}
-    return {
-        name: MergeField(label=title, is_personal=True, origin=MergeFieldOrigin.MEMBER)
-        for name, title in titles.items()
-    }
+    fields = {}
+    for match in _CUSTOM_FIELD.finditer(text):
+        title = bytes.fromhex(match["title"]).decode(errors="replace")
+        fields[match.group()] = MergeField(label=title, is_personal=True, origin=MergeFieldOrigin.MEMBER)
+    return fields
 
 
 @cache
@@ -134,9 +135,8 @@ def with_custom_merge_fields(kind: TemplateType, titles: tuple[str, ...]) -> Tem
     """Return the template type extended with the custom fields that have these titles."""
     if not titles:
         return kind
-    return replace(
-        kind, fields={**kind.fields, **find_custom_merge_fields(" ".join(map(encode_custom_field_name, titles)))}
-    )
+    names = " ".join(encode_custom_field_name(title) for title in titles)
+    return replace(kind, fields={**kind.fields, **find_custom_merge_fields(names)})
 
 
 def parse_placeholder(text: str) -> Placeholder | None:
@@ -144,15 +144,12 @@ def parse_placeholder(text: str) -> Placeholder | None:
     mark = normalize(text).strip()
     if not mark.startswith("["):
         return None
-    return next(
-        (
-            placeholder
-            for kind in _TEMPLATE_TYPES
-            for placeholder in kind.placeholders
-            if normalize(placeholder.mark) == mark
-        ),
-        None,
-    )
+
+    for kind in _TEMPLATE_TYPES:
+        for placeholder in kind.placeholders:
+            if normalize(placeholder.mark) == mark:
+                return placeholder
+    return None
 
 
 class CompiledTemplate:
@@ -169,7 +166,8 @@ class CompiledTemplate:
 
         Raises ``InvalidTemplateError``.
         """
-        return _render(self._sections[self._kind.parts.index(part)][1], values)
+        _placeholder, passage = self._sections[self._kind.parts.index(part)]
+        return _render(passage, values)
 
     def render_sections(self, values: Mapping[str, Any]) -> tuple[tuple[Placeholder | None, tuple[str, ...]], ...]:
         """Render the template as (placeholder, paragraphs below it) pairs.
@@ -180,10 +178,12 @@ class CompiledTemplate:
 
     def check_required_fields(self, values: Mapping[str, Any]) -> None:
         """Raise ``InvalidTemplateError`` if the template omits a required field, such as a date or venue."""
-        names = [next((name for name in group if values.get(name)), "") for group in self._kind.required_fields]
-        missing_labels = [
-            _(self._kind.fields[name].label) for name in names if name and not self._uses_field(name, values)
-        ]
+        missing_labels = []
+        for group in self._kind.required_fields:
+            name = next((name for name in group if values.get(name)), "")
+            if name and not self._uses_field(name, values):
+                missing_labels.append(_(self._kind.fields[name].label))
+
         if missing_labels:
             raise InvalidTemplateError(
                 N_("The text must contain these fields: {fields}. Insert them again."),
@@ -225,13 +225,13 @@ class _MissingValue:
 
 def guard_empty_values(kind: TemplateType, values: Mapping[str, Any]) -> dict[str, Any]:
     """Return a copy of the merge values in which printing an empty one raises ``EmptyFieldError``."""
-    fields = (
-        (name, kind.fields.get(name) or find_custom_merge_fields(name).get(name))
-        for name in values
-        if values[name] == ""
-    )
-    unknown = {name: _MissingValue(field.label) for name, field in fields if field and field.label and not field.sign}
-    return {**values, **unknown}
+    guarded = dict(values)
+    for name, value in values.items():
+        if value == "":
+            merge_field = kind.fields.get(name) or find_custom_merge_fields(name).get(name)
+            if merge_field and merge_field.label and not merge_field.sign:
+                guarded[name] = _MissingValue(merge_field.label)
+    return guarded
 
 
 def render_subject(text: str, values: Mapping[str, Any]) -> str:
@@ -267,6 +267,7 @@ def _render_cached(passage: _Passage, values: tuple[tuple[str, Any], ...]) -> tu
         ) from error
     except (SecurityError, TemplateError, TypeError, ValueError, ArithmeticError) as error:
         raise _build_syntax_error(_find_error_line(error)) from error
+
     return tuple(
         _convert_bold_markup(drop_repeated_association(add_non_breaking_spaces(paragraph)))
         for paragraph in _split_paragraphs(text)
@@ -279,49 +280,62 @@ def _split_at_placeholders(kind: TemplateType, text: str) -> list[tuple[Placehol
     Each text is prefixed with empty lines so that errors report the original line numbers.
     """
     lines = text.splitlines()
+    starts = _find_placeholder_lines(kind, lines)
+    ends = [start - 1 for _placeholder, start in starts[1:]] + [len(lines)]
+
+    sections = []
+    for rank, ((placeholder, start), end) in enumerate(zip(starts, ends, strict=True)):
+        section = "\n" * start + "\n".join(lines[start:end])
+        is_unprinted = rank < len(kind.parts) and not kind.parts[rank]
+        if is_unprinted and section.strip():
+            raise InvalidTemplateError(
+                N_("Nothing is printed between “{first}” and “{second}”. Move this text."),
+                line=start + 1,
+                first=kind.placeholders[rank - 1].mark,
+                second=kind.placeholders[rank].mark,
+            )
+        sections.append((placeholder, section))
+    return sections
+
+
+def _find_placeholder_lines(kind: TemplateType, lines: list[str]) -> list[tuple[Placeholder | None, int]]:
+    """Return (placeholder, its line counted from 1) pairs, after (None, 0) for the start of the text.
+
+    Raises ``InvalidTemplateError`` if a type with named parts lacks one of its placeholders.
+    """
     expected = list(kind.placeholders) if kind.parts else []
     marks = {normalize(placeholder.mark): placeholder for placeholder in kind.placeholders}
     starts: list[tuple[Placeholder | None, int]] = [(None, 0)]
-    for rank, line in enumerate(lines, start=1):
+    for line_number, line in enumerate(lines, start=1):
         placeholder = marks.get(normalize(line).strip())
         if placeholder is not None and (not kind.parts or expected[:1] == [placeholder]):
-            starts.append((placeholder, rank))
+            starts.append((placeholder, line_number))
             del expected[:1]
+
     if expected:
         raise InvalidTemplateError(
             N_("The placeholder “{mark}” is missing from the text. Restore the original text."),
             mark=expected[0].mark,
             line=len(lines),
         )
-    ends = [start - 1 for _placeholder, start in starts[1:]] + [len(lines)]
-    pieces = [
-        (placeholder, "\n" * start + "\n".join(lines[start:end]))
-        for (placeholder, start), end in zip(starts, ends, strict=True)
-    ]
-    for rank, part in enumerate(kind.parts):
-        if not part and pieces[rank][1].strip():
-            raise InvalidTemplateError(
-                N_("Nothing is printed between “{first}” and “{second}”. Move this text."),
-                line=starts[rank][1] + 1,
-                first=kind.placeholders[rank - 1].mark,
-                second=kind.placeholders[rank].mark,
-            )
-    return pieces
+    return starts
+
+
+def _remove_bold_markup(value: Any) -> Any:
+    """Remove the bold marks from a merge value, so that only the template decides what is bold."""
+    if not isinstance(value, str):
+        return value
+    return value.replace("<b>", "").replace("</b>", "").replace("**", "")
 
 
 environment = ImmutableSandboxedEnvironment(
-    undefined=StrictUndefined,
-    autoescape=False,
-    trim_blocks=False,
-    finalize=lambda value: (
-        value.replace("<b>", "").replace("</b>", "").replace("**", "") if isinstance(value, str) else value
-    ),
+    undefined=StrictUndefined, autoescape=False, trim_blocks=False, finalize=_remove_bold_markup
 )
 
 
 environment.filters |= {word: partial(prefix_with_elision, word) for word in ("de", "le", "que")}
 # In « le **{{ day }}** » only the day is bold.
-_BEFORE_FIELD = re.compile(r"\b(de|le|que) ((?:(?<!le )\*\*)?){{ (\w+) }}")
+_BEFORE_FIELD = re.compile(r"\b(?P<word>de|le|que) (?P<bold>(?:(?<!le )\*\*)?){{ (?P<field>\w+) }}")
 
 
 class _Passage(NamedTuple):
@@ -334,7 +348,7 @@ class _Passage(NamedTuple):
 @lru_cache(maxsize=256)
 def _compile_passage(source: str) -> _Passage:
     """Compile a passage with French elision, so that « de {{ member }} » gives « d’Alizé Studio »."""
-    text = _BEFORE_FIELD.sub(r"\2{{ \3|\1 }}", source)
+    text = _BEFORE_FIELD.sub(r"\g<bold>{{ \g<field>|\g<word> }}", source)
     try:
         return _Passage(environment.from_string(text), frozenset(find_undeclared_variables(environment.parse(text))))
     except TemplateSyntaxError as error:
@@ -374,6 +388,6 @@ def _split_paragraphs(text: str) -> list[str]:
 
 def _convert_bold_markup(text: str) -> str:
     pieces = text.split("**")
-    if len(pieces) % 2 == 0:
+    if len(pieces) % 2 == 0:  # an odd number of marks leaves one unmatched
         return text.replace("**", "")
     return "".join(f"<b>{piece}</b>" if rank % 2 and piece else piece for rank, piece in enumerate(pieces))

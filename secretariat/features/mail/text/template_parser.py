@@ -33,7 +33,7 @@ class TemplateTextNode:
 
 @dataclass(frozen=True, slots=True)
 class TemplateFieldNode:
-    """A merge field with its braces, ``{{ day }}`` or ``{{ majority|capitalize }}``."""
+    """Hold a merge field with its braces, such as ``{{ day }}`` or ``{{ majority|capitalize }}``."""
 
     raw: str
 
@@ -80,13 +80,11 @@ class Paragraph:
     @property
     def condition(self) -> str:
         """Return the condition that governs the whole paragraph; empty if there is none."""
-        if (
-            len(self.nodes) == 1
-            and isinstance(self.nodes[0], TemplateConditionalNode)
-            and len(self.nodes[0].cases) == 1
-        ):
-            return self.nodes[0].cases[0].condition
-        return ""
+        match self.nodes:
+            case [TemplateConditionalNode(cases=[only_case])]:
+                return only_case.condition
+            case _:
+                return ""
 
     @property
     def placeholder(self) -> Placeholder | None:
@@ -123,20 +121,29 @@ def parse_template(text: str) -> tuple[TemplateNode, ...]:
     return (TemplateRawNode(text),) if rest else parsed
 
 
+def _parse_statement(token: str) -> tuple[str, str]:
+    """Return the keyword and the condition of a ``{% … %}`` tag; both are empty for any other token."""
+    if not token.startswith("{%"):
+        return "", ""
+    keyword, _space, condition = token[2:-2].strip(" -+\n").partition(" ")
+    return keyword, condition
+
+
 def _parse_nodes(parts: list[str]) -> tuple[tuple[TemplateNode, ...], list[str]]:
     """Parse up to the tag that ends the current branch; return (nodes, remaining tokens)."""
     parsed: list[TemplateNode] = []
     while parts:
         part = parts[0]
-        keyword, _space, condition = part[2:-2].strip(" -+\n").partition(" ") if part.startswith("{%") else ("", "", "")
+        keyword, condition = _parse_statement(part)
         if keyword in ("elif", "else", "endif"):
             break
+
         parts = parts[1:]
         if keyword == "if":
-            choice, parts = _parse_conditional(part, condition, parts)
-            if choice is None:
-                return tuple(parsed), [part, *parts]
-            parsed.append(choice)
+            conditional, parts = _parse_conditional(part, condition, parts)
+            if conditional is None:
+                return tuple(parsed), [part]  # a token that is left over marks the text as unbalanced
+            parsed.append(conditional)
         elif part.startswith("{{"):
             parsed.append(TemplateFieldNode(part))
         elif part.startswith(("{%", "{#")):
@@ -149,14 +156,16 @@ def _parse_nodes(parts: list[str]) -> tuple[tuple[TemplateNode, ...], list[str]]
 def _parse_conditional(
     opening: str, condition: str, parts: list[str]
 ) -> tuple[TemplateConditionalNode | None, list[str]]:
+    """Parse the branches that follow an ``if`` tag; return (node, remaining tokens), or no node without ``endif``."""
     cases: list[TemplateBranch] = []
     while True:
         body, parts = _parse_nodes(parts)
         cases.append(TemplateBranch(opening, condition.strip(), body))
         if not parts:
-            return None, ["…"]
+            return None, []
+
         opening, *parts = parts
-        keyword, _space, condition = opening[2:-2].strip(" -+\n").partition(" ")
+        keyword, condition = _parse_statement(opening)
         if keyword == "endif":
             return TemplateConditionalNode(tuple(cases), opening), parts
 
@@ -172,16 +181,19 @@ def parse_paragraphs(text: str) -> tuple[Paragraph, ...]:
             parsed.append(Paragraph(tuple(current), gap, is_off))
         current = []
 
+    def add_text(literal: str) -> None:
+        for rank, piece in enumerate(_GAP.split(literal)):
+            is_gap = rank % 2 == 1
+            if is_gap and parsed and not current and not parsed[-1].gap:
+                parsed[-1] = replace(parsed[-1], gap=piece)
+            elif is_gap:
+                close(piece)
+            elif piece:
+                current.append(TemplateTextNode(piece))
+
     for node in parse_template(text):
         if isinstance(node, TemplateTextNode):
-            for rank, piece in enumerate(_GAP.split(node.text)):
-                if rank % 2:
-                    if parsed and not current and not parsed[-1].gap:
-                        parsed[-1] = replace(parsed[-1], gap=piece)
-                    else:
-                        close(piece)
-                elif piece:
-                    current.append(TemplateTextNode(piece))
+            add_text(node.text)
         elif isinstance(node, TemplateRawNode) and node.raw.startswith(_OFF) and node.raw.endswith(_END):
             close()
             current = list(parse_template(node.raw[len(_OFF) : -len(_END)]))
@@ -191,14 +203,17 @@ def parse_paragraphs(text: str) -> tuple[Paragraph, ...]:
             close()
         else:
             current.append(node)
+
     close()
     return tuple(parsed)
 
 
 def _ends_with_paragraph_break(node: TemplateNode) -> bool:
     """Return whether a conditional's last text, before ``endif``, contains a paragraph break."""
-    last = node.cases[-1].body[-1:] if isinstance(node, TemplateConditionalNode) else ()
-    return bool(last) and isinstance(last[0], TemplateTextNode) and _GAP.search(last[0].text) is not None
+    if not isinstance(node, TemplateConditionalNode) or not node.cases[-1].body:
+        return False
+    last = node.cases[-1].body[-1]
+    return isinstance(last, TemplateTextNode) and _GAP.search(last.text) is not None
 
 
 def find_personal_conditions(text: str) -> tuple[str, ...]:
@@ -206,9 +221,9 @@ def find_personal_conditions(text: str) -> tuple[str, ...]:
     conditions: dict[str, None] = {}
 
     def walk(parts: Sequence[TemplateNode]) -> None:
-        for choice in parts:
-            if isinstance(choice, TemplateConditionalNode):
-                for case in choice.cases:
+        for node in parts:
+            if isinstance(node, TemplateConditionalNode):
+                for case in node.cases:
                     fields = [find_merge_field(name) for name in re.findall(r"\w+", case.condition)]
                     if any(field is not None and field.is_personal for field in fields):
                         conditions[case.condition] = None
@@ -220,9 +235,12 @@ def find_personal_conditions(text: str) -> tuple[str, ...]:
 
 def describe_condition_results(results: Sequence[tuple[str, bool]]) -> str:
     """Describe (condition, is true) pairs in words: « L’adhérent vote, l’adresse n’est pas connue »."""
-    tests = ((_parse_condition(condition), holds) for condition, holds in results)
-    facts = [fact for test, holds in tests if test for fact in _split_test(test, holds, nodes.And)]
+    facts = []
+    for condition, holds in results:
+        if test := _parse_condition(condition):
+            facts += _split_test(test, holds, nodes.And)
     stated = {_describe_test(*fact) for fact in facts}
+
     texts = []
     or_word = _("or")
     for fact in facts:
@@ -234,6 +252,7 @@ def describe_condition_results(results: Sequence[tuple[str, bool]]) -> str:
         ]
         if all(options) and (len(options) == 1 or stated.isdisjoint(options)):
             texts.append(f" {or_word} ".join(options))
+
     text = ", ".join(dict.fromkeys(filter(None, texts)))
     return text[:1].upper() + text[1:]
 
@@ -270,9 +289,10 @@ def _describe_test(test: nodes.Node, holds: bool) -> str:
     if isinstance(test, nodes.Not):
         return _describe_test(test.node, not holds)
     if isinstance(test, (nodes.And, nodes.Or)):
-        parts = (_describe_test(test.left, holds), _describe_test(test.right, holds))
+        first = _describe_test(test.left, holds)
+        second = _describe_test(test.right, holds)
         joint = N_("{first} and {second}") if isinstance(test, nodes.And) == holds else N_("{first} or {second}")
-        return _(joint, first=parts[0], second=parts[1]) if all(parts) else ""
+        return _(joint, first=first, second=second) if first and second else ""
     return ""
 
 

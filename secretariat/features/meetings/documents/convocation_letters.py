@@ -28,7 +28,7 @@ from secretariat.features.meetings.documents.convocation_content import (
     ConvocationOptions,
     build_meeting_values,
 )
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.pdf.convocation import (
     build_convocation_letter,
     build_convocation_pdfs,
@@ -326,7 +326,9 @@ def build_convocation_letters(
         subject=subject,
         body=draft.templates[template.name],
         title=title,
-        called=join_details(_("Convocation {to_meeting}", to_meeting=to_meeting), _("corrected") if is_erratum else ""),
+        outbox_title=join_details(
+            _("Convocation {to_meeting}", to_meeting=to_meeting), _("corrected") if is_erratum else ""
+        ),
         subtitle=subtitle,
         about_table=Meeting.__tablename__,
         about_id=meeting.id,
