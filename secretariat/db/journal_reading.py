@@ -10,9 +10,9 @@ from sqlalchemy import Table, select
 from sqlalchemy.orm import Session
 
 from secretariat.db.change_journal import journal_change, journal_entry, unpack_row_values
+from secretariat.db.id_chunks import chunk_ids
 
 Values = Mapping[str, Any]
-CHUNK_SIZE = 500
 
 
 def load_deleted_rows(session: Session, table: Table) -> dict[int, tuple[Values, datetime]]:
@@ -50,9 +50,3 @@ def iter_former_values(session: Session, table: Table, ids: Collection[int]) -> 
     for chunk in chunk_ids(ids):
         for row_id, packed, changed_at in session.execute(query.where(change.first_id.in_(chunk))).all():
             yield row_id, unpack_row_values(packed) or {}, changed_at
-
-
-def chunk_ids(ids: Collection[Any]) -> Iterator[list[Any]]:
-    """Split ids into sorted lists small enough for one SQL statement."""
-    ordered = sorted(ids)
-    return (ordered[start : start + CHUNK_SIZE] for start in range(0, len(ordered), CHUNK_SIZE))

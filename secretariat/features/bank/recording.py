@@ -15,6 +15,7 @@ from secretariat.core.errors import NotFoundError, UserError, ValidationError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.text_normalization import collapse_spaces, normalize
+from secretariat.db.id_chunks import iter_id_filters
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date
 from secretariat.features.bank.commands import MatchLine
@@ -30,7 +31,6 @@ from secretariat.features.dues.service.payer_enrolment import PayerEnrolment
 from secretariat.features.dues.service.promotion_codes import apply_promotion_codes
 from secretariat.features.ledger.bank_matches import (
     bring_forward,
-    iter_id_filters,
     load_later_cheque_dates,
     load_transfer_splits,
     move_to_account,

@@ -18,6 +18,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_date, format_short_date
 from secretariat.db.change_journal import RowChange, from_journal_value
+from secretariat.db.id_chunks import chunk_ids
 from secretariat.db.model_base import Record
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import Association, PeriodLock
@@ -41,7 +42,6 @@ from secretariat.features.ledger.queries.allocations import is_booked, select_sp
 from secretariat.features.ledger.rules.kinds import AccountKind, ReceivableKind, TransactionKind
 from secretariat.features.ledger.rules.periods import DAY
 
-_CHUNK = 500
 _DATE_FIELDS = {TransactionKind.REVERSAL: "ended_on", TransactionKind.REFUND: "refunded_on"}
 
 
@@ -237,8 +237,8 @@ def _iter_changed_rows(unit: WriteUnit, kind: type[Record]) -> Iterator[tuple[An
     spans = [range(change.first_id, change.last_id + 1) for change in changes]
     ids = sorted({id_ for span in spans for id_ in span})
     new_values: dict[int, dict[str, Any]] = {}
-    for start in range(0, len(ids), _CHUNK):
-        rows = unit.session.execute(select(table).where(table.c.id.in_(ids[start : start + _CHUNK])))
+    for chunk in chunk_ids(ids):
+        rows = unit.session.execute(select(table).where(table.c.id.in_(chunk)))
         new_values |= {row.id: dict(row._mapping) for row in rows}
     old_values = dict(new_values)
     for change, span in zip(reversed(changes), reversed(spans), strict=True):

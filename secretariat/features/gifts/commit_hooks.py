@@ -8,7 +8,7 @@ from typing import Any
 from sqlalchemy import select
 
 from secretariat.core.i18n import N_, _, pgettext
-from secretariat.db.journal_reading import chunk_ids
+from secretariat.db.id_chunks import chunk_ids
 from secretariat.db.undo import NothingToUndoError
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import add_switch_hint, load_today

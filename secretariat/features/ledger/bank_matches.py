@@ -12,6 +12,7 @@ from sqlalchemy import ColumnElement, func, select
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
+from secretariat.db.id_chunks import iter_id_filters
 from secretariat.db.undo import NothingToUndoError
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import Association, PeriodLock
@@ -38,7 +39,6 @@ from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, PaymentMe
 
 UNMATCH_ACTION = "bank.unmatch"
 _RELEASED = "released bank lines"
-_BATCH_SIZE = 5_000
 _MOVING_COLUMNS = frozenset(
     column.key for column in (Transaction.amount, Transaction.account_id, Transaction.booked_on)
 )
@@ -55,12 +55,6 @@ class BankMatchConflictError(UserError):
 def acquire_bank_lock(unit: WriteUnit) -> None:
     """Lock the association row to serialise concurrent matches and imports."""
     unit.session.execute(select(Association.id).with_for_update())
-
-
-def iter_id_filters(column: Any, ids: Collection[int]) -> Iterator[ColumnElement[bool]]:
-    """Yield ``IN`` conditions for the ids, in batches within the database's parameter limit."""
-    wanted = sorted(ids)
-    return (column.in_(wanted[start : start + _BATCH_SIZE]) for start in range(0, len(wanted), _BATCH_SIZE))
 
 
 def load_transfer_splits(unit: WriteUnit, transaction: Transaction, account_id: int) -> Sequence[Split]:

@@ -8,8 +8,8 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.questions import ActionQuestion, chooses_alternative
+from secretariat.db.id_chunks import iter_id_filters
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.ledger.bank_matches import iter_id_filters
 from secretariat.features.ledger.models import Account, Transaction
 from secretariat.features.ledger.rules.kinds import STATEMENT_ACCOUNT_KINDS, AccountKind, PaymentMethod
 

@@ -38,7 +38,7 @@ from secretariat.features.members.mutations.membership_states import change_memb
 from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS, MEMBERSHIP_FACTS, PARTY_FACTS
 from secretariat.features.members.rules.members import AddressKind
 
-_CHUNK_SIZE = 5_000
+_MEMBERS_PER_STEP = 5_000  # inserted between two updates of the progress
 _EDITABLE_FIELDS = frozenset((*PARTY_FACTS, *MEMBERSHIP_FACTS, "domains"))
 
 
@@ -117,9 +117,9 @@ def insert_imported_members(
     """
     ids: list[int] = []
     numbers = assign_member_numbers(unit, [draft.values.get("number", "") for draft in drafts])
-    for start in range(0, len(drafts), _CHUNK_SIZE):
+    for start in range(0, len(drafts), _MEMBERS_PER_STEP):
         progress.update(start, len(drafts), _("Saving the members"))
-        part = slice(start, start + _CHUNK_SIZE)
+        part = slice(start, start + _MEMBERS_PER_STEP)
         columns = _build_column_values(drafts[part], groups)
         ids += insert_member_columns(unit, columns | {"number": numbers[part]}, today)
     progress.update(len(drafts), len(drafts), _("Saving the members"))

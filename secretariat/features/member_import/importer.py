@@ -22,6 +22,7 @@ from secretariat.core.member_kind import MemberKind
 from secretariat.core.money import get_currency
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import name_key, normalize
+from secretariat.db.id_chunks import MAX_IDS_IN_QUERY
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.models import Association
 from secretariat.features.association.rules import Territory
@@ -129,7 +130,7 @@ from secretariat.features.member_import.wrong_file_detection import (
 )
 from secretariat.features.members.fields.cell_parsers import format_consent_cells
 from secretariat.features.members.fields.enum_parsing import is_unpaid_section
-from secretariat.features.members.fields.existing_member_values import MAX_IDS_IN_QUERY, load_existing_members
+from secretariat.features.members.fields.existing_member_values import load_existing_members
 from secretariat.features.members.fields.importable_fields import (
     BY_KEY,
     KEPT_AS_EXTRA,

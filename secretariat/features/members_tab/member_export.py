@@ -16,6 +16,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import matches_search_key
+from secretariat.db.id_chunks import MAX_IDS_IN_QUERY
 from secretariat.features.association.queries import load_currency, load_member_kind
 from secretariat.features.dues.queries.rates import load_activities, load_period, load_rates
 from secretariat.features.dues.queries.season_list import load_season_list
@@ -29,7 +30,6 @@ from secretariat.features.member_import.vcard_to_table import (
 )
 from secretariat.features.members.fields.cell_parsers import format_consent_cells
 from secretariat.features.members.fields.existing_member_values import (
-    MAX_IDS_IN_QUERY,
     ExistingMember,
     format_field_value,
     load_existing_members,

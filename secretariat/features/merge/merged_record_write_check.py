@@ -9,14 +9,13 @@ from sqlalchemy import select
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
+from secretariat.db.id_chunks import MAX_IDS_IN_QUERY
 from secretariat.db.model_base import Base
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.members.models import Party, PartyMerge
 
 # Columns that may change as a side effect of an action on another record.
 _SIDE_EFFECT_COLUMNS = frozenset(column.key for column in (Party.extra, Party.parent_id, Party.version))
-_MAX_FILTER_IDS = 500
-"""Above this many references, as in an import, reading all merges is faster than filtering by id."""
 
 
 def check_no_write_to_absorbed(unit: WriteUnit) -> None:
@@ -29,7 +28,7 @@ def check_no_write_to_absorbed(unit: WriteUnit) -> None:
     if not (references := set(_iter_party_references(unit))):
         return
     query = select(PartyMerge.absorbed_id, PartyMerge.kept_id)
-    if len(references) <= _MAX_FILTER_IDS:
+    if len(references) <= MAX_IDS_IN_QUERY:
         query = query.where(PartyMerge.absorbed_id.in_({id_ for _table, id_ in references}))
     for absorbed_id, kept_id in unit.session.execute(query):
         from secretariat.features.merge.policies import SEALED_TABLES

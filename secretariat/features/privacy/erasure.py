@@ -25,7 +25,8 @@ from secretariat.db.attachment_chunk_deduplication import (
 )
 from secretariat.db.attachments import attachment
 from secretariat.db.change_journal import RowChange, journal_change, journal_entry, pack_row_values, unpack_row_values
-from secretariat.db.journal_reading import Values, chunk_ids, unpack_block_rows
+from secretariat.db.id_chunks import chunk_ids
+from secretariat.db.journal_reading import Values, unpack_block_rows
 from secretariat.db.model_base import Base
 from secretariat.db.personal_data import ErasurePolicy, PersonalDataSpec, get_erased_value
 from secretariat.db.unit_of_work import WriteUnit
@@ -33,7 +34,7 @@ from secretariat.features.closing.models import AccountantExport
 from secretariat.features.ledger.bank_models import BankStatement
 from secretariat.features.ledger.models import Invoice, Transaction
 from secretariat.features.mail.models import Message, MessageFile
-from secretariat.features.meetings.voting.models import OnlineVote
+from secretariat.features.meetings.models.voting import OnlineVote
 from secretariat.features.members.models import Contact, Erasure, Household, HouseholdMember, Membership, Party
 from secretariat.features.members.rules.members import State, format_pseudonym
 from secretariat.features.privacy.models import DataRequest

@@ -13,6 +13,7 @@ from sqlalchemy import ColumnElement, Select, exists, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.text_normalization import name_key
+from secretariat.db.id_chunks import iter_id_filters
 from secretariat.db.statement_cache import alias
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date
 from secretariat.features.bank.rules.line_text_parsing import ParsedBankLine
@@ -48,7 +49,6 @@ from secretariat.features.dues.rules.payment_season import EARLIEST_RENEWAL, Pay
 from secretariat.features.dues.rules.scale_brackets import format_bracket
 from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.events.models import Event, Registration
-from secretariat.features.ledger.bank_matches import iter_id_filters
 from secretariat.features.ledger.bank_models import BankLine, BankMatch
 from secretariat.features.ledger.models import (
     Account,

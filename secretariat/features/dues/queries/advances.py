@@ -10,6 +10,7 @@ from typing import Any
 from sqlalchemy import ColumnElement, CompoundSelect, select, union
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
+from secretariat.db.id_chunks import MAX_IDS_IN_QUERY
 from secretariat.features.association.queries import load_first_unlocked_date
 from secretariat.features.dues.models import Campaign, Due, Enrolment
 from secretariat.features.dues.queries.household_dues import is_due_of
@@ -30,8 +31,6 @@ from secretariat.features.ledger.queries.allocations import (
     select_splits,
 )
 from secretariat.features.ledger.rules.kinds import ZERO, ReceivableKind
-
-_MAX_LISTED_IDS = 1_000
 
 
 @dataclass(slots=True)
@@ -104,7 +103,7 @@ def load_payments_to_resplit(session: Session, party_ids: Collection[int], since
 
 def _is_among(column: InstrumentedAttribute[Any], ids: Collection[int]) -> ColumnElement[bool]:
     """Build an SQL condition that holds for these ids and, if there are too many to list, for those in between."""
-    return column.in_(ids) if len(ids) <= _MAX_LISTED_IDS else column.between(min(ids), max(ids))
+    return column.in_(ids) if len(ids) <= MAX_IDS_IN_QUERY else column.between(min(ids), max(ids))
 
 
 def load_advance_history(session: Session, party_ids: Collection[int], open_on: date, today: date) -> AdvanceHistory:

@@ -12,8 +12,8 @@ from typing import Any
 from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying import copy_fields
 from secretariat.db.column_types import Cents
+from secretariat.db.id_chunks import MAX_IDS_IN_QUERY
 from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.models import Due, Scale
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
@@ -29,8 +29,6 @@ from secretariat.features.dues.rules.scale_brackets import find_scale_line, grou
 from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind
 from secretariat.features.members.models import Headcount, Membership, Party
 from secretariat.features.members.rules.members import ENDED
-
-_MAX_IDS_IN_QUERY = 500
 
 
 def load_headcount_detail(session: Session, campaign: CampaignRow | None, on: date) -> HeadcountDetail:
@@ -132,7 +130,7 @@ def _add_changed_rows(
         if record.latest not in (None, record.headcount)
         and find_scale_line(detail.lines[record.category_id], record.latest, "").amount != record.full_amount
     }
-    condition = Due.id.in_(changed) if len(changed) <= _MAX_IDS_IN_QUERY else Due.campaign_id == detail.campaign.id
+    condition = Due.id.in_(changed) if len(changed) <= MAX_IDS_IN_QUERY else Due.campaign_id == detail.campaign.id
     return _add_rows(session, detail, changed, on, condition) if changed else detail
 
 
@@ -154,26 +152,34 @@ def _build_row(
 ) -> DueHeadcountRow:
     assert detail.campaign is not None
     later = [line for line in due.lines if line.former_headcount is None and not line.is_automatic]
-    basis = copy_fields(
-        DueBasis,
-        due,
+    basis = DueBasis(
+        full_amount=due.full_amount,
+        reduction_percent=due.reduction_percent,
         prorata=detail.campaign.prorata,
         late_percent=record.late_percent,
         late_from=record.late_from,
         never_reduced=never_reduced,
         enrollees=enrollees,
+        starts_on=due.starts_on,
+        ends_on=due.ends_on,
+        called=due.called,
         is_invoiced=bool(due.invoice),
         tax=_sum_lines(due.lines, AdjustmentKind.VAT),
         by_hand=_sum_lines(later, AdjustmentKind.COMPLEMENT, AdjustmentKind.REDUCTION),
+        paid=due.paid,
     )
-    row = copy_fields(
-        DueHeadcountRow,
-        due,
+    row = DueHeadcountRow(
         id=due.party_id,
         due_id=due.id,
+        number=due.number,
+        name=due.name,
+        sort_key=due.sort_key,
+        search_key=due.search_key,
         category_id=record.category_id,
         known=due.headcount,
         former_bracket=due.bracket,
+        bracket=due.bracket,
+        full_amount=due.full_amount,
         price=due.called,
         outcome=HeadcountOutcome.SILENT,
         basis=basis,

@@ -10,6 +10,7 @@ from sqlalchemy import exists, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.db.column_types import Cents
+from secretariat.db.id_chunks import chunk_ids
 from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.models import Campaign, Due, Enrolment, EnrolmentActivity, Scale, StoredShare
 from secretariat.features.dues.queries.balance_sql import is_due_active
@@ -28,8 +29,6 @@ from secretariat.features.ledger.models import ReceivableAdjustment
 from secretariat.features.ledger.rules.kinds import LATEST, ZERO, AdjustmentKind
 from secretariat.features.members.models import Membership
 
-_CHUNK_SIZE = 5_000
-
 
 @dataclass(slots=True, kw_only=True)
 class _DueParts:
@@ -47,10 +46,9 @@ class _DueParts:
 
 def load_due_shares(session: Session, due_ids: Collection[int]) -> dict[int, tuple[DueShare, ...]]:
     """Load the lines of dues by due id, rate first. They add up to each due's latest amount, cancelled or not."""
-    ids = sorted(due_ids)
     shares = {}
-    for start in range(0, len(ids), _CHUNK_SIZE):
-        for due_id, parts in _load_parts(session, ids[start : start + _CHUNK_SIZE]).items():
+    for chunk in chunk_ids(due_ids):
+        for due_id, parts in _load_parts(session, chunk).items():
             shares[due_id] = _list_shares(parts)
     return shares
 

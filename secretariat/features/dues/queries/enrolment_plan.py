@@ -13,7 +13,6 @@ from secretariat.core.field_copying import copy_fields
 from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.queries.enrolments import (
-    MAX_FILTERED_PARTIES,
     DueState,
     is_not_enrolled,
     load_due_states,
@@ -31,6 +30,7 @@ from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.dues.rules.shares import build_shares, list_priced_amounts
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import HouseholdMember, Membership, Party
+from secretariat.features.members.queries.season_members import MAX_FILTERED_PARTIES
 from secretariat.features.members.rules.members import State
 
 

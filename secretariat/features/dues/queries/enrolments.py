@@ -24,9 +24,6 @@ from secretariat.features.members.queries.members import select_absorbed_ids
 from secretariat.features.members.rules.age import AGE_OF_MAJORITY, is_younger_than
 from secretariat.features.members.rules.members import State
 
-MAX_FILTERED_PARTIES = 300
-"""Above this many parties, reading all members is faster than filtering by id."""
-
 CURRENT_STATES = (State.ACTIVE, State.SUSPENDED)
 
 

@@ -11,6 +11,7 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import Currency, round_half_up
 from secretariat.core.progress import Progress
+from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import Association
@@ -44,7 +45,7 @@ from secretariat.features.ledger.queries.receivable_balances import load_amount_
 from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind, CategoryKey, ReceivableKind
 from secretariat.features.ledger.rules.numbering import format_serial_number
 
-_CHUNK_SIZE = 5_000
+_DUES_PER_STEP = 5_000  # inserted between two updates of the progress
 
 
 def lock_due_creation(unit: WriteUnit) -> None:
@@ -75,7 +76,14 @@ def insert_dues(
 
     def build_row(due: PlannedDue, number: int) -> dict[str, object]:
         return {
-            **Due.column_values(due),
+            "party_id": due.party_id,
+            "amount": due.amount,
+            "starts_on": due.starts_on,
+            "ends_on": due.ends_on,
+            "bracket": collapse_spaces(due.bracket),
+            "full_amount": due.full_amount,
+            "headcount": due.headcount,
+            "reduction_percent": due.reduction_percent,
             **common,
             "membership_id": due.holder.membership_id,
             "category_id": due.holder.category_id,
@@ -88,10 +96,10 @@ def insert_dues(
         find_correction_date(unit, terms.ends_on)  # for its notice: the whole season is locked
 
     ids: list[int] = []
-    for start in range(0, len(dues), _CHUNK_SIZE):
+    for start in range(0, len(dues), _DUES_PER_STEP):
         if progress is not None:
             progress.update(start, len(dues))
-        block = enumerate(dues[start : start + _CHUNK_SIZE], start=first_number + start)
+        block = enumerate(dues[start : start + _DUES_PER_STEP], start=first_number + start)
         ids += unit.insert_rows(Due, [build_row(due, number) for number, due in block])
 
     # As a line of its due, a reduction needs no special case in invoices and accounts (decision 044).

@@ -7,11 +7,11 @@ from sqlalchemy import select
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money
+from secretariat.db.id_chunks import iter_id_filters
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries.enrolments import load_due_states
-from secretariat.features.ledger.bank_matches import iter_id_filters
 from secretariat.features.ledger.bank_models import BankLine, BankMatch
 from secretariat.features.ledger.corrections import find_correction_date
 from secretariat.features.ledger.models import Payment, ReceivableAdjustment, Split, Transaction

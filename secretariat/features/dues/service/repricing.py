@@ -17,7 +17,7 @@ from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import has_automatic_dues, load_today
 from secretariat.features.dues.models import Due, Enrolment, EnrolmentActivity
-from secretariat.features.dues.queries.enrolments import MAX_FILTERED_PARTIES, DueState, load_due_states, load_enrollees
+from secretariat.features.dues.queries.enrolments import DueState, load_due_states, load_enrollees
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
 from secretariat.features.dues.rows.enrolment_plans import PlannedDue
 from secretariat.features.dues.rules.pricing import Enrollee, put_holder_first
@@ -47,6 +47,7 @@ from secretariat.features.ledger.corrections import (
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import FormerChoice, HouseholdMember
 from secretariat.features.members.mutations.former_choices import find_first_new_id, keep_former_enrolment
+from secretariat.features.members.queries.season_members import MAX_FILTERED_PARTIES
 from secretariat.features.members.season_rows import SeasonChoice
 
 _MAX_LISTED_CHANGES = 8

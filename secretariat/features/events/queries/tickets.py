@@ -12,6 +12,7 @@ from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.db.column_types import Cents
+from secretariat.db.id_chunks import chunk_ids
 from secretariat.db.statement_cache import alias
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_currency
@@ -37,8 +38,6 @@ from secretariat.features.ledger.models import (
 from secretariat.features.ledger.queries.allocations import is_booked, original_payment_id, select_splits
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
 from secretariat.features.ledger.rules.kinds import LATEST, AccountKind, CategoryKind
-
-_CHUNK = 500
 
 
 class AmountLeft(NamedTuple):
@@ -74,8 +73,8 @@ def load_price_categories(
 
     from secretariat.features.dues.queries.dues_status import load_dues_statuses  # few events need it
 
-    for start in range(0, len(member_ids), _CHUNK):
-        for party_id, status in load_dues_statuses(session, on, member_ids[start : start + _CHUNK]).items():
+    for chunk in chunk_ids(member_ids):
+        for party_id, status in load_dues_statuses(session, on, chunk).items():
             if not status.is_up_to_date:
                 categories[party_id] = ParticipantPriceCategory.LATE
     return categories

@@ -14,6 +14,7 @@ from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
+from secretariat.db.id_chunks import MAX_IDS_IN_QUERY
 from secretariat.features.members.fields.cell_parsers import format_consent
 from secretariat.features.members.fields.importable_fields import BY_KEY, get_base_field
 from secretariat.features.members.models import (
@@ -39,9 +40,6 @@ from secretariat.features.members.rules.members import (
     PartyKind,
     State,
 )
-
-MAX_IDS_IN_QUERY = 900
-"""Largest number of members that are queried by id."""
 
 PARTY_FIELDS = ("kind", *PARTY_FACTS)
 MEMBERSHIP_FIELDS = tuple(column.name for column in Membership.__table__.columns if column.name in BY_KEY)

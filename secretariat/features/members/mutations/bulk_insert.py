@@ -12,6 +12,7 @@ from typing import Any
 
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import build_firm_key, normalize, sort_name_from_normalized
+from secretariat.db.id_chunks import chunk_ids
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.members.commands import NewMemberData
 from secretariat.features.members.models import (
@@ -33,7 +34,7 @@ from secretariat.features.members.models import (
 )
 from secretariat.features.members.mutations.company_groups import set_parents_by_name
 from secretariat.features.members.mutations.custom_fields import declare_custom_fields
-from secretariat.features.members.mutations.dues_options import check_discount
+from secretariat.features.members.mutations.dues_options import build_discount_values, check_discount
 from secretariat.features.members.mutations.find_or_create_persons import ContactPersonResolver, build_contact_values
 from secretariat.features.members.queries.company_groups import load_outside_groups
 from secretariat.features.members.queries.members import compute_next_member_number, load_latest_numbers
@@ -56,7 +57,6 @@ from secretariat.features.members.rules.members import (
 ADDED_BY_HAND = N_("Member {name} added")
 PROSPECT_ADDED = N_("Prospect {name} added")
 
-_CHUNK = 500
 # Default value of each field of a new member.
 DEFAULTS: dict[str, Any] = {
     field.name: field.default_factory() if field.default_factory is not MISSING else field.default
@@ -232,8 +232,7 @@ def _check_numbers_are_free(unit: WriteUnit, numbers: list[str]) -> None:
     if times > 1:
         raise _build_number_taken_error(number)
 
-    for start in range(0, len(numbers), _CHUNK):
-        chunk = numbers[start : start + _CHUNK]
+    for chunk in chunk_ids(numbers):
         existing = unit.session.query(Membership.number).filter(Membership.number.in_(chunk)).first()
         if existing is not None:
             raise _build_number_taken_error(existing.number)
@@ -314,7 +313,9 @@ def _insert_activities(unit: WriteUnit, member_ids: Sequence[int], activity_ids:
 def _insert_discounts(unit: WriteUnit, member_ids: Sequence[int], discounts: Sequence[Discount | None]) -> None:
     for discount in set(filter(None, discounts)):
         check_discount(unit.session, discount)
-    _insert_child_rows(unit, MemberDiscount, member_ids, [(discount,) if discount else () for discount in discounts])
+    if any(discounts):
+        pairs = zip(member_ids, discounts, strict=True)
+        unit.insert_rows(MemberDiscount, [build_discount_values(id_, discount) for id_, discount in pairs if discount])
 
 
 def _insert_headcounts(unit: WriteUnit, member_ids: Sequence[int], columns: Columns, today: date) -> None:

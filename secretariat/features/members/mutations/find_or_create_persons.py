@@ -10,6 +10,7 @@ from sqlalchemy import func, literal_column
 
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import name_key
+from secretariat.db.id_chunks import chunk_ids
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.members.commands import NewContact
 from secretariat.features.members.models import Party
@@ -17,7 +18,6 @@ from secretariat.features.members.queries.members import select_absorbed_ids
 from secretariat.features.members.rules.field_definitions import PERSON_FACTS
 from secretariat.features.members.rules.members import PartyKind, build_party_sort_key, format_party_name
 
-_CHUNK = 500
 Row = dict[str, Any]
 
 
@@ -104,7 +104,7 @@ def build_person_key(contact: NewContact) -> tuple[str, str] | None:
 
 def find_existing_persons(unit: WriteUnit, contacts: Sequence[NewContact]) -> dict[object, int]:
     """Return the ids of stored persons who have a contact's e-mail, keyed as by :func:`build_person_key`."""
-    emails = sorted({contact.email.lower() for contact in contacts if contact.email})
+    emails = {contact.email.lower() for contact in contacts if contact.email}
 
     is_person = Party.kind == literal_column("'person'")  # a literal, or the partial index is not used
     query = unit.session.query(Party.id, Party.folded_name, Party.email).filter(
@@ -112,7 +112,7 @@ def find_existing_persons(unit: WriteUnit, contacts: Sequence[NewContact]) -> di
     )
 
     ids: dict[object, int] = {}
-    for start in range(0, len(emails), _CHUNK):
-        for row in query.filter(func.lower(Party.email).in_(emails[start : start + _CHUNK])):
+    for chunk in chunk_ids(emails):
+        for row in query.filter(func.lower(Party.email).in_(chunk)):
             ids.setdefault((row.folded_name, row.email.lower()), row.id)
     return ids

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.text_normalization import NamesakeGroups
 from secretariat.db.attachments import attachment
-from secretariat.db.journal_reading import chunk_ids
+from secretariat.db.id_chunks import chunk_ids
 from secretariat.features.members.models import MemberPhoto, Membership, Party
 from secretariat.features.members.queries.members import select_current_memberships
 from secretariat.features.members.rules.members import PartyKind

@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 
+from secretariat.db.id_chunks import chunk_ids
 from secretariat.db.model_base import Base, Record
 from secretariat.db.unit_of_work import WriteUnit
-
-_CHUNK = 500
 
 
 def find_referenced_ids(
@@ -21,7 +20,7 @@ def find_referenced_ids(
         for key in table.foreign_keys:
             if key.column.table.name != kind.__tablename__:
                 continue
-            for start in range(0, len(ids), _CHUNK):
-                query = unit.session.query(key.parent).filter(key.parent.in_(ids[start : start + _CHUNK])).distinct()
+            for chunk in chunk_ids(ids):
+                query = unit.session.query(key.parent).filter(key.parent.in_(chunk)).distinct()
                 referenced.update(id_ for (id_,) in query)
     return referenced

@@ -9,6 +9,7 @@ from datetime import date
 from secretariat.core.field_copying import UNCHANGED, Unchanged
 from secretariat.core.i18n import N_, _
 from secretariat.core.text_normalization import normalize
+from secretariat.db.id_chunks import chunk_ids
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.queries import load_member_kind
 from secretariat.features.members.commands import AdmitMembers, BulkChange
@@ -104,9 +105,6 @@ def _group_by_outcome(unit: ReadUnit, command: AdmitMembers) -> _AdmissionGroups
 def _is_too_early(membership: Membership, on: date | None) -> bool:
     """Return whether the admission date precedes the candidacy."""
     return on is not None and membership.state_since is not None and on < membership.state_since
-
-
-_CHUNK = 500
 
 
 def summarize_bulk_change(unit: ReadUnit, command: BulkChange) -> BulkSummary:
@@ -250,11 +248,11 @@ def has_pending_admission(unit: ReadUnit, party_ids: Sequence[int]) -> bool:
 def load_parties_with_membership(unit: ReadUnit, party_ids: Sequence[int]) -> list[tuple[Party, Membership]]:
     """Load the given parties, each paired with its latest membership."""
     latest: dict[int, tuple[Party, Membership]] = {}
-    for start in range(0, len(party_ids), _CHUNK):
+    for chunk in chunk_ids(party_ids):
         query = (
             unit.session.query(Party, Membership)
             .join(Membership, Membership.party_id == Party.id)
-            .filter(Party.id.in_(party_ids[start : start + _CHUNK]))
+            .filter(Party.id.in_(chunk))
             .order_by(Membership.id)
         )
         for party, membership in query:
@@ -264,11 +262,11 @@ def load_parties_with_membership(unit: ReadUnit, party_ids: Sequence[int]) -> li
 
 def _load_tags(unit: ReadUnit, party_ids: Sequence[int]) -> dict[int, dict[str, PartyDomain]]:
     tags: dict[int, dict[str, PartyDomain]] = {}
-    for start in range(0, len(party_ids), _CHUNK):
+    for chunk in chunk_ids(party_ids):
         query = (
             unit.session.query(PartyDomain, CompetenceDomain.folded_name)
             .join(CompetenceDomain, CompetenceDomain.id == PartyDomain.domain_id)
-            .filter(PartyDomain.party_id.in_(party_ids[start : start + _CHUNK]))
+            .filter(PartyDomain.party_id.in_(chunk))
         )
         for tag, folded in query:
             tags.setdefault(tag.party_id, {})[folded] = tag

@@ -19,7 +19,8 @@ from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, Reason
 from secretariat.core.text_normalization import NamesakeGroups, has_same_words, normalize
 from secretariat.db.change_journal import load_insertion_times
-from secretariat.db.journal_reading import chunk_ids, load_deleted_rows
+from secretariat.db.id_chunks import chunk_ids
+from secretariat.db.journal_reading import load_deleted_rows
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.queries.mandates import load_mandate_rows

@@ -17,7 +17,7 @@ from secretariat.core.locale_formatting import format_list, format_phone, format
 from secretariat.core.progress import Progress
 from secretariat.db.attachment_chunk_deduplication import assemble_blobs
 from secretariat.db.attachments import attachment, load_attachment_content
-from secretariat.db.journal_reading import CHUNK_SIZE, Values, load_deleted_rows
+from secretariat.db.journal_reading import Values, load_deleted_rows
 from secretariat.db.model_base import Base, Record
 from secretariat.db.personal_data import ErasurePolicy, LegalRetention, PersonalDataSpec
 from secretariat.features.association.models import AssociationSignatory
@@ -28,8 +28,8 @@ from secretariat.features.ledger.rules.kinds import AccountKind
 from secretariat.features.mail.models import Mailing, Message, MessageFile
 from secretariat.features.mail.queries import HTML_MEDIA_TYPE, TEXT_MEDIA_TYPE
 from secretariat.features.mail.rules.message_states import IN_PROGRESS_STATES
-from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.voting.models import NamedVote
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.models.voting import NamedVote
 from secretariat.features.members.models import ImportMapping, MemberPhoto
 from secretariat.features.privacy.models import DataRequest
 from secretariat.features.privacy.queries.rows_mentioning_people import (
@@ -48,6 +48,7 @@ from secretariat.formats.text_extraction import FileText
 TextExtractor = Callable[[bytes, str], FileText]
 """Callable returning the text of (content, file name)."""
 _FILE_SPECS = tuple(spec for spec in PERSONAL_DATA_SPECS if spec.file is not None)
+_MESSAGES_PER_STEP = 500  # bodies read between two updates of the progress
 _IS_WHOLE = attachment.c.file_name != ""  # excludes the deduplicated chunks of sent messages
 
 
@@ -174,9 +175,9 @@ def _search_sent_messages(
     query = select(MessageFile.__table__, Message.mailing_id).join(Message, Message.id == MessageFile.message_id)
     parts = [row for row in session.execute(query.order_by(MessageFile.id)) if row.message_id not in own_messages]
     texts = [row for row in parts if not row.name and row.media_type == TEXT_MEDIA_TYPE]
-    for start in range(0, len(texts), CHUNK_SIZE):
+    for start in range(0, len(texts), _MESSAGES_PER_STEP):
         progress.update(start, len(texts), _("Looking through what was sent"))
-        batch = texts[start : start + CHUNK_SIZE]
+        batch = texts[start : start + _MESSAGES_PER_STEP]
         for part, content in zip(batch, _load_contents(session, [row.pieces for row in batch]), strict=True):
             mentions.messages |= {part.message_id} if contains_trace(scan.traces, content.decode()) else set()
     parts_by_slot = defaultdict(list)

@@ -13,15 +13,16 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
-from secretariat.db.journal_reading import Values, chunk_ids, iter_former_values, load_deleted_rows
+from secretariat.db.id_chunks import chunk_ids
+from secretariat.db.journal_reading import Values, iter_former_values, load_deleted_rows
 from secretariat.db.model_base import Record
 from secretariat.db.personal_data import Attribute, ErasurePolicy, LegalRetention, PersonalDataSpec, get_mapped_column
 from secretariat.features.association.models import Association
 from secretariat.features.events.models import Registration
 from secretariat.features.mail.models import Message, MessageFile
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.models.voting import OnlineVote
 from secretariat.features.meetings.rules.states import MeetingState, MinutesState
-from secretariat.features.meetings.voting.models import OnlineVote
 from secretariat.features.members.models import Contact, Party, PartyAddress
 from secretariat.features.members.rules.extra_fields import SECOND_EMAIL
 from secretariat.features.members.rules.field_definitions import CONTACT_DETAIL, list_fields_tagged

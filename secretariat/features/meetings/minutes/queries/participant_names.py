@@ -11,6 +11,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import is_same_name, name_key, normalize
+from secretariat.db.id_chunks import chunk_ids
 from secretariat.db.statement_cache import find_record_by
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.queries.mandates import load_mandate_rows
@@ -22,17 +23,13 @@ from secretariat.features.committees.rules import (
     neutralise_title,
     select_in_office,
 )
-from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
-from secretariat.features.meetings.live_meeting.rules import MeetingOfficers
-from secretariat.features.meetings.minutes.rules.name_formatting import (
-    FormattedName,
-    build_formatted_name,
-    join_formatted_names,
-)
+from secretariat.features.meetings.models.voting import Election
 from secretariat.features.meetings.queries import electoral_roll as rolls
+from secretariat.features.meetings.rows import LiveMeetingDetail
 from secretariat.features.meetings.rules.electoral_roll import find_guardian_note
+from secretariat.features.meetings.rules.presence import MeetingOfficers
 from secretariat.features.meetings.text.meeting_phrases import format_reasons
-from secretariat.features.meetings.voting.models import Election
+from secretariat.features.meetings.text.name_formatting import FormattedName, build_formatted_name, join_formatted_names
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules.members import Gender, PartyKind, infer_gender
 from secretariat.features.members.rules.name_parsing import build_name_sort_key
@@ -196,11 +193,8 @@ class ParticipantNames:
         return self._parties.get(party_id, ("", "", PartyKind.PERSON))
 
     def _load(self, party_ids: Iterable[int]) -> None:
-        wanted = list(party_ids)
-        for start in range(0, len(wanted), 5_000):
-            query = select(Party.id, Party.name, Party.civility, Party.kind).where(
-                Party.id.in_(wanted[start : start + 5_000])
-            )
+        for chunk in chunk_ids(list(party_ids)):
+            query = select(Party.id, Party.name, Party.civility, Party.kind).where(Party.id.in_(chunk))
             for party_id, name, civility, kind in self._session.execute(query):
                 self._parties[party_id] = (name, civility, kind)
 
