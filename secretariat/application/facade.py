@@ -54,10 +54,10 @@ if TYPE_CHECKING:
     from secretariat.features.meetings.live_meeting.service.live_meeting import LiveMeetingService
     from secretariat.features.meetings.live_meeting.service.proxies import ProxiesService
     from secretariat.features.meetings.minute_book.service.minute_book import MinuteBookService
+    from secretariat.features.meetings.minute_book.service.short_minutes import ShortMinutesService
     from secretariat.features.meetings.minutes.service.minutes import MinutesService
     from secretariat.features.meetings.planning.service.planning import MeetingPlanningService
     from secretariat.features.meetings.service.meetings import MeetingsService
-    from secretariat.features.meetings.short_minutes.service import ShortMinutesService
     from secretariat.features.meetings.statutes.service import StatutesService
     from secretariat.features.meetings.voting.service.voting import VotingService
     from secretariat.features.member_import.service import MemberImportService
@@ -251,7 +251,7 @@ class Application:
 
     @cached_property
     def short_minutes(self) -> ShortMinutesService:
-        from secretariat.features.meetings.short_minutes.service import ShortMinutesService
+        from secretariat.features.meetings.minute_book.service.short_minutes import ShortMinutesService
 
         return self.service(ShortMinutesService)
 

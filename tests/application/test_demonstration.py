@@ -27,7 +27,7 @@ from secretariat.features.events.rules.events import EventStatus
 from secretariat.features.events.rules.repetition import NthWeekday
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.ledger.rows.book import TransactionFilter
-from secretariat.features.meetings.live_meeting.rules import MovementKind
+from secretariat.features.meetings.rules.presence import MovementKind
 from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState, MinutesState
 from secretariat.features.members.rules.members import Channel
 from secretariat.features.newsletter.rules import IssueState

@@ -19,7 +19,7 @@ from secretariat.db.store import Store
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rules.message_states import MessageState
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.members.models import Erasure
 from secretariat.features.members.rules.members import Channel
 from tests.helpers.mail_server import USER

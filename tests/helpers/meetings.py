@@ -8,8 +8,8 @@ from secretariat.application import Application
 from secretariat.features.meetings.minutes.rules.fact_placeholders import expand_fact_references
 from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts
 from secretariat.features.meetings.minutes.rules.minutes_generator import build_minutes_entries
+from secretariat.features.meetings.rules.vote_enums import BallotChoice, VoteChannel, VoteProcedure
 from secretariat.features.meetings.voting.commands import RecordCounts, RecordNamedVotes
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, VoteChannel, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 

@@ -12,12 +12,12 @@ from secretariat.db.attachments import store_attachment
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.meetings.commands import SaveMinutes
-from secretariat.features.meetings.minute_book.models import Seal, SignedDocument
-from secretariat.features.meetings.minute_book.queries.snapshot_for_sealing import build_meeting_snapshot
-from secretariat.features.meetings.minute_book.rows import SealRow, SignedDocumentRow
-from secretariat.features.meetings.minute_book.rules import compute_chain_fingerprint, to_canonical_json
+from secretariat.features.meetings.finished_minutes.models import Seal, SignedDocument
+from secretariat.features.meetings.finished_minutes.queries.snapshot_for_sealing import build_meeting_snapshot
+from secretariat.features.meetings.finished_minutes.rows import SealRow, SignedDocumentRow
+from secretariat.features.meetings.finished_minutes.rules import compute_chain_fingerprint, to_canonical_json
 from secretariat.features.meetings.minutes.documents.minutes import build_full_minutes
-from secretariat.features.meetings.models import Meeting, MeetingMinutes
+from secretariat.features.meetings.models.meetings import Meeting, MeetingMinutes
 from secretariat.features.meetings.pdf.minutes import write_minutes
 from secretariat.features.meetings.rules.states import MinutesState
 from secretariat.features.members.rules.members import Channel

@@ -29,7 +29,7 @@ from secretariat.features.ledger.models import Payment
 from secretariat.features.ledger.queries.accounts import load_default_account_id
 from secretariat.features.ledger.rules.kinds import TransactionKind
 from secretariat.features.meetings.decisions.models import MeetingDecision
-from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, MeetingDocument, MeetingMinutes
+from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem, MeetingDocument, MeetingMinutes
 from secretariat.features.members.models import Category, Contact, Membership, Party, PartyName
 from secretariat.features.tasks.models import Note
 

@@ -21,18 +21,13 @@ from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
-from secretariat.features.meetings.live_meeting.rules import ParticipationMode
-from secretariat.features.meetings.minutes.commands import (
-    CorrectOpening,
-    CorrectVote,
-    StatedBallots,
-    StatedCandidate,
-    TypeUpElection,
-)
+from secretariat.features.meetings.minutes.commands import CorrectOpening, CorrectVote
+from secretariat.features.meetings.offices.commands import StatedBallots, StatedCandidate, TypeUpElection
 from secretariat.features.meetings.proxies.commands import RecordProxy
+from secretariat.features.meetings.rules.presence import ParticipationMode
 from secretariat.features.meetings.rules.states import AttendanceStatus
+from secretariat.features.meetings.rules.vote_enums import BallotChoice, ElectionKind
 from secretariat.features.meetings.voting.commands import RecordCounts, RecordRound, SaveCandidate, SaveElection
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, ElectionKind
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult

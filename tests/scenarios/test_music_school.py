@@ -28,9 +28,10 @@ from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, CategoryK
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rules.message_states import MessageState
 from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
-from secretariat.features.meetings.minutes.commands import CorrectOpening, CorrectVote, StatedCandidate, TypeUpElection
+from secretariat.features.meetings.minutes.commands import CorrectOpening, CorrectVote
+from secretariat.features.meetings.offices.commands import StatedCandidate, TypeUpElection
 from secretariat.features.meetings.proxies.commands import RecordProxy
-from secretariat.features.meetings.proxies.rules import ProxyStatus
+from secretariat.features.meetings.rules.proxies import ProxyStatus
 from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally

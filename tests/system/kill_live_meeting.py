@@ -21,8 +21,8 @@ from secretariat.application import Application
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.store import Store
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, TakeNote
+from secretariat.features.meetings.rules.vote_enums import BallotChoice
 from secretariat.features.meetings.voting.commands import RecordNamedVotes
-from secretariat.features.meetings.voting.rules.enums import BallotChoice
 
 MAX_LIFETIME = 0.25  # of a child, in seconds
 

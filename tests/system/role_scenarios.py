@@ -41,8 +41,8 @@ from secretariat.features.mail.models import Message
 from secretariat.features.mail.rules.message_states import HoldReason, MessageState
 from secretariat.features.meetings.commands import RecordPresence
 from secretariat.features.meetings.rules.states import AttendanceStatus
+from secretariat.features.meetings.rules.vote_enums import ElectionKind
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
-from secretariat.features.meetings.voting.rules.enums import ElectionKind
 from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.members import Channel, State

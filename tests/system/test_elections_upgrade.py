@@ -6,8 +6,8 @@ import pytest
 
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.store import Store
-from secretariat.features.meetings.minute_book.queries.snapshot_for_sealing import build_meeting_snapshot
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.finished_minutes.queries.snapshot_for_sealing import build_meeting_snapshot
+from secretariat.features.meetings.models.meetings import Meeting
 from tests.helpers.raw_rows import insert_raw_row
 from tests.helpers.revisions import create_at_revision
 

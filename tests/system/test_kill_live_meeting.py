@@ -15,8 +15,8 @@ from secretariat.application import Application
 from secretariat.core.clock import SystemClock
 from secretariat.db.store import Store
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
+from secretariat.features.meetings.rules.vote_enums import VoteProcedure
 from secretariat.features.meetings.voting.commands import SaveResolution
-from secretariat.features.meetings.voting.rules.enums import VoteProcedure
 from tests.helpers.services.board_sample import prepare_board
 
 pytestmark = pytest.mark.release

@@ -57,7 +57,7 @@ import secretariat.features.invoices.service
 import secretariat.features.mail.sender
 import secretariat.features.mail.ui.shared.composer_page
 import secretariat.features.mail.ui.shared.message_dialogs
-import secretariat.features.meetings.minute_book.queries.seals
+import secretariat.features.meetings.finished_minutes.queries.seals
 import secretariat.features.meetings.minute_book.service.generate_official_documents
 import secretariat.features.meetings.ui.meeting_actions
 import secretariat.features.members_tab.ui.notes_controller
@@ -126,7 +126,7 @@ OPENERS = {
     secretariat.formats.workbook_writer: "a new file, made by replacing",
     secretariat.formats.vcards: "a new file, made by replacing",
     secretariat.formats.table_writer: "a new file, made by replacing",
-    secretariat.features.meetings.minute_book.queries.seals: "the fingerprint log",
+    secretariat.features.meetings.finished_minutes.queries.seals: "the fingerprint log",
     secretariat.features.meetings.minute_book.service.generate_official_documents: "new files, made by replacing",
     secretariat.features.charters.signatory_export: "a new file, made by replacing",
     secretariat.features.privacy.access_request: "a new file, made by replacing",

@@ -28,7 +28,7 @@ from secretariat.features.committees.models import Committee
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.rules.message_states import MessageState
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules.members import Channel, PartyKind
 from tests.helpers.encrypted_files import FILE_KINDS, copy_as, encrypt_file

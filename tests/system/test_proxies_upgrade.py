@@ -7,7 +7,7 @@ import pytest
 import sqlalchemy as sa
 
 from secretariat.application import Application
-from secretariat.features.meetings.proxies.models import Proxy
+from secretariat.features.meetings.models.proxies import Proxy
 from tests.helpers.old_rows import insert_row, open_upgraded
 
 pytestmark = pytest.mark.gate

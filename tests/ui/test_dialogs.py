@@ -60,7 +60,7 @@ from secretariat.features.mail.ui.shared.message_dialogs import (
     open_mailing_recipients,
     open_sent_message,
 )
-from secretariat.features.meetings.minute_book.rows import FilingPack
+from secretariat.features.meetings.finished_minutes.rows import FilingPack
 from secretariat.features.meetings.planning.rows import SecondMeetingWindow
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog

@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QApplication
 
 from secretariat.core.routes import OfficerDetailsRoute
 from secretariat.features.association.models import Association
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.routes import MeetingRoute, SendConvocationRoute
 from secretariat.features.members.queries.members import load_contacts
 from secretariat.startup.ui.main_window import MainWindow

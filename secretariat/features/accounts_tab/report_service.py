@@ -24,7 +24,7 @@ from secretariat.features.ledger.rows.financial_report import FinancialReport
 from secretariat.features.ledger.rules.periods import AccountingPeriod, choose_default_year
 from secretariat.features.ledger.service import render_financial_report
 from secretariat.features.meetings.commands import SaveDocument
-from secretariat.features.meetings.models import MeetingAgendaItem, MeetingDocument
+from secretariat.features.meetings.models.meetings import MeetingAgendaItem, MeetingDocument
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, find_accounts_year, guess_subject
 from secretariat.features.meetings.service.meetings import MeetingsService
 from secretariat.features.reports.queries.report_versions import find_next_report_assembly

@@ -20,25 +20,28 @@ from secretariat.features.evoting.rules.import_context import (
     VoterContact,
     VoterLookup,
 )
-from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
-from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.models.voting import Election, OnlineBox, OnlineVote
+from secretariat.features.meetings.queries import live_meeting as live_meeting_queries
+from secretariat.features.meetings.queries.advance_voters import (
+    add_advance_voters,
+    load_imported_boxes,
+    load_vote_imports,
+)
 from secretariat.features.meetings.queries.convocation_recipients import load_convocation_recipients
 from secretariat.features.meetings.queries.electoral_roll import load_roll_detail
 from secretariat.features.meetings.queries.meetings import load_agenda_records, load_meeting_statutes
+from secretariat.features.meetings.rows import LiveMeetingDetail
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
-from secretariat.features.meetings.voting.models import Election, OnlineBox, OnlineVote
+from secretariat.features.meetings.rules.vote_enums import ElectionKind, ResolutionState, RoundState, VoteProcedure
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.imported_ballots import (
     RULING_KEY_PREFIX,
     get_box_poll_key,
-    load_imported_boxes,
     load_round_ballot_boxes,
-    load_vote_imports,
     map_givers_to_holders,
 )
 from secretariat.features.meetings.voting.queries.resolutions import (
-    add_advance_voters,
     load_ballot_marks,
     load_counting_rules,
     load_counts,
@@ -47,12 +50,6 @@ from secretariat.features.meetings.voting.queries.resolutions import (
 )
 from secretariat.features.meetings.voting.rules.election_winners import count_vacant_seats
 from secretariat.features.meetings.voting.rules.electorate import build_electorate
-from secretariat.features.meetings.voting.rules.enums import (
-    ElectionKind,
-    ResolutionState,
-    RoundState,
-    VoteProcedure,
-)
 from secretariat.features.meetings.voting.rules.imported_ballots import VoteImportSummary
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.former_identities import load_former_identities

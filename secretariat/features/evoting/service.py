@@ -34,12 +34,8 @@ from secretariat.features.evoting.rules.voter_list_export import (
     build_voters_table,
     format_voter_list,
 )
-from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot
-from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.proxies.mutations import switch_to_names
-from secretariat.features.meetings.rules.states import AssemblyPart
-from secretariat.features.meetings.service.roll import ensure_frozen_roll
-from secretariat.features.meetings.voting.models import (
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.models.voting import (
     BallotMark,
     Candidate,
     Election,
@@ -50,6 +46,13 @@ from secretariat.features.meetings.voting.models import (
     Resolution,
     VoteCount,
 )
+from secretariat.features.meetings.proxies.mutations import switch_to_names
+from secretariat.features.meetings.queries.advance_voters import load_imported_boxes
+from secretariat.features.meetings.rules.presence import PresenceSnapshot
+from secretariat.features.meetings.rules.states import AssemblyPart
+from secretariat.features.meetings.rules.vote_enums import ADVANCE_CHANNELS, VoteChannel, VoteProcedure
+from secretariat.features.meetings.service.roll import ensure_frozen_roll
+from secretariat.features.meetings.voting.mutations import set_tally
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries import imported_ballots as vote_import_queries
 from secretariat.features.meetings.voting.queries.imported_ballots import build_ruling_key, compute_text_digest
@@ -58,8 +61,6 @@ from secretariat.features.meetings.voting.queries.resolutions import (
     load_count_records,
     load_named_votes,
 )
-from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS
-from secretariat.features.meetings.voting.rules.enums import VoteChannel, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.imported_ballots import CHOICES_BY_COUNT_KEY
 from secretariat.features.meetings.voting.service.election_results import end_election
@@ -270,7 +271,7 @@ def _save_ballot_box(unit: WriteUnit, file: OnlineVote, box: BallotBox, context:
         )
         tally = VoteTally.from_json(college_counts) + (copy_fields(VoteTally, before) if before else VoteTally())
         row = before or VoteCount(resolution_id=poll.id, college=college, counted_as=channel)
-        row.set_tally(tally)
+        set_tally(row, tally)
         unit.add(row)
     resolution = unit.get(Resolution, poll.id)
     if box.is_final and voters and not (poll.is_secret or box.before):  # Nobody votes by show of hands.
@@ -284,7 +285,7 @@ def _remove_earlier_import(unit: WriteUnit, preview: VoteImportPreview, box: Bal
     boxes = [
         stored_box
         for summary in preview.earlier
-        for stored_box in vote_import_queries.load_imported_boxes(unit.session, summary.id)
+        for stored_box in load_imported_boxes(unit.session, summary.id)
         if (vote_import_queries.get_box_poll_key(stored_box), stored_box.number) == (poll.key, poll.round)
     ]
     if box not in preview.boxes_to_record and any(stored_box.counts for stored_box in boxes):

@@ -15,15 +15,15 @@ from secretariat.db.personal_data import (
 )
 from secretariat.features.meetings import FEATURE
 from secretariat.features.meetings.decisions.models import MeetingDecision
-from secretariat.features.meetings.live_meeting.models import (
+from secretariat.features.meetings.finished_minutes.models import Seal, SignedDocument
+from secretariat.features.meetings.models.live_meeting import (
     AttendeeMovement,
     LiveMeeting,
     LiveMeetingNote,
     LiveMeetingPause,
     OfficerHandover,
 )
-from secretariat.features.meetings.minute_book.models import Seal, SignedDocument
-from secretariat.features.meetings.models import (
+from secretariat.features.meetings.models.meetings import (
     Annex,
     Attendance,
     Meeting,
@@ -34,8 +34,8 @@ from secretariat.features.meetings.models import (
     Roll,
     RollLine,
 )
-from secretariat.features.meetings.proxies.models import Proxy, ProxyAssignment
-from secretariat.features.meetings.voting.models import (
+from secretariat.features.meetings.models.proxies import Proxy, ProxyAssignment
+from secretariat.features.meetings.models.voting import (
     BallotMark,
     Candidate,
     CandidateVotes,

@@ -12,12 +12,7 @@ from sqlalchemy import case, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import (
-    format_date,
-    format_long_date,
-    format_short_day_month,
-    join_details,
-)
+from secretariat.core.locale_formatting import format_date, format_long_date, format_short_day_month, join_details
 from secretariat.core.routes import StatutesRoute
 from secretariat.core.search_excerpts import iter_plain_paragraphs
 from secretariat.features.association.models import StatuteText
@@ -25,19 +20,23 @@ from secretariat.features.association.queries import load_enabled_features
 from secretariat.features.meetings import FEATURE
 from secretariat.features.meetings.dashboard import list_meetings_to_convene
 from secretariat.features.meetings.decisions.models import MeetingDecision
-from secretariat.features.meetings.minute_book.models import SignedDocument
-from secretariat.features.meetings.minute_book.rules import SealKind
+from secretariat.features.meetings.finished_minutes.models import SignedDocument
+from secretariat.features.meetings.finished_minutes.rules import SealKind
 from secretariat.features.meetings.minutes.queries.minutes import load_rendered_minutes
 from secretariat.features.meetings.minutes.rules.fact_placeholders import has_references
-from secretariat.features.meetings.models import Annex, Meeting, MeetingAgendaItem, MeetingDocument, MeetingMinutes
+from secretariat.features.meetings.models.meetings import (
+    Annex,
+    Meeting,
+    MeetingAgendaItem,
+    MeetingDocument,
+    MeetingMinutes,
+)
+from secretariat.features.meetings.models.voting import Resolution
 from secretariat.features.meetings.routes import ConveneMeetingRoute, DecisionsRoute, MeetingRoute, MeetingStep
 from secretariat.features.meetings.rules.states import HELD_MEETING_STATES, LOCKED_MINUTES, MeetingState, MinutesState
+from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.text.meeting_phrases import format_minutes_state
-from secretariat.features.meetings.voting.models import Resolution
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
-from secretariat.features.members.models import (
-    Party,
-)
+from secretariat.features.members.models import Party
 from secretariat.hookspecs.palette import PaletteSuggestion
 from secretariat.hookspecs.search import (
     RESOLUTION_OUTCOMES,

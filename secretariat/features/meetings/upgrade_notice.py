@@ -9,8 +9,8 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
-from secretariat.features.meetings.live_meeting.listed_attendance import count_quorum_as_listed, load_listed_snapshot
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.queries.listed_attendance import count_quorum_as_listed, load_listed_snapshot
 from secretariat.features.meetings.queries.meetings import load_attendance_records
 from secretariat.features.meetings.queries.quorum import load_counting_detail
 from secretariat.features.meetings.rules.states import MinutesState

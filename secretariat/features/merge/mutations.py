@@ -38,7 +38,7 @@ from secretariat.features.ledger.queries.invoices import load_invoice_rows
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.rules.message_states import QUEUED_STATES, UNDELIVERED_STATES, MessageState
-from secretariat.features.meetings.models import Attendance, RollLine
+from secretariat.features.meetings.models.meetings import Attendance, RollLine
 from secretariat.features.meetings.rules.electoral_roll import MERGED
 from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.members.models import (

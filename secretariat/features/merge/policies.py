@@ -11,12 +11,12 @@ from sqlalchemy.orm import Session
 
 from secretariat.db.model_base import Base
 from secretariat.db.partial_revert import get_model_class, get_row_values
-from secretariat.features.meetings.live_meeting.models import AttendeeMovement
-from secretariat.features.meetings.minute_book.queries.snapshot_for_sealing import MEETING_TABLES
-from secretariat.features.meetings.models import Meeting, Roll, RollLine
+from secretariat.features.meetings.finished_minutes.queries.snapshot_for_sealing import MEETING_TABLES
+from secretariat.features.meetings.models.live_meeting import AttendeeMovement
+from secretariat.features.meetings.models.meetings import Meeting, Roll, RollLine
+from secretariat.features.meetings.models.voting import BallotMark, OnlineVote
 from secretariat.features.meetings.queries.meetings import load_roll_record
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MeetingState
-from secretariat.features.meetings.voting.models import BallotMark, OnlineVote
 from secretariat.features.members.models import Contact, Membership, OnMerge, Party
 
 SEALED_TABLES = frozenset(

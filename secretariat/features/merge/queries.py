@@ -43,8 +43,8 @@ from secretariat.features.ledger.models import (
 from secretariat.features.ledger.queries.allocations import original_payment_id
 from secretariat.features.ledger.rules.kinds import LATEST, ZERO, ReceivableKind, TransactionKind
 from secretariat.features.mail.models import Message
-from secretariat.features.meetings.models import Attendance, Meeting, Roll, RollLine
-from secretariat.features.meetings.proxies.models import Proxy
+from secretariat.features.meetings.models.meetings import Attendance, Meeting, Roll, RollLine
+from secretariat.features.meetings.models.proxies import Proxy
 from secretariat.features.meetings.queries.members_to_convene import load_convened_ids
 from secretariat.features.members.fields.existing_member_values import format_field_value
 from secretariat.features.members.fields.importable_fields import BILLING, BY_KEY, POSTAL

@@ -24,7 +24,7 @@ from secretariat.features.events.rules.events import OCCUPYING_STATES, EventStat
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.rules.message_states import UNSENT_STATES, MessageState
 from secretariat.features.mail.text.template_engine import render_subject
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.queries.members_to_convene import load_convened_ids
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.members.models import CompetenceDomain, Contact, Party, PartyDomain

@@ -10,10 +10,10 @@ from secretariat.core.i18n import _
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_enabled_features
 from secretariat.features.committees.models import Mandate
-from secretariat.features.meetings.models import Meeting, Roll
+from secretariat.features.meetings.models.meetings import Meeting, Roll
+from secretariat.features.meetings.models.voting import Resolution
 from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES
-from secretariat.features.meetings.voting.models import Resolution
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.members.models import Contact, Party
 from secretariat.features.projects import FEATURE
 from secretariat.features.projects.models import Examination

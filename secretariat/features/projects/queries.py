@@ -16,9 +16,9 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.queries.mandates import load_unended_mandate_ids
 from secretariat.features.mail.queries import load_messages_by_document
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.models.voting import Recusal, Resolution
 from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES
-from secretariat.features.meetings.voting.models import Recusal, Resolution
 from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
 from secretariat.features.members.models import Contact, Party
 from secretariat.features.members.queries.company_groups import load_company_groups
@@ -121,9 +121,10 @@ def load_opinions(session: Session, *conditions: Any) -> tuple[OpinionRow, ...]:
     references = [f"{meeting.reference}-{vote.number}" for _examination, vote, meeting, *_names in results]
     sent = load_messages_by_document(session, references, max(result[2].held_on for result in results))
     return tuple(
-        copy_fields(
-            OpinionRow,
-            examination,
+        OpinionRow(
+            id=examination.id,
+            version=examination.version,
+            project_id=examination.project_id,
             title=title,
             carrier_id=carrier_id,
             carrier=carrier,
@@ -132,12 +133,18 @@ def load_opinions(session: Session, *conditions: Any) -> tuple[OpinionRow, ...]:
             meeting_state=meeting.state,
             body=body,
             given_on=meeting.held_on,
+            resolution_id=examination.resolution_id,
             reference=reference,
             state=vote.state,
             figures=VoteFigures.from_json(vote.figures) if vote.figures and not vote.result_text else None,
             recused=tuple(recused[vote.id]),
+            opinion=examination.opinion,
+            reasons=examination.reasons,
+            advice=examination.advice,
             voted_text=vote.text,
             is_amended=vote.text.split() != examination.text.split(),
+            number=examination.number,
+            issued_on=examination.issued_on,
             mailing_id=sent[reference].mailing_id if reference in sent else None,
             notified_on=sent[reference].sent_on if reference in sent else None,
         )
@@ -172,7 +179,10 @@ def load_aids_between(session: Session, first_on: date, last_on: date) -> tuple[
     results = session.execute(
         query.where(Project.aid_on.between(first_on, last_on)).order_by(Project.aid_on, Project.id)
     )
-    return tuple(copy_fields(AidRow, project, carrier=carrier) for project, carrier in results)
+    return tuple(
+        AidRow(id=project.id, title=project.title, carrier=carrier, aid_on=project.aid_on, aid=project.aid)
+        for project, carrier in results
+    )
 
 
 def load_projects(session: Session, project_id: int | None = None) -> tuple[ProjectRow, ...]:
@@ -215,14 +225,29 @@ def load_projects(session: Session, project_id: int | None = None) -> tuple[Proj
         held_on = next(
             (latest.given_on for latest in opinions[project.id][-1:] if latest.is_awaited or latest.is_voted), None
         )
-        return copy_fields(
-            ProjectRow,
-            project,
+        return ProjectRow(
+            id=project.id,
+            version=project.version,
+            title=project.title,
+            summary=project.summary,
+            carrier_id=project.carrier_id,
             carrier=carrier,
             reviews=tuple(reviews[project.id]),
             partners=tuple(name for party_id, name in partners[project.id] if party_id != project.carrier_id),
+            call_title=project.call_title,
+            closes_on=project.closes_on,
+            granted_on=project.granted_on,
+            budget=project.budget,
+            asked=project.asked,
+            received_on=project.received_on,
+            admitted_on=project.admitted_on,
             opinions=tuple(opinions[project.id]),
             follow_ups=tuple(follow_ups[project.id]),
+            aid=project.aid,
+            aid_on=project.aid_on,
+            stop=project.stop,
+            stopped_on=project.stopped_on,
+            stop_reason=project.stop_reason,
             grid=rules.grid if project.grid is None else ScoringGrid.from_json(project.grid),
             days=project.closes_on
             and compute_project_deadlines(project.closes_on, rules.delays, home_territory, held_on),

@@ -10,11 +10,11 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_list
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
-from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.models.voting import Recusal, Resolution
 from secretariat.features.meetings.queries.members_to_convene import load_meeting_mandates
-from secretariat.features.meetings.voting.models import Recusal, Resolution
+from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.voting.queries.resolutions import find_recusal
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.projects import text as projects_text
 from secretariat.features.projects.models import Examination, Project
 from secretariat.features.projects.queries import load_conflicted_people, load_projects

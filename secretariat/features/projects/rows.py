@@ -8,7 +8,7 @@ from decimal import Decimal
 from fractions import Fraction
 
 from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES, MeetingState
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
 from secretariat.features.projects.rules import (
     FINAL_PROGRESS_STATES,

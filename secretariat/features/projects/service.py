@@ -130,7 +130,7 @@ class ProjectsService(LetterServiceBase):
             is_settled = before is not None and _check_settled_fields(before, command)
             _check_granted_label(before, command, self._today(unit))
             received_on = command.received_on or (before.received_on if before else self._today(unit))
-            project = unit.save(Project, command.project_id, command, received_on=received_on)
+            project = _save_project_record(unit, command, received_on)
             _sync_partners(unit, project, command.partners, is_settled=is_settled)
             conflicts = load_conflicted_people(unit.session, project, self._today(unit))
             if before is not None:
@@ -800,3 +800,18 @@ def _assess_news_request(project: ProjectRow) -> LetterEligibility:
         _build_already_sent_reason(project.asked_on) if project.has_news_request else None,
         True,
     )
+
+
+def _save_project_record(unit: WriteUnit, command: SaveProject, received_on: date) -> Project:
+    assert command.carrier_id is not None
+    project = Project() if command.project_id is None else unit.edit(Project, command.project_id, command.version)
+    project.title = collapse_spaces(command.title)
+    project.summary = command.summary.strip()
+    project.carrier_id = command.carrier_id
+    project.call_title = collapse_spaces(command.call_title)
+    project.closes_on = command.closes_on
+    project.budget = command.budget
+    project.asked = command.asked
+    project.granted_on = command.granted_on
+    project.received_on = received_on
+    return unit.add(project)

@@ -12,7 +12,6 @@ from sqlalchemy.orm import Session
 
 from secretariat.core import locale_formatting
 from secretariat.core.errors import UserError
-from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, document_language
 from secretariat.core.mail_domains import get_private_domain
 from secretariat.core.text_normalization import name_key, split_words
@@ -35,11 +34,11 @@ from secretariat.features.ledger.queries.allocations import (
     select_splits,
 )
 from secretariat.features.ledger.rules.kinds import AccountKind
-from secretariat.features.meetings.live_meeting.queries import load_live_meeting_detail
-from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
-from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot, count_quorum
-from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.proxies.rules import ProxyStatus
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.queries.live_meeting import load_live_meeting_detail
+from secretariat.features.meetings.rows import LiveMeetingDetail
+from secretariat.features.meetings.rules.presence import PresenceSnapshot, count_quorum
+from secretariat.features.meetings.rules.proxies import ProxyStatus
 from secretariat.features.members.models import Contact, ContactRole, Membership, Party
 from secretariat.features.members.queries.company_groups import load_company_groups
 from secretariat.features.members.queries.season_members import load_members_on
@@ -73,7 +72,15 @@ _EXCESS_PROXY_STATES = (ProxyStatus.TO_REASSIGN, ProxyStatus.UNUSED)
 def load_report_limits(session: Session) -> RelatedMembersLimits:
     """Load the association's thresholds for the related members report, or the defaults."""
     row = session.scalars(select(RelatedMembersSettings).order_by(RelatedMembersSettings.id)).first()
-    return copy_fields(RelatedMembersLimits, row) if row else RelatedMembersLimits()
+    if row is None:
+        return RelatedMembersLimits()
+    return RelatedMembersLimits(
+        group_percent=row.group_percent,
+        newcomers_percent=row.newcomers_percent,
+        days=row.days,
+        sponsored=row.sponsored,
+        proxies=row.proxies,
+    )
 
 
 def load_related_voters(session: Session, meeting: Meeting, now: datetime, today: date) -> RelatedVotersReport:
@@ -352,6 +359,9 @@ class RelatedMembersService(BaseService):
                 unit.session.scalars(select(RelatedMembersSettings).order_by(RelatedMembersSettings.id)).first()
                 or RelatedMembersSettings()
             )
-            for name, value in RelatedMembersSettings.column_values(command).items():
-                setattr(row, name, value)
+            row.group_percent = command.group_percent
+            row.newcomers_percent = command.newcomers_percent
+            row.days = command.days
+            row.sponsored = command.sponsored
+            row.proxies = command.proxies
             unit.add(row)

@@ -5,10 +5,10 @@ from __future__ import annotations
 from sqlalchemy import select
 
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.models.voting import Resolution
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
-from secretariat.features.meetings.voting.models import Resolution
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.features.meetings.rules.vote_enums import ResolutionState
 
 
 def sync_report_approvals(unit: WriteUnit) -> None:

@@ -8,9 +8,9 @@ from dataclasses import dataclass, replace
 
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import NO_BREAK, format_date
+from secretariat.core.rich_text import escape_markdown_inline
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rows import AssociationDetail
-from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
 from secretariat.features.reports import text as reports_text
 from secretariat.features.reports.rows import AnnualReport, IndicatorFigure, ReportChapterRow
 from secretariat.features.reports.rules import FIGURES_CHAPTER, ReportCard

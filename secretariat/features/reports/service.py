@@ -18,7 +18,7 @@ from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.attachments import read_attachment_file, store_attachment
 from secretariat.features.association import queries as association
 from secretariat.features.association.base_service import BaseService
-from secretariat.features.meetings.models import Meeting, MeetingDocument
+from secretariat.features.meetings.models.meetings import Meeting, MeetingDocument
 from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES, DocumentState
 from secretariat.features.reports import mutations
 from secretariat.features.reports.commands import SaveReportChapter, SaveReportSentence

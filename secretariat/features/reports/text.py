@@ -12,8 +12,8 @@ from itertools import pairwise
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, document_language, ngettext, retranslatable
 from secretariat.core.locale_formatting import MINUS, NO_BREAK, NOTHING, format_number
+from secretariat.core.rich_text import escape_markdown_inline
 from secretariat.features.events.rules.events import PLURALS, format_kind_plural
-from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
 from secretariat.features.reports.indicators import ENROLMENT_DEFINITIONS, get_indicator_key
 from secretariat.features.reports.rows import AnnualReport, IndicatorFigure
 from secretariat.features.reports.rules import (

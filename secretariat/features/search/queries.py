@@ -27,8 +27,8 @@ from secretariat.features.events.queries.tickets import load_party_registration_
 from secretariat.features.events.rows.events import format_ticket_balance
 from secretariat.features.events.rules.events import EXPECTED, NOT_COUNTED, RegistrationState
 from secretariat.features.ledger.rules.kinds import ZERO
-from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.proxies.models import Proxy
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.models.proxies import Proxy
 from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.members.models import Membership, Party

@@ -13,7 +13,6 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.date_parsing import compute_end_datetime
-from secretariat.core.field_copying import copy_fields
 from secretariat.core.text_normalization import search_key
 from secretariat.db.statement_cache import alias
 from secretariat.features.association.queries import (
@@ -30,7 +29,7 @@ from secretariat.features.committees.rows import MandateRow
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules.events import NOT_COUNTED, RegistrationState
-from secretariat.features.meetings.models import Attendance, Meeting
+from secretariat.features.meetings.models.meetings import Attendance, Meeting
 from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState
 from secretariat.features.members.models import Party, PartyMerge
 from secretariat.features.volunteering.models import HourRate, VolunteerHours
@@ -82,13 +81,20 @@ def load_hours_between(session: Session, first_on: date, last_on: date) -> tuple
         worth[row.id] = compute_time_value(row.minutes, rate, currency, minutes_by_rate[rate])
         minutes_by_rate[rate] += row.minutes
     return tuple(
-        copy_fields(
-            HoursRow,
-            row,
+        HoursRow(
+            id=row.id,
+            version=row.version,
+            given_on=row.given_on,
+            person_id=row.person_id,
             person=name,
+            organisation_id=row.organisation_id,
             organisation=member or "",
+            body_id=row.body_id,
             body=body or "",
+            event_id=row.event_id,
             event=event or "",
+            task=row.task,
+            minutes=row.minutes,
             search_key=search_key(name, member or "", body or "", event or "", row.task),
             rate=find_rate_on(rates, row.given_on),
             worth=worth[row.id],

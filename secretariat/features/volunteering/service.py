@@ -19,7 +19,7 @@ from secretariat.features.association.queries import (
     load_stationery,
 )
 from secretariat.features.association.rules import MembershipPeriod
-from secretariat.features.meetings.live_meeting.queries import load_meeting_durations
+from secretariat.features.meetings.queries.live_meeting import load_meeting_durations
 from secretariat.features.members.models import Party
 from secretariat.features.volunteering import documents, queries
 from secretariat.features.volunteering.commands import SaveHours, SetHourRate

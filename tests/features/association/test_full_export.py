@@ -35,7 +35,7 @@ from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.events.models import Registration
 from secretariat.features.mail.commands import QueueMailing
 from secretariat.features.mail.rows import MailAttachment, OutgoingMessage
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.member_import.rows import ImportAnswers, ImportReport
 from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.rules.members import Channel, State

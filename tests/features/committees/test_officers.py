@@ -10,11 +10,11 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.i18n import get_language, set_language
-from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckOut, OpenLiveMeeting
 from secretariat.features.meetings.live_meeting.service.service_base import InvalidMeetingTimeError, VoteDecidedError
+from secretariat.features.meetings.queries import live_meeting as live_meeting_queries
+from secretariat.features.meetings.rules.vote_enums import BallotChoice, VoteProcedure
 from secretariat.features.meetings.voting.commands import RecordNamedVotes
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import Verdict
 from secretariat.features.meetings.voting.vote_times import LaterVoteConflictError
 from tests.helpers.meetings import generate_minutes, vote_all_for

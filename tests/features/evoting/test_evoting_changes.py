@@ -18,8 +18,8 @@ from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.live_meeting.commands import CorrectRoll
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.rules.states import Ballot
+from secretariat.features.meetings.rules.vote_enums import ElectionKind, VoteChannel, VoteProcedure
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection, SaveResolution
-from secretariat.features.meetings.voting.rules.enums import ElectionKind, VoteChannel, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import TooManyVotesError
 from secretariat.features.meetings.voting.service.service_base import VoteStateError

@@ -27,8 +27,8 @@ from secretariat.features.evoting.rules.voter_list_export import (
 )
 from secretariat.features.evoting.service import EvotingService
 from secretariat.features.meetings.commands import SaveAgendaItem
+from secretariat.features.meetings.rules.vote_enums import ElectionKind, VoteProcedure
 from secretariat.features.meetings.voting.commands import SaveResolution
-from secretariat.features.meetings.voting.rules.enums import ElectionKind, VoteProcedure
 from secretariat.formats.sandboxed_readers import open_votes
 from secretariat.formats.table_types import UnreadableFileError
 from tests.helpers.services.evoting_sample import (

@@ -16,8 +16,8 @@ from secretariat.features.meetings.documents.convocation_content import (
     format_candidacy_paragraphs,
 )
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn
+from secretariat.features.meetings.rules.vote_enums import VoteProcedure
 from secretariat.features.meetings.voting.commands import SaveResolution
-from secretariat.features.meetings.voting.rules.enums import VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.service.advance_vote_rulings import ChairRulingRequiredError
 from secretariat.features.meetings.voting.service.service_base import VoteStateError

@@ -16,17 +16,12 @@ from secretariat.features.evoting.rules.import_preview import VoteImportBlocker,
 from secretariat.features.evoting.rules.voter_list_export import VotingTool
 from secretariat.features.evoting.service import EvotingService, VoteFileRejectedError
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckOut
-from secretariat.features.meetings.models import RollLine
+from secretariat.features.meetings.models.meetings import RollLine
+from secretariat.features.meetings.models.voting import BallotMark, NamedVote, OnlineVote
 from secretariat.features.meetings.rules.states import MeetingState
+from secretariat.features.meetings.rules.vote_enums import ElectionKind, ResolutionState, VoteChannel, VoteProcedure
 from secretariat.features.meetings.voting.commands import RecordRound
-from secretariat.features.meetings.voting.models import BallotMark, NamedVote, OnlineVote
 from secretariat.features.meetings.voting.rules.election_winners import InconsistentCountsError
-from secretariat.features.meetings.voting.rules.enums import (
-    ElectionKind,
-    ResolutionState,
-    VoteChannel,
-    VoteProcedure,
-)
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.service.service_base import NoQuorumError, VotingNotAllowedError
 from secretariat.features.meetings.voting.service.vote_reset import VotesAlreadyCountedError

@@ -49,7 +49,7 @@ from secretariat.features.grants.service import GrantSettledError, GrantsService
 from secretariat.features.grants.text import list_dossier_warnings
 from secretariat.features.ledger.rules.kinds import CategoryKey
 from secretariat.features.meetings.commands import SaveDocument, SaveMeeting
-from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.members.models import Party

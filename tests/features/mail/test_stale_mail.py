@@ -22,7 +22,7 @@ from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rules.message_states import StaleReason
 from secretariat.features.mail.sender import MailSender
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.members.commands import ChangeState, EditMember, SetHeadcount
 from secretariat.features.members.models import Headcount

@@ -13,11 +13,12 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 import secretariat.features.association.rules as association_rules
-import secretariat.features.meetings.live_meeting.rules as sitting_rules
-import secretariat.features.meetings.proxies.rules as proxies_rules
+import secretariat.features.meetings.rules.presence as sitting_rules
+import secretariat.features.meetings.rules.proxies as proxies_rules
 import secretariat.features.meetings.voting.rules as voting_rules
 from secretariat.features.association.rules import QuorumBase, Statutes
-from secretariat.features.meetings.live_meeting.rules import (
+from secretariat.features.meetings.rules.electoral_roll import RollEntry
+from secretariat.features.meetings.rules.presence import (
     Elector,
     MovementEvent,
     MovementKind,
@@ -25,8 +26,7 @@ from secretariat.features.meetings.live_meeting.rules import (
     PresenceSnapshot,
     compute_presence_snapshot,
 )
-from secretariat.features.meetings.proxies.rules import ReceivedProxy
-from secretariat.features.meetings.rules.electoral_roll import RollEntry
+from secretariat.features.meetings.rules.proxies import ReceivedProxy
 from secretariat.features.meetings.rules.quorum import compute_quorum_figures
 from tests.helpers.statutes import usual_statutes
 

@@ -12,8 +12,8 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.i18n import get_language, set_language
 from secretariat.features.meetings.commands import RecordPresence
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting
-from secretariat.features.meetings.live_meeting.rules import ParticipationMode
 from secretariat.features.meetings.proxies.commands import RecordProxy
+from secretariat.features.meetings.rules.presence import ParticipationMode
 from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.pdf.attendance_sheet import AttendanceSheetContent, AttendanceSheetRow, write_attendance_sheet
 from tests.helpers.pdf.pdf_samples import texts

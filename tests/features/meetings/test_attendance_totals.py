@@ -26,8 +26,8 @@ from secretariat.features.meetings.rules.attendance_totals import (
     find_totals_errors,
 )
 from secretariat.features.meetings.rules.states import AttendanceStatus
-from secretariat.features.meetings.service.service_base import MinutesLockedError
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.features.meetings.rules.vote_enums import ResolutionState
+from secretariat.features.meetings.service_base import MinutesLockedError
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult

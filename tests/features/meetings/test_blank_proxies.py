@@ -16,7 +16,7 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.convocation_printing import print_convocations
 from secretariat.features.meetings.proxies.commands import RecordProxy
-from secretariat.features.meetings.proxies.rules import ProxyStatus
+from secretariat.features.meetings.rules.proxies import ProxyStatus
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.services.voting_sample import set_rule

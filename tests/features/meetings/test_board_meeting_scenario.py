@@ -12,9 +12,9 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.i18n import get_language, set_language
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting
 from secretariat.features.meetings.proxies.commands import RecordProxy
-from secretariat.features.meetings.proxies.rules import ProxyStatus
+from secretariat.features.meetings.rules.proxies import ProxyStatus
+from secretariat.features.meetings.rules.vote_enums import VoteChannel
 from secretariat.features.meetings.voting.commands import RecordCounts, SaveResolution
-from secretariat.features.meetings.voting.rules.enums import VoteChannel
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally, VoteFigures
 from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import (

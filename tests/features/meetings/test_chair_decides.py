@@ -23,15 +23,15 @@ from secretariat.features.meetings.live_meeting.commands import (
     MeetingCheckOut,
     OpenLiveMeeting,
 )
-from secretariat.features.meetings.live_meeting.rules import ParticipationMode
 from secretariat.features.meetings.minutes.commands import CorrectVote
-from secretariat.features.meetings.models import Attendance, Meeting
+from secretariat.features.meetings.models.meetings import Attendance, Meeting
 from secretariat.features.meetings.planning.commands import CallSecondMeeting
 from secretariat.features.meetings.proxies.commands import RecordProxy
-from secretariat.features.meetings.proxies.rules import ProxyStatus
+from secretariat.features.meetings.rules.presence import ParticipationMode
+from secretariat.features.meetings.rules.proxies import ProxyStatus
 from secretariat.features.meetings.rules.states import AttendanceStatus
+from secretariat.features.meetings.rules.vote_enums import VoteChannel
 from secretariat.features.meetings.voting.commands import SaveResolution
-from secretariat.features.meetings.voting.rules.enums import VoteChannel
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult

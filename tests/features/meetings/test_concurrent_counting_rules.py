@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
+from secretariat.features.meetings.rules.vote_enums import VoteChannel
 from secretariat.features.meetings.voting.rules.concurrent_count_merge import merge_edited_counts
-from secretariat.features.meetings.voting.rules.enums import VoteChannel
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 

@@ -14,8 +14,8 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.decisions.commands import SaveDecision
 from secretariat.features.meetings.minutes.commands import RecordExternalConvocation
+from secretariat.features.meetings.models.voting import Resolution
 from secretariat.features.meetings.proxies.commands import RecordProxy
-from secretariat.features.meetings.voting.models import Resolution
 from secretariat.features.merge.commands import MergeRecords
 from tests.helpers.families import add_person
 from tests.helpers.pdf.pdf_samples import flat

@@ -17,13 +17,13 @@ from secretariat.features.committees.officer_changes import add_person_by_name
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.meetings.commands import SaveMinutes
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut
-from secretariat.features.meetings.minutes.commands import StatedCandidate, TypeUpElection
 from secretariat.features.meetings.minutes.queries.vote_facts import load_ballot_choices
-from secretariat.features.meetings.offices.mandate_sync import SeatNotAllowedError
-from secretariat.features.meetings.service.service_base import MeetingEndedError, MinutesLockedError
+from secretariat.features.meetings.models.voting import Candidate, Election
+from secretariat.features.meetings.offices.commands import StatedCandidate, TypeUpElection
+from secretariat.features.meetings.service_base import MeetingEndedError, MinutesLockedError
 from secretariat.features.meetings.text.meeting_phrases import format_reasons
 from secretariat.features.meetings.voting.commands import RecordCounts, SaveResolution
-from secretariat.features.meetings.voting.models import Candidate, Election
+from secretariat.features.meetings.voting.mandate_sync import SeatNotAllowedError
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.features.meetings.voting.service.service_base import VoteStateError

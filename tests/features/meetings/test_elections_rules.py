@@ -9,6 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from secretariat.features.association.rules import TieBreak
+from secretariat.features.meetings.rules.vote_enums import ElectionKind
 from secretariat.features.meetings.voting.rules.election_winners import (
     Contender,
     ElectionTie,
@@ -20,7 +21,6 @@ from secretariat.features.meetings.voting.rules.election_winners import (
     compute_round_outcome,
     get_max_names_per_ballot,
 )
-from secretariat.features.meetings.voting.rules.enums import ElectionKind
 
 pytestmark = pytest.mark.quick
 

@@ -8,9 +8,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from secretariat.features.meetings.live_meeting.rules import Elector, ParticipationMode, PresenceSnapshot, QuorumCount
-from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS, build_electorate
-from secretariat.features.meetings.voting.rules.enums import VoteChannel
+from secretariat.features.meetings.rules.presence import Elector, ParticipationMode, PresenceSnapshot, QuorumCount
+from secretariat.features.meetings.rules.vote_enums import ADVANCE_CHANNELS, VoteChannel
+from secretariat.features.meetings.voting.rules.electorate import build_electorate
 
 pytestmark = pytest.mark.quick
 

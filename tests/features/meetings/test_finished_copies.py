@@ -14,9 +14,10 @@ from secretariat.core.errors import UserError
 from secretariat.db.store import Store
 from secretariat.features.association.commands import UpdateAssociation
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
-from secretariat.features.meetings.minutes.commands import CorrectOpening, StatedCandidate, TypeUpElection
+from secretariat.features.meetings.minutes.commands import CorrectOpening
 from secretariat.features.meetings.minutes.rules.fact_placeholders import format_rewording, sync_fact_references
-from secretariat.features.meetings.models import Postponement
+from secretariat.features.meetings.models.meetings import Postponement
+from secretariat.features.meetings.offices.commands import StatedCandidate, TypeUpElection
 from secretariat.features.members.commands import EditMember
 from tests.helpers.services.paper_assembly import (
     PaperAssembly,

@@ -12,7 +12,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.db.store import Store
-from secretariat.features.meetings.voting.models import Resolution
+from secretariat.features.meetings.models.voting import Resolution
 from tests.helpers.meetings import generate_minutes
 
 pytestmark = pytest.mark.gate

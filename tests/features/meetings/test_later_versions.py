@@ -12,9 +12,9 @@ from secretariat.core.errors import UserError
 from secretariat.core.questions import ActionQuestion, answering
 from secretariat.features.association.commands import UpdateAssociation
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
+from secretariat.features.meetings.finished_minutes.rules import to_canonical_json
 from secretariat.features.meetings.minute_book import versions
-from secretariat.features.meetings.minute_book.rules import to_canonical_json
-from secretariat.features.meetings.minutes.commands import StatedCandidate, TypeUpElection
+from secretariat.features.meetings.offices.commands import StatedCandidate, TypeUpElection
 from tests.helpers.services.paper_assembly import PaperAssembly, read_pack, read_word_copy, type_up_assembly
 
 pytestmark = pytest.mark.gate

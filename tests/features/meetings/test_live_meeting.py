@@ -17,7 +17,6 @@ from secretariat.features.meetings.live_meeting.commands import (
     OpenLiveMeeting,
     TakeNote,
 )
-from secretariat.features.meetings.live_meeting.rules import ParticipationMode
 from secretariat.features.meetings.live_meeting.service.check_in import (
     AlreadyPresentError,
     DepartureProxyError,
@@ -29,9 +28,10 @@ from secretariat.features.meetings.live_meeting.service.proxies import InvalidPr
 from secretariat.features.meetings.live_meeting.service.service_base import InvalidMeetingTimeError
 from secretariat.features.meetings.planning.commands import CallSecondMeeting
 from secretariat.features.meetings.proxies.commands import RecordProxy
-from secretariat.features.meetings.proxies.rules import ProxyStatus
+from secretariat.features.meetings.rules.presence import ParticipationMode
+from secretariat.features.meetings.rules.proxies import ProxyStatus
 from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState
-from secretariat.features.meetings.service.service_base import MeetingEndedError
+from secretariat.features.meetings.service_base import MeetingEndedError
 from secretariat.features.meetings.voting.commands import SaveResolution
 from tests.helpers.meetings import vote_all_for
 from tests.helpers.services.board_sample import at, check_in_all_and_open, prepare_board

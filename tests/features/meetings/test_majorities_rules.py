@@ -11,9 +11,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from secretariat.features.association.rules import MajorityBase
+from secretariat.features.meetings.rules.vote_enums import BallotChoice
 from secretariat.features.meetings.voting import rules
 from secretariat.features.meetings.voting.rules import college_weighting
-from secretariat.features.meetings.voting.rules.enums import BallotChoice
 from secretariat.features.meetings.voting.rules.for_against_majority import (
     MajorityBaseTotals,
     MajorityRule,

@@ -9,11 +9,11 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting
-from secretariat.features.meetings.live_meeting.rules import ParticipationMode
 from secretariat.features.meetings.minutes.service.minutes import NoSuchResolutionError
+from secretariat.features.meetings.models.voting import Candidate, Election, Resolution
 from secretariat.features.meetings.proxies.commands import RecordProxy
-from secretariat.features.meetings.voting.models import Candidate, Election, Resolution
-from secretariat.features.meetings.voting.rules.enums import ElectionKind
+from secretariat.features.meetings.rules.presence import ParticipationMode
+from secretariat.features.meetings.rules.vote_enums import ElectionKind
 from tests.helpers.pdf.pdf_samples import texts
 from tests.helpers.services.board_sample import at
 from tests.helpers.services.meetings_sample import prepare
@@ -125,7 +125,7 @@ def test_voting_papers_are_one_a_voter_and_name_nobody(app: Application) -> None
 def test_ballots_say_the_seats_and_the_most_names(app: Application) -> None:
     sample = prepare(app)
     with app.store.write("An election") as unit:
-        from secretariat.features.meetings.models import Meeting
+        from secretariat.features.meetings.models.meetings import Meeting
 
         meeting = unit.get(Meeting, sample.meeting_id)
         election = unit.add(

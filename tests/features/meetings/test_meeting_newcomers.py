@@ -11,8 +11,8 @@ from secretariat.core.clock import FixedClock
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn
-from secretariat.features.meetings.live_meeting.rules import ParticipationMode
 from secretariat.features.meetings.live_meeting.service.check_in import NotOnRollError
+from secretariat.features.meetings.rules.presence import ParticipationMode
 from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES, MeetingState
 from secretariat.features.meetings.service.meetings import MeetingStateError
 from tests.helpers.services.board_sample import at

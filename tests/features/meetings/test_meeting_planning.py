@@ -21,7 +21,8 @@ from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind, MandateOrigin
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument, SaveMeeting
 from secretariat.features.meetings.decisions.commands import SaveDecision
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.models.voting import Candidate, Election, Resolution
 from secretariat.features.meetings.planning.commands import AcceptAgendaSuggestions, CallSecondMeeting
 from secretariat.features.meetings.planning.rules import AgendaSuggestionKind, DeadlineStatus, PlanningStep
 from secretariat.features.meetings.planning.service.planning import (
@@ -30,9 +31,8 @@ from secretariat.features.meetings.planning.service.planning import (
     SecondMeetingTooEarlyError,
 )
 from secretariat.features.meetings.rules.states import AssemblyPart, Ballot, MeetingState, MinutesState
-from secretariat.features.meetings.service.agenda import AgendaFixedError
-from secretariat.features.meetings.voting.models import Candidate, Election, Resolution
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.features.meetings.rules.vote_enums import ResolutionState
+from secretariat.features.meetings.service_base import AgendaFixedError
 from secretariat.features.members.commands import AddMember
 from secretariat.features.members.rules.members import PartyKind
 from tests.helpers.services.meetings_sample import COMPANIES, prepare

@@ -16,7 +16,7 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument, SaveMeeting
 from secretariat.features.meetings.rules.states import DocumentState, MeetingState
 from secretariat.features.meetings.service.meetings import MeetingInUseError, MeetingStateError
-from secretariat.features.meetings.service.service_base import MeetingEndedError
+from secretariat.features.meetings.service_base import MeetingEndedError
 from tests.helpers.services.board_sample import prepare_board
 from tests.helpers.services.meetings_sample import build_assembly, prepare
 from tests.helpers.tables import assert_undoable

@@ -16,7 +16,7 @@ from secretariat.features.meetings.documents.printed_record import build_minutes
 from secretariat.features.meetings.pdf.minutes import write_minutes
 from secretariat.features.meetings.rules.states import AttendanceStatus, MinutesState
 from secretariat.features.meetings.service.meetings import MeetingStateError
-from secretariat.features.meetings.service.service_base import MinutesLockedError
+from secretariat.features.meetings.service_base import MinutesLockedError
 from secretariat.pdf.attendance_sheet import write_attendance_sheet
 from tests.helpers.services.convocations import text_of
 from tests.helpers.services.meetings_sample import prepare

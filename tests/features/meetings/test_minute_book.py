@@ -17,13 +17,13 @@ from secretariat.db.errors import UndoConflictError
 from secretariat.db.undo import NothingToUndoError
 from secretariat.features.association.models import Association
 from secretariat.features.meetings.commands import RecordPresence, SaveDocument, SaveMinutes
-from secretariat.features.meetings.minute_book.models import Seal
-from secretariat.features.meetings.minute_book.rules import compute_chain_fingerprint, to_canonical_json
+from secretariat.features.meetings.finished_minutes.models import Seal
+from secretariat.features.meetings.finished_minutes.rules import compute_chain_fingerprint, to_canonical_json
 from secretariat.features.meetings.minute_book.service.generate_official_documents import MinutesNotFinishedError
 from secretariat.features.meetings.minute_book.service.minute_book import MinutesIncompleteError, MinutesStateError
-from secretariat.features.meetings.proxies.models import Proxy, ProxyAssignment
+from secretariat.features.meetings.models.proxies import Proxy, ProxyAssignment
 from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState
-from secretariat.features.meetings.service.service_base import MinutesLockedError
+from secretariat.features.meetings.service_base import MinutesLockedError
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.minute_book import finish_again, seal_in_legacy_format, seal_minutes, sealed_pdf
 from tests.helpers.pdf.pdf_samples import flat, texts

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from secretariat.features.meetings.minute_book.rules import (
+from secretariat.features.meetings.finished_minutes.rules import (
     ChainLink,
     FingerprintEvidence,
     NoFingerprintError,

@@ -20,9 +20,9 @@ from secretariat.core.workstation_settings import Settings
 from secretariat.db.attachments import store_attachment
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import SaveMeeting, SaveMinutes
-from secretariat.features.meetings.minute_book.models import Seal
-from secretariat.features.meetings.minute_book.queries.seals import find_last_seal
-from secretariat.features.meetings.minute_book.rules import (
+from secretariat.features.meetings.finished_minutes.models import Seal
+from secretariat.features.meetings.finished_minutes.queries.seals import find_last_seal
+from secretariat.features.meetings.finished_minutes.rules import (
     NoFingerprintError,
     SealKind,
     compute_chain_fingerprint,

@@ -11,9 +11,9 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
 from secretariat.features.committees.commands import SaveCommittee
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.meetings.live_meeting.rules import MovementKind
 from secretariat.features.meetings.minutes.commands import CorrectMovement, CorrectOpening
 from secretariat.features.meetings.minutes.rules.completeness_checks import MinutesFixTarget
+from secretariat.features.meetings.rules.presence import MovementKind
 from secretariat.features.meetings.voting.commands import RecordCounts, RecordRound
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally

@@ -15,7 +15,6 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import StaleRecordError, UserError, ValidationError
 from secretariat.features.meetings.commands import RecordPresence
 from secretariat.features.meetings.live_meeting.commands import TakeNote
-from secretariat.features.meetings.live_meeting.rules import MovementKind
 from secretariat.features.meetings.minutes.commands import (
     AddAnnex,
     CorrectMovement,
@@ -25,13 +24,14 @@ from secretariat.features.meetings.minutes.commands import (
     RecordExternalConvocation,
     WriteResolution,
 )
-from secretariat.features.meetings.minutes.service.vote_recalculation import ResultWouldChangeError
+from secretariat.features.meetings.rules.presence import MovementKind
 from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState
-from secretariat.features.meetings.service.service_base import MinutesLockedError
+from secretariat.features.meetings.service_base import MinutesLockedError
 from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
+from secretariat.features.meetings.voting.service.vote_recalculation import ResultWouldChangeError
 from secretariat.features.members.rules.members import Channel
 from tests.helpers.services.board_sample import at, prepare_board
 from tests.helpers.services.minutes_generation import flat, held

@@ -21,7 +21,7 @@ from secretariat.features.meetings.minutes.rules.fact_placeholders import (
 from secretariat.features.meetings.minutes.rules.meeting_facts import ItemFact, NoteFact, PauseFact, ResolutionFact
 from secretariat.features.meetings.minutes.rules.minutes_generator import build_minutes_entries
 from secretariat.features.meetings.minutes.rules.paragraphs import join_paragraphs, split_paragraphs
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from tests.helpers.rules.minutes_writing import meeting
 
 pytestmark = pytest.mark.quick

@@ -14,8 +14,8 @@ from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMinutes
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting, TakeNote
-from secretariat.features.meetings.live_meeting.rules import ParticipationMode
 from secretariat.features.meetings.proxies.commands import RecordProxy
+from secretariat.features.meetings.rules.presence import ParticipationMode
 from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.voting.commands import RecordCounts
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally

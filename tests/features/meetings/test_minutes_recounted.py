@@ -22,18 +22,13 @@ from secretariat.features.meetings.minutes.commands import (
     CorrectVote,
     RecordExternalConvocation,
 )
-from secretariat.features.meetings.minutes.service.vote_recalculation import ResultWouldChangeError
+from secretariat.features.meetings.rules.vote_enums import BallotChoice, ElectionKind, ResolutionState, VoteProcedure
 from secretariat.features.meetings.voting.commands import RecordCounts, RecordNamedVotes, RecordRound
 from secretariat.features.meetings.voting.rules.election_winners import InconsistentCountsError
-from secretariat.features.meetings.voting.rules.enums import (
-    BallotChoice,
-    ElectionKind,
-    ResolutionState,
-    VoteProcedure,
-)
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.features.meetings.voting.service.service_base import NotAVoterError, VoteStateError
+from secretariat.features.meetings.voting.service.vote_recalculation import ResultWouldChangeError
 from secretariat.features.members.rules.members import Channel
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.services.evoting_sample import EVENING, EvotingSample, prepare_evoting

@@ -16,7 +16,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
 from secretariat.db.store import Store
 from secretariat.features.committees.rules import MandateFunction
-from secretariat.features.meetings.minutes.commands import StatedCandidate, TypeUpElection
+from secretariat.features.meetings.offices.commands import StatedCandidate, TypeUpElection
 from tests.helpers.pdf.pdf_samples import flat, texts
 from tests.helpers.services.minute_book import change
 

@@ -14,8 +14,8 @@ from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting
 from secretariat.features.meetings.planning.commands import CallSecondMeeting
 from secretariat.features.meetings.rules.states import AssemblyPart
+from secretariat.features.meetings.rules.vote_enums import BallotChoice
 from secretariat.features.meetings.voting.commands import RecordNamedVotes, SaveResolution
-from secretariat.features.meetings.voting.rules.enums import BallotChoice
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from tests.helpers.meetings import vote_all_for
 from tests.helpers.services.board_sample import at

@@ -29,11 +29,6 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     RoundFact,
 )
 from secretariat.features.meetings.minutes.rules.minutes_generator import build_minutes_entries
-from secretariat.features.meetings.minutes.rules.name_formatting import (
-    FormattedName,
-    build_formatted_name,
-    prefix_with_of,
-)
 from secretariat.features.meetings.minutes.rules.number_spelling import format_resolution_ordinal, spell_number
 from secretariat.features.meetings.minutes.rules.vote_text import (
     build_election_blocks,
@@ -43,7 +38,8 @@ from secretariat.features.meetings.minutes.rules.vote_text import (
     format_resolution_result,
 )
 from secretariat.features.meetings.rules.states import AssemblyPart
-from secretariat.features.meetings.voting.rules.enums import ResolutionState, VoteProcedure
+from secretariat.features.meetings.rules.vote_enums import ResolutionState, VoteProcedure
+from secretariat.features.meetings.text.name_formatting import FormattedName, build_formatted_name, prefix_with_of
 from secretariat.features.meetings.voting.rules.for_against_majority import Verdict, VoteTally
 from secretariat.features.members.rules.members import Gender
 from tests.helpers.meetings import minutes_text

@@ -10,7 +10,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from secretariat.features.association.rules import BlankProxyPolicy, HolderDeparturePolicy, Statutes
-from secretariat.features.meetings.proxies.rules import (
+from secretariat.features.meetings.rules.proxies import (
     PresenceInterval,
     ProxyContext,
     ProxyHolderChange,

@@ -14,8 +14,8 @@ from secretariat.core.i18n import get_language, set_language
 from secretariat.db.errors import UndoConflictError
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting
 from secretariat.features.meetings.proxies.commands import RecordProxy
-from secretariat.features.meetings.proxies.rules import ProxyStatus
-from secretariat.features.meetings.voting.rules.enums import VoteProcedure
+from secretariat.features.meetings.rules.proxies import ProxyStatus
+from secretariat.features.meetings.rules.vote_enums import VoteProcedure
 from secretariat.features.meetings.voting.vote_times import LaterVoteConflictError
 from tests.helpers.meetings import generate_minutes, vote_all_for
 from tests.helpers.services.board_sample import at, prepare_board

@@ -12,9 +12,9 @@ from hypothesis import strategies as st
 from secretariat.core.i18n import Reason
 from secretariat.features.association.rules import MeetingKind, NoticeMode, QuorumBase, Territory, VotingRightsCutoff
 from secretariat.features.meetings.documents.printed_record import format_quorum_result
-from secretariat.features.meetings.live_meeting.rules import ParticipationMode, QuorumCount, count_quorum
 from secretariat.features.meetings.rules.convocation import compute_convocation_deadline, find_convocation_gaps
 from secretariat.features.meetings.rules.electoral_roll import Voter, build_electoral_roll, compute_roll_reference_date
+from secretariat.features.meetings.rules.presence import ParticipationMode, QuorumCount, count_quorum
 from secretariat.features.meetings.rules.quorum import compute_quorum_figures
 from secretariat.features.meetings.rules.states import format_meeting_reference
 from secretariat.features.meetings.text.meeting_phrases import (

@@ -20,7 +20,7 @@ from secretariat.features.committees.commands import NameOfficers
 from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.dashboard import iter_minutes_todos
-from secretariat.features.meetings.models import MeetingMinutes
+from secretariat.features.meetings.models.meetings import MeetingMinutes
 from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.short_minutes.rows import ListedPerson, MinutesBody, ShortMinutes, ShortMinutesPage
 from secretariat.features.meetings.short_minutes.rules import TodoLine, read_todos

@@ -28,13 +28,13 @@ from secretariat.features.meetings.live_meeting.commands import (
     OpenLiveMeeting,
     TakeNote,
 )
-from secretariat.features.meetings.models import Meeting, MeetingMinutes
+from secretariat.features.meetings.models.meetings import Meeting, MeetingMinutes
 from secretariat.features.meetings.planning.commands import AcceptAgendaSuggestions
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState, MinutesState
-from secretariat.features.meetings.service.service_base import MinutesLockedError
+from secretariat.features.meetings.rules.vote_enums import VoteProcedure
+from secretariat.features.meetings.service_base import MinutesLockedError
 from secretariat.features.meetings.voting.commands import MarkVoted, RecordCounts, SaveCandidate, SaveElection
-from secretariat.features.meetings.voting.rules.enums import VoteProcedure
 from tests.helpers.minute_book import seal_minutes, sealed_pdf
 from tests.helpers.pdf.pdf_samples import flat, texts
 from tests.helpers.services import meetings_sample

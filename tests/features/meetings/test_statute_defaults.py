@@ -20,20 +20,20 @@ from secretariat.features.committees.commands import SaveCommittee
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
-from secretariat.features.meetings.live_meeting.rules import MovementKind, ParticipationMode
 from secretariat.features.meetings.minutes.commands import CorrectMovement, RecordExternalConvocation
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.planning.commands import CallSecondMeeting
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.presence import MovementKind, ParticipationMode
 from secretariat.features.meetings.rules.states import Ballot, MeetingState
+from secretariat.features.meetings.rules.vote_enums import VoteProcedure
 from secretariat.features.meetings.service.agenda import ReservedSubjectError
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
 from secretariat.features.meetings.statutes.rules.questions import QUESTIONS_BY_KEY
 from secretariat.features.meetings.statutes.service import EffectiveDateConflictError
 from secretariat.features.meetings.text.meeting_phrases import format_sending_deadline, format_sending_title
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
-from secretariat.features.meetings.voting.rules.enums import VoteProcedure
 from secretariat.features.meetings.voting.service.service_base import NoQuorumError
 from secretariat.features.members.models import Category, Party
 from secretariat.features.members.rules.members import Channel

@@ -16,22 +16,22 @@ from secretariat.features.committees.commands import SaveCommittee
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.commands import RecordPresence, SaveMeeting
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
-from secretariat.features.meetings.live_meeting.rules import ParticipationMode
 from secretariat.features.meetings.live_meeting.service.check_in import RemoteAttendanceForbiddenError
 from secretariat.features.meetings.live_meeting.service.proxies import InvalidProxyError
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.proxies.commands import RecordProxy
-from secretariat.features.meetings.proxies.rules import (
+from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part
+from secretariat.features.meetings.rules.presence import ParticipationMode
+from secretariat.features.meetings.rules.proxies import (
     PresenceInterval,
     ProxyContext,
     ProxyStatus,
     ReceivedProxy,
     evaluate_proxies,
 )
-from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part
 from secretariat.features.meetings.rules.states import AssemblyPart, AttendanceStatus
+from secretariat.features.meetings.rules.vote_enums import VoteProcedure
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
-from secretariat.features.meetings.voting.rules.enums import VoteProcedure
 from secretariat.features.meetings.voting.service.service_base import VotingNotAllowedError
 from tests.helpers.services.board_sample import at, prepare_board
 from tests.helpers.services.evoting_sample import EVENING, prepare_evoting

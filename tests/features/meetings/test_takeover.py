@@ -11,8 +11,8 @@ from secretariat.application import Application
 from secretariat.core.errors import ValidationError
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.meetings.models import Roll
-from secretariat.features.meetings.proxies.models import Proxy
+from secretariat.features.meetings.models.meetings import Roll
+from secretariat.features.meetings.models.proxies import Proxy
 from secretariat.features.members.commands import (
     AddMember,
     AdmitMembers,

@@ -13,19 +13,14 @@ from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MajorityBase, MeetingKind
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
-from secretariat.features.meetings.minutes.commands import (
-    CorrectOpening,
-    CorrectVote,
-    StatedBallots,
-    StatedCandidate,
-    TypeUpElection,
-)
+from secretariat.features.meetings.minutes.commands import CorrectOpening, CorrectVote
 from secretariat.features.meetings.minutes.documents.minutes import build_votes_csv, list_vote_lines
 from secretariat.features.meetings.minutes.rules.meeting_facts import ResolutionFact
 from secretariat.features.meetings.minutes.rules.vote_text import format_short_result
+from secretariat.features.meetings.offices.commands import StatedBallots, StatedCandidate, TypeUpElection
 from secretariat.features.meetings.rules.states import AttendanceStatus, Ballot
+from secretariat.features.meetings.rules.vote_enums import BallotChoice, ResolutionState
 from secretariat.features.meetings.voting.commands import SaveResolution
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule, VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult

@@ -12,10 +12,10 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import StaleRecordError, ValidationError
 from secretariat.features.association.rules import MajorityBase
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckOut
+from secretariat.features.meetings.models.voting import NamedVote
 from secretariat.features.meetings.proxies.commands import RecordProxy
+from secretariat.features.meetings.rules.vote_enums import BallotChoice, ResolutionState, VoteChannel, VoteProcedure
 from secretariat.features.meetings.voting.commands import MarkVoted, RecordCounts, RecordNamedVotes, SaveResolution
-from secretariat.features.meetings.voting.models import NamedVote
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteChannel, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule, Verdict, VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import (

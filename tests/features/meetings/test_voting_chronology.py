@@ -19,7 +19,7 @@ from secretariat.features.meetings.live_meeting.service.live_meeting import Live
 from secretariat.features.meetings.live_meeting.service.proxies import InvalidProxyError
 from secretariat.features.meetings.live_meeting.service.service_base import InvalidMeetingTimeError, VoteDecidedError
 from secretariat.features.meetings.proxies.commands import RecordProxy
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.voting.vote_times import LaterVoteConflictError
 from tests.helpers.meetings import vote_all_for
 from tests.helpers.services.board_sample import at

@@ -13,10 +13,10 @@ from secretariat.features.evoting.commands import ImportOnlineVotes
 from secretariat.features.evoting.rules.import_preview import VoteImportOptions, VoteImportPreview, preview_vote_import
 from secretariat.features.evoting.service import EvotingService, VoteFileRejectedError
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
-from secretariat.features.meetings.models import RollLine
+from secretariat.features.meetings.models.meetings import RollLine
+from secretariat.features.meetings.rules.vote_enums import VoteChannel, VoteProcedure
 from secretariat.features.meetings.voting.commands import RecordCounts
 from secretariat.features.meetings.voting.rules.college_weighting import CollegeWeightsError
-from secretariat.features.meetings.voting.rules.enums import VoteChannel, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import CollegeSnapshot, GroupTally
 from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import TooManyVotesError

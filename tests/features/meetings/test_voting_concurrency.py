@@ -11,8 +11,8 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
 from secretariat.db.store import Store
+from secretariat.features.meetings.rules.vote_enums import ResolutionState, VoteProcedure
 from secretariat.features.meetings.voting.commands import MarkVoted
-from secretariat.features.meetings.voting.rules.enums import ResolutionState, VoteProcedure
 from secretariat.features.meetings.voting.service.service_base import AlreadyVotedError, VoteStateError
 from tests.helpers.meetings import vote_all_for
 from tests.helpers.services.voting_sample import board_in_session, open_vote_by

@@ -12,14 +12,11 @@ from secretariat.core.errors import ValidationError
 from secretariat.features.association.rules import MeetingKind, TieBreak
 from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind, MandateOrigin
-from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.offices.mandate_sync import (
-    CandidatePersonRequiredError,
-    SeatNotAllowedError,
-)
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.rules.vote_enums import ElectionKind, RoundState
 from secretariat.features.meetings.voting.commands import MarkVoted, SaveCandidate, SaveElection
+from secretariat.features.meetings.voting.mandate_sync import CandidatePersonRequiredError, SeatNotAllowedError
 from secretariat.features.meetings.voting.rules.election_winners import InconsistentCountsError
-from secretariat.features.meetings.voting.rules.enums import ElectionKind, RoundState
 from secretariat.features.meetings.voting.service.election_rounds import LotRequiredError, NoCandidatesError
 from secretariat.features.meetings.voting.service.election_setup import (
     CandidateListRequiredError,

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from secretariat.features.association.rules import TieBreak
+from secretariat.features.meetings.rules.vote_enums import ElectionKind
 from secretariat.features.meetings.voting.rules.election_winners import (
     Contender,
     InconsistentCountsError,
@@ -12,7 +13,6 @@ from secretariat.features.meetings.voting.rules.election_winners import (
     check_round_count,
     compute_round_outcome,
 )
-from secretariat.features.meetings.voting.rules.enums import ElectionKind
 
 pytestmark = pytest.mark.quick
 

@@ -13,13 +13,13 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind, MandateOrigin
 from secretariat.features.meetings.commands import SaveAgendaItem
-from secretariat.features.meetings.models import MeetingAgendaItem
+from secretariat.features.meetings.models.meetings import MeetingAgendaItem
 from secretariat.features.meetings.planning.commands import AcceptAgendaSuggestions
 from secretariat.features.meetings.planning.rules import AgendaSuggestionKind
 from secretariat.features.meetings.rules.states import AssemblyPart, Ballot, MeetingState
-from secretariat.features.meetings.service.service_base import MeetingEndedError
+from secretariat.features.meetings.rules.vote_enums import VoteChannel, VoteProcedure
+from secretariat.features.meetings.service_base import MeetingEndedError
 from secretariat.features.meetings.voting.commands import MarkVoted, RecordCounts, SaveElection, SaveResolution
-from secretariat.features.meetings.voting.rules.enums import VoteChannel, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.features.meetings.voting.service.resolution_setup import VoteSkipReasonRequiredError

@@ -7,8 +7,8 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.i18n import set_language
+from secretariat.features.meetings.rules.vote_enums import BallotChoice, VoteProcedure
 from secretariat.features.meetings.voting.commands import RecordNamedVotes
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, VoteProcedure
 from secretariat.features.meetings.voting.service.resolution_setup import TooFewRequestersError, TooManyRequestersError
 from secretariat.features.meetings.voting.service.service_base import VoteStateError, VotingNotAllowedError
 from tests.helpers.meetings import generate_minutes

@@ -15,7 +15,7 @@ from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.rules import MandateFunction as Office
 from secretariat.features.gifts.service import GiftsService
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
-from secretariat.features.meetings.minutes.commands import StatedCandidate, TypeUpElection
+from secretariat.features.meetings.offices.commands import StatedCandidate, TypeUpElection
 from secretariat.features.meetings.short_minutes.rows import MinutesBody
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
 from secretariat.hookspecs.dashboard import TODO_ITEMS

@@ -20,10 +20,11 @@ from secretariat.features.meetings.live_meeting.commands import (
     OpenLiveMeeting,
     TakeNote,
 )
-from secretariat.features.meetings.live_meeting.rules import ParticipationMode
 from secretariat.features.meetings.live_meeting.service.proxies import InvalidProxyError
 from secretariat.features.meetings.proxies.commands import RecordProxy
+from secretariat.features.meetings.rules.presence import ParticipationMode
 from secretariat.features.meetings.rules.states import Ballot, MinutesState
+from secretariat.features.meetings.rules.vote_enums import VoteProcedure
 from secretariat.features.meetings.voting.commands import (
     MarkVoted,
     RecordCounts,
@@ -32,7 +33,6 @@ from secretariat.features.meetings.voting.commands import (
     SaveElection,
     SaveResolution,
 )
-from secretariat.features.meetings.voting.rules.enums import VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from tests.helpers.meetings import generate_minutes

@@ -27,7 +27,7 @@ from secretariat.features.ledger.models import Payment
 from secretariat.features.ledger.receiving import receive_money
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.meetings.commands import SaveMeeting
-from secretariat.features.meetings.models import Attendance, Meeting
+from secretariat.features.meetings.models.meetings import Attendance, Meeting
 from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.members.commands import (
     AddContact,

@@ -17,9 +17,9 @@ from secretariat.features.evoting.commands import ImportOnlineVotes
 from secretariat.features.evoting.rules.import_preview import VoteImportOptions
 from secretariat.features.evoting.service import EvotingService
 from secretariat.features.ledger.bank_models import BankStatement
-from secretariat.features.meetings.models import Annex, Meeting
+from secretariat.features.meetings.models.meetings import Annex, Meeting
+from secretariat.features.meetings.models.voting import OnlineVote
 from secretariat.features.meetings.rules.states import MeetingState
-from secretariat.features.meetings.voting.models import OnlineVote
 from secretariat.features.privacy.rows import RemainingCopies
 from secretariat.features.privacy.text import describe_erasure_plan
 from tests.helpers.services import dues_sample

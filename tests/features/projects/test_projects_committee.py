@@ -18,8 +18,8 @@ from secretariat.features.meetings.commands import RecordPresence, SaveMeeting
 from secretariat.features.meetings.minutes.commands import CorrectVote
 from secretariat.features.meetings.planning.commands import CallSecondMeeting
 from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState
+from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.voting.commands import GroupTally, SaveResolution
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.service.service_base import NoQuorumError
 from secretariat.features.members.rules.members import Channel

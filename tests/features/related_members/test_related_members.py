@@ -23,9 +23,9 @@ from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.ledger.models import Payment
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.live_meeting.commands import OpenLiveMeeting
-from secretariat.features.meetings.live_meeting.models import AttendeeMovement
-from secretariat.features.meetings.live_meeting.rules import MovementKind
+from secretariat.features.meetings.models.live_meeting import AttendeeMovement
 from secretariat.features.meetings.proxies.commands import RecordProxy
+from secretariat.features.meetings.rules.presence import MovementKind
 from secretariat.features.members.commands import NewMemberData, SaveCategory
 from secretariat.features.members.models import Contact, Party
 from secretariat.features.related_members.commands import SetRelatedMembersLimits

@@ -26,8 +26,8 @@ from secretariat.features.events.models import Registration
 from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.meetings.commands import SaveMeeting
-from secretariat.features.meetings.live_meeting.models import LiveMeeting
-from secretariat.features.meetings.models import Attendance, Meeting
+from secretariat.features.meetings.models.live_meeting import LiveMeeting
+from secretariat.features.meetings.models.meetings import Attendance, Meeting
 from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState
 from secretariat.features.volunteering.commands import SaveHours, SetHourRate
 from secretariat.features.volunteering.rules import (

@@ -15,13 +15,8 @@ from secretariat.features.association.rules import MeetingKind, MembershipYearKi
 from secretariat.features.committees.commands import RecordDeclaration, SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
-from secretariat.features.meetings.minutes.commands import (
-    CorrectOpening,
-    CorrectVote,
-    RecordExternalConvocation,
-    StatedCandidate,
-    TypeUpElection,
-)
+from secretariat.features.meetings.minutes.commands import CorrectOpening, CorrectVote, RecordExternalConvocation
+from secretariat.features.meetings.offices.commands import StatedCandidate, TypeUpElection
 from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
 from secretariat.features.meetings.rules.convocation import PostponementRow
 from secretariat.features.meetings.rules.states import AttendanceStatus

@@ -10,7 +10,7 @@ from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.dues.commands import SaveEnrolment, SetDiscount, StartSeason
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.ledger.rules.kinds import PaymentMethod
-from secretariat.features.meetings.minutes.commands import StatedCandidate, TypeUpElection
+from secretariat.features.meetings.offices.commands import StatedCandidate, TypeUpElection
 from secretariat.features.members.commands import NewGuardian, Readmit, SaveCategory
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.members import State

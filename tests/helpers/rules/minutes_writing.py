@@ -13,8 +13,8 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     QuorumFact,
     ResolutionFact,
 )
-from secretariat.features.meetings.minutes.rules.name_formatting import FormattedName, build_formatted_name
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.features.meetings.rules.vote_enums import ResolutionState
+from secretariat.features.meetings.text.name_formatting import FormattedName, build_formatted_name
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.members.rules.members import Channel
 

@@ -11,7 +11,7 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.features.meetings.minutes.commands import RecordExternalConvocation
-from secretariat.features.meetings.models import Annex
+from secretariat.features.meetings.models.meetings import Annex
 from secretariat.features.meetings.rules.states import Ballot
 from secretariat.features.members.rules.members import Channel
 from tests.helpers.meetings import vote_all_for

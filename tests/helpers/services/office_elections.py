@@ -7,7 +7,8 @@ from secretariat.features.committees.commands import NameOfficers
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.rules import MandateFunction as Office
 from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
-from secretariat.features.meetings.minutes.commands import CorrectOpening, StatedCandidate, TypeUpElection
+from secretariat.features.meetings.minutes.commands import CorrectOpening
+from secretariat.features.meetings.offices.commands import StatedCandidate, TypeUpElection
 from secretariat.features.meetings.rules.states import AttendanceStatus, Ballot
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person

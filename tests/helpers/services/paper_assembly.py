@@ -10,8 +10,9 @@ from secretariat.application import Application
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
-from secretariat.features.meetings.minutes.commands import CorrectOpening, CorrectVote, StatedCandidate, TypeUpElection
+from secretariat.features.meetings.minutes.commands import CorrectOpening, CorrectVote
 from secretariat.features.meetings.minutes.rows import get_opening_values
+from secretariat.features.meetings.offices.commands import StatedCandidate, TypeUpElection
 from secretariat.features.meetings.rules.states import AttendanceStatus, Ballot
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally

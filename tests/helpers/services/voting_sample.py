@@ -9,8 +9,8 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
+from secretariat.features.meetings.rules.vote_enums import VoteChannel, VoteProcedure
 from secretariat.features.meetings.voting.commands import RecordCounts, SaveResolution
-from secretariat.features.meetings.voting.rules.enums import VoteChannel, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from tests.helpers.services.board_sample import check_in_all_and_open, prepare_board

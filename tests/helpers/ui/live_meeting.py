@@ -17,8 +17,8 @@ from secretariat.db.store import Store
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn
 from secretariat.features.meetings.rules.states import Ballot
+from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.ui.background_jobs import JobRunner
 from secretariat.ui.context import Notice, UiChangeFeed, UiContext
 from secretariat.ui.theme import Theme

@@ -7,8 +7,8 @@ from PySide6.QtCore import Qt
 from secretariat.features.association.rules import TieBreak
 from secretariat.features.committees.commands import SaveCommittee
 from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.meetings.rules.vote_enums import ElectionKind
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
-from secretariat.features.meetings.voting.rules.enums import ElectionKind
 from tests.helpers.ui.live_meeting import Held
 
 

@@ -19,9 +19,9 @@ from secretariat.features.association.rules import TieBreak
 from secretariat.features.committees.commands import SaveCommittee
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.routes import LiveMeetingRoute
+from secretariat.features.meetings.rules.vote_enums import ElectionKind, ResolutionState
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
-from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState
 from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.services.meetings_sample import MeetingSample, prepare
 from tests.helpers.ui.live_assembly import PARIS, evening

@@ -41,9 +41,9 @@ from secretariat.features.meetings.routes import (
     NewShortMinutesRoute,
     SendConvocationRoute,
 )
+from secretariat.features.meetings.rules.vote_enums import ElectionKind
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
 from secretariat.features.meetings.ui.statutes.questionnaire_dialog import StatutesDialog
-from secretariat.features.meetings.voting.rules.enums import ElectionKind
 from secretariat.features.newsletter.routes import NewsletterRoute
 from secretariat.features.press.routes import PressRoute
 from secretariat.features.privacy.routes import DataRequestsRoute, PersonalDataRoute

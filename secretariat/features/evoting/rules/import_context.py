@@ -9,13 +9,13 @@ from functools import cached_property, lru_cache
 
 from secretariat.core.i18n import N_, _
 from secretariat.features.association.rules import TieBreak
-from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
-from secretariat.features.meetings.live_meeting.rules import Elector, PresenceSnapshot
-from secretariat.features.meetings.proxies.rules import VALID_PROXY_STATUSES
+from secretariat.features.meetings.rows import LiveMeetingDetail
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.presence import Elector, PresenceSnapshot
+from secretariat.features.meetings.rules.proxies import VALID_PROXY_STATUSES
 from secretariat.features.meetings.rules.states import Ballot, MeetingState
+from secretariat.features.meetings.rules.vote_enums import ElectionKind, VoteChannel
 from secretariat.features.meetings.voting.rules.election_winners import Contender, find_list_heads
-from secretariat.features.meetings.voting.rules.enums import ElectionKind, VoteChannel
 from secretariat.features.meetings.voting.rules.imported_ballots import (
     ABSTENTION,
     AGAINST,

@@ -41,10 +41,10 @@ from secretariat.features.evoting.rules.totals import (
     parse_table_totals,
 )
 from secretariat.features.evoting.rules.value_matching import MappingPrompt, VoteAnswerParser
-from secretariat.features.meetings.live_meeting.rules import QuorumCount
+from secretariat.features.meetings.rules.presence import QuorumCount
+from secretariat.features.meetings.rules.vote_enums import ADVANCE_CHANNELS, VoteChannel
 from secretariat.features.meetings.voting.rules.election_winners import RoundOutcome
-from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS, get_allowed_advance_channels
-from secretariat.features.meetings.voting.rules.enums import VoteChannel
+from secretariat.features.meetings.voting.rules.electorate import get_allowed_advance_channels
 from secretariat.features.meetings.voting.rules.imported_ballots import (
     AGAINST,
     BALLOT_COUNT_KEY,

@@ -24,12 +24,12 @@ from secretariat.features.evoting.rules.value_matching import (
     normalize_phrase,
     parse_vote_choice,
 )
+from secretariat.features.meetings.rules.vote_enums import BallotChoice
 from secretariat.features.meetings.voting.rules.election_winners import (
     RoundOutcome,
     check_round_count,
     compute_round_outcome,
 )
-from secretariat.features.meetings.voting.rules.enums import BallotChoice
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.imported_ballots import (
     BALLOT_COUNT_KEY,

@@ -23,6 +23,7 @@ from secretariat.features.evoting.rules.ballot_lines import (
 from secretariat.features.evoting.rules.import_context import Poll, VoteImportContext
 from secretariat.features.evoting.rules.import_preview import VoteImportBlocker, VoteImportOptions, VoteImportPreview
 from secretariat.features.evoting.rules.totals import BallotBox
+from secretariat.features.meetings.rules.vote_enums import VoteChannel
 from secretariat.features.meetings.text.meeting_phrases import format_vote_count
 from secretariat.features.meetings.ui.shared.vote_text import (
     build_quorum_segments,
@@ -31,7 +32,6 @@ from secretariat.features.meetings.ui.shared.vote_text import (
     translate_reason,
 )
 from secretariat.features.meetings.voting.rules.election_winners import RoundOutcome
-from secretariat.features.meetings.voting.rules.enums import VoteChannel
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.imported_ballots import AGAINST, FOR, VoteImportSummary
 from secretariat.features.meetings.voting.rules.result_snapshots import VoteDecision

@@ -34,9 +34,9 @@ from secretariat.features.evoting.ui.import_preview import EvotingQuorumCard, Mi
 from secretariat.features.evoting.ui.mapping import BallotLinesTable, MappingPromptBar, VoterPromptBar
 from secretariat.features.evoting.ui.totals_form import VoteTotalsCard
 from secretariat.features.evoting.ui.two_pane_layout import EvotingSplitView
+from secretariat.features.meetings.rules.vote_enums import ADVANCE_CHANNELS, VoteChannel
 from secretariat.features.meetings.ui.shared.voter_picker import VoterSearchIndex
-from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS, get_allowed_advance_channels
-from secretariat.features.meetings.voting.rules.enums import VoteChannel
+from secretariat.features.meetings.voting.rules.electorate import get_allowed_advance_channels
 from secretariat.formats.table_types import VoteFile
 from secretariat.ui.widgets.basic_controls import (
     IconTile,

@@ -44,11 +44,11 @@ from secretariat.features.grants.rules import (
     compute_grant_period,
 )
 from secretariat.features.ledger.queries.accounts import load_account_rows, load_category_rows
-from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.models.voting import Resolution
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, find_accounts_year
 from secretariat.features.meetings.rules.states import MeetingState, MinutesState
-from secretariat.features.meetings.voting.models import Resolution
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.members.models import Membership, Party
 from secretariat.features.tasks.models import Task
 from secretariat.features.tasks.queries import IS_PLANNED
@@ -91,18 +91,29 @@ def load_grants(session: Session, today: date) -> tuple[GrantRow, ...]:
         granted, given_up = awards.get(grant.id, (grant.granted_in_kind, ZERO))
         is_paid = sum_optional_amounts(payment.amount for payment in payments[grant.id]) + given_up == granted
         rows.append(
-            copy_fields(
-                GrantRow,
-                grant,
+            GrantRow(
+                id=grant.id,
+                version=grant.version,
+                funder_id=grant.funder_id,
                 funder=funder,
+                action_id=grant.action_id,
                 action=action,
+                aid=grant.aid,
+                year_from=grant.year_from,
+                year_to=grant.year_to,
                 closed_on=period.ends_on,
                 financial_years=years,
+                asked=grant.asked,
                 currency=grant_currency,
                 today=today,
                 years=period.label,
                 granted=granted,
                 given_up=given_up,
+                refusal=grant.refusal,
+                reference=grant.reference,
+                cap_percent=grant.cap_percent,
+                gap_percent=grant.gap_percent,
+                volunteering=grant.volunteering,
                 steps=tuple(_iter_steps(steps[grant.id], payments[grant.id], is_paid=is_paid)),
                 needs_convention=False,
             )
@@ -140,7 +151,16 @@ def _iter_steps(
 
 
 def _build_step_row(step: GrantStep) -> GrantStepRow:
-    return copy_fields(GrantStepRow, step, transaction_id=None, account_id=None)
+    return GrantStepRow(
+        id=step.id,
+        version=step.version,
+        kind=step.kind,
+        due_on=step.due_on,
+        done_on=step.done_on,
+        amount=step.amount,
+        transaction_id=None,
+        account_id=None,
+    )
 
 
 def _needs_agreement(row: GrantRow, rows: list[GrantRow]) -> bool:

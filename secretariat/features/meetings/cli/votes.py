@@ -13,10 +13,10 @@ from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.text_normalization import is_same_name
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.meetings.cli.general_assembly import parse_resolution_numbers
-from secretariat.features.meetings.minutes.commands import StatedCandidate, TypeUpElection
+from secretariat.features.meetings.offices.commands import StatedCandidate, TypeUpElection
+from secretariat.features.meetings.rules.vote_enums import ElectionKind
 from secretariat.features.meetings.voting.rows import ElectionRow, ResolutionRow
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
-from secretariat.features.meetings.voting.rules.enums import ElectionKind
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from secretariat.hookspecs.cli import Subparsers
 

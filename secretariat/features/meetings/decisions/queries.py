@@ -11,7 +11,7 @@ from secretariat.core.field_copying import copy_fields
 from secretariat.features.committees.models import Committee
 from secretariat.features.meetings.decisions.models import MeetingDecision
 from secretariat.features.meetings.decisions.rows import DecisionRow
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.members.models import Party
 from secretariat.features.tasks.models import Task

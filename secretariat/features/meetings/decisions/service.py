@@ -14,11 +14,8 @@ from secretariat.features.meetings.decisions import queries
 from secretariat.features.meetings.decisions.commands import SaveDecision
 from secretariat.features.meetings.decisions.models import MeetingDecision
 from secretariat.features.meetings.decisions.mutations import delete_decision
-from secretariat.features.meetings.decisions.rules import (
-    format_decision_reference,
-    format_decision_series,
-)
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.decisions.rules import format_decision_reference, format_decision_series
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.members.models import Party
 from secretariat.features.tasks.models import Task
 from secretariat.features.tasks.rules.tasks import MAX_TASK_LENGTH

@@ -21,10 +21,10 @@ from secretariat.features.meetings.live_meeting.commands import (
     OpenLiveMeeting,
     TakeNote,
 )
-from secretariat.features.meetings.live_meeting.rules import ParticipationMode
 from secretariat.features.meetings.minutes.commands import RecordExternalConvocation
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.rules.agenda_subjects import get_standard_resolution_text, guess_subject
+from secretariat.features.meetings.rules.presence import ParticipationMode
 from secretariat.features.meetings.rules.states import AttendanceStatus, Ballot
 from secretariat.features.meetings.voting.commands import RecordCounts, RecordRound, SaveCandidate, SaveElection
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally

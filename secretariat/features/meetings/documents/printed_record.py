@@ -10,10 +10,10 @@ from secretariat.core.locale_formatting import format_date, format_time
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.letterhead_data import build_letterhead, format_registered_address
 from secretariat.features.association.rules import ASSEMBLIES
-from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.pdf.minutes import Attendee, AttendeeGroup, MinutesContent
 from secretariat.features.meetings.rows import MeetingAttendanceRow, MeetingDetail, MinutesDraft
 from secretariat.features.meetings.rules.convocation import CONVOCATION_WAYS
+from secretariat.features.meetings.rules.presence import QuorumCount
 from secretariat.features.meetings.rules.quorum import QuorumFigures
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES, AttendanceStatus
 from secretariat.features.meetings.text.meeting_phrases import (

@@ -8,7 +8,7 @@ from datetime import datetime
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
-from secretariat.features.meetings.live_meeting.rules import ParticipationMode
+from secretariat.features.meetings.rules.presence import ParticipationMode
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,1 +1,1 @@
-"""Keep the minute book: sealed, hash-chained minutes that only errata can correct."""
+"""Keep the minute book: finish minutes, correct them by adding a version, and verify their hash chains."""

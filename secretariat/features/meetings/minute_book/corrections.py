@@ -11,10 +11,10 @@ from secretariat.core.i18n import _
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.features.association.letterhead_data import format_registered_address
 from secretariat.features.association.queries import load_association_detail
-from secretariat.features.meetings.minute_book.queries.former_names import load_association_of_the_day
-from secretariat.features.meetings.minute_book.queries.snapshot_for_sealing import build_meeting_snapshot
-from secretariat.features.meetings.minute_book.rules import to_canonical_json
-from secretariat.features.meetings.models import Meeting, MeetingMinutes, Roll, RollLine
+from secretariat.features.meetings.finished_minutes.queries.former_names import load_association_of_the_day
+from secretariat.features.meetings.finished_minutes.queries.snapshot_for_sealing import build_meeting_snapshot
+from secretariat.features.meetings.finished_minutes.rules import to_canonical_json
+from secretariat.features.meetings.models.meetings import Meeting, MeetingMinutes, Roll, RollLine
 from secretariat.features.meetings.rules.association_identity import AssociationIdentity
 from secretariat.features.meetings.short_minutes.queries import load_page
 

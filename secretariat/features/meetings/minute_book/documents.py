@@ -9,6 +9,7 @@ from zoneinfo import ZoneInfo
 
 from secretariat.core.i18n import _, document_language
 from secretariat.core.locale_formatting import format_date, format_long_date, format_short_date
+from secretariat.core.rich_text import escape_markdown_inline
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import Territory
@@ -16,10 +17,9 @@ from secretariat.features.mail.correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee, MailAttachment
 from secretariat.features.mail.text.template_engine import Placeholder
 from secretariat.features.meetings.documents.convocation_content import build_meeting_values
-from secretariat.features.meetings.minute_book.rows import PostMeetingTasks, SealRow, SignedDocumentRow
-from secretariat.features.meetings.minute_book.rules import format_fingerprint
+from secretariat.features.meetings.finished_minutes.rows import PostMeetingTasks, SealRow, SignedDocumentRow
+from secretariat.features.meetings.finished_minutes.rules import format_fingerprint
 from secretariat.features.meetings.minutes.rules.attendance_text import format_markdown_heading
-from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
 from secretariat.features.meetings.pdf.minutes import MinutesContent
 from secretariat.features.meetings.rows import MeetingDetail, MinutesDraft
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES

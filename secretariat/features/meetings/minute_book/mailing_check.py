@@ -6,7 +6,7 @@ from secretariat.core.errors import StaleRecordError
 from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.mail.models import Mailing
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
 
 
 def check_mailed_minutes_current(unit: WriteUnit, mailing: Mailing, stamp: str) -> None:
@@ -14,7 +14,7 @@ def check_mailed_minutes_current(unit: WriteUnit, mailing: Mailing, stamp: str) 
 
     ``stamp`` is the latest fingerprint at preparation time; a mismatch raises a stale-record error.
     """
-    from secretariat.features.meetings.minute_book.queries.seals import load_signed_document_rows
+    from secretariat.features.meetings.finished_minutes.queries.seals import load_signed_document_rows
     from secretariat.features.meetings.text.letter_templates import MINUTES
 
     if mailing.kind != MINUTES.name or mailing.about_id is None:

@@ -6,7 +6,7 @@ from sqlalchemy import select
 
 from secretariat.db.store import Store
 from secretariat.features.association.queries import load_today
-from secretariat.features.meetings.models import Attendance, Meeting, MeetingMinutes, Roll
+from secretariat.features.meetings.models.meetings import Attendance, Meeting, MeetingMinutes, Roll
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES
 
 

@@ -11,16 +11,10 @@ from sqlalchemy.orm import Session
 from secretariat.db.change_journal import RowChange
 from secretariat.db.model_base import Base
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.meetings.minute_book.queries.snapshot_for_sealing import (
-    MEETING_TABLES,
-    MUTABLE_COLUMNS,
-)
-from secretariat.features.meetings.minute_book.rules import (
-    APPROVAL_COLUMNS,
-)
-from secretariat.features.meetings.models import Meeting, MeetingDocument, MeetingMinutes
-from secretariat.features.meetings.service.service_base import check_minutes_not_signed
-from secretariat.features.meetings.voting.models import (
+from secretariat.features.meetings.finished_minutes.queries.snapshot_for_sealing import MEETING_TABLES, MUTABLE_COLUMNS
+from secretariat.features.meetings.finished_minutes.rules import APPROVAL_COLUMNS
+from secretariat.features.meetings.models.meetings import Meeting, MeetingDocument, MeetingMinutes
+from secretariat.features.meetings.models.voting import (
     BallotMark,
     Candidate,
     CandidateVotes,
@@ -28,6 +22,7 @@ from secretariat.features.meetings.voting.models import (
     ElectionRound,
     Resolution,
 )
+from secretariat.features.meetings.service_base import check_minutes_not_signed
 
 
 def _build_paths() -> dict[str, tuple[tuple[str, str], ...]]:

@@ -11,19 +11,16 @@ from typing import Any
 from secretariat.core.i18n import _
 from secretariat.db.attachments import store_attachment
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.meetings.minute_book.models import Seal, SignedDocument
-from secretariat.features.meetings.minute_book.queries.seals import (
+from secretariat.features.meetings.finished_minutes.models import Seal, SignedDocument
+from secretariat.features.meetings.finished_minutes.queries.seals import (
     SERIES,
     find_last_seal,
     find_last_signed_document,
     load_signed_document_rows,
     load_signed_records,
 )
-from secretariat.features.meetings.minute_book.rows import (
-    format_version_line,
-    select_versions,
-)
-from secretariat.features.meetings.minute_book.rules import (
+from secretariat.features.meetings.finished_minutes.rows import format_version_line, select_versions
+from secretariat.features.meetings.finished_minutes.rules import (
     CONTENT_FORMAT,
     SealKind,
     compute_chain_fingerprint,
@@ -32,7 +29,7 @@ from secretariat.features.meetings.minute_book.rules import (
     to_canonical_json,
 )
 from secretariat.features.meetings.minutes.documents.quotable_minutes import QuotableMinutes
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.pdf.minutes import MinutesContent, write_minutes
 from secretariat.features.meetings.queries.meetings import load_minutes_association
 from secretariat.features.meetings.rules.association_identity import AssociationIdentity

@@ -5,13 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field, fields
 
-from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.features.meetings.minutes.commands import TITLE_OR_PLACE, CorrectOpening
 from secretariat.features.meetings.minutes.rules.completeness_checks import MinutesCheckContext
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntry
 from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts
 from secretariat.features.meetings.minutes.rules.speaker_autocomplete import SpeakerIndex
-from secretariat.features.meetings.rows import MeetingDetail
+from secretariat.features.meetings.rows import LiveMeetingDetail, MeetingDetail
 from secretariat.features.meetings.rules.states import HELD_MEETING_STATES, MeetingState
 
 

@@ -1,1 +1,1 @@
-"""Record the result of an election, and give its winners their seats and offices."""
+"""Record an election that is entered as a result, and word that result."""

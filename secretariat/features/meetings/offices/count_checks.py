@@ -8,11 +8,11 @@ from datetime import datetime
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_, _
-from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.models.voting import Election
 from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part
 from secretariat.features.meetings.queries.meetings import load_attendance_records
 from secretariat.features.meetings.rules.states import AssemblyPart, AttendanceStatus
-from secretariat.features.meetings.voting.models import Election
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.resolutions import (
     build_majority_rule,
@@ -21,13 +21,9 @@ from secretariat.features.meetings.voting.queries.resolutions import (
     load_electorate,
     resolve_part,
 )
-from secretariat.features.meetings.voting.rules.election_winners import (
-    InconsistentCountsError,
-)
+from secretariat.features.meetings.voting.rules.election_winners import InconsistentCountsError
 from secretariat.features.meetings.voting.rules.electorate import Electorate
-from secretariat.features.meetings.voting.rules.for_against_majority import (
-    VoteTally,
-)
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.list_vote import ListVote
 from secretariat.features.meetings.voting.rules.resolution_outcome import CountingRules, decide_resolution
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally

@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
-from datetime import date, timedelta
+from datetime import date
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -15,24 +14,11 @@ from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.models import Committee
-from secretariat.features.committees.queries.mandates import (
-    has_mandates,
-    load_mandate_rows,
-    load_person_choices,
-    select_seats,
-)
-from secretariat.features.committees.rules import (
-    GOVERNING_KINDS,
-    PROTOCOL_ORDER,
-    CommitteeKind,
-    MandateFunction,
-    list_held_offices,
-)
-from secretariat.features.committees.terms import is_term_due, select_last_known
-from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntryKind, build_entry_key
-from secretariat.features.meetings.minutes.rules.name_formatting import build_formatted_name, format_deciding_committee
-from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
-from secretariat.features.meetings.offices.rows import ElectableBody, ElectionChoices, SittingMember
+from secretariat.features.committees.queries.mandates import has_mandates, load_mandate_rows, load_person_choices
+from secretariat.features.committees.rules import GOVERNING_KINDS, PROTOCOL_ORDER, CommitteeKind, MandateFunction
+from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.models.voting import Candidate, Election
+from secretariat.features.meetings.offices.rows import ElectableBody, ElectionChoices
 from secretariat.features.meetings.offices.text import (
     describe_list_vote,
     format_board,
@@ -40,45 +26,18 @@ from secretariat.features.meetings.offices.text import (
     format_election_statement,
     format_rejected_list,
     format_winner,
-    is_board_election_title,
-    is_office_election_title,
     needs_neutral_office,
 )
 from secretariat.features.meetings.queries.meetings import load_meeting_statutes
-from secretariat.features.meetings.voting.models import Candidate, Election
+from secretariat.features.meetings.rules.agenda_subjects import is_board_election_title, is_office_election_title
+from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKind, build_entry_key
+from secretariat.features.meetings.text.name_formatting import build_formatted_name, format_deciding_committee
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.resolutions import load_meeting_college_weights
+from secretariat.features.meetings.voting.queries.sitting_members import load_sitting_members
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
 from secretariat.features.meetings.voting.rules.list_vote import ListVote
 from secretariat.features.members.models import Party
-
-
-def load_sitting_members(session: Session, body: Committee, day: date) -> tuple[SittingMember, ...]:
-    """Load who sat on a committee on the eve of a date, including those whose term ran out while awaiting it."""
-    eve = day - timedelta(days=1)
-    # However old the last known board is, an election is the occasion to say what became of it.
-    running = [replace(row, in_office_until=None) for row in select_last_known(load_mandate_rows(session, eve), eve)]
-    officers = {
-        row.person_id: row
-        for row in running
-        if row.body_kind is CommitteeKind.BUREAU and row.function is not MandateFunction.MEMBER
-    }
-    members = []
-    for seat in select_seats(body, running, eve):
-        held = officers.get(seat.person_id, seat) if body.kind in GOVERNING_KINDS else seat
-        offices = list_held_offices(held.function, held.given_title)
-        members.append(
-            SittingMember(
-                person_id=seat.person_id,
-                organisation_id=seat.organisation_id,
-                name=seat.person,
-                offices=offices,
-                title=held.title if offices else held.given_title,
-                is_undated=held.starts_on == SINCE_ALWAYS,
-                is_due=seat.body_id == body.id and is_term_due(seat, day),
-            )
-        )
-    return tuple(members)
 
 
 def load_election_choices(

@@ -18,10 +18,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_statutes_on
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.models import Committee
-from secretariat.features.committees.officer_changes import (
-    add_person_by_name,
-    get_or_create_committee,
-)
+from secretariat.features.committees.officer_changes import add_person_by_name, get_or_create_committee
 from secretariat.features.committees.rules import (
     GOVERNING_KINDS,
     PRESIDENCY,
@@ -30,34 +27,29 @@ from secretariat.features.committees.rules import (
     MandateFunction,
     find_feminine_title,
 )
-from secretariat.features.meetings.minutes.commands import StatedBallots, StatedCandidate, TypeUpElection
-from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.models.voting import Candidate, Election, ElectionRound, OnlineBox
+from secretariat.features.meetings.offices.commands import StatedBallots, StatedCandidate, TypeUpElection
 from secretariat.features.meetings.offices.count_checks import (
     NEEDS_COLLEGES_MESSAGE,
     check_against_attendance,
     load_list_rules,
     load_voters,
 )
-from secretariat.features.meetings.offices.mandate_sync import (
+from secretariat.features.meetings.queries.meetings import load_agenda_records, load_meeting_statutes
+from secretariat.features.meetings.rules.agenda_subjects import is_office_election_title
+from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MeetingState
+from secretariat.features.meetings.rules.vote_enums import ElectionKind, RoundState
+from secretariat.features.meetings.voting.mandate_sync import (
     check_seats_allowed,
     reapply_elections,
     set_term,
     take_back_seat,
 )
-from secretariat.features.meetings.offices.queries import load_sitting_members
-from secretariat.features.meetings.offices.text import is_office_election_title
-from secretariat.features.meetings.offices.unrenewed_terms import (
-    is_replaced,
-    load_departed_ids,
-    load_unsettled_members,
-    settle_unrenewed_terms,
-)
-from secretariat.features.meetings.queries.meetings import load_agenda_records, load_meeting_statutes
-from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MeetingState
-from secretariat.features.meetings.voting.models import Candidate, Election, ElectionRound, OnlineBox
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.imported_ballots import has_imported_ballots
 from secretariat.features.meetings.voting.queries.resolutions import find_slate_resolution
+from secretariat.features.meetings.voting.queries.sitting_members import load_sitting_members
 from secretariat.features.meetings.voting.rules.election_winners import (
     Contender,
     InconsistentCountsError,
@@ -65,12 +57,7 @@ from secretariat.features.meetings.voting.rules.election_winners import (
     compute_round_outcome,
     keeps_seat,
 )
-from secretariat.features.meetings.voting.rules.enums import ElectionKind, RoundState
-from secretariat.features.meetings.voting.rules.for_against_majority import (
-    MajorityRule,
-    Verdict,
-    serialize_fraction,
-)
+from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule, Verdict, serialize_fraction
 from secretariat.features.meetings.voting.rules.list_vote import ListVote
 from secretariat.features.meetings.voting.rules.resolution_outcome import (
     TIED_VOTE,
@@ -84,6 +71,12 @@ from secretariat.features.meetings.voting.service.election_rounds import save_ro
 from secretariat.features.meetings.voting.service.resolution_setup import delete_placeholder_resolutions
 from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import check_no_excess_votes
 from secretariat.features.meetings.voting.service.service_base import VoteStateError
+from secretariat.features.meetings.voting.unrenewed_terms import (
+    is_replaced,
+    load_departed_ids,
+    load_unsettled_members,
+    settle_unrenewed_terms,
+)
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules.members import Gender, infer_gender
 

@@ -5,21 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from secretariat.features.committees.rows import CommitteePersonChoice
-from secretariat.features.committees.rules import CommitteeKind, MandateFunction
-from secretariat.features.meetings.voting.rows import ElectionRow
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class SittingMember:
-    """Describe a person in office before a meeting. ``title`` is empty for a plain member."""
-
-    person_id: int
-    organisation_id: int | None
-    name: str
-    offices: tuple[MandateFunction, ...]
-    title: str
-    is_undated: bool  # entered as in office since always, perhaps after the meeting
-    is_due: bool  # has a term of her own in this committee, which has run out or soon will
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.meetings.voting.rows import ElectionRow, SittingMember
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

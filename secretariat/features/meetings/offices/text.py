@@ -1,4 +1,4 @@
-"""Recognise the agenda items that elect officers, and word the result."""
+"""Word the result of an election to seats or offices."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.text_normalization import capitalise_first, normalize
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, format_offices_title, neutralise_title
-from secretariat.features.meetings.minutes.rules.name_formatting import (
+from secretariat.features.meetings.text.name_formatting import (
     MAX_NAMES_IN_SENTENCE,
     build_formatted_name,
     format_name_list,
@@ -17,27 +17,9 @@ from secretariat.features.meetings.minutes.rules.name_formatting import (
 from secretariat.features.meetings.voting.rules.list_vote import ListVote
 from secretariat.features.members.rules.members import Gender, infer_gender
 
-_OFFICE_ELECTION = re.compile(
-    r"\b((re)?elections?|elire|designation|nomination|renouvellement|constitution)\b.*"
-    r"\b(bureau|(co)?presiden\w+|tresorier\w*|secretaires?|officers|treasurer|secretary)\b"
-)
 _USUAL_BOARD_NAME = re.compile(r"ca|conseil( d.administration)?|board( of directors)?")
 # The article of any other name is unknown.
 _MASCULINE_NAME = re.compile(r"(comite|conseil|college|collectif|directoire|bureau)\b")
-_MEETING_OFFICERS = re.compile(r"\bde (la )?seance|\bbureau de (vote|l.assemblee|l.ag\b)|d.honneur")
-
-
-def is_office_election_title(title: str) -> bool:
-    """Return whether a title, such as « Élection du trésorier », elects officers of the association."""
-    folded = normalize(title)
-    return bool(_OFFICE_ELECTION.search(folded)) and not _MEETING_OFFICERS.search(folded)
-
-
-def is_board_election_title(title: str) -> bool:
-    """Return whether the title of an election names the board, other than as the body that votes."""
-    return bool(
-        re.search(r"(?<!par le )\b(conseil|ca|administrat(eur|rice)s?|comite directeur|board)\b", normalize(title))
-    )
 
 
 def format_board(name: str) -> str:

@@ -10,8 +10,8 @@ from enum import Enum
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.progress import Progress
-from secretariat.features.meetings.minutes.rules.fact_placeholders import split_annexes
-from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
+from secretariat.core.rich_text import escape_markdown_inline
+from secretariat.features.meetings.rules.minutes_structure import split_annexes
 from secretariat.pdf.accessibility_tags import CHAPTER, FIRST_ITEM, ITEM_BODY, NEXT_ITEM
 from secretariat.pdf.archive_metadata import EmbeddedFile
 from secretariat.pdf.atomic_file_output import Target

@@ -7,7 +7,7 @@ from datetime import datetime
 
 from secretariat.core.i18n import _
 from secretariat.features.meetings.documents.convocation_letters import build_calendar_uid, build_meeting_calendar_event
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.planning.rows import MeetingPlan
 from secretariat.features.meetings.planning.rules import PlanningStep
 from secretariat.features.meetings.planning.text import format_deadline_name, format_deadline_rule

@@ -9,14 +9,15 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying import copy_fields
 from secretariat.features.association import queries as association_queries
-from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.models.proxies import Proxy
+from secretariat.features.meetings.models.voting import Candidate, Election, Resolution
 from secretariat.features.meetings.planning.rows import MeetingPlan, SecondMeetingWindow
 from secretariat.features.meetings.planning.rules import (
     PlanningContext,
     compute_deadlines,
     compute_earliest_second_meeting,
 )
-from secretariat.features.meetings.proxies.models import Proxy
 from secretariat.features.meetings.queries.convocation_send_log import load_unsent_convocations
 from secretariat.features.meetings.queries.meetings import (
     load_agenda_records,
@@ -26,7 +27,6 @@ from secretariat.features.meetings.queries.meetings import (
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.convocation import compute_convocation_deadline
 from secretariat.features.meetings.rules.states import Ballot, DocumentState, MeetingState
-from secretariat.features.meetings.voting.models import Candidate, Election, Resolution
 
 _UPCOMING_STATES = (MeetingState.DRAFT, MeetingState.CONVENED)
 

@@ -8,7 +8,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import _
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.features.association.rules import BlankProxyPolicy
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.rules.states import MeetingState, MinutesState
 
 

@@ -10,8 +10,8 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.rules.message_states import MANUAL_SEND_STATES
-from secretariat.features.meetings.models import Meeting, Roll
-from secretariat.features.meetings.proxies.models import Proxy
+from secretariat.features.meetings.models.meetings import Meeting, Roll
+from secretariat.features.meetings.models.proxies import Proxy
 from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.members.commit_hooks import find_departures

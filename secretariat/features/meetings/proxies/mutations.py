@@ -11,28 +11,25 @@ from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.meetings.live_meeting.listed_attendance import (
-    load_listed_snapshot,
-    match_listed_holders,
-)
-from secretariat.features.meetings.live_meeting.queries import find_last_movement_time, load_live_meeting_record
-from secretariat.features.meetings.models import Attendance, Meeting
+from secretariat.features.meetings.models.meetings import Attendance, Meeting
+from secretariat.features.meetings.models.proxies import Proxy
 from secretariat.features.meetings.proxies.commands import RecordProxy
-from secretariat.features.meetings.proxies.models import Proxy
-from secretariat.features.meetings.proxies.queries import (
-    compute_proxy_deadline,
-    load_assignment_records,
-    load_proxy_records,
-)
 from secretariat.features.meetings.queries.attendance_totals import load_ticked_members
+from secretariat.features.meetings.queries.listed_attendance import load_listed_snapshot, match_listed_holders
+from secretariat.features.meetings.queries.live_meeting import find_last_movement_time, load_live_meeting_record
 from secretariat.features.meetings.queries.meetings import (
     is_short_minutes_started,
     load_attendance_records,
     load_meeting_statutes,
 )
+from secretariat.features.meetings.queries.proxies import (
+    compute_proxy_deadline,
+    load_assignment_records,
+    load_proxy_records,
+)
 from secretariat.features.meetings.queries.quorum import load_counting_detail
 from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState, MinutesState
-from secretariat.features.meetings.service.service_base import check_minutes_not_signed
+from secretariat.features.meetings.service_base import check_minutes_not_signed
 from secretariat.features.members.models import Party
 
 
@@ -97,7 +94,7 @@ def changing_attendance(unit: WriteUnit, meeting: Meeting, today: date) -> Itera
     if is_listed(unit, meeting):
         _mark_represented(unit, meeting, today)
         if meeting.minutes_state is MinutesState.DRAFT:
-            from secretariat.features.meetings.minutes.service.vote_recalculation import refresh_typed_up_votes
+            from secretariat.features.meetings.voting.service.vote_recalculation import refresh_typed_up_votes
 
             refresh_typed_up_votes(unit, meeting)
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import date, datetime
 
-from secretariat.features.meetings.proxies.rules import ProxyStatus
+from secretariat.features.meetings.rules.proxies import ProxyStatus
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -11,7 +11,8 @@ from sqlalchemy.orm import Session
 from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind, Statutes
-from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.models.voting import Resolution
 from secretariat.features.meetings.queries.meetings import (
     is_short_minutes_started,
     load_agenda_records,
@@ -23,7 +24,6 @@ from secretariat.features.meetings.rules.agenda_subjects import (
     adapt_statutes_to_subject,
 )
 from secretariat.features.meetings.rules.states import AssemblyPart, MeetingState
-from secretariat.features.meetings.voting.models import Resolution
 
 _EXTRAORDINARY_PART_KEY = "extraordinary_part"
 

@@ -16,13 +16,13 @@ from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.queries.composition import MEETING_KIND_BY_COMMITTEE, load_committee_statutes
 from secretariat.features.committees.queries.mandates import load_committee_rows, load_mandates_in_office
 from secretariat.features.committees.rows import CommitteeWarning, CommitteeWarningKind, MandateRow
-from secretariat.features.meetings.models import Attendance, Meeting, Roll, RollLine
-from secretariat.features.meetings.proxies.queries import load_proxy_records
-from secretariat.features.meetings.proxies.rules import MOOT_STATUSES
+from secretariat.features.meetings.models.meetings import Attendance, Meeting, Roll, RollLine
 from secretariat.features.meetings.queries.meetings import load_attendance_records, load_meeting_statutes
 from secretariat.features.meetings.queries.members_to_convene import load_meeting_mandates
+from secretariat.features.meetings.queries.proxies import load_proxy_records
 from secretariat.features.meetings.rows import AbsenceRow, MeetingAttendanceRow, RollDetail
 from secretariat.features.meetings.rules.electoral_roll import RollEntry, find_guardian_note
+from secretariat.features.meetings.rules.proxies import MOOT_STATUSES
 from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState
 from secretariat.features.meetings.text.meeting_phrases import format_reasons
 from secretariat.features.members.rules.name_parsing import build_name_sort_key

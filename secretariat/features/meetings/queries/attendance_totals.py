@@ -8,17 +8,21 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_
 from secretariat.features.association.rules import ASSEMBLIES, MajorityBase, QuorumBase, Statutes
-from secretariat.features.meetings.live_meeting.queries import find_last_movement_time, load_live_meeting_record
-from secretariat.features.meetings.models import Attendance, Meeting
-from secretariat.features.meetings.proxies.rules import ASSIGNABLE_STATUSES, VALID_PROXY_STATUSES
+from secretariat.features.meetings.models.meetings import Attendance, Meeting
+from secretariat.features.meetings.queries.advance_voters import load_advance_voter_ids
 from secretariat.features.meetings.queries.applicable_statutes import list_vote_statutes
 from secretariat.features.meetings.queries.electoral_roll import load_roll_detail
-from secretariat.features.meetings.queries.meetings import load_attendance_records, load_meeting_statutes
+from secretariat.features.meetings.queries.live_meeting import find_last_movement_time, load_live_meeting_record
+from secretariat.features.meetings.queries.meetings import (
+    load_attendance_records,
+    load_meeting_statutes,
+    load_resolutions,
+)
 from secretariat.features.meetings.queries.quorum import load_counting_detail, load_opening_snapshot
 from secretariat.features.meetings.rows import TotalsFormData
 from secretariat.features.meetings.rules.attendance_totals import TotalsRequirements
+from secretariat.features.meetings.rules.proxies import ASSIGNABLE_STATUSES, VALID_PROXY_STATUSES
 from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState
-from secretariat.features.meetings.voting.queries.resolutions import load_advance_voter_ids, load_resolutions
 
 _ATTENDING = (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE, AttendanceStatus.REPRESENTED)
 

@@ -16,7 +16,7 @@ from secretariat.core.locale_formatting import format_short_date
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.rows import Addressee
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations
 from secretariat.features.meetings.queries.meetings import load_attendance_records, load_meeting_statutes
 from secretariat.features.meetings.queries.members_to_convene import (
@@ -27,9 +27,7 @@ from secretariat.features.meetings.queries.members_to_convene import (
 from secretariat.features.meetings.rows import RecipientRow, RollDetail
 from secretariat.features.meetings.rules.electoral_roll import RollEntry
 from secretariat.features.members.models import Membership, Party
-from secretariat.features.members.queries.addressees import (
-    AddressBook,
-)
+from secretariat.features.members.queries.addressees import AddressBook
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules.members import Channel, State
 

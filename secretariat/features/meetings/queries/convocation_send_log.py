@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 from secretariat.db.statement_cache import Query, alias, cache_statement
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.rules.message_states import MessageState
-from secretariat.features.meetings.models import Meeting, Postponement
+from secretariat.features.meetings.models.meetings import Meeting, Postponement
 from secretariat.features.meetings.rules.convocation import ManualSending
 from secretariat.features.members.rules.members import Channel
 

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 from secretariat.db.change_journal import load_insertion_times
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.mail.models import Mailing, Message
-from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations
 from secretariat.features.meetings.queries.members_to_convene import select_joined_after
 

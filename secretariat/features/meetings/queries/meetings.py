@@ -19,18 +19,12 @@ from secretariat.core.text_normalization import search_key
 from secretariat.db.statement_cache import Query, cache_statement, find_record_by, load_records_by
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.rows import AssociationDetail, StatuteRow
-from secretariat.features.association.rules import (
-    ASSEMBLIES,
-    MeetingKind,
-    Statutes,
-    Territory,
-    resolve_statutes,
-)
+from secretariat.features.association.rules import ASSEMBLIES, MeetingKind, Statutes, Territory, resolve_statutes
 from secretariat.features.committees.models import Committee
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.rules.message_states import IN_PROGRESS_STATES, MANUAL_SEND_STATES
-from secretariat.features.meetings.live_meeting.models import AttendeeMovement, LiveMeeting
-from secretariat.features.meetings.models import (
+from secretariat.features.meetings.models.live_meeting import AttendeeMovement, LiveMeeting
+from secretariat.features.meetings.models.meetings import (
     Attendance,
     Meeting,
     MeetingAgendaItem,
@@ -39,6 +33,7 @@ from secretariat.features.meetings.models import (
     Postponement,
     Roll,
 )
+from secretariat.features.meetings.models.voting import Election, Resolution
 from secretariat.features.meetings.queries.convocation_send_log import (
     get_manual_sending,
     select_all_convocations,
@@ -65,8 +60,7 @@ from secretariat.features.meetings.rules.convocation import (
     find_convocation_gaps,
 )
 from secretariat.features.meetings.rules.states import MeetingState
-from secretariat.features.meetings.voting.models import Election, Resolution
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.members.rules.members import Channel
 
 _HELD_STATES = frozenset({MeetingState.CLOSED, MeetingState.QUORUM_FAILED})
@@ -501,3 +495,7 @@ def load_assembly_dates(session: Session, since: date) -> list[date]:
     """Load the dates of the general assemblies on or after a date, except cancelled ones."""
     query = select(Meeting.held_on).where(Meeting.kind.in_(ASSEMBLIES), Meeting.held_on >= since)
     return list(session.scalars(query.where(Meeting.state != MeetingState.CANCELLED)))
+
+
+def load_resolutions(session: Session, meeting_id: int) -> list[Resolution]:
+    return load_records_by(session, Resolution.meeting_id, meeting_id, Resolution.number)

@@ -18,10 +18,10 @@ from secretariat.features.dues.queries.dues_status import load_dues_statuses
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.rules.message_states import SENT_STATES
-from secretariat.features.meetings.models import Meeting, Roll, RollLine
+from secretariat.features.meetings.models.meetings import Meeting, Roll, RollLine
+from secretariat.features.meetings.models.voting import Election
 from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations
 from secretariat.features.meetings.rules.states import MeetingState
-from secretariat.features.meetings.voting.models import Election
 from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.queries.membership_history_completeness import precedes_member_list
 from secretariat.features.members.queries.season_members import load_members_on, narrow_to_parties

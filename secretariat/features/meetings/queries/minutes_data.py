@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.mail.models import Message
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.queries import electoral_roll
 from secretariat.features.meetings.queries.attendance import load_attendance_rows
 from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations

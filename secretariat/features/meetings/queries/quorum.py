@@ -7,22 +7,16 @@ from datetime import UTC, date, datetime, time
 
 from sqlalchemy.orm import Session
 
-from secretariat.features.meetings.live_meeting.listed_attendance import load_listed_snapshot
-from secretariat.features.meetings.live_meeting.queries import load_live_meeting_detail, load_live_meeting_record
-from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
-from secretariat.features.meetings.live_meeting.rules import (
-    PresenceSnapshot,
-    QuorumCount,
-    count_quorum,
-)
-from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.proxies.queries import load_proxy_records
-from secretariat.features.meetings.proxies.rules import VALID_PROXY_STATUSES
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.queries.advance_voters import add_advance_voters, load_voters_imported_after
+from secretariat.features.meetings.queries.listed_attendance import load_listed_snapshot
+from secretariat.features.meetings.queries.live_meeting import load_live_meeting_detail, load_live_meeting_record
 from secretariat.features.meetings.queries.meetings import load_attendance_records
-from secretariat.features.meetings.rows import RollDetail
+from secretariat.features.meetings.queries.proxies import load_proxy_records
+from secretariat.features.meetings.rows import LiveMeetingDetail, RollDetail
+from secretariat.features.meetings.rules.presence import PresenceSnapshot, QuorumCount, count_quorum
+from secretariat.features.meetings.rules.proxies import VALID_PROXY_STATUSES
 from secretariat.features.meetings.rules.states import MeetingState, MinutesState
-from secretariat.features.meetings.voting.queries.imported_ballots import load_voters_imported_after
-from secretariat.features.meetings.voting.queries.resolutions import add_advance_voters
 
 
 def load_meeting_quorum(

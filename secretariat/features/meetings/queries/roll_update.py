@@ -7,7 +7,7 @@ from datetime import date
 
 from sqlalchemy.orm import Session
 
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.queries.electoral_roll import can_replace_roll, draw_up_roll, load_frozen_entries
 from secretariat.features.meetings.queries.meetings import (
     load_attendance_records,

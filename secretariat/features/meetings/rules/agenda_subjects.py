@@ -48,6 +48,12 @@ _SUBJECTS_OF_EITHER_PART = (
     AgendaSubject.QUESTIONS,
 )
 
+_OFFICE_ELECTION = re.compile(
+    r"\b((re)?elections?|elire|designation|nomination|renouvellement|constitution)\b.*"
+    r"\b(bureau|(co)?presiden\w+|tresorier\w*|secretaires?|officers|treasurer|secretary)\b"
+)
+_MEETING_OFFICERS = re.compile(r"\bde (la )?seance|\bbureau de (vote|l.assemblee|l.ag\b)|d.honneur")
+
 
 def adapt_statutes_to_subject(statutes: Statutes, subject: AgendaSubject) -> Statutes:
     """Return the statutes with the quorum and majority that apply to a vote on a subject."""
@@ -263,3 +269,16 @@ def find_accounts_year(title: str, years: FinancialYears, held_on: date) -> Fina
 def lacks_amended_statutes(text: str, document_titles: Iterable[str]) -> bool:
     """Return whether a change of the statutes is given neither in its own ``text`` nor in a document."""
     return not omit_standard_text(text).strip() and not any("statut" in title.casefold() for title in document_titles)
+
+
+def is_office_election_title(title: str) -> bool:
+    """Return whether a title, such as « Élection du trésorier », elects officers of the association."""
+    folded = normalize(title)
+    return bool(_OFFICE_ELECTION.search(folded)) and not _MEETING_OFFICERS.search(folded)
+
+
+def is_board_election_title(title: str) -> bool:
+    """Return whether the title of an election names the board, other than as the body that votes."""
+    return bool(
+        re.search(r"(?<!par le )\b(conseil|ca|administrat(eur|rice)s?|comite directeur|board)\b", normalize(title))
+    )

@@ -16,7 +16,9 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import query_method
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument
-from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, MeetingDocument
+from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem, MeetingDocument
+from secretariat.features.meetings.models.voting import Resolution
+from secretariat.features.meetings.planning.agenda_numbering import renumber_agenda_items
 from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part
 from secretariat.features.meetings.queries.meetings import (
     load_agenda_records,
@@ -34,19 +36,15 @@ from secretariat.features.meetings.rules.agenda_subjects import (
     omit_standard_text,
 )
 from secretariat.features.meetings.rules.states import AssemblyPart, Ballot, DocumentState, MeetingState
-from secretariat.features.meetings.service.service_base import (
+from secretariat.features.meetings.service_base import (
     MeetingsServiceBase,
+    check_agenda_not_fixed,
     check_meeting_editable,
     check_minutes_not_signed,
 )
-from secretariat.features.meetings.service.subject_questions import ask_for_voted_subject, choose_subject
-from secretariat.features.meetings.voting.models import Resolution
+from secretariat.features.meetings.voting.subject_questions import ask_for_voted_subject, choose_subject
 
 _CLOSING_SUBJECTS = (AgendaSubject.FORMALITIES, AgendaSubject.QUESTIONS)
-
-
-class AgendaFixedError(UserError):
-    """A second meeting must keep the first one's agenda in order to decide without a quorum (AG-11)."""
 
 
 class ReservedSubjectError(UserError):
@@ -279,29 +277,6 @@ def _find_default_index(items: Sequence[MeetingAgendaItem], new: MeetingAgendaIt
     while index and items[index - 1].subject in closing:
         index -= 1
     return index
-
-
-def renumber_agenda_items(
-    items: Sequence[MeetingAgendaItem], first_part: AssemblyPart | None = None
-) -> list[MeetingAgendaItem]:
-    """Renumber the items from 1, part by part, and return them in that order (AG-33).
-
-    ``first_part`` defaults to the part of the first item that already has a position.
-    """
-    first_part = first_part or next((item.part for item in items if item.position), AssemblyPart.ORDINARY)
-    ordered = sorted(items, key=lambda item: item.part is not first_part)
-    for position, item in enumerate(ordered, start=1):
-        if item.position != position:
-            item.position = position
-    return ordered
-
-
-def check_agenda_not_fixed(meeting: Meeting) -> None:
-    """Raise ``AgendaFixedError`` for a second meeting, which must keep the agenda of the first."""
-    if meeting.first_meeting_id is not None:
-        raise AgendaFixedError(
-            N_("“{title}” uses the agenda of the first meeting, which cannot be changed."), title=meeting.title
-        )
 
 
 def _check_subject_allowed(session: Session, meeting: Meeting, item: MeetingAgendaItem) -> None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.questions import ActionQuestion, chooses_alternative
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.proxies.mutations import changing_attendance
 from secretariat.features.meetings.queries.attendance_totals import (
     load_ticked_members,
@@ -15,7 +15,7 @@ from secretariat.features.meetings.queries.attendance_totals import (
 from secretariat.features.meetings.rows import TotalsFormData
 from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals, find_totals_errors
 from secretariat.features.meetings.service.roll import ensure_frozen_roll
-from secretariat.features.meetings.service.service_base import MeetingsServiceBase, check_minutes_not_signed
+from secretariat.features.meetings.service_base import MeetingsServiceBase, check_minutes_not_signed
 
 
 class AttendanceTotalsActions(MeetingsServiceBase):

@@ -24,7 +24,8 @@ from secretariat.features.mail.queries import PendingMessage, load_previous_mess
 from secretariat.features.mail.rows import MailAttachment, build_addressee, find_already_sent_reason
 from secretariat.features.mail.rules.message_states import MessageState, StaleReason
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase, build_card_enclosure
-from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.models.voting import Resolution
 from secretariat.features.meetings.queries.applicable_statutes import build_statutes_snapshot
 from secretariat.features.meetings.queries.convocation_recipients import (
     load_convocation_recipients,
@@ -47,10 +48,9 @@ from secretariat.features.meetings.queries.members_to_convene import count_remai
 from secretariat.features.meetings.rows import ConvocationDraft
 from secretariat.features.meetings.rules.convocation import compute_convocation_deadline
 from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES, LOCKED_MINUTES, MeetingState
-from secretariat.features.meetings.service.service_base import MeetingsServiceBase, check_meeting_editable
+from secretariat.features.meetings.service_base import MeetingsServiceBase, check_meeting_editable
 from secretariat.features.meetings.text.letter_templates import CANCELLATION, PROXY, get_convocation_template
 from secretariat.features.meetings.text.meeting_phrases import format_convocation_gaps
-from secretariat.features.meetings.voting.models import Resolution
 from secretariat.features.members.rows import MemberAddressee
 
 if TYPE_CHECKING:

@@ -20,17 +20,17 @@ from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.models import Declaration
 from secretariat.features.meetings.decisions.models import MeetingDecision
 from secretariat.features.meetings.decisions.rules import format_decision_reference, format_decision_series
-from secretariat.features.meetings.live_meeting.models import (
+from secretariat.features.meetings.models.live_meeting import (
     AttendeeMovement,
     LiveMeeting,
     LiveMeetingNote,
     LiveMeetingPause,
     OfficerHandover,
 )
-from secretariat.features.meetings.models import Meeting, Roll, RollLine
-from secretariat.features.meetings.proxies.models import Proxy, ProxyAssignment
+from secretariat.features.meetings.models.meetings import Meeting, Roll, RollLine
+from secretariat.features.meetings.models.proxies import Proxy, ProxyAssignment
+from secretariat.features.meetings.models.voting import Candidate, Election, ElectionRound, OnlineVote, Resolution
 from secretariat.features.meetings.rules.states import SERIES, MinutesState, format_meeting_reference
-from secretariat.features.meetings.voting.models import Candidate, Election, ElectionRound, OnlineVote, Resolution
 
 
 def propagate_date_change(unit: WriteUnit, meeting: Meeting, former_on: date) -> None:

@@ -16,23 +16,26 @@ from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import StatuteParameter, StatuteText
 from secretariat.features.association.queries import load_statutes_on
-from secretariat.features.meetings.live_meeting.listed_attendance import MODE_BY_ATTENDANCE
-from secretariat.features.meetings.live_meeting.models import AttendeeMovement
-from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.proxies.models import Proxy
+from secretariat.features.meetings.models.live_meeting import AttendeeMovement
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.models.proxies import Proxy
+from secretariat.features.meetings.models.voting import Resolution
 from secretariat.features.meetings.proxies.mutations import changing_attendance, is_listed
-from secretariat.features.meetings.proxies.queries import compute_proxy_deadline, load_proxy_records
 from secretariat.features.meetings.queries.applicable_statutes import build_statutes_snapshot, load_statutes_for_subject
+from secretariat.features.meetings.queries.listed_attendance import MODE_BY_ATTENDANCE
 from secretariat.features.meetings.queries.meetings import (
     count_results,
     find_failed_quorum_date,
     is_short_minutes_started,
     load_attendance_records,
     load_meeting_statutes,
+    load_resolutions,
     load_roll_record,
 )
+from secretariat.features.meetings.queries.proxies import compute_proxy_deadline, load_proxy_records
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState
+from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.service.date_change import (
     format_default_meeting_title,
     propagate_date_change,
@@ -40,13 +43,7 @@ from secretariat.features.meetings.service.date_change import (
 )
 from secretariat.features.meetings.service.postponement import record_postponement_if_announced
 from secretariat.features.meetings.service.roll import offer_roll_update
-from secretariat.features.meetings.voting.models import Resolution
-from secretariat.features.meetings.voting.queries.resolutions import (
-    build_majority_rule,
-    get_resolution_rule,
-    load_resolutions,
-)
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.features.meetings.voting.queries.resolutions import build_majority_rule, get_resolution_rule
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule
 from secretariat.features.meetings.voting.service.resolution_setup import set_majority_rule
 

@@ -25,8 +25,7 @@ from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.mail.rules.message_states import QUEUED_STATES, UNSENT_STATES
 from secretariat.features.meetings.commands import VENUE_FIELDS, SaveMeeting, SaveMinutes
 from secretariat.features.meetings.decisions.mutations import unlink_tasks
-from secretariat.features.meetings.live_meeting.rules import QuorumCount
-from secretariat.features.meetings.models import Meeting, MeetingMinutes
+from secretariat.features.meetings.models.meetings import Meeting, MeetingMinutes
 from secretariat.features.meetings.proxies.blank_proxies import find_usual_blank_policy
 from secretariat.features.meetings.proxies.mutations import changing_attendance, is_listed
 from secretariat.features.meetings.queries.applicable_statutes import build_statutes_snapshot
@@ -48,6 +47,7 @@ from secretariat.features.meetings.queries.minutes_data import load_minutes_draf
 from secretariat.features.meetings.queries.quorum import load_meeting_quorum
 from secretariat.features.meetings.rows import AbsenceRow, MeetingDetail, MeetingRow, MinutesDraft, RollDetail
 from secretariat.features.meetings.rules.electoral_roll import find_takeover_warnings
+from secretariat.features.meetings.rules.presence import QuorumCount
 from secretariat.features.meetings.rules.states import (
     ENDED_MEETING_STATES,
     SERIES,
@@ -66,7 +66,7 @@ from secretariat.features.meetings.service.roll import (
     delete_frozen_roll,
     offer_roll_update,
 )
-from secretariat.features.meetings.service.service_base import (
+from secretariat.features.meetings.service_base import (
     MeetingsServiceBase,
     check_meeting_editable,
     check_meeting_not_ended,
@@ -207,7 +207,7 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, Attendance
 
     def list_warnings(self, meeting_id: int) -> tuple[Reason, ...]:
         """Return the takeover warnings that an assembly's rules ask for, or a committee's absence warnings."""
-        from secretariat.features.meetings.proxies.queries import load_proxy_holders
+        from secretariat.features.meetings.queries.proxies import load_proxy_holders
 
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)

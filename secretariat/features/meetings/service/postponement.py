@@ -15,7 +15,7 @@ from secretariat.db.change_journal import load_insertion_times
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.rules.message_states import MANUAL_SEND_STATES, QUEUED_STATES, UNSENT_STATES
-from secretariat.features.meetings.models import Meeting, Postponement
+from secretariat.features.meetings.models.meetings import Meeting, Postponement
 from secretariat.features.meetings.queries.applicable_statutes import build_statutes_snapshot
 from secretariat.features.meetings.queries.convocation_send_log import (
     load_unsent_convocations,

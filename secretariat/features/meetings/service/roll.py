@@ -18,8 +18,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.officer_changes import add_person_by_name
 from secretariat.features.meetings.commands import RecordPresence
-from secretariat.features.meetings.live_meeting.listed_attendance import MODE_BY_ATTENDANCE
-from secretariat.features.meetings.models import Attendance, Meeting, Roll, RollLine
+from secretariat.features.meetings.models.meetings import Attendance, Meeting, Roll, RollLine
 from secretariat.features.meetings.proxies.mutations import (
     changing_attendance,
     delete_given_proxies,
@@ -34,6 +33,7 @@ from secretariat.features.meetings.queries.electoral_roll import (
     load_roll_detail,
     serialize_reasons,
 )
+from secretariat.features.meetings.queries.listed_attendance import MODE_BY_ATTENDANCE
 from secretariat.features.meetings.queries.meetings import (
     load_attendance_record,
     load_attendance_records,
@@ -50,7 +50,7 @@ from secretariat.features.meetings.rules.electoral_roll import (
     find_guardian_note,
 )
 from secretariat.features.meetings.rules.states import AttendanceStatus
-from secretariat.features.meetings.service.service_base import MeetingsServiceBase, check_minutes_not_signed
+from secretariat.features.meetings.service_base import MeetingsServiceBase, check_minutes_not_signed
 from secretariat.features.meetings.text.roll_update import build_admissions_question, build_update_question
 from secretariat.features.members.models import Guardianship, Party
 from secretariat.features.members.rules.name_parsing import build_name_sort_key
@@ -287,7 +287,7 @@ class RollActions(MeetingsServiceBase):
         self, unit: WriteUnit, meeting_id: int, party_ids: Sequence[int | None], presence: AttendanceStatus | None
     ) -> None:
         """Reject changes to the attendees of a closed meeting, whose minutes and quorum use check-ins."""
-        from secretariat.features.meetings.live_meeting.queries import find_meeting_attendees
+        from secretariat.features.meetings.queries.live_meeting import find_meeting_attendees
 
         if not any(party_ids):  # guests are always typed by hand
             return

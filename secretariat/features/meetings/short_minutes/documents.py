@@ -8,20 +8,18 @@ from datetime import date
 
 from secretariat.core.i18n import _, document_language, ngettext
 from secretariat.core.locale_formatting import format_date, format_short_date, join_details
+from secretariat.core.rich_text import escape_markdown_inline
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.rules import MandateFunction
-from secretariat.features.meetings.minute_book.rows import format_version_line
+from secretariat.features.meetings.finished_minutes.rows import format_version_line
 from secretariat.features.meetings.minutes.documents.quotable_minutes import QuotableMinutes, VotePassage
 from secretariat.features.meetings.minutes.rules.attendance_text import format_overruled_proxy
-from secretariat.features.meetings.minutes.rules.markdown_escaping import (
-    escape_markdown_inline,
-    escape_markdown_paragraphs,
-)
+from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_paragraphs
 from secretariat.features.meetings.pdf.minutes import MinutesContent
-from secretariat.features.meetings.proxies.rules import WAIVABLE_DEFECTS
+from secretariat.features.meetings.rules.proxies import WAIVABLE_DEFECTS
 from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.short_minutes.rows import ListedPerson, ShortMinutes, ShortMinutesPage
 from secretariat.features.meetings.text.meeting_phrases import format_meeting_time, format_of_meeting

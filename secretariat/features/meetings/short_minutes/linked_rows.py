@@ -8,7 +8,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.meetings.decisions.models import MeetingDecision
 from secretariat.features.meetings.decisions.mutations import delete_decision, delete_unless_used
 from secretariat.features.meetings.decisions.rules import format_decision_reference, format_decision_series
-from secretariat.features.meetings.models import Meeting, MeetingMinutes
+from secretariat.features.meetings.models.meetings import Meeting, MeetingMinutes
 from secretariat.features.meetings.short_minutes.rows import ShortMinutes
 from secretariat.features.meetings.short_minutes.rules import pair_lines, read_decisions, read_todos
 from secretariat.features.tasks.models import Task

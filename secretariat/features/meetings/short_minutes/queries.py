@@ -11,6 +11,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _, document_language
+from secretariat.core.rich_text import escape_markdown_inline
 from secretariat.features.association.queries import load_logo
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.models import Committee
@@ -18,17 +19,13 @@ from secretariat.features.committees.rows import MandateRow
 from secretariat.features.committees.rules import CommitteeKind, neutralise_title
 from secretariat.features.meetings.decisions.queries import load_earlier_tasks
 from secretariat.features.meetings.decisions.text import format_task_line
-from secretariat.features.meetings.live_meeting.rules import ParticipationMode, count_quorum
-from secretariat.features.meetings.minute_book.queries.former_names import has_association_changed
-from secretariat.features.meetings.minute_book.queries.last_version import load_last_content
-from secretariat.features.meetings.minute_book.queries.seals import load_signed_document_rows
-from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
-from secretariat.features.meetings.models import Meeting, MeetingMinutes
+from secretariat.features.meetings.finished_minutes.queries.former_names import has_association_changed
+from secretariat.features.meetings.finished_minutes.queries.last_version import load_last_content
+from secretariat.features.meetings.finished_minutes.queries.seals import load_signed_document_rows
+from secretariat.features.meetings.models.meetings import Meeting, MeetingMinutes
+from secretariat.features.meetings.models.proxies import Proxy
 from secretariat.features.meetings.offices.queries import load_election_statements
 from secretariat.features.meetings.pdf.minutes import MinutesContent
-from secretariat.features.meetings.proxies.models import Proxy
-from secretariat.features.meetings.proxies.queries import load_proxy_records
-from secretariat.features.meetings.proxies.rules import MOOT_STATUSES, VALID_PROXY_STATUSES, EvaluatedProxy
 from secretariat.features.meetings.queries.meetings import (
     has_short_minutes,
     load_agenda_records,
@@ -38,8 +35,11 @@ from secretariat.features.meetings.queries.meetings import (
     load_minutes_record,
 )
 from secretariat.features.meetings.queries.members_to_convene import load_meeting_mandates
+from secretariat.features.meetings.queries.proxies import load_proxy_records
 from secretariat.features.meetings.queries.quorum import load_counting_detail, load_opening_snapshot
 from secretariat.features.meetings.rules.electoral_roll import RollEntry
+from secretariat.features.meetings.rules.presence import ParticipationMode, count_quorum
+from secretariat.features.meetings.rules.proxies import MOOT_STATUSES, VALID_PROXY_STATUSES, EvaluatedProxy
 from secretariat.features.meetings.rules.quorum import compute_quorum_figures
 from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState, MinutesState
 from secretariat.features.meetings.short_minutes.documents import build_short_minutes_document

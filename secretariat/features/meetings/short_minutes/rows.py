@@ -7,8 +7,8 @@ from datetime import date, time
 
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.rules import MandateFunction
-from secretariat.features.meetings.minute_book.rows import SignedDocumentRow
-from secretariat.features.meetings.proxies.rules import VOID_STATUSES, EvaluatedProxy
+from secretariat.features.meetings.finished_minutes.rows import SignedDocumentRow
+from secretariat.features.meetings.rules.proxies import VOID_STATUSES, EvaluatedProxy
 from secretariat.features.meetings.rules.states import AttendanceStatus
 
 

@@ -7,16 +7,13 @@ from collections.abc import Iterator
 from secretariat.core.i18n import _
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_subject
+from secretariat.features.meetings.queries.meetings import load_resolutions
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.states import AssemblyPart
-from secretariat.features.meetings.voting.queries.resolutions import (
-    build_majority_rule,
-    get_resolution_rule,
-    load_resolutions,
-)
-from secretariat.features.meetings.voting.rules.enums import ResolutionState, VoteProcedure
+from secretariat.features.meetings.rules.vote_enums import ResolutionState, VoteProcedure
+from secretariat.features.meetings.voting.queries.resolutions import build_majority_rule, get_resolution_rule
 
 
 def build_rules_notices(unit: WriteUnit) -> Iterator[str]:
@@ -30,8 +27,8 @@ def build_rules_notices(unit: WriteUnit) -> Iterator[str]:
     ).items():
         if not before:
             continue
-        from secretariat.features.meetings.minutes.service.vote_recalculation import decide_typed_up_vote_again
         from secretariat.features.meetings.voting.service.resolution_setup import set_majority_rule
+        from secretariat.features.meetings.voting.service.vote_recalculation import decide_typed_up_vote_again
 
         item = unit.get(MeetingAgendaItem, item_id)
         meeting = unit.get(Meeting, item.meeting_id)

@@ -22,15 +22,17 @@ from secretariat.features.association.rules import (
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS, DatedParameter
 from secretariat.features.committees.queries.mandates import find_committee_by_kind, load_mandates_in_office
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.meetings.live_meeting.models import LiveMeeting
-from secretariat.features.meetings.minute_book.models import SignedDocument
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.finished_minutes.models import SignedDocument
+from secretariat.features.meetings.models.live_meeting import LiveMeeting
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.models.voting import Resolution
 from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part
 from secretariat.features.meetings.queries.electoral_roll import load_roll_detail
 from secretariat.features.meetings.queries.meetings import load_meeting_statutes
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.electoral_roll import RollEntry
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES, AssemblyPart, MeetingState
+from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
 from secretariat.features.meetings.statutes.rows import (
     StatuteEffect,
@@ -49,8 +51,6 @@ from secretariat.features.meetings.statutes.rules.questions import (
     list_questions,
 )
 from secretariat.features.meetings.statutes.text import StatutesScenario, compute_statute_effects
-from secretariat.features.meetings.voting.models import Resolution
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
 
 _KINDS = (MeetingKind.ORDINARY, MeetingKind.EXTRAORDINARY, MeetingKind.BOARD)
 _ASSUMED_DELAY = timedelta(days=45)  # time until the next assembly if none is planned

@@ -21,25 +21,18 @@ from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAY
 from secretariat.features.association.save_statute_rules import save_statute_rules
 from secretariat.features.committees.officer_changes import get_or_create_committee
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.queries.applicable_statutes import (
-    build_statutes_snapshot,
-    load_statutes_for_subject,
-)
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.models.voting import Resolution
+from secretariat.features.meetings.queries.applicable_statutes import build_statutes_snapshot, load_statutes_for_subject
 from secretariat.features.meetings.queries.electoral_roll import draw_up_roll
-from secretariat.features.meetings.queries.meetings import load_meeting_statutes, load_roll_record
+from secretariat.features.meetings.queries.meetings import load_meeting_statutes, load_resolutions, load_roll_record
+from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.service.roll import offer_roll_update
 from secretariat.features.meetings.statutes import queries
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
 from secretariat.features.meetings.statutes.rows import StatuteEffectsPreview, StatutesInterview
 from secretariat.features.meetings.statutes.rules.questions import INTERVIEW_RULE_KEYS, QUESTIONS_BY_KEY
-from secretariat.features.meetings.voting.models import Resolution
-from secretariat.features.meetings.voting.queries.resolutions import (
-    build_majority_rule,
-    get_resolution_rule,
-    load_resolutions,
-)
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.features.meetings.voting.queries.resolutions import build_majority_rule, get_resolution_rule
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule
 from secretariat.features.meetings.voting.service.resolution_setup import set_majority_rule
 from secretariat.pdf.enclosures import extract_page_texts, sanitize_pdf

@@ -17,10 +17,10 @@ from secretariat.features.association.rules import (
     Statutes,
     compute_quorum_threshold,
 )
-from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.rules.convocation import ConvocationDeadline
 from secretariat.features.meetings.rules.electoral_roll import find_guardian_note
+from secretariat.features.meetings.rules.presence import QuorumCount
 from secretariat.features.meetings.rules.quorum import QuorumFigures
 from secretariat.features.meetings.rules.states import MinutesState
 

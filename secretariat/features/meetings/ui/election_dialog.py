@@ -25,10 +25,7 @@ from secretariat.features.committees.rules import (
     parse_offices,
 )
 from secretariat.features.committees.ui.shared.officers_dialog import find_parent_page
-from secretariat.features.committees.ui.shared.person_choices import (
-    announce_new_person,
-    build_person_picker,
-)
+from secretariat.features.committees.ui.shared.person_choices import announce_new_person, build_person_picker
 from secretariat.features.meetings.offices.commands import StatedBallots, StatedCandidate, TypeUpElection
 from secretariat.features.meetings.offices.rows import ElectableBody, ElectionChoices
 from secretariat.features.meetings.rules.minutes_structure import MinutesPosition

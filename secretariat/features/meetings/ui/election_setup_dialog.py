@@ -17,16 +17,13 @@ from secretariat.core.locale_formatting import format_short_date, join_details
 from secretariat.db.change_feed import Changes
 from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow
 from secretariat.features.committees.rules import GOVERNING_KINDS, JOINABLE_KINDS, CommitteeKind
-from secretariat.features.committees.ui.shared.person_choices import (
-    build_person_picker,
-    describe_person,
-)
+from secretariat.features.committees.ui.shared.person_choices import build_person_picker, describe_person
 from secretariat.features.meetings.rows import AgendaRow, MeetingDetail
 from secretariat.features.meetings.rules.states import Ballot
+from secretariat.features.meetings.rules.vote_enums import ELECTION_KIND_LABELS, ElectionKind
 from secretariat.features.meetings.text.meeting_phrases import format_reasons
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
 from secretariat.features.meetings.voting.rows import CandidateRow, ElectionRow
-from secretariat.features.meetings.voting.rules.enums import ELECTION_KIND_LABELS, ElectionKind
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog

@@ -28,13 +28,13 @@ from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
-from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.planning.rows import AgendaSuggestion, MeetingPlan
 from secretariat.features.meetings.planning.rules import SUGGESTION_LABELS
 from secretariat.features.meetings.routes import MeetingStep
 from secretariat.features.meetings.rows import AgendaRow, MeetingDetail, RollDetail
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, omit_standard_text
 from secretariat.features.meetings.rules.electoral_roll import find_guardian_note, is_too_young_to_vote
+from secretariat.features.meetings.rules.presence import QuorumCount
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES, AssemblyPart, Ballot, MeetingState
 from secretariat.features.meetings.text.meeting_phrases import explain_quorum, format_quorum_summary, format_vote_count
 from secretariat.features.meetings.ui import meeting_labels

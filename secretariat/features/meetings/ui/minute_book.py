@@ -16,8 +16,8 @@ from secretariat.core.i18n import _, for_document, ngettext, pgettext
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import search_key
-from secretariat.features.meetings.minute_book.rows import MinuteBookVerification, SealRow
-from secretariat.features.meetings.minute_book.rules import (
+from secretariat.features.meetings.finished_minutes.rows import MinuteBookVerification, SealRow
+from secretariat.features.meetings.finished_minutes.rules import (
     KIND_LABELS,
     MIN_FINGERPRINT_DIGITS,
     SealKind,

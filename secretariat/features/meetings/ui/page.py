@@ -19,7 +19,6 @@ from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.dues.routes import RenewalsRoute
 from secretariat.features.mail.routes import MailingRoute
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument, SaveMeeting
-from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.planning.rows import AgendaSuggestion, MeetingPlan
 from secretariat.features.meetings.routes import (
     AttendanceSheetRoute,
@@ -32,6 +31,7 @@ from secretariat.features.meetings.routes import (
     NewShortMinutesRoute,
 )
 from secretariat.features.meetings.rows import MeetingDetail, MeetingRow, RollDetail
+from secretariat.features.meetings.rules.presence import QuorumCount
 from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES, MeetingState, MinutesState
 from secretariat.features.meetings.ui.electoral_roll import ElectoralRollView
 from secretariat.features.meetings.ui.meeting_actions import MeetingActions

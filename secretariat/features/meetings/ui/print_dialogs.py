@@ -15,7 +15,7 @@ from secretariat.core.i18n import _, for_document, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.roles import Permission
 from secretariat.features.association.rows import SignatoryRow
-from secretariat.features.meetings.minute_book.rows import FilingPack
+from secretariat.features.meetings.finished_minutes.rows import FilingPack
 from secretariat.features.meetings.minutes.documents.quotable_minutes import (
     WHOLE_TEXT_NOTICE,
     VotePassage,

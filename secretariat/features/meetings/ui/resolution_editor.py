@@ -11,9 +11,9 @@ from secretariat.core.i18n import _
 from secretariat.features.association.rules import MAJORITY_BASE_LABELS, MajorityBase
 from secretariat.features.meetings.rows import AgendaRow, MeetingDetail
 from secretariat.features.meetings.rules.states import Ballot
+from secretariat.features.meetings.rules.vote_enums import METHOD_LABELS, VoteProcedure
 from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.meetings.voting.rows import ResolutionRow
-from secretariat.features.meetings.voting.rules.enums import METHOD_LABELS, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.widgets.form_panel import FormPanel

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from secretariat.core.i18n import _
 from secretariat.core.roles import Permission
-from secretariat.features.meetings.proxies.rules import WAIVABLE_DEFECTS, EvaluatedProxy
+from secretariat.features.meetings.rules.proxies import WAIVABLE_DEFECTS, EvaluatedProxy
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.permissions import needs

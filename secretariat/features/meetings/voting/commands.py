@@ -13,7 +13,7 @@ from secretariat.core.i18n import N_
 from secretariat.features.association.rules import TieBreak
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.rules.states import AssemblyPart
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, ElectionKind, VoteChannel, VoteProcedure
+from secretariat.features.meetings.rules.vote_enums import BallotChoice, ElectionKind, VoteChannel, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 

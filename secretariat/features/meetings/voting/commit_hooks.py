@@ -16,12 +16,10 @@ from secretariat.db.change_journal import journal_change, journal_entry, unpack_
 from secretariat.db.model_base import Base
 from secretariat.db.statement_cache import find_record_by, load_records_by
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.meetings.live_meeting.models import LiveMeeting
-from secretariat.features.meetings.models import MeetingAgendaItem
-from secretariat.features.meetings.proxies.models import Proxy
-from secretariat.features.meetings.proxies.queries import load_proxy_holders
-from secretariat.features.meetings.rules.states import Ballot
-from secretariat.features.meetings.voting.models import (
+from secretariat.features.meetings.models.live_meeting import LiveMeeting
+from secretariat.features.meetings.models.meetings import MeetingAgendaItem
+from secretariat.features.meetings.models.proxies import Proxy
+from secretariat.features.meetings.models.voting import (
     Candidate,
     Election,
     ElectionRound,
@@ -30,10 +28,12 @@ from secretariat.features.meetings.voting.models import (
     OnlineVote,
     Resolution,
 )
+from secretariat.features.meetings.queries.proxies import load_proxy_holders
+from secretariat.features.meetings.rules.states import Ballot
+from secretariat.features.meetings.rules.vote_enums import ResolutionState, RoundState, VoteProcedure
 from secretariat.features.meetings.voting.queries.elections import load_rounds
 from secretariat.features.meetings.voting.queries.imported_ballots import has_imported_ballots, map_givers_to_holders
 from secretariat.features.meetings.voting.queries.resolutions import find_slate_resolution, load_named_votes
-from secretariat.features.meetings.voting.rules.enums import ResolutionState, RoundState, VoteProcedure
 from secretariat.features.members.models import Party
 
 

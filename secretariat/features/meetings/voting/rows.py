@@ -10,10 +10,9 @@ from typing import Any
 from secretariat.core.i18n import Reason
 from secretariat.features.association.rules import TieBreak
 from secretariat.features.committees.rules import MandateFunction
-from secretariat.features.meetings.live_meeting.rules import QuorumCount
+from secretariat.features.meetings.rules.presence import QuorumCount
 from secretariat.features.meetings.rules.states import AssemblyPart
-from secretariat.features.meetings.voting.rules.election_winners import RoundCount, RoundFigures
-from secretariat.features.meetings.voting.rules.enums import (
+from secretariat.features.meetings.rules.vote_enums import (
     BallotChoice,
     ElectionKind,
     ResolutionState,
@@ -22,6 +21,7 @@ from secretariat.features.meetings.voting.rules.enums import (
     VoteProcedure,
     VotingMethod,
 )
+from secretariat.features.meetings.voting.rules.election_winners import RoundCount, RoundFigures
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule, VoteTally
 from secretariat.features.meetings.voting.rules.resolution_outcome import CountingRules
 from secretariat.features.meetings.voting.rules.result_snapshots import (
@@ -250,3 +250,16 @@ class ElectionRow:
         if self.kind in (ElectionKind.TOGETHER, ElectionKind.LIST):
             return VotingMethod.WHOLE_LIST
         return VotingMethod.EACH if self.kind is ElectionKind.APPROVAL else VotingMethod.FOR_AGAINST
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SittingMember:
+    """Describe a person in office before a meeting. ``title`` is empty for a plain member."""
+
+    person_id: int
+    organisation_id: int | None
+    name: str
+    offices: tuple[MandateFunction, ...]
+    title: str
+    is_undated: bool  # entered as in office since always, perhaps after the meeting
+    is_due: bool  # has a term of her own in this committee, which has run out or soon will

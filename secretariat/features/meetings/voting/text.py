@@ -10,10 +10,10 @@ from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_day_month, format_list, format_time
 from secretariat.features.association.rules import TieBreak
+from secretariat.features.meetings.rules.vote_enums import ElectionKind, VoteChannel
 from secretariat.features.meetings.text.meeting_phrases import format_vote_count
 from secretariat.features.meetings.voting.rows import AdvanceVoteIssue, ElectionRow, RoundRow
 from secretariat.features.meetings.voting.rules.election_winners import find_tie_break_used
-from secretariat.features.meetings.voting.rules.enums import ElectionKind, VoteChannel
 from secretariat.features.meetings.voting.rules.imported_ballots import VoteImportSummary
 from secretariat.features.meetings.voting.rules.result_snapshots import VoteDecision, VoteFigures
 

@@ -16,19 +16,19 @@ from secretariat.db.change_journal import RowChange, from_journal_value
 from secretariat.db.column_types import UtcDateTime
 from secretariat.db.model_base import Base
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.meetings.live_meeting.models import (
+from secretariat.features.meetings.models.live_meeting import (
     AttendeeMovement,
     LiveMeeting,
     LiveMeetingPause,
     OfficerHandover,
 )
-from secretariat.features.meetings.live_meeting.rows import VotingProgress
-from secretariat.features.meetings.models import MeetingMinutes, Roll, RollLine
-from secretariat.features.meetings.proxies.models import Proxy, ProxyAssignment
+from secretariat.features.meetings.models.meetings import MeetingMinutes, Roll, RollLine
+from secretariat.features.meetings.models.proxies import Proxy, ProxyAssignment
+from secretariat.features.meetings.models.voting import Election, ElectionRound, Resolution
+from secretariat.features.meetings.queries.advance_voters import load_advance_voter_ids
+from secretariat.features.meetings.rows import VotingProgress
 from secretariat.features.meetings.rules.electoral_roll import RollChange
-from secretariat.features.meetings.voting.models import Election, ElectionRound, Resolution
-from secretariat.features.meetings.voting.queries.resolutions import load_advance_voter_ids
-from secretariat.features.meetings.voting.rules.enums import ResolutionState, RoundState
+from secretariat.features.meetings.rules.vote_enums import ResolutionState, RoundState
 
 _DECIDED = (ResolutionState.ADOPTED, ResolutionState.REJECTED)
 _PROCEEDINGS_TABLES = {

@@ -16,7 +16,7 @@ from secretariat.features.dues.queries import load_dues_statuses, load_member_du
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.mail.queries import load_party_messages
-from secretariat.features.meetings.models import Attendance, Meeting
+from secretariat.features.meetings.models.meetings import Attendance, Meeting
 from secretariat.features.meetings.rules.states import MinutesState
 from secretariat.features.members.queries.addressees import load_family_contact
 from secretariat.features.members.queries.dues_options import load_activity_names, load_rate_names

@@ -36,7 +36,7 @@ from secretariat.features.ledger.rows.book import ReceivableFilter, TransactionF
 from secretariat.features.ledger.rules.kinds import ReceivableKind, TransactionKind
 from secretariat.features.mail.rules.message_states import NEEDS_REVIEW_STATES
 from secretariat.features.meetings.decisions.models import MeetingDecision
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.routes import DecisionsRoute, MeetingRoute, MeetingStep
 from secretariat.features.members.models import Party, PartyMerge
 from secretariat.features.members_tab.hookspecs import TIMELINE_ENTRIES

@@ -11,7 +11,7 @@ from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import search_key
 from secretariat.core.tones import Tone
 from secretariat.features.meetings.rules.states import MeetingState
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.projects import text as projects_text
 from secretariat.features.projects.rows import OpinionRow, ProjectRow
 from secretariat.features.projects.rules import RAPPORTEUR_COUNT, Opinion, ProjectStage

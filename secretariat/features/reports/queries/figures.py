@@ -24,10 +24,10 @@ from secretariat.features.dues.queries.dues_status import load_dues_statuses
 from secretariat.features.dues.rules.settlement import DuesStatus, DuesStatusResult
 from secretariat.features.events.rules.events import EventKind
 from secretariat.features.ledger.rules.periods import DAY, AccountingPeriod
-from secretariat.features.meetings.models import Attendance, Meeting, Roll, RollLine
+from secretariat.features.meetings.models.meetings import Attendance, Meeting, Roll, RollLine
+from secretariat.features.meetings.models.voting import Resolution
 from secretariat.features.meetings.rules.states import HELD_MEETING_STATES, AttendanceStatus
-from secretariat.features.meetings.voting.models import Resolution
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.members.models import Category, CompetenceDomain, Headcount, Party, PartyDomain
 from secretariat.features.members.rules.members import PartyKind
 from secretariat.features.reports.hookspecs import REPORT_FIGURES

@@ -23,7 +23,7 @@ from secretariat.features.association.rules import MeetingKind, Territory
 from secretariat.features.dues.models import Campaign
 from secretariat.features.events.models import Event
 from secretariat.features.ledger.rules.periods import DAY, AccountingPeriod
-from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, MeetingDocument
+from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem, MeetingDocument
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, guess_subject, parse_report_year
 from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES
 from secretariat.features.members.models import Membership, Party

@@ -24,14 +24,14 @@ from secretariat.features.evoting.service import EvotingService
 from secretariat.features.evoting.ui.export_import_dialog import EvotingDialog
 from secretariat.features.evoting.ui.mapping import MappingPromptBar
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.routes import MeetingStep
+from secretariat.features.meetings.rules.vote_enums import VoteChannel, VoteProcedure
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.features.meetings.ui.statutes.questionnaire_dialog import StatutesDialog
 from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.meetings.voting.queries.imported_ballots import describe_vote_imports
-from secretariat.features.meetings.voting.rules.enums import VoteChannel, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.background_jobs import JobRunner

@@ -9,8 +9,8 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut
 from secretariat.features.meetings.rules.states import MeetingState
+from secretariat.features.meetings.rules.vote_enums import BallotChoice, ResolutionState, VoteProcedure
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteProcedure
 from tests.helpers.services.board_sample import at
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.live_meeting import Held, check_in_people, open_sitting

@@ -18,7 +18,7 @@ from secretariat.db.store import Store
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckOut
 from secretariat.features.meetings.rules.states import AssemblyPart, MeetingState
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState
+from secretariat.features.meetings.rules.vote_enums import BallotChoice, ResolutionState
 from secretariat.features.meetings.voting.rules.for_against_majority import Verdict
 from secretariat.ui.background_jobs import JobRunner
 from secretariat.ui.theme import Theme

@@ -12,8 +12,8 @@ from PySide6.QtTest import QTest
 from secretariat.features.committees.commands import SaveMandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.meetings.commands import SaveAgendaItem
-from secretariat.features.meetings.live_meeting.rules import ParticipationMode
 from secretariat.features.meetings.routes import LiveMeetingRoute
+from secretariat.features.meetings.rules.presence import ParticipationMode
 from secretariat.features.meetings.ui.live_meeting.opening_discussion_closing_cards import complete_names
 from tests.helpers.services.meeting_newcomers import join
 from tests.helpers.services.meetings_sample import build_assembly

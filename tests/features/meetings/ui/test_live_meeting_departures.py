@@ -6,9 +6,9 @@ import pytest
 from pytestqt.qtbot import QtBot
 
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckOut
-from secretariat.features.meetings.live_meeting.rules import ParticipationMode
+from secretariat.features.meetings.rules.presence import ParticipationMode
+from secretariat.features.meetings.rules.vote_enums import BallotChoice, ResolutionState, VoteProcedure
 from secretariat.features.meetings.voting.commands import MarkVoted, RecordNamedVotes
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteProcedure
 from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import TooManyVotesError
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.services.board_sample import at

@@ -7,7 +7,7 @@ from PySide6.QtCore import QEvent, Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QApplication
 
-from secretariat.features.meetings.voting.rules.enums import BallotChoice
+from secretariat.features.meetings.rules.vote_enums import BallotChoice
 from secretariat.ui.widgets.azerty_digit_input import FRENCH_TOP_ROW, VoteCountField, get_key_digit
 from tests.helpers.ui.live_meeting import Held, held, notice_texts, open_sitting  # noqa: F401  (fixtures)
 

@@ -12,12 +12,12 @@ from sqlalchemy import select
 from secretariat.features.committees.models import Mandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin
 from secretariat.features.meetings.commands import SaveAgendaItem
-from secretariat.features.meetings.minutes.commands import StatedCandidate, TypeUpElection
+from secretariat.features.meetings.models.voting import Candidate, Election
+from secretariat.features.meetings.offices.commands import StatedCandidate, TypeUpElection
 from secretariat.features.meetings.rules.states import Ballot
+from secretariat.features.meetings.rules.vote_enums import RoundState
 from secretariat.features.meetings.ui.election_dialog import open_election_dialog
 from secretariat.features.meetings.ui.live_meeting.election_view import assess_round_counts
-from secretariat.features.meetings.voting.models import Candidate, Election
-from secretariat.features.meetings.voting.rules.enums import RoundState
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.live_meeting import Held, held, notice_texts, open_sitting  # noqa: F401  (fixtures)
 from tests.helpers.ui.live_meeting_election import answer, count, elect, plain

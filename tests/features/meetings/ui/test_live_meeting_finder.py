@@ -9,7 +9,7 @@ import pytest
 
 from secretariat.core.signed_qr_codes import ScannedCodeVerifier, build_card_code, build_proxy_code
 from secretariat.core.text_normalization import normalize
-from secretariat.features.meetings.live_meeting.rules import Elector
+from secretariat.features.meetings.rules.presence import Elector
 from secretariat.features.meetings.ui.shared.voter_picker import MAX_NUMBERED_RESULTS, VoterSearchIndex
 
 _FIRST = (

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from PySide6.QtCore import Qt
 
-from secretariat.features.meetings.live_meeting.rules import MovementKind
+from secretariat.features.meetings.rules.presence import MovementKind
 from secretariat.features.meetings.rules.states import MeetingState
+from secretariat.features.meetings.rules.vote_enums import ResolutionState, VoteProcedure
 from secretariat.features.meetings.ui.minutes.text_edit import MinutesTextEdit
-from secretariat.features.meetings.voting.rules.enums import ResolutionState, VoteProcedure
 from tests.helpers.ui.live_assembly import evening
 from tests.helpers.ui.live_meeting_keyboard import CONTROL, ENTER, Typist
 from tests.helpers.ui.live_meeting_keyboard import typist as typist

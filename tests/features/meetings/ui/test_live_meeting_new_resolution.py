@@ -9,8 +9,8 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QAbstractButton
 
 from secretariat.features.association.rules import MajorityBase
-from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.live_assembly import assembly, check_in_members, set_assembly_rules  # noqa: F401  (fixture)

@@ -12,8 +12,8 @@ from PySide6.QtWidgets import QComboBox, QLineEdit, QPlainTextEdit
 from secretariat.core.signed_qr_codes import build_card_code
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.rules.states import Ballot
+from secretariat.features.meetings.rules.vote_enums import ResolutionState, VoteProcedure
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
-from secretariat.features.meetings.voting.rules.enums import ResolutionState, VoteProcedure
 from secretariat.features.members.commands import AddContact, EditMember, NewContact
 from secretariat.ui.accidental_shortcut_guard import GAP_MS
 from secretariat.ui.widgets.azerty_digit_input import VoteCountField

@@ -12,16 +12,12 @@ from PySide6.QtWidgets import QApplication
 
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.commands import SaveAgendaItem
+from secretariat.features.meetings.models.voting import VoteCount
 from secretariat.features.meetings.rules.states import Ballot
+from secretariat.features.meetings.rules.vote_enums import BallotChoice, ElectionKind, VoteChannel
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
 from secretariat.features.meetings.ui.live_meeting.meeting_state import load_live_meeting_data
 from secretariat.features.meetings.ui.live_meeting.projector_window import ProjectorWindow
-from secretariat.features.meetings.voting.models import VoteCount
-from secretariat.features.meetings.voting.rules.enums import (
-    BallotChoice,
-    ElectionKind,
-    VoteChannel,
-)
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from tests.helpers.services.voting_sample import set_rule
 from tests.helpers.ui.live_assembly import assembly, check_in_members, enable_colleges  # noqa: F401  (a fixture)

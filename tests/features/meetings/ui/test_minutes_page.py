@@ -24,6 +24,7 @@ from secretariat.features.meetings.minutes.commands import CorrectMovement
 from secretariat.features.meetings.minutes.rules.completeness_checks import MinutesFixTarget
 from secretariat.features.meetings.minutes.rules.fact_placeholders import strip_fact_references
 from secretariat.features.meetings.minutes.rules.paragraphs import split_paragraphs
+from secretariat.features.meetings.models.voting import Resolution
 from secretariat.features.meetings.routes import SendMinutesRoute
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, get_standard_resolution_text
 from secretariat.features.meetings.rules.states import MeetingState, MinutesState
@@ -31,7 +32,6 @@ from secretariat.features.meetings.ui.minutes.autocomplete_popups import Minutes
 from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.page import MeetingsPage
-from secretariat.features.meetings.voting.models import Resolution
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
 from tests.helpers.meetings import generate_minutes

@@ -18,8 +18,8 @@ from secretariat.core.signed_qr_codes import build_proxy_code
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
-from secretariat.features.meetings.proxies.rules import ProxyStatus
 from secretariat.features.meetings.routes import LiveMeetingRoute
+from secretariat.features.meetings.rules.proxies import ProxyStatus
 from secretariat.features.meetings.ui.live_meeting.proxies_view import ProxiesView
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.ui.background_jobs import JobRunner

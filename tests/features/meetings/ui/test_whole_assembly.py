@@ -27,13 +27,13 @@ from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.mail.ui.page import MailPage
 from secretariat.features.mail.ui.shared import composer_page as composer_sending
 from secretariat.features.meetings.commands import SaveMeeting
-from secretariat.features.meetings.live_meeting.rules import MovementKind
 from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute
+from secretariat.features.meetings.rules.presence import MovementKind
 from secretariat.features.meetings.rules.states import MeetingState, MinutesState
+from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
 from secretariat.features.meetings.ui.page import MeetingsPage
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.members.rules.members import Channel
 from secretariat.startup.ui.app import make_window
 from secretariat.startup.ui.main_window import MainWindow

@@ -25,7 +25,7 @@ from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import MeetingKind, Territory
 from secretariat.features.meetings.commands import SaveMeeting
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.members.commands import EditMember
 from secretariat.features.members.rules.members import ENDED, Channel, State

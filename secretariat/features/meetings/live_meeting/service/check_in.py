@@ -15,25 +15,25 @@ from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _
 from secretariat.core.signed_qr_codes import CodeRejectedError, list_candidate_member_numbers
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.meetings.live_meeting import queries
 from secretariat.features.meetings.live_meeting.commands import CorrectRoll, MeetingCheckIn, MeetingCheckOut
-from secretariat.features.meetings.live_meeting.models import AttendeeMovement
 from secretariat.features.meetings.live_meeting.rows import MeetingCheckInResult
-from secretariat.features.meetings.live_meeting.rules import MovementKind, ParticipationMode
 from secretariat.features.meetings.live_meeting.service.service_base import (
     InvalidMeetingTimeError,
     LiveMeetingServiceBase,
     format_meeting_local_time,
     lock_meeting,
 )
-from secretariat.features.meetings.models import Meeting, Roll, RollLine
-from secretariat.features.meetings.proxies.models import Proxy
-from secretariat.features.meetings.proxies.rules import ProxyStatus
+from secretariat.features.meetings.models.live_meeting import AttendeeMovement
+from secretariat.features.meetings.models.meetings import Meeting, Roll, RollLine
+from secretariat.features.meetings.models.proxies import Proxy
+from secretariat.features.meetings.queries import live_meeting as live_meeting_queries
 from secretariat.features.meetings.queries.electoral_roll import load_missing_roll_entries
 from secretariat.features.meetings.queries.meetings import load_meeting_statutes, load_roll_record
 from secretariat.features.meetings.rules.electoral_roll import RollChange, find_guardian_note
+from secretariat.features.meetings.rules.presence import MovementKind, ParticipationMode
+from secretariat.features.meetings.rules.proxies import ProxyStatus
 from secretariat.features.meetings.service.roll import offer_children, save_roll_lines
-from secretariat.features.meetings.service.service_base import check_meeting_editable
+from secretariat.features.meetings.service_base import check_meeting_editable
 from secretariat.features.meetings.voting.vote_times import load_voting_progress
 from secretariat.features.members.models import Guardianship, Party
 from secretariat.features.members.queries.members import find_contact_by_card_number, find_party_by_number
@@ -91,7 +91,7 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
         absent.
         """
         with self._store.read() as unit:
-            code = queries.load_meeting_code_reader(
+            code = live_meeting_queries.load_meeting_code_reader(
                 unit.session, unit.get(Meeting, meeting_id), self._today(unit)
             ).read_valid(text)
             numbers = list_candidate_member_numbers(text.strip() if code is None else code.number)
@@ -114,7 +114,7 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
         party_id = self.find_party_by_code(meeting_id, text, accepts_proxy_forms=False)
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
-            codes = queries.load_meeting_code_reader(unit.session, meeting, self._today(unit))
+            codes = live_meeting_queries.load_meeting_code_reader(unit.session, meeting, self._today(unit))
             number = code.number if (code := codes.read(text)) else text.strip()
             party_id = codes.bearers.get(number, party_id)
             if party_id not in {entry.party_id for entry in self._load_roll(unit, meeting).entries}:
@@ -128,7 +128,9 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
     def describe_card(self, meeting_id: int, text: str) -> str:
         """Return what to say about a scanned card that is accepted, or an empty string."""
         with self._store.read() as unit:
-            codes = queries.load_meeting_code_reader(unit.session, unit.get(Meeting, meeting_id), self._today(unit))
+            codes = live_meeting_queries.load_meeting_code_reader(
+                unit.session, unit.get(Meeting, meeting_id), self._today(unit)
+            )
         return code.note if (code := codes.read(text)) else ""
 
     def check_out(self, command: MeetingCheckOut) -> int:
@@ -138,7 +140,7 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
             check_meeting_editable(meeting)
             name = unit.get(Party, command.party_id).name
             unit.label(N_("Departure of {name} recorded"), name=name)
-            last = queries.find_last_movement(unit.session, meeting.id, command.party_id)
+            last = live_meeting_queries.find_last_movement(unit.session, meeting.id, command.party_id)
             if last is None or last.kind is not MovementKind.ARRIVED:
                 raise NotPresentError(N_("Cannot record this departure: {name} is not present."), name=name)
             movement = self._build_movement(unit, meeting, command, MovementKind.LEFT, last.mode, last)
@@ -154,7 +156,7 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
             check_meeting_editable(lock_meeting(unit, meeting_id))
             name = unit.get(Party, party_id).name
             unit.label(N_("Arrival or departure of {name} removed"), name=name)
-            last = queries.find_last_movement(unit.session, meeting_id, party_id)
+            last = live_meeting_queries.find_last_movement(unit.session, meeting_id, party_id)
             if last is None or last.kind is not MovementKind.ARRIVED:
                 raise NotPresentError(N_("Cannot record this departure: {name} is not present."), name=name)
             votes = load_voting_progress(unit.session, meeting_id)
@@ -225,7 +227,7 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
                 N_("The statutes do not allow attending by video. {name} must be in the room or give a proxy."),
                 name=line.name,
             )
-        last = queries.find_last_movement(unit.session, meeting.id, command.party_id)
+        last = live_meeting_queries.find_last_movement(unit.session, meeting.id, command.party_id)
         if last is not None and last.kind is MovementKind.ARRIVED and last.mode is command.mode:
             raise _build_already_present_error(line.name, last.at, meeting)
         movement = self._build_movement(unit, meeting, command, MovementKind.ARRIVED, command.mode, last)
@@ -265,7 +267,7 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
     def _record_departure_proxy(
         self, unit: WriteUnit, meeting: Meeting, giver_id: int, holder_id: int, at: datetime
     ) -> None:
-        holder = queries.find_last_movement(unit.session, meeting.id, holder_id)
+        holder = live_meeting_queries.find_last_movement(unit.session, meeting.id, holder_id)
         name = unit.get(Party, holder_id).name
         if holder is None or holder.kind is not MovementKind.ARRIVED:
             raise NotPresentError(

@@ -10,27 +10,27 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import ASSEMBLIES
-from secretariat.features.meetings.live_meeting import queries
 from secretariat.features.meetings.live_meeting.commands import OpenLiveMeeting, TakeNote
-from secretariat.features.meetings.live_meeting.models import (
+from secretariat.features.meetings.live_meeting.service.check_in import MeetingCheckInActions
+from secretariat.features.meetings.live_meeting.service.service_base import LiveMeetingServiceBase, lock_meeting
+from secretariat.features.meetings.models.live_meeting import (
     LiveMeeting,
     LiveMeetingNote,
     LiveMeetingPause,
     OfficerHandover,
 )
-from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
-from secretariat.features.meetings.live_meeting.rules import (
+from secretariat.features.meetings.models.meetings import Attendance, Meeting
+from secretariat.features.meetings.queries import live_meeting as live_meeting_queries
+from secretariat.features.meetings.queries.meetings import load_attendance_records
+from secretariat.features.meetings.rows import LiveMeetingDetail
+from secretariat.features.meetings.rules.presence import (
     ATTENDANCE_BY_MODE,
     MeetingOfficers,
     MovementKind,
     PresenceSnapshot,
 )
-from secretariat.features.meetings.live_meeting.service.check_in import MeetingCheckInActions
-from secretariat.features.meetings.live_meeting.service.service_base import LiveMeetingServiceBase, lock_meeting
-from secretariat.features.meetings.models import Attendance, Meeting
-from secretariat.features.meetings.queries.meetings import load_attendance_records
 from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState
-from secretariat.features.meetings.service.service_base import check_meeting_editable, check_minutes_not_signed
+from secretariat.features.meetings.service_base import check_meeting_editable, check_minutes_not_signed
 from secretariat.features.meetings.voting.vote_times import load_voting_progress
 from secretariat.features.members.models import Party
 
@@ -96,9 +96,11 @@ def change_officers(
     last vote was opened.
     """
     live_meeting.tellers = command.tellers.strip()
-    former = queries.load_meeting_officers(unit.session, live_meeting)[-1]
+    former = live_meeting_queries.load_meeting_officers(unit.session, live_meeting)[-1]
     requested = _build_officers(command)
-    record = next(reversed(queries.load_officer_handovers(unit.session, live_meeting.meeting_id)), live_meeting)
+    record = next(
+        reversed(live_meeting_queries.load_officer_handovers(unit.session, live_meeting.meeting_id)), live_meeting
+    )
     assert former.since is not None
     is_used = voted_at is not None and voted_at >= former.since
     if not is_used and not _has_chair_left(unit, live_meeting.meeting_id, former):
@@ -126,7 +128,7 @@ def change_officers(
 def _has_chair_left(unit: WriteUnit, meeting_id: int, officers: MeetingOfficers) -> bool:
     if officers.chair_id is None or officers.since is None:
         return False
-    last = queries.find_last_movement(unit.session, meeting_id, officers.chair_id)
+    last = live_meeting_queries.find_last_movement(unit.session, meeting_id, officers.chair_id)
     return last is not None and last.kind is MovementKind.LEFT and last.at >= officers.since
 
 
@@ -226,7 +228,7 @@ class LiveMeetingService(MeetingCheckInActions, NoteActions):
                 live_meeting.president_id = command.chair_id or live_meeting.president_id
                 set_opening_officers(live_meeting, command)
                 return
-            since = queries.load_meeting_officers(unit.session, live_meeting)[-1].since
+            since = live_meeting_queries.load_meeting_officers(unit.session, live_meeting)[-1].since
             at = self._resolve_time(unit, meeting, command.at, since)
             voted_at = load_voting_progress(unit.session, meeting.id).opened_at
             if change_officers(unit, live_meeting, command, at=at, voted_at=voted_at):
@@ -280,7 +282,7 @@ class LiveMeetingService(MeetingCheckInActions, NoteActions):
         live_meeting = self._ensure_live_meeting(unit, meeting)
         if load_voting_progress(unit.session, meeting_id).is_open:
             raise LiveMeetingStateError(N_("A vote is open. Declare its result, or record why it was not held."))
-        last = queries.find_last_movement_time(unit.session, meeting_id)
+        last = live_meeting_queries.find_last_movement_time(unit.session, meeting_id)
         opened_at = live_meeting.opened_at
         closed_at = self._resolve_time(unit, meeting, at, max(filter(None, (last, opened_at)), default=None))
         self._check_after_last_vote(unit, meeting, closed_at)

@@ -11,15 +11,11 @@ from secretariat.core.errors import UserError
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
-from secretariat.features.meetings.live_meeting.listed_attendance import load_listed_snapshot
-from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
-from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot
 from secretariat.features.meetings.live_meeting.service.service_base import LiveMeetingServiceBase, lock_meeting
-from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.proxies import queries as proxy_queries
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.models.proxies import Proxy, ProxyAssignment
 from secretariat.features.meetings.proxies.blank_proxies import settle_blank_proxies
 from secretariat.features.meetings.proxies.commands import RecordProxy
-from secretariat.features.meetings.proxies.models import Proxy, ProxyAssignment
 from secretariat.features.meetings.proxies.mutations import (
     add_proxy,
     changing_attendance,
@@ -28,14 +24,14 @@ from secretariat.features.meetings.proxies.mutations import (
     is_listed,
 )
 from secretariat.features.meetings.proxies.rows import ProxiesDetail, ProxyRow
-from secretariat.features.meetings.proxies.rules import (
-    ASSIGNABLE_STATUSES,
-    VALID_PROXY_STATUSES,
-    ProxyStatus,
-)
+from secretariat.features.meetings.queries import proxies as proxy_queries
+from secretariat.features.meetings.queries.listed_attendance import load_listed_snapshot
 from secretariat.features.meetings.queries.meetings import load_meeting_statutes
+from secretariat.features.meetings.rows import LiveMeetingDetail
+from secretariat.features.meetings.rules.presence import PresenceSnapshot
+from secretariat.features.meetings.rules.proxies import ASSIGNABLE_STATUSES, VALID_PROXY_STATUSES, ProxyStatus
 from secretariat.features.meetings.rules.states import MeetingState
-from secretariat.features.meetings.service.service_base import check_meeting_editable, check_minutes_not_signed
+from secretariat.features.meetings.service_base import check_meeting_editable, check_minutes_not_signed
 from secretariat.features.meetings.voting.vote_times import load_voting_progress
 from secretariat.features.members.models import Party
 
@@ -216,7 +212,7 @@ class ProxiesService(LiveMeetingServiceBase):
                 yield
             return
         # The minutes' service imports this package.
-        from secretariat.features.meetings.minutes.service.proceedings_corrections import propagate_correction
+        from secretariat.features.meetings.live_meeting.service.correction_effects import propagate_correction
 
         check_minutes_not_signed(lock_meeting(unit, meeting.id))
         before = self._load_live_detail(unit, meeting)

@@ -12,16 +12,16 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_time
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
-from secretariat.features.meetings.live_meeting import queries
-from secretariat.features.meetings.live_meeting.models import LiveMeeting
-from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.live_meeting import LiveMeeting
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.proxies.mutations import switch_to_names
+from secretariat.features.meetings.queries import live_meeting as live_meeting_queries
 from secretariat.features.meetings.queries.applicable_statutes import build_statutes_snapshot
 from secretariat.features.meetings.queries.meetings import load_meeting_statutes
+from secretariat.features.meetings.rows import LiveMeetingDetail
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.service.roll import ask_whether_video_counts, ensure_frozen_roll
-from secretariat.features.meetings.service.service_base import MeetingsServiceBase
+from secretariat.features.meetings.service_base import MeetingsServiceBase
 from secretariat.features.meetings.voting.vote_times import load_voting_progress
 
 
@@ -39,7 +39,9 @@ class LiveMeetingServiceBase(MeetingsServiceBase):
     def _load_live_detail(self, unit: ReadUnit, meeting: Meeting, *, reads_codes: bool = True) -> LiveMeetingDetail:
         now = self._store.clock.now()
         today = self._today(unit)
-        detail = queries.load_live_meeting_detail(unit.session, meeting, now=now, today=today, reads_codes=reads_codes)
+        detail = live_meeting_queries.load_live_meeting_detail(
+            unit.session, meeting, now=now, today=today, reads_codes=reads_codes
+        )
         if not detail.statutes.quorum_counts_advance:
             return detail
         return replace(detail, advance=load_voting_progress(unit.session, meeting.id).in_advance())
@@ -47,14 +49,16 @@ class LiveMeetingServiceBase(MeetingsServiceBase):
     def _ensure_live_meeting(self, unit: WriteUnit, meeting: Meeting) -> LiveMeeting:
         """Return the live meeting record. On first use, create it and freeze the roll and the statutes."""
         switch_to_names(meeting)
-        live_meeting = queries.load_live_meeting_record(unit.session, meeting.id)
+        live_meeting = live_meeting_queries.load_live_meeting_record(unit.session, meeting.id)
         if live_meeting is None and meeting.statutes != (snapshot := build_statutes_snapshot(unit.session, meeting)):
             meeting.statutes = snapshot
         ensure_frozen_roll(unit, meeting, self._today(unit))
         if live_meeting is not None:
             return live_meeting
         return unit.add(
-            LiveMeeting(meeting_id=meeting.id, president_id=queries.find_president_id(unit.session, meeting, None))
+            LiveMeeting(
+                meeting_id=meeting.id, president_id=live_meeting_queries.find_president_id(unit.session, meeting, None)
+            )
         )
 
     def _settle_video(self, unit: WriteUnit, meeting: Meeting) -> None:

@@ -13,10 +13,10 @@ from sqlalchemy.orm import Session
 from secretariat.core.field_copying import copy_fields
 from secretariat.db.attachments import attachment
 from secretariat.db.change_journal import journal_change, load_row_changes
-from secretariat.features.meetings.minute_book.models import Seal, SignedDocument
-from secretariat.features.meetings.minute_book.queries.snapshot_for_sealing import build_meeting_snapshot
-from secretariat.features.meetings.minute_book.rules import ChainLink, SealKind, compute_chain_fingerprint
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.finished_minutes.models import Seal, SignedDocument
+from secretariat.features.meetings.finished_minutes.queries.snapshot_for_sealing import build_meeting_snapshot
+from secretariat.features.meetings.finished_minutes.rules import ChainLink, SealKind, compute_chain_fingerprint
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MinutesState
 from secretariat.features.meetings.short_minutes.queries import build_signed_facts
 

@@ -20,11 +20,12 @@ from secretariat.features.committees.rules import compute_declaration_deadline
 from secretariat.features.mail.models import Mailing
 from secretariat.features.mail.queries import load_previous_messages
 from secretariat.features.mail.rows import MessageRow
-from secretariat.features.meetings.minute_book.queries.seals import load_seal_rows, load_signed_document_rows
-from secretariat.features.meetings.minute_book.rows import PostMeetingTasks
-from secretariat.features.meetings.minute_book.rules import SealKind, parse_article_numbers
+from secretariat.features.meetings.finished_minutes.queries.seals import load_seal_rows, load_signed_document_rows
+from secretariat.features.meetings.finished_minutes.rows import PostMeetingTasks
+from secretariat.features.meetings.finished_minutes.rules import SealKind, parse_article_numbers
 from secretariat.features.meetings.minutes.queries.minutes import load_meeting_facts
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.models.voting import Candidate, Election, Resolution
 from secretariat.features.meetings.queries import electoral_roll
 from secretariat.features.meetings.queries.convocation_recipients import load_convocation_recipients
 from secretariat.features.meetings.queries.meetings import load_meeting_statutes
@@ -35,9 +36,8 @@ from secretariat.features.meetings.rules.agenda_subjects import (
     guess_voted_subject,
     may_decide,
 )
+from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.text.letter_templates import MINUTES
-from secretariat.features.meetings.voting.models import Candidate, Election, Resolution
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
 
 _DECLARABLE_SUBJECTS = (
     AgendaSubject.STATUTES,

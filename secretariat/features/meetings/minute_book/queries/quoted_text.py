@@ -17,6 +17,10 @@ from secretariat.db.change_journal import from_journal_value
 from secretariat.features.association.queries import load_logo
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.documents.printed_record import build_minutes_document
+from secretariat.features.meetings.finished_minutes.queries.former_names import load_former_association
+from secretariat.features.meetings.finished_minutes.queries.last_version import load_last_content, load_last_draft
+from secretariat.features.meetings.finished_minutes.queries.seals import load_current_documents
+from secretariat.features.meetings.finished_minutes.queries.snapshot_for_sealing import build_meeting_snapshot
 from secretariat.features.meetings.minute_book.legacy_passages import (
     add_legacy_passages,
     find_attendees,
@@ -24,17 +28,13 @@ from secretariat.features.meetings.minute_book.legacy_passages import (
     find_signatories,
     join_pages,
 )
-from secretariat.features.meetings.minute_book.queries.former_names import load_former_association
-from secretariat.features.meetings.minute_book.queries.last_version import load_last_content, load_last_draft
-from secretariat.features.meetings.minute_book.queries.seals import load_current_documents
-from secretariat.features.meetings.minute_book.queries.snapshot_for_sealing import build_meeting_snapshot
 from secretariat.features.meetings.minutes.documents.minutes import build_full_minutes, has_generated_opening
 from secretariat.features.meetings.minutes.documents.quotable_minutes import QuotableMinutes, build_quotable_minutes
 from secretariat.features.meetings.minutes.queries.minutes import load_meeting_facts
 from secretariat.features.meetings.minutes.rules.fact_placeholders import has_references
 from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts
 from secretariat.features.meetings.minutes.rules.minutes_generator import is_linked_to_facts
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.pdf.minutes import MinutesContent
 from secretariat.features.meetings.queries.meetings import is_short_minutes_started, load_minutes_record
 from secretariat.features.meetings.queries.minutes_data import load_minutes_draft

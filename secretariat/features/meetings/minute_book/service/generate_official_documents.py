@@ -32,16 +32,20 @@ from secretariat.features.committees.rows import OfficersDiff
 from secretariat.features.committees.rules import CommitteeKind, compute_declaration_deadline
 from secretariat.features.mail.rows import Enclosure, MailAttachment, build_addressee, find_already_sent_reason
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
+from secretariat.features.meetings.finished_minutes.queries.former_names import (
+    load_association_of_the_day,
+    restore_officer_names,
+)
+from secretariat.features.meetings.finished_minutes.queries.last_version import has_only_text_changes
+from secretariat.features.meetings.finished_minutes.queries.seals import load_current_documents, load_latest_citation
+from secretariat.features.meetings.finished_minutes.queries.snapshot_for_sealing import load_embedded_annexes
+from secretariat.features.meetings.finished_minutes.rows import FilingPack, PostMeetingTasks, SignedDocumentRow
+from secretariat.features.meetings.finished_minutes.rules import SealKind
 from secretariat.features.meetings.minute_book.documents import (
     MinutesLetters,
     build_extract_source_notes,
     build_filing_guide,
 )
-from secretariat.features.meetings.minute_book.queries.former_names import (
-    load_association_of_the_day,
-    restore_officer_names,
-)
-from secretariat.features.meetings.minute_book.queries.last_version import has_only_text_changes
 from secretariat.features.meetings.minute_book.queries.post_meeting_tasks import (
     load_adopted_resolutions,
     load_earlier_meetings_to_declare,
@@ -50,10 +54,6 @@ from secretariat.features.meetings.minute_book.queries.post_meeting_tasks import
     load_sent_minutes,
 )
 from secretariat.features.meetings.minute_book.queries.quoted_text import load_draft_text, load_quoted_text
-from secretariat.features.meetings.minute_book.queries.seals import load_current_documents, load_latest_citation
-from secretariat.features.meetings.minute_book.queries.snapshot_for_sealing import load_embedded_annexes
-from secretariat.features.meetings.minute_book.rows import FilingPack, PostMeetingTasks, SignedDocumentRow
-from secretariat.features.meetings.minute_book.rules import SealKind
 from secretariat.features.meetings.minutes.documents.minutes import build_full_minutes
 from secretariat.features.meetings.minutes.documents.quotable_minutes import (
     WHOLE_TEXT_NOTICE,
@@ -66,12 +66,12 @@ from secretariat.features.meetings.minutes.queries.minutes import load_annexes, 
 from secretariat.features.meetings.minutes.rules.attendance_text import format_signing_line
 from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts
 from secretariat.features.meetings.minutes.service.minutes import NoSuchResolutionError
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.pdf.minutes import MinutesContent, write_minutes, write_minutes_docx
 from secretariat.features.meetings.queries.meetings import is_short_minutes_started
 from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES
-from secretariat.features.meetings.service.service_base import MeetingsServiceBase
+from secretariat.features.meetings.service_base import MeetingsServiceBase
 from secretariat.features.meetings.short_minutes.queries import load_page as load_short_minutes_page
 from secretariat.features.meetings.short_minutes.queries import load_short_minutes_document
 from secretariat.features.meetings.text.letter_templates import MINUTES, MINUTES_REVIEW
@@ -290,7 +290,7 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
             return MinutesLetters(
                 **self._load_letter_fields(unit, MINUTES, recipients, attach_letter=False, annexes=enclosures),
                 title=_("Send the minutes"),
-                called=_("Minutes {reference}", reference=detail.reference),
+                outbox_title=_("Minutes {reference}", reference=detail.reference),
                 subtitle=detail.title,
                 about_table=Meeting.__tablename__,
                 about_id=meeting_id,
@@ -329,7 +329,7 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
             return MinutesLetters(
                 **self._load_letter_fields(unit, MINUTES_REVIEW, recipients, attach_letter=False, annexes=[enclosure]),
                 title=_("Send for review"),
-                called=name,
+                outbox_title=name,
                 subtitle=detail.title,
                 about_table=Meeting.__tablename__,
                 about_id=meeting_id,

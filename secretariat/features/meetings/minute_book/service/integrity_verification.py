@@ -12,19 +12,13 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
 from secretariat.db.attachments import load_attachment_content
 from secretariat.features.association.base_service import BaseService
-from secretariat.features.meetings.minute_book.queries.hash_chain import (
-    find_missing_sealed_meeting,
-    load_chain_links,
-    load_references_in_correction,
-    load_undone_fingerprints,
-)
-from secretariat.features.meetings.minute_book.queries.seals import (
+from secretariat.features.meetings.finished_minutes.queries.seals import (
     count_issued_seal_numbers,
     load_recorded_fingerprints,
     record_latest_fingerprint,
 )
-from secretariat.features.meetings.minute_book.rows import EvidenceCheck, MinuteBookVerification
-from secretariat.features.meetings.minute_book.rules import (
+from secretariat.features.meetings.finished_minutes.rows import EvidenceCheck, MinuteBookVerification
+from secretariat.features.meetings.finished_minutes.rules import (
     MIN_FINGERPRINT_DIGITS,
     BrokenLink,
     ChainLink,
@@ -35,6 +29,12 @@ from secretariat.features.meetings.minute_book.rules import (
     format_fingerprint,
     matches_archived_pages,
     parse_typed_fingerprint,
+)
+from secretariat.features.meetings.minute_book.queries.hash_chain import (
+    find_missing_sealed_meeting,
+    load_chain_links,
+    load_references_in_correction,
+    load_undone_fingerprints,
 )
 from secretariat.formats.text_extraction import extract_text_and_stamps
 

@@ -19,6 +19,24 @@ from secretariat.db.change_journal import from_journal_value
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import query_method
+from secretariat.features.meetings.finished_minutes.models import Seal
+from secretariat.features.meetings.finished_minutes.queries.last_version import (
+    DRAFT_COLUMNS,
+    load_last_content,
+    load_last_draft,
+)
+from secretariat.features.meetings.finished_minutes.queries.seals import (
+    load_current_documents,
+    load_latest_citation,
+    load_seal_rows,
+    load_signed_records,
+)
+from secretariat.features.meetings.finished_minutes.queries.snapshot_for_sealing import (
+    build_meeting_snapshot,
+    load_embedded_annexes,
+)
+from secretariat.features.meetings.finished_minutes.rows import ApprovalRow, SignedDocumentRow
+from secretariat.features.meetings.finished_minutes.rules import APPROVAL_COLUMNS, SealKind, matches_sealed_facts
 from secretariat.features.meetings.live_meeting.service.service_base import lock_meeting
 from secretariat.features.meetings.minute_book.corrections import (
     ask_association_identity,
@@ -27,30 +45,8 @@ from secretariat.features.meetings.minute_book.corrections import (
     has_changed_records,
 )
 from secretariat.features.meetings.minute_book.documents import build_minute_book_listing
-from secretariat.features.meetings.minute_book.models import Seal
-from secretariat.features.meetings.minute_book.queries.last_version import (
-    DRAFT_COLUMNS,
-    load_last_content,
-    load_last_draft,
-)
 from secretariat.features.meetings.minute_book.queries.minutes_approval import load_approval_row
 from secretariat.features.meetings.minute_book.queries.quoted_text import split_into_passages
-from secretariat.features.meetings.minute_book.queries.seals import (
-    load_current_documents,
-    load_latest_citation,
-    load_seal_rows,
-    load_signed_records,
-)
-from secretariat.features.meetings.minute_book.queries.snapshot_for_sealing import (
-    build_meeting_snapshot,
-    load_embedded_annexes,
-)
-from secretariat.features.meetings.minute_book.rows import ApprovalRow, SignedDocumentRow
-from secretariat.features.meetings.minute_book.rules import (
-    APPROVAL_COLUMNS,
-    SealKind,
-    matches_sealed_facts,
-)
 from secretariat.features.meetings.minute_book.service.generate_official_documents import (
     MinutesOutputActions,
     check_minutes_finished,
@@ -67,7 +63,7 @@ from secretariat.features.meetings.minutes.rules.attendance_text import format_s
 from secretariat.features.meetings.minutes.rules.fact_placeholders import add_signing_line
 from secretariat.features.meetings.minutes.rules.minutes_generator import is_linked_to_facts, render_minutes
 from secretariat.features.meetings.minutes.service.drafting import get_or_create_minutes, lock_unsigned_meeting
-from secretariat.features.meetings.models import Meeting, MeetingMinutes
+from secretariat.features.meetings.models.meetings import Meeting, MeetingMinutes
 from secretariat.features.meetings.queries.meetings import is_short_minutes_started
 from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
 from secretariat.features.meetings.rules.states import (

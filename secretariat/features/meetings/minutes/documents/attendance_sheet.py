@@ -11,8 +11,6 @@ from secretariat.core.locale_formatting import NO_BREAK, NOTHING, format_list, f
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.documents.printed_record import build_attendance_document
-from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
-from secretariat.features.meetings.live_meeting.rules import Elector, ParticipationMode, PresenceSnapshot
 from secretariat.features.meetings.minutes.documents.minutes import build_minutes_signatories
 from secretariat.features.meetings.minutes.queries.attendance import (
     AttendanceTimeline,
@@ -22,12 +20,13 @@ from secretariat.features.meetings.minutes.queries.attendance import (
     compute_proxy_periods,
 )
 from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts
-from secretariat.features.meetings.minutes.rules.name_formatting import prefix_with_of
-from secretariat.features.meetings.proxies.rules import VALID_PROXY_STATUSES, ProxyStatus
-from secretariat.features.meetings.rows import MinutesDraft
+from secretariat.features.meetings.rows import LiveMeetingDetail, MinutesDraft
 from secretariat.features.meetings.rules.electoral_roll import find_guardian_note
+from secretariat.features.meetings.rules.presence import Elector, ParticipationMode, PresenceSnapshot
+from secretariat.features.meetings.rules.proxies import VALID_PROXY_STATUSES, ProxyStatus
 from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.text.meeting_phrases import format_representative, format_vote_count, join_clauses
+from secretariat.features.meetings.text.name_formatting import prefix_with_of
 from secretariat.features.members.rules.members import Gender
 from secretariat.pdf.attendance_sheet import AttendanceSheetContent, AttendanceSheetRow
 from secretariat.pdf.signature_blocks import DocumentSignatory

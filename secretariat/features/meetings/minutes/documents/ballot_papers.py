@@ -8,15 +8,13 @@ from dataclasses import replace
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.text_normalization import capitalise_first
-from secretariat.features.meetings.minutes.rules.meeting_facts import (
-    ResolutionFact,
-)
-from secretariat.features.meetings.minutes.rules.name_formatting import join_formatted_names
+from secretariat.features.meetings.minutes.rules.meeting_facts import ResolutionFact
 from secretariat.features.meetings.minutes.rules.number_spelling import format_resolution_ordinal
 from secretariat.features.meetings.pdf.printed_ballots import PrintedBallot
 from secretariat.features.meetings.rows import MinutesDraft
+from secretariat.features.meetings.rules.vote_enums import ElectionKind
 from secretariat.features.meetings.text.meeting_phrases import format_vote_count
-from secretariat.features.meetings.voting.rules.enums import ElectionKind
+from secretariat.features.meetings.text.name_formatting import join_formatted_names
 
 
 def build_resolution_ballots(

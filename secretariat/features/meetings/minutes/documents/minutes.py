@@ -14,30 +14,21 @@ from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.documents.printed_record import build_minutes_document
-from secretariat.features.meetings.minutes.rules.attendance_text import (
-    format_attendance_counts,
-)
-from secretariat.features.meetings.minutes.rules.fact_placeholders import (
-    add_signing_line,
-)
+from secretariat.features.meetings.minutes.rules.attendance_text import format_attendance_counts
+from secretariat.features.meetings.minutes.rules.fact_placeholders import add_signing_line
 from secretariat.features.meetings.minutes.rules.meeting_facts import (
     ElectionFact,
     MeetingFacts,
     ResolutionFact,
     RoundFact,
 )
-from secretariat.features.meetings.minutes.rules.minutes_generator import (
-    is_linked_to_facts,
-    render_minutes,
-)
-from secretariat.features.meetings.minutes.rules.name_formatting import FormattedName
-from secretariat.features.meetings.minutes.rules.vote_text import (
-    format_short_result,
-)
+from secretariat.features.meetings.minutes.rules.minutes_generator import is_linked_to_facts, render_minutes
+from secretariat.features.meetings.minutes.rules.vote_text import format_short_result
 from secretariat.features.meetings.pdf.minutes import Attendee, AttendeeGroup, MinutesContent
 from secretariat.features.meetings.rows import MinutesDraft
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES
-from secretariat.features.meetings.voting.rules.enums import BallotChoice
+from secretariat.features.meetings.rules.vote_enums import BallotChoice
+from secretariat.features.meetings.text.name_formatting import FormattedName
 from secretariat.features.members.rules.members import Gender
 from secretariat.formats.table_writer import build_csv_bytes
 from secretariat.pdf.archive_metadata import EmbeddedFile

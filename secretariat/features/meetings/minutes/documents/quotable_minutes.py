@@ -11,19 +11,15 @@ from typing import Any
 
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_long_date
+from secretariat.core.rich_text import escape_markdown_inline
 from secretariat.core.text_normalization import capitalise_first, drop_repeated_association
 from secretariat.features.meetings.minutes.documents.minutes import VoteLine, build_votes_csv, list_vote_lines
 from secretariat.features.meetings.minutes.rules.attendance_text import format_markdown_heading
-from secretariat.features.meetings.minutes.rules.fact_placeholders import (
-    MinutesEntryKind,
-    apply_rewordings,
-    build_entry_key,
-    remove_signing_line,
-)
-from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
+from secretariat.features.meetings.minutes.rules.fact_placeholders import apply_rewordings, remove_signing_line
 from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts
 from secretariat.features.meetings.minutes.rules.minutes_generator import build_minutes_entries, is_linked_to_facts
 from secretariat.features.meetings.pdf.minutes import Attendee, AttendeeGroup, MinutesContent
+from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKind, build_entry_key
 from secretariat.features.meetings.text.meeting_phrases import format_of_meeting
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.signature_blocks import DocumentSignatory

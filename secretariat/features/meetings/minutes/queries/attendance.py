@@ -15,20 +15,20 @@ from sqlalchemy.orm import Session
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.text_normalization import name_key
 from secretariat.features.association.rules import QuorumBase
-from secretariat.features.meetings.live_meeting.queries import load_live_meeting_record
-from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail, MovementRow
-from secretariat.features.meetings.live_meeting.rules import MovementKind, ParticipationMode, PresenceSnapshot
 from secretariat.features.meetings.minutes.queries.participant_names import ParticipantNames
-from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntryKind, build_entry_key
 from secretariat.features.meetings.minutes.rules.meeting_facts import MovementFact, MovementFactKind, QuorumFact
-from secretariat.features.meetings.minutes.rules.name_formatting import FormattedName
 from secretariat.features.meetings.minutes.rules.speaker_autocomplete import Speaker, SpeakerPresence
-from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.proxies.rules import ProxyStatus, ReceivedProxy
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.models.voting import Resolution
 from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_subject
+from secretariat.features.meetings.queries.live_meeting import load_live_meeting_record
 from secretariat.features.meetings.queries.meetings import load_attendance_records
+from secretariat.features.meetings.rows import LiveMeetingDetail, MovementRow
+from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKind, build_entry_key
+from secretariat.features.meetings.rules.presence import MovementKind, ParticipationMode, PresenceSnapshot
+from secretariat.features.meetings.rules.proxies import ProxyStatus, ReceivedProxy
 from secretariat.features.meetings.rules.states import AttendanceStatus
-from secretariat.features.meetings.voting.models import Resolution
+from secretariat.features.meetings.text.name_formatting import FormattedName
 from secretariat.features.meetings.voting.queries.resolutions import load_attendance_at
 from secretariat.features.meetings.voting.rules.result_snapshots import QuorumSnapshot
 from secretariat.features.members.rules.name_parsing import build_name_sort_key

@@ -30,10 +30,6 @@ from secretariat.features.committees.rules import (
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.meetings.decisions import queries as decision_queries
 from secretariat.features.meetings.decisions.models import MeetingDecision
-from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
-from secretariat.features.meetings.live_meeting.models import LiveMeetingNote
-from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
-from secretariat.features.meetings.live_meeting.rules import ParticipationMode, PresenceSnapshot
 from secretariat.features.meetings.minutes.queries.attendance import AttendanceTimeline, load_speakers
 from secretariat.features.meetings.minutes.queries.participant_names import (
     ParticipantNames,
@@ -57,11 +53,17 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     QuorumFact,
 )
 from secretariat.features.meetings.minutes.rules.minutes_generator import build_minutes_entries, render_minutes
-from secretariat.features.meetings.minutes.rules.name_formatting import FormattedName, prefix_with_to
 from secretariat.features.meetings.minutes.rules.speaker_autocomplete import SpeakerIndex
-from secretariat.features.meetings.models import Annex, Attendance, Meeting, MeetingAgendaItem, MeetingMinutes
-from secretariat.features.meetings.offices.text import is_office_election_title
-from secretariat.features.meetings.proxies.rules import VOID_STATUSES, WAIVABLE_DEFECTS, ProxyStatus
+from secretariat.features.meetings.models.live_meeting import LiveMeetingNote
+from secretariat.features.meetings.models.meetings import Annex, Attendance, Meeting, MeetingAgendaItem, MeetingMinutes
+from secretariat.features.meetings.models.voting import Candidate, Election, Resolution
+from secretariat.features.meetings.queries import live_meeting as live_meeting_queries
+from secretariat.features.meetings.queries.advance_voters import (
+    add_advance_voters,
+    load_advance_voter_ids,
+    load_imported_voters,
+    load_voters_imported_after,
+)
 from secretariat.features.meetings.queries.attendance_totals import load_totals_requirements
 from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations
 from secretariat.features.meetings.queries.meetings import (
@@ -71,27 +73,25 @@ from secretariat.features.meetings.queries.meetings import (
     load_former_convocation_ways,
     load_minutes_association,
     load_minutes_row,
+    load_resolutions,
 )
 from secretariat.features.meetings.queries.quorum import load_opening_snapshot, rewind_to_opening
 from secretariat.features.meetings.queries.roll_update import load_roll_differences
-from secretariat.features.meetings.rows import AgendaRow
-from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, get_standard_resolution_text
+from secretariat.features.meetings.rows import AgendaRow, LiveMeetingDetail
+from secretariat.features.meetings.rules.agenda_subjects import (
+    AgendaSubject,
+    get_standard_resolution_text,
+    is_office_election_title,
+)
 from secretariat.features.meetings.rules.convocation import VERBAL_CONVOCATION
 from secretariat.features.meetings.rules.electoral_roll import find_guardian_note
+from secretariat.features.meetings.rules.presence import ParticipationMode, PresenceSnapshot
+from secretariat.features.meetings.rules.proxies import VOID_STATUSES, WAIVABLE_DEFECTS, ProxyStatus
 from secretariat.features.meetings.rules.states import AttendanceStatus, Ballot, MeetingState
 from secretariat.features.meetings.text.meeting_phrases import format_notice_warning, format_reasons
-from secretariat.features.meetings.voting.models import Candidate, Election, Resolution
+from secretariat.features.meetings.text.name_formatting import FormattedName, prefix_with_to
 from secretariat.features.meetings.voting.queries import elections as election_queries
-from secretariat.features.meetings.voting.queries.imported_ballots import (
-    describe_vote_imports,
-    load_voters_imported_after,
-)
-from secretariat.features.meetings.voting.queries.resolutions import (
-    add_advance_voters,
-    load_advance_voter_ids,
-    load_imported_voters,
-    load_resolutions,
-)
+from secretariat.features.meetings.voting.queries.imported_ballots import describe_vote_imports
 from secretariat.features.members.models import Contact, Membership, Party
 from secretariat.features.members.rules.members import Channel
 from secretariat.features.members.rules.name_parsing import build_name_sort_key

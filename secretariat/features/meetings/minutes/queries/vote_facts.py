@@ -16,7 +16,6 @@ from secretariat.core.i18n import _
 from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association.rules import EmptyCollegePolicy
 from secretariat.features.committees.models import Committee, Mandate
-from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.features.meetings.minutes.queries.attendance import AttendanceTimeline, QuorumTracker
 from secretariat.features.meetings.minutes.queries.participant_names import ParticipantNames
 from secretariat.features.meetings.minutes.rules.meeting_facts import (
@@ -28,17 +27,8 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     ResolutionFact,
     RoundFact,
 )
-from secretariat.features.meetings.minutes.rules.name_formatting import FormattedName
-from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.offices.count_checks import find_count_problem
-from secretariat.features.meetings.offices.queries import (
-    build_election_key,
-    load_departures,
-    load_remarks,
-    load_statement,
-)
-from secretariat.features.meetings.offices.text import format_elected_to
-from secretariat.features.meetings.voting.models import (
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.models.voting import (
     BallotMark,
     Candidate,
     CandidateVotes,
@@ -48,32 +38,42 @@ from secretariat.features.meetings.voting.models import (
     Recusal,
     Resolution,
 )
-from secretariat.features.meetings.voting.queries.elections import load_candidates
-from secretariat.features.meetings.voting.queries.imported_ballots import (
-    count_imported_votes_before,
-    describe_imported_round_ballots,
+from secretariat.features.meetings.offices.count_checks import find_count_problem
+from secretariat.features.meetings.offices.queries import (
+    build_election_key,
+    load_departures,
+    load_remarks,
+    load_statement,
 )
-from secretariat.features.meetings.voting.queries.resolutions import (
-    add_advance_voters,
-    find_late_resolution_ids,
-    find_unanimity_shortfall,
-    load_named_votes,
-    load_resolutions,
-)
-from secretariat.features.meetings.voting.rules.election_winners import (
-    count_vacant_seats,
-    find_tie_break_used,
-    get_max_names_per_ballot,
-    keeps_seat,
-)
-from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS
-from secretariat.features.meetings.voting.rules.enums import (
+from secretariat.features.meetings.offices.text import format_elected_to
+from secretariat.features.meetings.queries.advance_voters import add_advance_voters
+from secretariat.features.meetings.queries.meetings import load_resolutions
+from secretariat.features.meetings.rows import LiveMeetingDetail
+from secretariat.features.meetings.rules.vote_enums import (
+    ADVANCE_CHANNELS,
     BallotChoice,
     ElectionKind,
     ResolutionState,
     RoundState,
     VoteChannel,
     VoteProcedure,
+)
+from secretariat.features.meetings.text.name_formatting import FormattedName
+from secretariat.features.meetings.voting.queries.elections import load_candidates
+from secretariat.features.meetings.voting.queries.imported_ballots import (
+    count_imported_votes_before,
+    describe_imported_round_ballots,
+)
+from secretariat.features.meetings.voting.queries.resolutions import (
+    find_late_resolution_ids,
+    find_unanimity_shortfall,
+    load_named_votes,
+)
+from secretariat.features.meetings.voting.rules.election_winners import (
+    count_vacant_seats,
+    find_tie_break_used,
+    get_max_names_per_ballot,
+    keeps_seat,
 )
 from secretariat.features.meetings.voting.rules.for_against_majority import (
     MajorityRule,

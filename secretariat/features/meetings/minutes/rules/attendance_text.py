@@ -10,9 +10,9 @@ from datetime import date, time
 from secretariat.core.date_parsing import compute_end_datetime
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import NO_BREAK, format_date, format_list, format_time
+from secretariat.core.rich_text import escape_markdown_inline
 from secretariat.core.text_normalization import capitalise_first, drop_repeated_association
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
-from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
 from secretariat.features.meetings.minutes.rules.meeting_facts import (
     AttendanceFact,
     MeetingFacts,
@@ -20,14 +20,6 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     MovementFactKind,
     PauseFact,
     QuorumFact,
-)
-from secretariat.features.meetings.minutes.rules.name_formatting import (
-    FormattedName,
-    format_deciding_committee,
-    is_all_women,
-    join_formatted_names,
-    prefix_with_of,
-    prefix_with_to,
 )
 from secretariat.features.meetings.minutes.rules.number_spelling import spell_fraction_with_article
 from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
@@ -37,6 +29,14 @@ from secretariat.features.meetings.text.meeting_phrases import (
     format_quorum_bounds,
     format_vote_count,
     join_clauses,
+)
+from secretariat.features.meetings.text.name_formatting import (
+    FormattedName,
+    format_deciding_committee,
+    is_all_women,
+    join_formatted_names,
+    prefix_with_of,
+    prefix_with_to,
 )
 from secretariat.features.meetings.text.postponement import format_postponement_history
 from secretariat.features.members.rules.members import Channel, Gender

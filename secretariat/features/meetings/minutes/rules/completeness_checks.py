@@ -16,9 +16,7 @@ from secretariat.core.text_normalization import capitalise_first, normalize
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.minutes.rules.fact_placeholders import (
     MinutesEntry,
-    MinutesEntryKind,
     apply_rewordings,
-    build_entry_key,
     format_fact_reference,
     split_sections,
     sync_fact_references,
@@ -51,7 +49,8 @@ from secretariat.features.meetings.rules.attendance_totals import (
     list_totals_warnings,
 )
 from secretariat.features.meetings.rules.convocation import CONVOCATION_WAYS
-from secretariat.features.meetings.voting.rules.enums import ResolutionState, VoteProcedure
+from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKind, build_entry_key
+from secretariat.features.meetings.rules.vote_enums import ResolutionState, VoteProcedure
 
 _VOTED = (ResolutionState.ADOPTED, ResolutionState.REJECTED)
 _TO_VOTE = (ResolutionState.PENDING, ResolutionState.OPEN)

@@ -10,7 +10,6 @@ each line quoted. No quoted line means that the user removed the text::
 
 from __future__ import annotations
 
-import enum
 import hashlib
 import re
 from collections.abc import Iterator, Sequence
@@ -18,37 +17,9 @@ from dataclasses import dataclass, replace
 from datetime import datetime, time
 from itertools import pairwise
 
-from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_time
 from secretariat.features.meetings.minutes.rules.paragraphs import join_paragraphs, split_paragraphs
-
-
-class MinutesEntryKind(enum.StrEnum):
-    """List the kinds of entry; the value is the first word of an entry's key."""
-
-    OPENING = "opening"
-    CONVOCATION = "convocation"
-    AGENDA = "agenda"
-    ATTENDANCE = "attendance"
-    RULES = "rules"
-    PART = "part"
-    ITEM = "item"
-    NOTE = "note"
-    MOVEMENT = "movement"
-    PROXY = "proxy"
-    OFFICERS = "officers"
-    ROLL = "roll"
-    PAUSE = "pause"
-    VOTE = "vote"
-    ELECTION = "election"
-    OFFICES = "offices"  # An election of officers recorded by version 1.0.
-    AWAITED = "awaited"  # A vote or election of the agenda for which nothing is recorded yet.
-    DECISIONS = "decisions"
-    CLOSING = "closing"  # No longer generated; older drafts refer to it.
-    END = "end"
-    ANNEX = "annex"  # Never placed automatically; stays where the user put it.
-    ANNEXES = "annexes"
-
+from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKind, MinutesPosition, split_annexes
 
 _REFERENCE = re.compile(rf"^\{{\{{((?:{'|'.join(MinutesEntryKind)})(?: \w+)*)\}}\}}$", re.MULTILINE)
 _REWORDING = re.compile(r"\n\{\{([0-9a-f]{8})\}\}((?:\n>.*)*)")
@@ -102,19 +73,6 @@ class MinutesEntry:
         """Return the entry's paragraphs for the final text, preceded by its time."""
         hour = [f"[{format_time(self.at)}]"] if self.at is not None and self.blocks else []
         return [*hour, *(part for block in self.blocks for part in split_paragraphs(block))]
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class MinutesPosition:
-    """Identify a position in the minutes: ``count`` paragraphs after the entry with ``key``."""
-
-    key: str
-    count: int
-
-
-def build_entry_key(kind: MinutesEntryKind, *numbers: object) -> str:
-    """Build the key of an entry of the minutes, e.g. « vote 12 »."""
-    return " ".join(map(str, (kind.value, *numbers)))
 
 
 def format_fact_reference(key: str) -> str:
@@ -286,13 +244,6 @@ def expand_fact_references(body: str, entries: Sequence[MinutesEntry]) -> str:
         entry = entries_by_key.get(parse_fact_reference(part))
         output += entry.printed_paragraphs if entry else [part]
     return join_paragraphs(output)
-
-
-def split_annexes(text: str) -> tuple[str, str]:
-    """Split printed minutes into (main text, final list of annexes); the signatures go between the two."""
-    title = re.escape(_("Annexes"))
-    match = re.search(rf"\n#+ {title}(?:\n+- .*)+\n*\Z", text)
-    return (text[: match.start()], match[0]) if match else (text, "")
 
 
 def add_signing_line(text: str, line: str) -> str:

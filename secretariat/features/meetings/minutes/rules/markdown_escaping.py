@@ -7,7 +7,7 @@ import re
 from dataclasses import fields, is_dataclass, replace
 from typing import TypeVar, cast
 
-from secretariat.core.rich_text import escape_markdown_inline as escape_markdown_inline
+from secretariat.core.rich_text import escape_markdown_inline
 from secretariat.features.meetings.minutes.rules.meeting_facts import MULTILINE
 from secretariat.features.meetings.minutes.rules.paragraphs import split_paragraphs
 

@@ -8,11 +8,11 @@ from datetime import date, datetime, time
 from fractions import Fraction
 
 from secretariat.features.association.rules import MajorityBase, MeetingKind, TieBreak
-from secretariat.features.meetings.minutes.rules.name_formatting import FormattedName
 from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
 from secretariat.features.meetings.rules.convocation import PostponementRow
 from secretariat.features.meetings.rules.states import AssemblyPart
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteProcedure
+from secretariat.features.meetings.rules.vote_enums import BallotChoice, ResolutionState, VoteProcedure
+from secretariat.features.meetings.text.name_formatting import FormattedName
 from secretariat.features.meetings.voting.rules.for_against_majority import Verdict, VoteTally
 from secretariat.features.members.rules.members import Channel
 

@@ -10,6 +10,7 @@ from zoneinfo import ZoneInfo
 
 from secretariat.core.i18n import _, document_language, pgettext
 from secretariat.core.locale_formatting import format_date, format_list, format_time
+from secretariat.core.rich_text import escape_markdown_inline
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.minutes.rules.attendance_text import (
     build_agenda_blocks,
@@ -23,16 +24,13 @@ from secretariat.features.meetings.minutes.rules.attendance_text import (
 )
 from secretariat.features.meetings.minutes.rules.fact_placeholders import (
     MinutesEntry,
-    MinutesEntryKind,
     PrintedField,
-    build_entry_key,
     expand_fact_references,
     has_references,
 )
 from secretariat.features.meetings.minutes.rules.markdown_escaping import (
     escape_fact,
     escape_markdown_block,
-    escape_markdown_inline,
     escape_markdown_lines,
 )
 from secretariat.features.meetings.minutes.rules.meeting_facts import (
@@ -52,6 +50,7 @@ from secretariat.features.meetings.minutes.rules.vote_text import (
     find_usual_rules,
 )
 from secretariat.features.meetings.rules.agenda_subjects import omit_standard_text
+from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKind, build_entry_key
 from secretariat.features.meetings.rules.states import AssemblyPart
 
 _VOTES = (MinutesEntryKind.VOTE, MinutesEntryKind.ELECTION)

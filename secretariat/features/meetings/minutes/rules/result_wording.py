@@ -7,9 +7,10 @@ from collections import Counter
 from dataclasses import dataclass
 
 from secretariat.core.text_normalization import is_named_in
-from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntry, MinutesEntryKind
+from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntry
 from secretariat.features.meetings.minutes.rules.meeting_facts import ElectionFact, ResolutionFact
-from secretariat.features.meetings.voting.rules.enums import BallotChoice
+from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKind
+from secretariat.features.meetings.rules.vote_enums import BallotChoice
 
 # Stems leave the user free to change a word's gender or number.
 _RESULT_TERM = re.compile(

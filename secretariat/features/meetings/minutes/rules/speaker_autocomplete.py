@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from secretariat.core.text_normalization import name_key, split_words
-from secretariat.features.meetings.live_meeting.rules import ParticipationMode
+from secretariat.features.meetings.rules.presence import ParticipationMode
 
 MIN_PREFIX_LENGTH = 3
 _MAX_SUGGESTIONS = 5

@@ -33,13 +33,6 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     ResolutionFact,
     RoundFact,
 )
-from secretariat.features.meetings.minutes.rules.name_formatting import (
-    MAX_NAMES_IN_SENTENCE,
-    FormattedName,
-    format_name_list,
-    is_all_women,
-    join_formatted_names,
-)
 from secretariat.features.meetings.minutes.rules.number_spelling import (
     format_resolution_ordinal,
     spell_fraction_with_article,
@@ -48,8 +41,15 @@ from secretariat.features.meetings.minutes.rules.number_spelling import (
 )
 from secretariat.features.meetings.minutes.rules.paragraphs import split_paragraphs
 from secretariat.features.meetings.rules.states import AssemblyPart
+from secretariat.features.meetings.rules.vote_enums import BallotChoice, ResolutionState, VoteProcedure
 from secretariat.features.meetings.text.meeting_phrases import format_vote_count, join_clauses
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteProcedure
+from secretariat.features.meetings.text.name_formatting import (
+    MAX_NAMES_IN_SENTENCE,
+    FormattedName,
+    format_name_list,
+    is_all_women,
+    join_formatted_names,
+)
 from secretariat.features.meetings.voting.rules.for_against_majority import Verdict, VoteTally
 from secretariat.features.meetings.voting.text import (
     RoundSummary,

@@ -20,16 +20,13 @@ from secretariat.features.meetings.live_meeting.service.service_base import lock
 from secretariat.features.meetings.minutes.commands import AddAnnex, CorrectSendingDates, RecordExternalConvocation
 from secretariat.features.meetings.minutes.queries.minutes import load_annexes, load_meeting_facts
 from secretariat.features.meetings.minutes.rules.fact_placeholders import (
-    MinutesEntryKind,
-    MinutesPosition,
-    build_entry_key,
     convert_to_linked_minutes,
     format_fact_reference,
     has_references,
     insert_fact_reference,
 )
 from secretariat.features.meetings.minutes.rules.minutes_generator import build_minutes_entries, is_linked_to_facts
-from secretariat.features.meetings.models import Annex, Meeting, MeetingMinutes
+from secretariat.features.meetings.models.meetings import Annex, Meeting, MeetingMinutes
 from secretariat.features.meetings.queries.convocation_send_log import get_manual_sending, select_current_convocations
 from secretariat.features.meetings.queries.meetings import (
     load_meeting_statutes,
@@ -37,11 +34,12 @@ from secretariat.features.meetings.queries.meetings import (
     load_postponement_rows,
 )
 from secretariat.features.meetings.rules.convocation import VERBAL_CONVOCATION
+from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKind, MinutesPosition, build_entry_key
 from secretariat.features.meetings.rules.states import MeetingState, MinutesState
 from secretariat.features.meetings.service.convocations import mark_convened
 from secretariat.features.meetings.service.postponement import replace_postponements
 from secretariat.features.meetings.service.roll import offer_roll_update
-from secretariat.features.meetings.service.service_base import MeetingsServiceBase, check_minutes_not_signed
+from secretariat.features.meetings.service_base import MeetingsServiceBase, check_minutes_not_signed
 
 # Earlier versions recorded a convocation by adding this sentence to the draft, where it would state a second day.
 _FORMER_CONVOCATION_SENTENCE = re.compile(

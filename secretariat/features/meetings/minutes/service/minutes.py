@@ -9,7 +9,6 @@ from secretariat.core.i18n import N_, Reason, _, document_language
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import build_full_text_key
 from secretariat.db.unit_of_work import ReadUnit
-from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
 from secretariat.features.meetings.minutes.documents.attendance_sheet import build_attendance_sheet
 from secretariat.features.meetings.minutes.documents.ballot_papers import (
     build_election_ballots,
@@ -32,14 +31,15 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFac
 from secretariat.features.meetings.minutes.service.proceedings_corrections import ProceedingsCorrectionActions
 from secretariat.features.meetings.minutes.service.typing_up import TypedUpActions
 from secretariat.features.meetings.minutes.service.vote_corrections import RecountActions, VoteCorrectionActions
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.models.voting import Election
 from secretariat.features.meetings.pdf.printed_ballots import write_ballots_pdf
+from secretariat.features.meetings.queries import live_meeting as live_meeting_queries
 from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
 from secretariat.features.meetings.rows import MinutesDraft
 from secretariat.features.meetings.rules.states import MeetingState
-from secretariat.features.meetings.voting.models import Election
+from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.voting.queries.resolutions import find_slate_resolution
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.attendance_sheet import AttendanceSheetContent, write_attendance_sheet
 from secretariat.pdf.printed_list import write_listing

@@ -11,18 +11,10 @@ from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.db.version_conflicts import check_value_unchanged
-from secretariat.features.meetings.live_meeting import queries
 from secretariat.features.meetings.live_meeting.commands import TakeNote
-from secretariat.features.meetings.live_meeting.models import (
-    AttendeeMovement,
-    LiveMeeting,
-    LiveMeetingNote,
-    LiveMeetingPause,
-)
-from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
-from secretariat.features.meetings.live_meeting.rules import MovementKind, ParticipationMode
 from secretariat.features.meetings.live_meeting.service.check_in import NotOnRollError, RemoteAttendanceForbiddenError
-from secretariat.features.meetings.live_meeting.service.live_meeting import save_final_attendance
+from secretariat.features.meetings.live_meeting.service.correction_effects import propagate_correction
+from secretariat.features.meetings.live_meeting.service.live_meeting import 
 from secretariat.features.meetings.live_meeting.service.service_base import (
     InvalidMeetingTimeError,
     format_meeting_local_time,
@@ -30,18 +22,24 @@ from secretariat.features.meetings.live_meeting.service.service_base import (
 from secretariat.features.meetings.minutes.commands import CorrectMovement, CorrectOpening, CorrectPause
 from secretariat.features.meetings.minutes.queries.minutes import load_meeting_facts
 from secretariat.features.meetings.minutes.rows import TITLE_AND_PLACE_FIELDS, can_correct_date, get_opening_values
-from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntryKind, build_entry_key
 from secretariat.features.meetings.minutes.service.drafting import (
     MinutesTextActions,
     get_or_create_minutes,
     lock_unsigned_meeting,
 )
-from secretariat.features.meetings.minutes.service.vote_recalculation import recompute_votes_since
-from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.proxies.models import Proxy
+from secretariat.features.meetings.models.live_meeting import (
+    AttendeeMovement,
+    LiveMeeting,
+    LiveMeetingNote,
+    LiveMeetingPause,
+)
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.models.proxies import Proxy
 from secretariat.features.meetings.proxies.mutations import changing_attendance
-from secretariat.features.meetings.queries.meetings import load_attendance_records
-from secretariat.features.meetings.rules.states import AttendanceStatus
+from secretariat.features.meetings.queries import live_meeting as live_meeting_queries
+from secretariat.features.meetings.rows import LiveMeetingDetail
+from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKind, build_entry_key
+from secretariat.features.meetings.rules.presence import MovementKind, ParticipationMode
 from secretariat.features.meetings.service.date_change import format_default_meeting_title
 from secretariat.features.meetings.service.date_correction import changing_date
 from secretariat.features.meetings.voting.vote_times import load_vote_decision_times
@@ -181,10 +179,10 @@ class ProceedingsCorrectionActions(MinutesTextActions):
                 check_value_unchanged(command.over, get_opening_values(facts, self._load_live_detail(unit, meeting)))
             chair = collapse_spaces(command.chaired_by)
             secretary = collapse_spaces(command.secretary)
-            live_meeting = queries.load_live_meeting_record(unit.session, meeting.id)
+            live_meeting = live_meeting_queries.load_live_meeting_record(unit.session, meeting.id)
             minutes = get_or_create_minutes(unit, meeting)
             # Otherwise the successors sign.
-            if live_meeting is None or not queries.load_officer_handovers(unit.session, meeting.id):
+            if live_meeting is None or not live_meeting_queries.load_officer_handovers(unit.session, meeting.id):
                 minutes.secretary = secretary
                 if meeting.quorum_counts_list_only:
                     minutes.chaired_by = chair
@@ -259,7 +257,7 @@ class ProceedingsCorrectionActions(MinutesTextActions):
 
     def _lock_closed_meeting(self, unit: WriteUnit, meeting_id: int) -> tuple[Meeting, LiveMeeting]:
         meeting = lock_unsigned_meeting(unit, meeting_id)
-        live_meeting = queries.load_live_meeting_record(unit.session, meeting_id)
+        live_meeting = live_meeting_queries.load_live_meeting_record(unit.session, meeting_id)
         if live_meeting is None or live_meeting.closed_at is None:
             raise NoClosedLiveMeetingError(
                 N_(
@@ -271,7 +269,9 @@ class ProceedingsCorrectionActions(MinutesTextActions):
         return meeting, live_meeting
 
     def _load_live_detail(self, unit: WriteUnit, meeting: Meeting) -> LiveMeetingDetail:
-        return queries.load_live_meeting_detail(unit.session, meeting, now=unit.now, today=self._today(unit))
+        return live_meeting_queries.load_live_meeting_detail(
+            unit.session, meeting, now=unit.now, today=self._today(unit)
+        )
 
     def _delete_movement(
         self, unit: WriteUnit, meeting: Meeting, movement: AttendeeMovement, detail: LiveMeetingDetail
@@ -282,19 +282,6 @@ class ProceedingsCorrectionActions(MinutesTextActions):
         unit.delete(movement)
         _check_movement_order(unit, meeting, movement.party_id, name)
         return name
-
-
-def propagate_correction(unit: WriteUnit, meeting: Meeting, before: LiveMeetingDetail, since: datetime) -> None:
-    """Update the votes and the attendance list after a correction."""
-    recompute_votes_since(unit, meeting, since)
-    after = queries.load_live_meeting_detail(unit.session, meeting, now=unit.now, today=before.meeting.today)
-    assert after.opened_at is not None
-    assert after.closed_at is not None
-    removed_ids = queries.collect_attendees(before) - queries.collect_attendees(after)
-    for row in load_attendance_records(unit.session, meeting.id):
-        if row.party_id in removed_ids and row.presence is not AttendanceStatus.EXCUSED:
-            unit.delete(row)
-    save_final_attendance(unit, meeting, after, opened_at=after.opened_at, closed_at=after.closed_at)
 
 
 def _load_movements(unit: WriteUnit, meeting_id: int, party_id: int) -> list[AttendeeMovement]:

@@ -8,41 +8,31 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import query_method
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.decisions.models import MeetingDecision
-from secretariat.features.meetings.live_meeting.models import LiveMeetingNote
-from secretariat.features.meetings.minutes.commands import TypeUpElection
-from secretariat.features.meetings.minutes.rules.fact_placeholders import (
-    MinutesEntryKind,
-    build_entry_key,
-    format_fact_reference,
-    reorder_sections,
-)
+from secretariat.features.meetings.minutes.rules.fact_placeholders import format_fact_reference, reorder_sections
 from secretariat.features.meetings.minutes.service.drafting import (
     MinutesTextActions,
     get_or_create_minutes,
     lock_unsigned_meeting,
     replace_awaited_reference,
 )
-from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.models.live_meeting import LiveMeetingNote
+from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.models.voting import Election, OnlineBox, Resolution
+from secretariat.features.meetings.offices.commands import TypeUpElection
 from secretariat.features.meetings.offices.queries import (
     build_election_key,
     load_election_choices,
     load_election_statements,
 )
 from secretariat.features.meetings.offices.recording import RECORDED_LIVE_MESSAGE, delete_election, record_election
-from secretariat.features.meetings.queries.meetings import load_agenda_records, load_minutes_record
+from secretariat.features.meetings.planning.agenda_numbering import renumber_agenda_items
+from secretariat.features.meetings.queries.meetings import load_agenda_records, load_minutes_record, load_resolutions
+from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKind, build_entry_key
 from secretariat.features.meetings.rules.states import Ballot, MeetingState
-from secretariat.features.meetings.service.agenda import (
-    check_agenda_not_fixed,
-    move_item,
-    renumber_agenda_items,
-    store_agenda_item,
-)
-from secretariat.features.meetings.voting.models import Election, OnlineBox, Resolution
+from secretariat.features.meetings.service.agenda import move_item, store_agenda_item
+from secretariat.features.meetings.service_base import check_agenda_not_fixed
 from secretariat.features.meetings.voting.queries.imported_ballots import has_imported_ballots
-from secretariat.features.meetings.voting.queries.resolutions import load_resolutions
-from secretariat.features.meetings.voting.service.resolution_setup import (
-    delete_resolution,
-)
+from secretariat.features.meetings.voting.service.resolution_setup import delete_resolution
 from secretariat.features.meetings.voting.service.service_base import VoteStateError
 
 

@@ -11,33 +11,22 @@ from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.db.version_conflicts import check_value_unchanged
-from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
-from secretariat.features.meetings.minutes.commands import (
-    CorrectRollCall,
-    CorrectVote,
-    WriteResolution,
-)
-from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntryKind, build_entry_key
-from secretariat.features.meetings.minutes.service import vote_recalculation
+from secretariat.features.meetings.minutes.commands import CorrectRollCall, CorrectVote, WriteResolution
 from secretariat.features.meetings.minutes.service.drafting import (
     MinutesTextActions,
     lock_unsigned_meeting,
     replace_awaited_reference,
 )
 from secretariat.features.meetings.minutes.service.proceedings_corrections import build_outside_meeting_error
-from secretariat.features.meetings.minutes.service.vote_recalculation import (
-    WINNERS_DIFFER_MESSAGE,
-    ResultWouldChangeError,
-    apply_stated_outcome,
-    compute_vote_figures_at,
-    save_corrected_result,
-)
-from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
-from secretariat.features.meetings.offices.mandate_sync import reapply_elections, set_term
+from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.models.voting import Election, ElectionRound, Resolution
+from secretariat.features.meetings.queries import live_meeting as live_meeting_queries
 from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_subject
+from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKind, build_entry_key
 from secretariat.features.meetings.rules.states import AssemblyPart, MeetingState
+from secretariat.features.meetings.rules.vote_enums import ADVANCE_CHANNELS, ResolutionState
 from secretariat.features.meetings.voting.commands import RecordRound
-from secretariat.features.meetings.voting.models import Election, ElectionRound, Resolution
+from secretariat.features.meetings.voting.mandate_sync import reapply_elections, set_term
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.resolutions import (
     build_majority_rule,
@@ -55,13 +44,10 @@ from secretariat.features.meetings.voting.rules.election_winners import (
     check_round_count,
     compute_round_outcome,
 )
-from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
-from secretariat.features.meetings.voting.rules.for_against_majority import (
-    VoteTally,
-)
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
+from secretariat.features.meetings.voting.service import vote_recalculation
 from secretariat.features.meetings.voting.service.election_results import apply_slate_result
 from secretariat.features.meetings.voting.service.election_rounds import check_only_candidates_counted, save_round_count
 from secretariat.features.meetings.voting.service.resolution_setup import (
@@ -76,6 +62,13 @@ from secretariat.features.meetings.voting.service.service_base import (
     build_not_a_voter_error,
 )
 from secretariat.features.meetings.voting.service.vote_count_entry import recount_named_votes, replace_counts
+from secretariat.features.meetings.voting.service.vote_recalculation import (
+    WINNERS_DIFFER_MESSAGE,
+    ResultWouldChangeError,
+    apply_stated_outcome,
+    compute_vote_figures_at,
+    save_corrected_result,
+)
 
 _VOTE_NOT_OVER_MESSAGE = N_("This vote is not over. Enter the votes on the live meeting screen.")
 

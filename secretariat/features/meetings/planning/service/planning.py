@@ -23,9 +23,11 @@ from secretariat.features.committees.queries.mandates import load_mandate_rows
 from secretariat.features.committees.rules import CommitteeKind, MandateOrigin
 from secretariat.features.meetings.decisions.queries import load_earlier_tasks
 from secretariat.features.meetings.decisions.text import format_task_line
-from secretariat.features.meetings.minute_book.queries.minutes_approval import find_approving_meeting
-from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, MeetingMinutes
+from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem, MeetingMinutes
+from secretariat.features.meetings.models.voting import Election, Resolution
 from secretariat.features.meetings.planning import queries
+from secretariat.features.meetings.planning.agenda_numbering import renumber_agenda_items
+from secretariat.features.meetings.planning.approval_items import find_approving_meeting
 from secretariat.features.meetings.planning.calendar_export import build_calendar_entries
 from secretariat.features.meetings.planning.commands import AcceptAgendaSuggestions, CallSecondMeeting
 from secretariat.features.meetings.planning.rows import AgendaSuggestion, MeetingPlan, SecondMeetingWindow
@@ -52,11 +54,9 @@ from secretariat.features.meetings.rules.states import (
     MinutesState,
     format_meeting_reference,
 )
-from secretariat.features.meetings.service.agenda import check_agenda_not_fixed, renumber_agenda_items
-from secretariat.features.meetings.service.service_base import check_meeting_editable
+from secretariat.features.meetings.rules.vote_enums import ResolutionState
+from secretariat.features.meetings.service_base import check_agenda_not_fixed, check_meeting_editable
 from secretariat.features.meetings.text.meeting_phrases import OF_MEETING, format_article
-from secretariat.features.meetings.voting.models import Election, Resolution
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.meetings.voting.service.election_results import end_started_elections
 from secretariat.formats.icalendar_writer import write_calendar
 

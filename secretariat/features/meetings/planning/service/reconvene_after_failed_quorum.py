@@ -10,15 +10,15 @@ from sqlalchemy import select
 from secretariat.core.i18n import _
 from secretariat.db.model_base import Record
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.proxies.models import Proxy
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.models.proxies import Proxy
+from secretariat.features.meetings.models.voting import Candidate, Election, Resolution
 from secretariat.features.meetings.queries.meetings import (
     load_agenda_records,
     load_document_records,
     load_meeting_statutes,
 )
-from secretariat.features.meetings.voting.models import Candidate, Election, Resolution
-from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState
+from secretariat.features.meetings.rules.vote_enums import ElectionKind, ResolutionState
 
 
 def create_second_meeting(

@@ -8,9 +8,9 @@ from typing import Any
 
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_fraction
-from secretariat.features.meetings.minutes.rules.name_formatting import prefix_with_of
 from secretariat.features.meetings.minutes.rules.number_spelling import spell_fraction_with_article
 from secretariat.features.meetings.statutes.rules.interview import UNSPECIFIED, BlankValue, SentenceBlank
+from secretariat.features.meetings.text.name_formatting import prefix_with_of
 
 _NUMBER_PATTERNS = {
     1: "une?|une? seule?", 2: "deux", 3: "trois", 4: "quatre", 5: "cinq", 6: "six", 7: "sept", 8: "huit", 9: "neuf",

@@ -19,9 +19,10 @@ from secretariat.features.meetings.live_meeting.commands import (
     TakeNote,
 )
 from secretariat.features.meetings.live_meeting.rows import MeetingCheckInResult
-from secretariat.features.meetings.live_meeting.rules import ParticipationMode
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
+from secretariat.features.meetings.rules.presence import ParticipationMode
 from secretariat.features.meetings.rules.states import AssemblyPart
+from secretariat.features.meetings.rules.vote_enums import BallotChoice, ElectionKind, VoteProcedure
 from secretariat.features.meetings.text.meeting_phrases import format_vote_count, join_clauses
 from secretariat.features.meetings.ui.live_meeting import captions as live_meeting_text
 from secretariat.features.meetings.ui.live_meeting.election_view import ElectionView, format_vacant_seats
@@ -43,7 +44,6 @@ from secretariat.features.meetings.voting.commands import (
     SaveResolution,
 )
 from secretariat.features.meetings.voting.rows import AdvanceVoteIssue, CandidateRow
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, ElectionKind, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule
 from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
 from secretariat.ui.accidental_shortcut_guard import make_undo_checkpoint

@@ -9,11 +9,11 @@ from PySide6.QtGui import QKeyEvent, QPainter, QPaintEvent
 from PySide6.QtWidgets import QAbstractButton, QFrame, QLayout, QPlainTextEdit, QWidget
 
 from secretariat.core.i18n import _, pgettext
-from secretariat.features.meetings.live_meeting.rows import MeetingNoteRow
+from secretariat.features.meetings.rows import MeetingNoteRow
+from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.ui.live_meeting import captions as live_meeting_text
 from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint, LiveMeetingState
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.ui import theme
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (

@@ -8,20 +8,14 @@ from typing import TYPE_CHECKING
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list, join_details
 from secretariat.features.association.rules import MajorityBase
-from secretariat.features.meetings.live_meeting.rows import MovementRow
-from secretariat.features.meetings.live_meeting.rules import (
-    MovementKind,
-    ParticipationMode,
-    PresenceSnapshot,
-    QuorumCount,
-)
-from secretariat.features.meetings.proxies.rules import ProxyStatus
+from secretariat.features.meetings.rows import MovementRow
+from secretariat.features.meetings.rules.presence import MovementKind, ParticipationMode, PresenceSnapshot, QuorumCount
+from secretariat.features.meetings.rules.proxies import ProxyStatus
+from secretariat.features.meetings.rules.vote_enums import ADVANCE_CHANNELS, ResolutionState
 from secretariat.features.meetings.text.meeting_phrases import format_vote_count
 from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeetingState
 from secretariat.features.meetings.ui.live_meeting.people_list_widget import PersonLine
 from secretariat.features.meetings.voting.rows import VoteDetail
-from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule, VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
 

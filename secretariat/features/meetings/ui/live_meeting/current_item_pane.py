@@ -14,6 +14,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.features.association.rules import ASSEMBLIES, MAJORITY_BASE_LABELS, MajorityBase
 from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.rules.states import AssemblyPart
+from secretariat.features.meetings.rules.vote_enums import METHOD_LABELS, VoteProcedure
 from secretariat.features.meetings.text.meeting_phrases import join_clauses
 from secretariat.features.meetings.ui.live_meeting import captions as live_meeting_text
 from secretariat.features.meetings.ui.live_meeting.election_view import ElectionView
@@ -30,7 +31,6 @@ from secretariat.features.meetings.ui.live_meeting.voting_method_popup import Vo
 from secretariat.features.meetings.ui.resolution_editor import AS_STATUTES, list_majority_options, parse_majority_key
 from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.meetings.voting.rows import ResolutionRow
-from secretariat.features.meetings.voting.rules.enums import METHOD_LABELS, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.widgets.basic_controls import add_page, column, label, wrap_layout

@@ -15,6 +15,14 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.tones import Tone
 from secretariat.features.association.rules import TieBreak
+from secretariat.features.meetings.rules.vote_enums import (
+    ELECTION_KIND_LABELS,
+    ElectionKind,
+    ResolutionState,
+    RoundState,
+    VoteProcedure,
+    VotingMethod,
+)
 from secretariat.features.meetings.text.meeting_phrases import format_vote_count
 from secretariat.features.meetings.ui.live_meeting import captions as live_meeting_text
 from secretariat.features.meetings.ui.live_meeting.candidate_vote_counts_card import CandidateVoteCountsCard
@@ -35,14 +43,6 @@ from secretariat.features.meetings.voting.rules.election_winners import (
     RoundOutcome,
     keeps_seat,
     needs_absolute_majority,
-)
-from secretariat.features.meetings.voting.rules.enums import (
-    ELECTION_KIND_LABELS,
-    ElectionKind,
-    ResolutionState,
-    RoundState,
-    VoteProcedure,
-    VotingMethod,
 )
 from secretariat.features.meetings.voting.text import format_round_explanation
 from secretariat.features.members.rules.members import Gender

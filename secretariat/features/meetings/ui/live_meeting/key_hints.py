@@ -7,15 +7,9 @@ from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import pgettext
+from secretariat.features.meetings.rules.vote_enums import VotingMethod
 from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint, LiveMeetingState
-from secretariat.features.meetings.voting.rules.enums import VotingMethod
-from secretariat.ui.widgets.basic_controls import (
-    KeyCap,
-    clear_layout,
-    label,
-    row,
-    wrap_layout,
-)
+from secretariat.ui.widgets.basic_controls import KeyCap, clear_layout, label, row, wrap_layout
 
 GAP = 12
 

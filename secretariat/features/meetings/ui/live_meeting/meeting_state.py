@@ -12,14 +12,14 @@ from secretariat.core.errors import UserError
 from secretariat.core.locale_formatting import format_time
 from secretariat.features.committees.rows import MandateRow
 from secretariat.features.committees.rules import GOVERNING_KINDS
-from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail, MeetingCheckInResult, MovementRow
-from secretariat.features.meetings.live_meeting.rules import Elector, MovementKind, PresenceSnapshot, QuorumCount
-from secretariat.features.meetings.rows import AgendaRow
+from secretariat.features.meetings.live_meeting.rows import MeetingCheckInResult
+from secretariat.features.meetings.rows import AgendaRow, LiveMeetingDetail, MovementRow
+from secretariat.features.meetings.rules.presence import Elector, MovementKind, PresenceSnapshot, QuorumCount
 from secretariat.features.meetings.rules.states import Ballot
+from secretariat.features.meetings.rules.vote_enums import ElectionKind, ResolutionState, RoundState
 from secretariat.features.meetings.voting.rows import AdvanceVoteIssue, ElectionRow, ResolutionRow, VoteDetail, VoterRow
 from secretariat.features.meetings.voting.rules.election_winners import RoundOutcome
 from secretariat.features.meetings.voting.rules.electorate import get_allowed_advance_channels
-from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState, RoundState
 from secretariat.features.meetings.voting.rules.imported_ballots import build_poll_key
 
 

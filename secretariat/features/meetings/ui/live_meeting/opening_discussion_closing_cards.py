@@ -14,7 +14,7 @@ from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.rows import MandateRow
 from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
-from secretariat.features.meetings.offices.text import is_office_election_title
+from secretariat.features.meetings.rules.agenda_subjects import is_office_election_title
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.ui.live_meeting import captions as live_meeting_text
 from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint, LiveMeetingState

@@ -8,14 +8,11 @@ from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QWidget
 
 from secretariat.core.signed_qr_codes import is_code_or_prefix
 from secretariat.db.change_feed import Changes
+from secretariat.features.meetings.rules.vote_enums import VotingMethod
 from secretariat.features.meetings.ui.live_meeting.actions import LiveMeetingActions
 from secretariat.features.meetings.ui.live_meeting.view import LiveMeetingView
-from secretariat.features.meetings.ui.live_meeting.vote_count_boxes import (
-    CHOICE_KEYS,
-    VoteBreakdownCell,
-)
+from secretariat.features.meetings.ui.live_meeting.vote_count_boxes import CHOICE_KEYS, VoteBreakdownCell
 from secretariat.features.meetings.ui.live_meeting.voting_method_actions import LiveVotingMethodActions
-from secretariat.features.meetings.voting.rules.enums import VotingMethod
 from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.azerty_digit_input import VoteCountField, get_key_digit
 from secretariat.ui.widgets.file_drop import FileDropFilter

@@ -10,7 +10,7 @@ from secretariat.core.i18n import _, for_document, ngettext
 from secretariat.core.locale_formatting import format_list, join_details
 from secretariat.core.tones import Tone
 from secretariat.features.association.rules import ASSEMBLIES
-from secretariat.features.meetings.live_meeting.rules import Elector, ParticipationMode
+from secretariat.features.meetings.rules.presence import Elector, ParticipationMode
 from secretariat.features.meetings.text.meeting_phrases import format_no_vote, format_representative
 from secretariat.features.meetings.ui.live_meeting import captions as live_meeting_text
 from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeetingState

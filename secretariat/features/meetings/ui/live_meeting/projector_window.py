@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QFrame, QGridLayout, QLabel, QWidget
 
 from secretariat.core.i18n import _
 from secretariat.core.tones import OptionalTone
+from secretariat.features.meetings.rules.vote_enums import CHOICE_LABELS, BallotChoice, ElectionKind, ResolutionState
 from secretariat.features.meetings.ui.live_meeting import captions as live_meeting_text
 from secretariat.features.meetings.ui.live_meeting.agenda_column import format_point_status
 from secretariat.features.meetings.ui.live_meeting.election_view import format_elected_names
@@ -20,16 +21,8 @@ from secretariat.features.meetings.ui.live_meeting.vote_view import VoteView
 from secretariat.features.meetings.ui.shared.vote_text import build_quorum_segments, format_quorum_margin
 from secretariat.features.meetings.voting.rows import ElectionRow
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
-from secretariat.features.meetings.voting.rules.enums import (
-    CHOICE_LABELS,
-    BallotChoice,
-    ElectionKind,
-    ResolutionState,
-)
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
-from secretariat.features.meetings.voting.text import (
-    format_outcome_title,
-)
+from secretariat.features.meetings.voting.text import format_outcome_title
 from secretariat.ui import theme
 from secretariat.ui.design_tokens import LabelRole
 from secretariat.ui.theme import set_prop

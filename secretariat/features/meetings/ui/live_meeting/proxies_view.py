@@ -20,16 +20,15 @@ from secretariat.core.locale_formatting import format_date, format_short_date, f
 from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import capitalise_first, search_key
 from secretariat.core.tones import Tone
-from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.proxies.rows import ProxiesDetail, ProxyRow
-from secretariat.features.meetings.proxies.rules import (
+from secretariat.features.meetings.rows import LiveMeetingDetail, MeetingDetail
+from secretariat.features.meetings.rules.proxies import (
     ASSIGNABLE_STATUSES,
     PROXY_STATUS_LABELS,
     WAIVABLE_DEFECTS,
     ProxyStatus,
 )
-from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.text.meeting_phrases import format_vote_count
 from secretariat.features.meetings.ui.shared.vote_text import translate_reason
 from secretariat.features.meetings.ui.shared.voter_picker import VoterPicker, VoterSearchIndex

@@ -9,11 +9,11 @@ from PySide6.QtWidgets import QGridLayout, QPushButton, QWidget
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.vote_enums import METHOD_LABELS, ResolutionState, VoteProcedure, VotingMethod
 from secretariat.features.meetings.text.meeting_phrases import format_reasons
 from secretariat.features.meetings.ui.live_meeting import captions as live_meeting_text
 from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint
 from secretariat.features.meetings.voting.rows import AdvanceVoteIssue, ElectionRow, VoteDetail
-from secretariat.features.meetings.voting.rules.enums import METHOD_LABELS, ResolutionState, VoteProcedure, VotingMethod
 from secretariat.features.meetings.voting.text import format_advance_vote_issue
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (

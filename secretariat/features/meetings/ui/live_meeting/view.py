@@ -9,9 +9,10 @@ from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QWidget
 from secretariat.core.routes import Route
 from secretariat.db.change_feed import Changes
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
+from secretariat.features.meetings.rules.presence import QuorumCount
 from secretariat.features.meetings.rules.states import AssemblyPart
+from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.ui.live_meeting.agenda_column import AgendaColumn
 from secretariat.features.meetings.ui.live_meeting.current_item_pane import CurrentItemPane
 from secretariat.features.meetings.ui.live_meeting.header import LiveMeetingHeader
@@ -28,7 +29,6 @@ from secretariat.features.meetings.ui.live_meeting.projector_window import Proje
 from secretariat.features.meetings.ui.shared.hookspecs import MEETING_TOOLS
 from secretariat.features.meetings.ui.shared.voter_picker import VoterSearchIndex
 from secretariat.features.meetings.voting.rules.electorate import get_allowed_advance_channels
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.ui.accidental_shortcut_guard import TypedNameDetector
 from secretariat.ui.barcode_scanner import ScanHandler
 from secretariat.ui.context import UiContext

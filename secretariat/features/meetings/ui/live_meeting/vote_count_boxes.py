@@ -9,6 +9,7 @@ from PySide6.QtGui import QFocusEvent, QKeyEvent, QMouseEvent, QPainter, QPaintE
 from PySide6.QtWidgets import QFrame, QGridLayout, QLabel, QWidget
 
 from secretariat.core.i18n import _, ngettext
+from secretariat.features.meetings.rules.vote_enums import VOTE_CHANNEL_LABELS, BallotChoice, VoteChannel
 from secretariat.features.meetings.text.meeting_phrases import join_clauses
 from secretariat.features.meetings.ui.live_meeting import captions as live_meeting_text
 from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import (
@@ -18,11 +19,6 @@ from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import
     VoteResultPreview,
 )
 from secretariat.features.meetings.ui.shared.vote_text import format_tally
-from secretariat.features.meetings.voting.rules.enums import (
-    VOTE_CHANNEL_LABELS,
-    BallotChoice,
-    VoteChannel,
-)
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.ui import theme
 from secretariat.ui.indicator_painting import BarPart

@@ -6,22 +6,14 @@ from dataclasses import dataclass, replace
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
-from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot
+from secretariat.features.meetings.rules.presence import PresenceSnapshot
+from secretariat.features.meetings.rules.vote_enums import ADVANCE_CHANNELS, BallotChoice, VoteChannel, VoteProcedure
 from secretariat.features.meetings.ui.shared.vote_text import translate_reason
 from secretariat.features.meetings.voting.rows import VoteDetail
 from secretariat.features.meetings.voting.rules.concurrent_count_merge import merge_edited_counts
-from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS, Electorate, build_electorate
-from secretariat.features.meetings.voting.rules.enums import (
-    BallotChoice,
-    VoteChannel,
-    VoteProcedure,
-)
+from secretariat.features.meetings.voting.rules.electorate import Electorate, build_electorate
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
-from secretariat.features.meetings.voting.rules.resolution_outcome import (
-    TIED_VOTE,
-    TOO_MANY_IN_FILE,
-    decide_resolution,
-)
+from secretariat.features.meetings.voting.rules.resolution_outcome import TIED_VOTE, TOO_MANY_IN_FILE, decide_resolution
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally, VoteDecision
 from secretariat.ui.widgets.azerty_digit_input import MAX_VOTE_COUNT
 

@@ -14,22 +14,15 @@ from shiboken6 import isValid
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.tones import Tone
 from secretariat.features.association.rules import Statutes
-from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot, QuorumCount
+from secretariat.features.meetings.rules.presence import PresenceSnapshot, QuorumCount
 from secretariat.features.meetings.rules.states import AssemblyPart
+from secretariat.features.meetings.rules.vote_enums import CHOICE_LABELS, BallotChoice, ResolutionState, VoteProcedure
 from secretariat.features.meetings.ui.live_meeting import captions as live_meeting_text
 from secretariat.features.meetings.ui.live_meeting.captions import format_advance_voters_present
 from secretariat.features.meetings.ui.live_meeting.election_view import format_mandates_end
 from secretariat.features.meetings.ui.live_meeting.pinnable_result_strip import ResultStripSlot
-from secretariat.features.meetings.ui.live_meeting.resolution_card import (
-    ResolutionCard,
-    SlateCard,
-    build_flow_row,
-)
-from secretariat.features.meetings.ui.live_meeting.vote_count_boxes import (
-    CountsPanel,
-    VoteBreakdownTable,
-    VoteCountBox,
-)
+from secretariat.features.meetings.ui.live_meeting.resolution_card import ResolutionCard, SlateCard, build_flow_row
+from secretariat.features.meetings.ui.live_meeting.vote_count_boxes import CountsPanel, VoteBreakdownTable, VoteCountBox
 from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import (
     UNGROUPED,
     CountGroup,
@@ -40,17 +33,8 @@ from secretariat.features.meetings.ui.live_meeting.vote_prompts import build_vot
 from secretariat.features.meetings.ui.live_meeting.voter_checklist_card import VoterChecklistCard
 from secretariat.features.meetings.ui.shared.vote_text import format_tally
 from secretariat.features.meetings.voting.rows import ElectionRow, ResolutionRow, VoteDetail
-from secretariat.features.meetings.voting.rules.enums import (
-    CHOICE_LABELS,
-    BallotChoice,
-    ResolutionState,
-    VoteProcedure,
-)
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
-from secretariat.features.meetings.voting.text import (
-    VoteResult,
-    format_outcome_title,
-)
+from secretariat.features.meetings.voting.text import VoteResult, format_outcome_title
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.widgets.basic_controls import KeyCap, button, column, label, make_placeholder_edit, row, wrap_layout
 from secretariat.ui.widgets.filter_chips import SegmentedControl

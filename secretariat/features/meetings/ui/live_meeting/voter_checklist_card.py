@@ -11,20 +11,20 @@ from PySide6.QtWidgets import QWidget
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import join_details
 from secretariat.core.signed_qr_codes import ScannedCodeVerifier
-from secretariat.features.meetings.live_meeting.rules import Elector
-from secretariat.features.meetings.text.meeting_phrases import format_vote_count
-from secretariat.features.meetings.ui.live_meeting.people_list_widget import PeopleList, PersonLine
-from secretariat.features.meetings.ui.live_meeting.vote_count_boxes import CHOICE_COLORS
-from secretariat.features.meetings.ui.shared.voter_picker import VoterPicker, VoterSearchIndex
-from secretariat.features.meetings.voting.rows import VoteDetail, VoterRow
-from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS
-from secretariat.features.meetings.voting.rules.enums import (
+from secretariat.features.meetings.rules.presence import Elector
+from secretariat.features.meetings.rules.vote_enums import (
+    ADVANCE_CHANNELS,
     CHOICE_LABELS,
     BallotChoice,
     ResolutionState,
     VoteChannel,
     VoteProcedure,
 )
+from secretariat.features.meetings.text.meeting_phrases import format_vote_count
+from secretariat.features.meetings.ui.live_meeting.people_list_widget import PeopleList, PersonLine
+from secretariat.features.meetings.ui.live_meeting.vote_count_boxes import CHOICE_COLORS
+from secretariat.features.meetings.ui.shared.voter_picker import VoterPicker, VoterSearchIndex
+from secretariat.features.meetings.voting.rows import VoteDetail, VoterRow
 from secretariat.ui.widgets.basic_controls import label, row
 from secretariat.ui.widgets.layout_containers import CardPanel
 

@@ -8,14 +8,13 @@ from functools import cached_property
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, for_document
 from secretariat.core.progress import Progress
-from secretariat.features.meetings.offices.text import is_office_election_title
-from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, is_office_election_title
+from secretariat.features.meetings.rules.vote_enums import ElectionKind, ResolutionState, VotingMethod
 from secretariat.features.meetings.ui.election_dialog import open_election_dialog
 from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint
 from secretariat.features.meetings.ui.live_meeting.view import LiveMeetingView
 from secretariat.features.meetings.ui.live_meeting.voting_method_popup import VotingMethodPopup
 from secretariat.features.meetings.voting.rows import ElectionRow
-from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState, VotingMethod
 from secretariat.features.meetings.voting.service.vote_reset import VotesAlreadyCountedError
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.ui.actions import act

@@ -9,7 +9,7 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QApplication, QFrame, QWidget
 
 from secretariat.core.i18n import N_, _
-from secretariat.features.meetings.voting.rules.enums import VotingMethod
+from secretariat.features.meetings.rules.vote_enums import VotingMethod
 from secretariat.ui.widgets.azerty_digit_input import get_key_digit
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,

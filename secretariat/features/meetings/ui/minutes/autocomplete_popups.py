@@ -15,8 +15,8 @@ from PySide6.QtWidgets import QStyle, QStyledItemDelegate, QStyleOptionViewItem,
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import join_details
 from secretariat.core.rich_text import MarkdownRun
-from secretariat.features.meetings.live_meeting.rules import ParticipationMode
 from secretariat.features.meetings.minutes.rules.speaker_autocomplete import Speaker, SpeakerIndex
+from secretariat.features.meetings.rules.presence import ParticipationMode
 from secretariat.features.meetings.ui.minutes.background_painting import RIGHT_MARGIN, find_fact_bounds, get_block_rect
 from secretariat.features.meetings.ui.minutes.text_edit import MinutesTextEdit
 from secretariat.ui import indicator_painting, theme

@@ -6,15 +6,10 @@ from collections.abc import Iterable
 from typing import NamedTuple, TypeGuard
 
 from secretariat.core.i18n import _
-from secretariat.core.rich_text import (
-    MarkdownLine,
-    MarkdownRun,
-    MarkdownTable,
-    parse_markdown,
-)
+from secretariat.core.rich_text import MarkdownLine, MarkdownRun, MarkdownTable, parse_markdown
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.core.tones import OptionalTone, Tone
-from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntry, MinutesEntryKind
+from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntry
 from secretariat.features.meetings.minutes.rules.meeting_facts import (
     AwaitedFact,
     ElectionFact,
@@ -23,7 +18,8 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     ResolutionFact,
 )
 from secretariat.features.meetings.minutes.rules.paragraphs import split_paragraphs
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState
+from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKind
+from secretariat.features.meetings.rules.vote_enums import BallotChoice, ResolutionState
 from secretariat.ui.widgets.rich_text_blocks import RichLineStyle
 
 _TONES: dict[ResolutionState, Tone] = {ResolutionState.ADOPTED: "ok", ResolutionState.REJECTED: "bad"}

@@ -20,12 +20,7 @@ from secretariat.features.meetings.minutes.rules.completeness_checks import (
     MinutesFixTarget,
     is_for_or_against,
 )
-from secretariat.features.meetings.minutes.rules.fact_placeholders import (
-    MinutesEntry,
-    MinutesEntryKind,
-    build_entry_key,
-    find_position_after,
-)
+from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntry, find_position_after
 from secretariat.features.meetings.minutes.rules.meeting_facts import (
     AnnexFact,
     AwaitedFact,
@@ -39,7 +34,9 @@ from secretariat.features.meetings.minutes.rules.result_wording import FieldEdit
 from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.features.meetings.rows import TotalsFormData
 from secretariat.features.meetings.rules.agenda_subjects import get_standard_resolution_text
+from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKind, build_entry_key
 from secretariat.features.meetings.rules.states import MeetingState
+from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.ui.minutes import fact_dialogs as facts
 from secretariat.features.meetings.ui.minutes import typed_up_dialogs as typed_up
 from secretariat.features.meetings.ui.minutes import vote_dialogs as counts
@@ -48,7 +45,6 @@ from secretariat.features.meetings.ui.minutes.autocomplete_popups import Minutes
 from secretariat.features.meetings.ui.minutes.editor_fact_cards import is_result_missing
 from secretariat.features.meetings.ui.minutes.text_edit import MinutesTextEdit
 from secretariat.features.meetings.ui.totals_dialog import AttendanceTotalsDialog
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.permissions import needs

@@ -23,7 +23,6 @@ from secretariat.db.attachments import read_attachment_file
 from secretariat.db.version_conflicts import check_value_unchanged
 from secretariat.features.meetings.commands import RecordPresence
 from secretariat.features.meetings.live_meeting.commands import TakeNote
-from secretariat.features.meetings.live_meeting.rules import MovementKind, ParticipationMode
 from secretariat.features.meetings.minutes.commands import (
     AddAnnex,
     CorrectMovement,
@@ -38,10 +37,11 @@ from secretariat.features.meetings.minutes.rows import (
     can_correct_date,
     get_opening_values,
 )
-from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesPosition
 from secretariat.features.meetings.minutes.rules.meeting_facts import AnnexFact
 from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.rules.convocation import CONVOCATION_WAYS, VERBAL_CONVOCATION
+from secretariat.features.meetings.rules.minutes_structure import MinutesPosition
+from secretariat.features.meetings.rules.presence import MovementKind, ParticipationMode
 from secretariat.features.meetings.rules.states import HELD_MEETING_STATES, AttendanceStatus
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.minutes.postponement_fields import PostponementFields

@@ -17,7 +17,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, for_document, ngettext
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.roles import Permission
-from secretariat.features.meetings.minute_book.rows import SignedDocumentRow
+from secretariat.features.meetings.finished_minutes.rows import SignedDocumentRow
 from secretariat.features.meetings.minutes.rules.completeness_checks import MinutesCheck
 from secretariat.features.meetings.routes import SendMinutesRoute
 from secretariat.features.meetings.rows import MeetingDetail, MeetingRow

@@ -19,13 +19,13 @@ from secretariat.core.routes import CommitteesRoute, Route, StatutesRoute
 from secretariat.core.tones import Tone
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.commands import RecordDeclaration
-from secretariat.features.meetings.minute_book.rows import (
+from secretariat.features.meetings.finished_minutes.rows import (
     ApprovalRow,
     ApprovingMeeting,
     PostMeetingTasks,
     select_versions,
 )
-from secretariat.features.meetings.minute_book.rules import SealKind
+from secretariat.features.meetings.finished_minutes.rules import SealKind
 from secretariat.features.meetings.routes import MinuteBookRoute, SendMinutesRoute
 from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES, LOCKED_MINUTES

@@ -6,8 +6,8 @@ from PySide6.QtCore import Signal
 
 from secretariat.core.i18n import _
 from secretariat.core.roles import Permission
-from secretariat.features.meetings.minute_book.rows import ApprovalRow
-from secretariat.features.meetings.minute_book.rules import SealKind
+from secretariat.features.meetings.finished_minutes.rows import ApprovalRow
+from secretariat.features.meetings.finished_minutes.rules import SealKind
 from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MinutesState
 from secretariat.features.meetings.text.meeting_phrases import format_minutes_state

@@ -7,25 +7,16 @@ from typing import Any, NamedTuple
 
 from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QPointF, QRectF, QSize, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QPainter, QPen, QTextCursor
-from PySide6.QtWidgets import (
-    QStyle,
-    QStyledItemDelegate,
-    QStyleOptionViewItem,
-)
+from PySide6.QtWidgets import QStyle, QStyledItemDelegate, QStyleOptionViewItem
 
 from secretariat.core.i18n import _
 from secretariat.core.rich_text import MarkdownLine, join_run_texts
-from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntryKind
 from secretariat.features.meetings.minutes.rules.meeting_facts import ItemFact
+from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKind
 from secretariat.features.meetings.ui.minutes.background_painting import paint_badge
 from secretariat.features.meetings.ui.minutes.text_edit import MinutesTextEdit
 from secretariat.ui import theme
-from secretariat.ui.widgets.basic_controls import (
-    ThemedIcon,
-    icon_button,
-    label,
-    row,
-)
+from secretariat.ui.widgets.basic_controls import ThemedIcon, icon_button, label, row
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.rich_text_edit import ENTER

@@ -18,11 +18,7 @@ from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import join_details
 from secretariat.core.text_normalization import capitalise_first
-from secretariat.features.meetings.minutes.commands import (
-    CorrectRollCall,
-    CorrectVote,
-    WriteResolution,
-)
+from secretariat.features.meetings.minutes.commands import CorrectRollCall, CorrectVote, WriteResolution
 from secretariat.features.meetings.minutes.rows import MinutesEditorData
 from secretariat.features.meetings.minutes.rules.completeness_checks import is_for_or_against
 from secretariat.features.meetings.minutes.rules.meeting_facts import (
@@ -33,13 +29,13 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
 )
 from secretariat.features.meetings.rows import AgendaRow
 from secretariat.features.meetings.rules.agenda_subjects import SPECIAL_RULE_SUBJECTS, get_standard_resolution_text
+from secretariat.features.meetings.rules.vote_enums import BallotChoice, ResolutionState, VoteProcedure
 from secretariat.features.meetings.ui import election_dialog
 from secretariat.features.meetings.ui.agenda_item_fields import format_majority_hint
 from secretariat.features.meetings.ui.minutes.fact_dialogs import MinutesLocation
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.resolution_editor import AS_STATUTES, list_majority_options, parse_majority_key
 from secretariat.features.meetings.voting.commands import RecordRound
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule, Verdict, VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
-from secretariat.features.meetings.live_meeting.rules import QuorumCount
+from secretariat.features.meetings.rules.presence import QuorumCount
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.ui.indicator_painting import BarPart
 

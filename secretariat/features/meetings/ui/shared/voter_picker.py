@@ -31,7 +31,7 @@ from secretariat.core.text_normalization import (
     parse_search_terms,
     split_words,
 )
-from secretariat.features.meetings.live_meeting.rules import Elector
+from secretariat.features.meetings.rules.presence import Elector
 from secretariat.features.meetings.text.meeting_phrases import format_representative
 from secretariat.features.meetings.ui.live_meeting.people_list_widget import ENTER_KEYS, PeopleList, PersonLine
 from secretariat.features.meetings.ui.live_meeting.vote_count_boxes import SHORTCUT_LETTERS

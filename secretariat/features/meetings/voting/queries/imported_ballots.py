@@ -13,13 +13,14 @@ from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from secretariat.core.field_copying import copy_fields
 from secretariat.db.statement_cache import load_records_by
-from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.proxies.queries import load_proxy_holders, load_received_proxies
-from secretariat.features.meetings.voting.models import Election, ElectionRound, OnlineBox, OnlineVote, Resolution
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.models.voting import Election, ElectionRound, OnlineBox, OnlineVote, Resolution
+from secretariat.features.meetings.queries.advance_voters import load_imported_boxes, load_vote_imports
+from secretariat.features.meetings.queries.proxies import load_proxy_holders, load_received_proxies
+from secretariat.features.meetings.rules.vote_enums import ResolutionState, VoteChannel
 from secretariat.features.meetings.voting.queries.elections import load_rounds
 from secretariat.features.meetings.voting.queries.resolutions import load_named_votes
 from secretariat.features.meetings.voting.rows import AdvanceVoteIssue
-from secretariat.features.meetings.voting.rules.enums import ResolutionState, VoteChannel
 from secretariat.features.meetings.voting.rules.imported_ballots import VoteImportSummary, build_poll_key
 from secretariat.features.meetings.voting.text import (
     format_advance_ballot_count,
@@ -29,11 +30,6 @@ from secretariat.features.meetings.voting.text import (
 from secretariat.features.members.models import Party
 
 RULING_KEY_PREFIX = "ruled|"  # Marks the ``meanings`` keys that hold rulings rather than column mappings.
-
-
-def load_vote_imports(session: Session, meeting_id: int) -> list[OnlineVote]:
-    """Load the vote files imported for a meeting, oldest first."""
-    return load_records_by(session, OnlineVote.meeting_id, meeting_id, OnlineVote.id)
 
 
 def describe_vote_imports(session: Session, meeting: Meeting, closed_at: datetime | None) -> tuple[str, ...]:
@@ -78,18 +74,6 @@ def describe_imported_round_ballots(
     return tuple(sentences)
 
 
-def load_voters_imported_after(session: Session, meeting_id: int, at: datetime | None) -> frozenset[int]:
-    """Load the ids of the parties whose first vote was imported after an instant; empty for None."""
-    if at is None:
-        return frozenset()
-    later = set[int]()
-    sooner = set[int]()
-    for file in load_vote_imports(session, meeting_id):
-        target = later if file.taken_at > at else sooner
-        target.update(voter[0] for box in load_imported_boxes(session, file.id) for voter in box.voters)
-    return frozenset(later - sooner)
-
-
 def load_round_ballot_boxes(session: Session, election_id: int, number: int) -> list[tuple[OnlineBox, VoteChannel]]:
     """Load the imported ballot boxes of an election round, each with its voting channel."""
     query = select(OnlineBox, OnlineVote.counted_as).join(OnlineVote, OnlineVote.id == OnlineBox.online_vote_id)
@@ -124,11 +108,6 @@ def get_box_poll_key(box: OnlineBox) -> str:
         return build_poll_key(box.election_id, is_election=True)
     assert box.resolution_id is not None
     return build_poll_key(box.resolution_id, is_election=False)
-
-
-def load_imported_boxes(session: Session, online_vote_id: int) -> list[OnlineBox]:
-    """Load the ballot boxes, one per poll, of an imported vote file."""
-    return load_records_by(session, OnlineBox.online_vote_id, online_vote_id, OnlineBox.id)
 
 
 def build_ruling_key(poll: str, giver_id: int | None = None) -> str:

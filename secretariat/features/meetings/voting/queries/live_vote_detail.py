@@ -12,13 +12,20 @@ from sqlalchemy.orm import Session
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, Reason
 from secretariat.db.change_journal import load_insertion_times, load_last_write_time
-from secretariat.features.meetings.live_meeting.models import AttendeeMovement
-from secretariat.features.meetings.live_meeting.rules import MovementKind
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.live_meeting import AttendeeMovement
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.models.voting import BallotMark, ElectionRound, NamedVote, Resolution, VoteCount
 from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_subject
 from secretariat.features.meetings.queries.meetings import load_meeting_statutes
+from secretariat.features.meetings.rules.presence import MovementKind
 from secretariat.features.meetings.rules.states import AssemblyPart
-from secretariat.features.meetings.voting.models import BallotMark, ElectionRound, NamedVote, Resolution, VoteCount
+from secretariat.features.meetings.rules.vote_enums import (
+    ADVANCE_CHANNELS,
+    BallotChoice,
+    ResolutionState,
+    VoteChannel,
+    VoteProcedure,
+)
 from secretariat.features.meetings.voting.queries.resolutions import (
     compute_resolution_decision,
     find_chair_choice,
@@ -36,14 +43,9 @@ from secretariat.features.meetings.voting.queries.resolutions import (
     sum_by_channel,
 )
 from secretariat.features.meetings.voting.rows import VoteDetail, VoterRow
-from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS, Electorate, build_electorate
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteChannel, VoteProcedure
+from secretariat.features.meetings.voting.rules.electorate import Electorate, build_electorate
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
-from secretariat.features.meetings.voting.rules.resolution_outcome import (
-    TIED_VOTE,
-    TOO_MANY_IN_FILE,
-    sum_by_college,
-)
+from secretariat.features.meetings.voting.rules.resolution_outcome import TIED_VOTE, TOO_MANY_IN_FILE, sum_by_college
 from secretariat.features.meetings.voting.rules.result_snapshots import (
     GroupTally,
     VoteDecision,

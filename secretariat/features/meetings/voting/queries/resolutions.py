@@ -21,35 +21,27 @@ from secretariat.features.association.rules import (
     StatuteRuleGroup,
     Statutes,
 )
-from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
-from secretariat.features.meetings.live_meeting.listed_attendance import load_listed_snapshot
-from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
-from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.models.voting import BallotMark, NamedVote, Recusal, Resolution, VoteCount
 from secretariat.features.meetings.queries import electoral_roll as rolls
+from secretariat.features.meetings.queries import live_meeting as live_meeting_queries
+from secretariat.features.meetings.queries.advance_voters import add_advance_voters
 from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_subject
+from secretariat.features.meetings.queries.listed_attendance import load_listed_snapshot
 from secretariat.features.meetings.queries.meetings import (
     load_announced_item_ids,
     load_meeting_statutes,
+    load_resolutions,
     load_roll_record,
 )
+from secretariat.features.meetings.rows import LiveMeetingDetail
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.presence import PresenceSnapshot
 from secretariat.features.meetings.rules.quorum import compute_quorum_figures
 from secretariat.features.meetings.rules.states import AssemblyPart
-from secretariat.features.meetings.voting.models import (
-    BallotMark,
-    Election,
-    ElectionRound,
-    NamedVote,
-    OnlineBox,
-    OnlineVote,
-    Recusal,
-    Resolution,
-    VoteCount,
-)
+from secretariat.features.meetings.rules.vote_enums import BallotChoice, ResolutionState, VoteChannel
 from secretariat.features.meetings.voting.rows import RecusalRow, ResolutionRow
-from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS, Electorate, build_electorate
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteChannel
+from secretariat.features.meetings.voting.rules.electorate import Electorate, build_electorate
 from secretariat.features.meetings.voting.rules.for_against_majority import (
     MajorityRule,
     VoteTally,
@@ -144,47 +136,6 @@ def _exclude_recused(
     )
     electors = tuple(elector for elector in detail.electors if elector.party_id not in recused_ids)
     return replace(detail, electors=electors, figures=figures)
-
-
-def add_advance_voters(session: Session, detail: LiveMeetingDetail) -> LiveMeetingDetail:
-    """Return the meeting detail with its advance voters, if the statutes count them for the quorum."""
-    if not detail.statutes.quorum_counts_advance:
-        return detail
-    return replace(detail, advance=load_advance_voter_ids(session, detail.meeting.id))
-
-
-def load_advance_voter_ids(session: Session, meeting_id: int) -> frozenset[int]:
-    """Load the ids of parties that voted online or by post in at least one vote of a meeting.
-
-    Proxy givers are included only if represented members count for the quorum.
-    """
-    of_meeting = select(Resolution.id).where(Resolution.meeting_id == meeting_id)
-    rounds = select(ElectionRound.id).join(Election, Election.id == ElectionRound.election_id)
-    named = select(NamedVote.party_id).where(
-        NamedVote.resolution_id.in_(of_meeting), NamedVote.counted_as.in_(ADVANCE_CHANNELS)
-    )
-    marked = select(BallotMark.party_id).where(
-        BallotMark.resolution_id.in_(of_meeting)
-        | BallotMark.round_id.in_(rounds.where(Election.meeting_id == meeting_id)),
-        BallotMark.counted_as.in_(ADVANCE_CHANNELS),
-    )
-    voter_ids = {*session.scalars(named), *session.scalars(marked)}
-    cast = load_imported_voters(session, meeting_id)
-    giver_ids = {party_id for party_id, by in cast if party_id != by}
-    if giver_ids and load_meeting_statutes(session, session.get_one(Meeting, meeting_id)).quorum_counts_represented:
-        return frozenset(voter_ids | giver_ids | {by for _party_id, by in cast})
-    return frozenset(voter_ids - giver_ids | {by for _party_id, by in cast})
-
-
-def load_imported_voters(session: Session, meeting_id: int) -> set[tuple[int, int]]:
-    """Load a meeting's imported voters as (party id, id of the party that cast the votes) pairs."""
-    boxes = select(OnlineBox.voters).join(OnlineVote, OnlineVote.id == OnlineBox.online_vote_id)
-    lists = session.scalars(boxes.where(OnlineVote.meeting_id == meeting_id))
-    return {(party_id, by) for voters in lists for party_id, _votes, by in voters}
-
-
-def load_resolutions(session: Session, meeting_id: int) -> list[Resolution]:
-    return load_records_by(session, Resolution.meeting_id, meeting_id, Resolution.number)
 
 
 def load_resolution_rows(session: Session, meeting_id: int) -> tuple[ResolutionRow, ...]:

@@ -9,7 +9,7 @@ from fractions import Fraction
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.features.association.rules import EmptyCollegePolicy
-from secretariat.features.meetings.voting.rules.enums import BallotChoice
+from secretariat.features.meetings.rules.vote_enums import BallotChoice
 from secretariat.features.meetings.voting.rules.for_against_majority import HALF, MajorityRule, Verdict, VoteTally
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import TypeVar
 
-from secretariat.features.meetings.voting.rules.enums import VoteChannel
+from secretariat.features.meetings.rules.vote_enums import VoteChannel
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 

@@ -10,7 +10,7 @@ from typing import Any, Protocol
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.features.association.rules import TieBreak
-from secretariat.features.meetings.voting.rules.enums import ElectionKind, VoteChannel
+from secretariat.features.meetings.rules.vote_enums import ElectionKind, VoteChannel
 from secretariat.features.meetings.voting.rules.result_snapshots import ChannelTurnout, QuorumSnapshot
 from secretariat.features.members.rules.name_parsing import build_name_sort_key
 

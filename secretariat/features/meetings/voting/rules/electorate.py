@@ -6,12 +6,11 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 
 from secretariat.features.association.rules import Statutes
-from secretariat.features.meetings.live_meeting.rules import Elector, ParticipationMode, PresenceSnapshot
 from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
-from secretariat.features.meetings.voting.rules.enums import VoteChannel
+from secretariat.features.meetings.rules.presence import Elector, ParticipationMode, PresenceSnapshot
+from secretariat.features.meetings.rules.vote_enums import ADVANCE_CHANNELS, VoteChannel
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityBaseTotals
 
-ADVANCE_CHANNELS = (VoteChannel.ELECTRONIC, VoteChannel.POSTAL)
 """The channels for voting without attending the meeting."""
 _CHANNEL_BY_MODE = {ParticipationMode.ROOM: VoteChannel.ROOM, ParticipationMode.REMOTE: VoteChannel.REMOTE}
 

@@ -10,7 +10,7 @@ from typing import Any
 
 from secretariat.core.i18n import N_, Reason, TextChoices
 from secretariat.features.association.rules import MajorityBase, compute_quorum_threshold
-from secretariat.features.meetings.voting.rules.enums import BallotChoice
+from secretariat.features.meetings.rules.vote_enums import BallotChoice
 
 HALF = Fraction(1, 2)
 

@@ -6,8 +6,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
 
+from secretariat.features.meetings.rules.vote_enums import BallotChoice, VoteChannel
 from secretariat.features.meetings.voting.rules.election_winners import RoundCount
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, VoteChannel
 
 CHOICES_BY_COUNT_KEY = {f"{choice.value}_count": choice for choice in BallotChoice}
 """The choices, keyed by the name of their count in a tally."""

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import asdict, dataclass
 from typing import Any
 
-from secretariat.features.meetings.voting.rules.enums import BallotChoice
+from secretariat.features.meetings.rules.vote_enums import BallotChoice
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 
 

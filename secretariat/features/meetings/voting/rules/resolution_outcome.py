@@ -8,8 +8,8 @@ from fractions import Fraction
 
 from secretariat.core.i18n import N_
 from secretariat.features.association.rules import EmptyCollegePolicy
+from secretariat.features.meetings.rules.vote_enums import BallotChoice
 from secretariat.features.meetings.voting.rules.college_weighting import decide_by_college
-from secretariat.features.meetings.voting.rules.enums import BallotChoice
 from secretariat.features.meetings.voting.rules.for_against_majority import (
     MajorityBaseTotals,
     MajorityRule,

@@ -9,9 +9,9 @@ from fractions import Fraction
 from typing import Any
 
 from secretariat.core.field_copying import copy_fields
+from secretariat.features.meetings.rules.vote_enums import BallotChoice, VoteChannel
 from secretariat.features.meetings.voting.rules.college_weighting import CollegesOutcome
 from secretariat.features.meetings.voting.rules.electorate import Electorate
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, VoteChannel
 from secretariat.features.meetings.voting.rules.for_against_majority import (
     MajorityOutcome,
     MajorityRule,

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import time
 from typing import Any
 
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, VoteProcedure
+from secretariat.features.meetings.rules.vote_enums import BallotChoice, VoteProcedure
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

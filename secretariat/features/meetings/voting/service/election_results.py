@@ -8,19 +8,19 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.committees.models import Committee
-from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.offices.mandate_sync import check_seats_allowed, reapply_elections
-from secretariat.features.meetings.offices.unrenewed_terms import settle_unrenewed_terms
-from secretariat.features.meetings.voting.models import Candidate, Election, Resolution
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.models.voting import Candidate, Election, Resolution
+from secretariat.features.meetings.rules.vote_enums import ElectionKind, ResolutionState, VoteProcedure
+from secretariat.features.meetings.voting.mandate_sync import check_seats_allowed, reapply_elections
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.resolutions import find_slate_resolution
-from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState, VoteProcedure
 from secretariat.features.meetings.voting.service.resolution_setup import add_resolution, delete_resolution
 from secretariat.features.meetings.voting.service.vote_reset import (
     ALREADY_COUNTED_MESSAGE,
     VotesAlreadyCountedError,
     has_cast_votes,
 )
+from secretariat.features.meetings.voting.unrenewed_terms import settle_unrenewed_terms
 
 
 def end_started_elections(unit: WriteUnit, meeting: Meeting) -> None:

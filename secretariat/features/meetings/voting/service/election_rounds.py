@@ -12,19 +12,16 @@ from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.rules import TieBreak
-from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot
-from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.queries.meetings import load_meeting_statutes
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.models.voting import Candidate, CandidateVotes, Election, ElectionRound
+from secretariat.features.meetings.queries.meetings import load_meeting_statutes, load_resolutions
+from secretariat.features.meetings.rules.presence import PresenceSnapshot
 from secretariat.features.meetings.rules.states import AssemblyPart, MeetingState
+from secretariat.features.meetings.rules.vote_enums import ElectionKind, ResolutionState, RoundState
 from secretariat.features.meetings.voting.commands import RecordRound
-from secretariat.features.meetings.voting.models import Candidate, CandidateVotes, Election, ElectionRound
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.live_vote_detail import build_voter_rows, compute_round_end_time
-from secretariat.features.meetings.voting.queries.resolutions import (
-    load_ballot_marks,
-    load_electorate,
-    load_resolutions,
-)
+from secretariat.features.meetings.voting.queries.resolutions import load_ballot_marks, load_electorate
 from secretariat.features.meetings.voting.rows import VoterRow
 from secretariat.features.meetings.voting.rules.concurrent_count_merge import merge_edited_numbers
 from secretariat.features.meetings.voting.rules.election_winners import (
@@ -37,7 +34,6 @@ from secretariat.features.meetings.voting.rules.election_winners import (
     count_vacant_seats,
     find_list_heads,
 )
-from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState, RoundState
 from secretariat.features.meetings.voting.rules.imported_ballots import build_poll_key
 from secretariat.features.meetings.voting.rules.result_snapshots import compute_turnout_by_channel
 from secretariat.features.meetings.voting.service.advance_vote_rulings import check_no_pending_ruling
@@ -46,9 +42,7 @@ from secretariat.features.meetings.voting.service.imported_election_ballots impo
     add_advance_ballots,
     check_count_includes_online_votes,
 )
-from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import (
-    AnotherVoteOpenError,
-)
+from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import AnotherVoteOpenError
 from secretariat.features.meetings.voting.service.service_base import (
     InvalidVoteTimeError,
     VoteStateError,

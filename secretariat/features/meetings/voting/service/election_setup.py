@@ -15,17 +15,17 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.committees.models import Committee
 from secretariat.features.committees.officer_changes import get_or_create_committee
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.models.voting import Candidate, Election, OnlineBox, Resolution
 from secretariat.features.meetings.queries.meetings import load_meeting_statutes
 from secretariat.features.meetings.rules.states import Ballot
+from secretariat.features.meetings.rules.vote_enums import ElectionKind, ResolutionState
 from secretariat.features.meetings.text.meeting_phrases import format_reasons
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
-from secretariat.features.meetings.voting.models import Candidate, Election, OnlineBox, Resolution
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.imported_ballots import has_imported_ballots, load_round_ballot_boxes
 from secretariat.features.meetings.voting.queries.resolutions import find_slate_resolution
 from secretariat.features.meetings.voting.rows import ElectionRow
-from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState
 from secretariat.features.meetings.voting.service.election_results import delete_slate_resolution, sync_slate_resolution
 from secretariat.features.meetings.voting.service.resolution_setup import delete_placeholder_resolutions
 from secretariat.features.meetings.voting.service.service_base import VoteStateError, VotingServiceBase

@@ -9,12 +9,13 @@ from sqlalchemy.orm import InstrumentedAttribute
 from secretariat.core.i18n import N_
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.meetings.voting.models import BallotMark, CandidateVotes, ElectionRound, OnlineBox, OnlineVote
+from secretariat.features.meetings.models.voting import BallotMark, CandidateVotes, ElectionRound, OnlineBox, OnlineVote
+from secretariat.features.meetings.queries.advance_voters import load_imported_boxes
+from secretariat.features.meetings.rules.vote_enums import VoteChannel
 from secretariat.features.meetings.voting.queries import elections as election_queries
-from secretariat.features.meetings.voting.queries.imported_ballots import load_imported_boxes, load_round_ballot_boxes
+from secretariat.features.meetings.voting.queries.imported_ballots import load_round_ballot_boxes
 from secretariat.features.meetings.voting.queries.resolutions import load_ballot_marks
 from secretariat.features.meetings.voting.rules.election_winners import InconsistentCountsError, RoundCount
-from secretariat.features.meetings.voting.rules.enums import VoteChannel
 
 
 def add_advance_ballots(unit: WriteUnit, round_: ElectionRound) -> None:

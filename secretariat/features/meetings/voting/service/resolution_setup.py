@@ -14,21 +14,26 @@ from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.base_service import query_method
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
-from secretariat.features.meetings.live_meeting.models import LiveMeetingNote
-from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
-from secretariat.features.meetings.offices.text import is_office_election_title
+from secretariat.features.meetings.models.live_meeting import LiveMeetingNote
+from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.models.voting import Election, NamedVote, OnlineBox, Resolution, VoteCount
+from secretariat.features.meetings.queries import live_meeting as live_meeting_queries
 from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part, load_statutes_for_subject
-from secretariat.features.meetings.queries.meetings import load_agenda_records, load_meeting_statutes
+from secretariat.features.meetings.queries.meetings import load_agenda_records, load_meeting_statutes, load_resolutions
 from secretariat.features.meetings.rules.agenda_subjects import (
     SPECIAL_RULE_SUBJECTS,
     AgendaSubject,
     guess_voted_subject,
+    is_office_election_title,
 )
 from secretariat.features.meetings.rules.states import AssemblyPart, Ballot, MeetingState
-from secretariat.features.meetings.service.subject_questions import ask_for_voted_subject
+from secretariat.features.meetings.rules.vote_enums import (
+    ADVANCE_CHANNELS,
+    ElectionKind,
+    ResolutionState,
+    VoteProcedure,
+)
 from secretariat.features.meetings.voting.commands import SaveResolution
-from secretariat.features.meetings.voting.models import Election, NamedVote, OnlineBox, Resolution, VoteCount
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.imported_ballots import has_imported_ballots
 from secretariat.features.meetings.voting.queries.resolutions import (
@@ -40,11 +45,8 @@ from secretariat.features.meetings.voting.queries.resolutions import (
     load_named_votes,
     load_recusal_rows,
     load_resolution_rows,
-    load_resolutions,
     resolve_part,
 )
-from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS
-from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule, serialize_fraction
 from secretariat.features.meetings.voting.service.service_base import (
     VoteStateError,
@@ -52,6 +54,7 @@ from secretariat.features.meetings.voting.service.service_base import (
     VotingServiceBase,
 )
 from secretariat.features.meetings.voting.service.vote_reset import IMPORTED_OPENLY_MESSAGE
+from secretariat.features.meetings.voting.subject_questions import ask_for_voted_subject
 
 _EDITABLE_STATES = (ResolutionState.PENDING,)
 _RENUMBERABLE_STATES = frozenset({ResolutionState.PENDING, ResolutionState.WITHDRAWN})

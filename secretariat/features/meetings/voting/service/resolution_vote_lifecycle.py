@@ -10,10 +10,12 @@ from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import ASSEMBLIES
-from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot
-from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.queries.meetings import load_meeting_statutes
-from secretariat.features.meetings.voting.models import Recusal, Resolution
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.models.voting import Recusal, Resolution
+from secretariat.features.meetings.queries.meetings import load_meeting_statutes, load_resolutions
+from secretariat.features.meetings.rules.presence import PresenceSnapshot
+from secretariat.features.meetings.rules.vote_enums import ADVANCE_CHANNELS, BallotChoice, ResolutionState
+from secretariat.features.meetings.voting.mutations import set_vote_result
 from secretariat.features.meetings.voting.queries.elections import find_open_round
 from secretariat.features.meetings.voting.queries.live_vote_detail import (
     compute_vote_end_time,
@@ -32,13 +34,11 @@ from secretariat.features.meetings.voting.queries.resolutions import (
     load_electorate,
     load_named_votes,
     load_recusal_rows,
-    load_resolutions,
     load_rule_at,
     sum_by_channel,
 )
 from secretariat.features.meetings.voting.rows import VoteDetail
-from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS, Electorate
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState
+from secretariat.features.meetings.voting.rules.electorate import Electorate
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally, serialize_fraction
 from secretariat.features.meetings.voting.rules.imported_ballots import build_poll_key
 from secretariat.features.meetings.voting.rules.resolution_outcome import TIED_VOTE
@@ -212,7 +212,7 @@ class ResolutionVotingActions(VotingServiceBase):
         figures = compute_vote_figures(unit, meeting, resolution, voters, quorum, when, casting)
         figures = replace(figures, opened_at=resolution.opened_at, explanation=explanation.strip())
         label_with_vote_result(unit, resolution, figures)
-        resolution.set_result(figures)
+        set_vote_result(resolution, figures)
         apply_slate_result(unit, meeting, resolution)
         return figures
 

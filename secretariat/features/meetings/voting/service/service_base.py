@@ -10,20 +10,20 @@ from secretariat.core.errors import UserError
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
-from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
-from secretariat.features.meetings.live_meeting.models import LiveMeetingPause
-from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot, QuorumCount
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.live_meeting import LiveMeetingPause
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.models.voting import Election, ElectionRound, Resolution
+from secretariat.features.meetings.queries import live_meeting as live_meeting_queries
+from secretariat.features.meetings.rules.presence import PresenceSnapshot, QuorumCount
 from secretariat.features.meetings.rules.states import AssemblyPart, MeetingState
-from secretariat.features.meetings.service.service_base import (
+from secretariat.features.meetings.rules.vote_enums import ResolutionState, RoundState
+from secretariat.features.meetings.service_base import (
     MeetingsServiceBase,
     check_meeting_editable,
     check_minutes_not_signed,
 )
-from secretariat.features.meetings.voting.models import Election, ElectionRound, Resolution
 from secretariat.features.meetings.voting.queries.resolutions import load_attendance_at, load_electorate
 from secretariat.features.meetings.voting.rules.electorate import Electorate
-from secretariat.features.meetings.voting.rules.enums import ResolutionState, RoundState
 from secretariat.features.meetings.voting.rules.result_snapshots import QuorumSnapshot
 from secretariat.features.members.models import Party
 

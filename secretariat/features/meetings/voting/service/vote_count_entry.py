@@ -9,10 +9,18 @@ from sqlalchemy import select
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.models.voting import BallotMark, NamedVote, Resolution, VoteCount
 from secretariat.features.meetings.queries.meetings import load_meeting_statutes
+from secretariat.features.meetings.rules.vote_enums import (
+    ADVANCE_CHANNELS,
+    BallotChoice,
+    ResolutionState,
+    VoteChannel,
+    VoteProcedure,
+)
 from secretariat.features.meetings.voting.commands import MarkVoted, RecordCounts, RecordNamedVotes
-from secretariat.features.meetings.voting.models import BallotMark, NamedVote, Resolution, VoteCount
+from secretariat.features.meetings.voting.mutations import set_tally
 from secretariat.features.meetings.voting.queries.resolutions import (
     load_ballot_marks,
     load_count_records,
@@ -21,8 +29,7 @@ from secretariat.features.meetings.voting.queries.resolutions import (
     load_named_votes,
 )
 from secretariat.features.meetings.voting.rules.concurrent_count_merge import merge_edited_counts
-from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS, Electorate
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteChannel, VoteProcedure
+from secretariat.features.meetings.voting.rules.electorate import Electorate
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.features.meetings.voting.service.service_base import (
@@ -158,7 +165,7 @@ def replace_counts(
     for count in counts:
         row = former.pop((count.college, count.counted_as), None)
         row = row or VoteCount(resolution_id=resolution_id, college=count.college, counted_as=count.counted_as)
-        row.set_tally(count.tally)
+        set_tally(row, count.tally)
         unit.add(row)
     for row in former.values():
         if row.counted_as not in keep:

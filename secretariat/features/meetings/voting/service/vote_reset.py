@@ -6,7 +6,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.db.model_base import Record
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.meetings.voting.models import Resolution
+from secretariat.features.meetings.models.voting import Resolution
 from secretariat.features.meetings.voting.queries.resolutions import (
     load_ballot_marks,
     load_count_records,

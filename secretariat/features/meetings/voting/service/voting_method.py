@@ -6,11 +6,11 @@ from sqlalchemy import select
 
 from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.meetings.voting.models import BallotMark, Election, OnlineBox
+from secretariat.features.meetings.models.voting import BallotMark, Election, OnlineBox
+from secretariat.features.meetings.rules.vote_enums import ElectionKind, RoundState
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.imported_ballots import load_round_ballot_boxes
 from secretariat.features.meetings.voting.queries.resolutions import find_slate_resolution
-from secretariat.features.meetings.voting.rules.enums import ElectionKind, RoundState
 from secretariat.features.meetings.voting.service.election_results import sync_slate_resolution
 from secretariat.features.meetings.voting.service.imported_election_ballots import delete_poll_boxes
 from secretariat.features.meetings.voting.service.service_base import VoteStateError, VotingServiceBase

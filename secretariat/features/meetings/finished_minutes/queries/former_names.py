@@ -15,9 +15,9 @@ from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_association, load_association_detail
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.committees.rows import OfficerRow, OfficersDiff
-from secretariat.features.meetings.minute_book.models import SignedDocument
-from secretariat.features.meetings.minute_book.queries.last_version import load_last_content
-from secretariat.features.meetings.minute_book.rules import SealKind
+from secretariat.features.meetings.finished_minutes.models import SignedDocument
+from secretariat.features.meetings.finished_minutes.queries.last_version import load_last_content
+from secretariat.features.meetings.finished_minutes.rules import SealKind
 from secretariat.features.meetings.rules.association_identity import AssociationIdentity
 from secretariat.features.members.models import Party
 

@@ -75,3 +75,6 @@ METHOD_LABELS = get_choice_labels(VoteProcedure)
 CHOICE_LABELS = get_choice_labels(BallotChoice)
 VOTE_CHANNEL_LABELS = get_choice_labels(VoteChannel)
 ELECTION_KIND_LABELS = get_choice_labels(ElectionKind)
+
+
+ADVANCE_CHANNELS = (VoteChannel.ELECTRONIC, VoteChannel.POSTAL)

@@ -10,15 +10,15 @@ from datetime import datetime
 from secretariat.core.i18n import Reason
 from secretariat.core.text_normalization import is_same_name
 from secretariat.features.association.rules import Statutes
-from secretariat.features.meetings.proxies.rules import (
+from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
+from secretariat.features.meetings.rules.electoral_roll import RollChange
+from secretariat.features.meetings.rules.proxies import (
     EvaluatedProxy,
     PresenceInterval,
     ProxyContext,
     ReceivedProxy,
     evaluate_proxies,
 )
-from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
-from secretariat.features.meetings.rules.electoral_roll import RollChange
 from secretariat.features.meetings.rules.quorum import QuorumFigures
 from secretariat.features.meetings.rules.states import AttendanceStatus
 

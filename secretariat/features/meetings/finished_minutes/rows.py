@@ -10,11 +10,7 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_date, format_list
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.rules import DeclarationDeadline
-from secretariat.features.meetings.minute_book.rules import (
-    BrokenLink,
-    SealKind,
-    format_fingerprint_citation,
-)
+from secretariat.features.meetings.finished_minutes.rules import BrokenLink, SealKind, format_fingerprint_citation
 from secretariat.features.meetings.rules.states import MeetingState, MinutesState
 
 

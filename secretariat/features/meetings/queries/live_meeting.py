@@ -15,21 +15,32 @@ from secretariat.db.statement_cache import Query, cache_statement, find_record_b
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.queries.mandates import load_mandate_rows
 from secretariat.features.committees.rules import GOVERNING_KINDS, MandateFunction, select_in_office
-from secretariat.features.meetings.live_meeting.models import (
+from secretariat.features.meetings.models.live_meeting import (
     AttendeeMovement,
     LiveMeeting,
     LiveMeetingNote,
     LiveMeetingPause,
     OfficerHandover,
 )
-from secretariat.features.meetings.live_meeting.rows import (
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.models.proxies import Proxy
+from secretariat.features.meetings.queries import electoral_roll as rolls
+from secretariat.features.meetings.queries import proxies as proxy_queries
+from secretariat.features.meetings.queries.meetings import (
+    load_attendance_records,
+    load_meeting_detail,
+    load_meeting_statutes,
+)
+from secretariat.features.meetings.queries.members_to_convene import load_meeting_mandates
+from secretariat.features.meetings.rows import (
     FormerRoll,
     LiveMeetingDetail,
     MeetingNoteRow,
     MovementRow,
     PauseRow,
+    RollDetail,
 )
-from secretariat.features.meetings.live_meeting.rules import (
+from secretariat.features.meetings.rules.presence import (
     ATTENDANCE_BY_MODE,
     Elector,
     MeetingOfficers,
@@ -37,17 +48,6 @@ from secretariat.features.meetings.live_meeting.rules import (
     ParticipationMode,
     find_officers_at,
 )
-from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.proxies import queries as proxy_queries
-from secretariat.features.meetings.proxies.models import Proxy
-from secretariat.features.meetings.queries import electoral_roll as rolls
-from secretariat.features.meetings.queries.meetings import (
-    load_attendance_records,
-    load_meeting_detail,
-    load_meeting_statutes,
-)
-from secretariat.features.meetings.queries.members_to_convene import load_meeting_mandates
-from secretariat.features.meetings.rows import RollDetail
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.membership_cards import load_card_holders, load_door_code_reader
 

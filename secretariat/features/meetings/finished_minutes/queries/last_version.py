@@ -9,11 +9,11 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.db.change_journal import load_journal_history
-from secretariat.features.meetings.minute_book.models import Seal, SignedDocument
-from secretariat.features.meetings.minute_book.queries.snapshot_for_sealing import build_meeting_snapshot
-from secretariat.features.meetings.minute_book.rules import SealKind, matches_sealed_facts
+from secretariat.features.meetings.finished_minutes.models import Seal, SignedDocument
+from secretariat.features.meetings.finished_minutes.queries.snapshot_for_sealing import build_meeting_snapshot
+from secretariat.features.meetings.finished_minutes.rules import SealKind, matches_sealed_facts
 from secretariat.features.meetings.minutes.rules.fact_placeholders import remove_signing_line
-from secretariat.features.meetings.models import Meeting, MeetingMinutes
+from secretariat.features.meetings.models.meetings import Meeting, MeetingMinutes
 
 DRAFT_COLUMNS = (MeetingMinutes.body.key, MeetingMinutes.chaired_by.key, MeetingMinutes.secretary.key)
 """Columns of the minutes that finishing fills in from the facts."""

@@ -11,10 +11,10 @@ from sqlalchemy.orm import Session
 from secretariat.core.field_copying import copy_fields
 from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association.rules import Statutes
-from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.proxies.models import Proxy, ProxyAssignment
-from secretariat.features.meetings.proxies.rules import ProxyHolderChange, ReceivedProxy
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.models.proxies import Proxy, ProxyAssignment
 from secretariat.features.meetings.rules.convocation import compute_proxy_due_date
+from secretariat.features.meetings.rules.proxies import ProxyHolderChange, ReceivedProxy
 
 
 def load_proxy_records(session: Session, meeting_id: int) -> list[Proxy]:

@@ -11,10 +11,10 @@ from secretariat.db.column_types import EnumType, Json, UtcDateTime
 from secretariat.db.model_base import Record
 from secretariat.features.association.rules import MajorityBase, TieBreak
 from secretariat.features.committees.rules import MandateFunction
-from secretariat.features.meetings.models import MeetingAgendaItem
+from secretariat.features.meetings.models.meetings import MeetingAgendaItem
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.states import AssemblyPart
-from secretariat.features.meetings.voting.rules.enums import (
+from secretariat.features.meetings.rules.vote_enums import (
     BallotChoice,
     ElectionKind,
     ResolutionState,
@@ -22,8 +22,6 @@ from secretariat.features.meetings.voting.rules.enums import (
     VoteChannel,
     VoteProcedure,
 )
-from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
-from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
 
 
 class Resolution(Record):
@@ -94,11 +92,6 @@ class Resolution(Record):
             self.own_text = text
             self.has_item_text = False
 
-    def set_result(self, figures: VoteFigures) -> None:
-        self.state = ResolutionState.ADOPTED if figures.is_adopted else ResolutionState.REJECTED
-        self.closed_at = figures.at
-        self.figures = figures.to_json()
-
 
 class VoteCount(Record):
     """Store a resolution's counts for one college and channel; empty and ``all`` if not broken down."""
@@ -114,11 +107,6 @@ class VoteCount(Record):
     abstention_count: Mapped[int] = mapped_column(default=0)
     blank_count: Mapped[int] = mapped_column(default=0)
     null_count: Mapped[int] = mapped_column(default=0)
-
-    def set_tally(self, tally: VoteTally) -> None:
-        """Overwrite the stored counts with a tally."""
-        for choice in BallotChoice:
-            setattr(self, f"{choice.value}_count", tally.get_votes(choice))
 
 
 class NamedVote(Record):
@@ -261,7 +249,7 @@ class OnlineVote(Record):
     """Store one imported file of online or postal votes; ``digest`` identifies its stored content.
 
     ``meanings`` holds the user's mapping of the columns and values of that ``layout``, and the chair's rulings on
-    changed texts and lapsed proxies (``queries/advance_vote_issues.py``). ``first_at`` and ``last_at`` are the times of
+    changed texts and lapsed proxies (``find_advance_vote_issues``). ``first_at`` and ``last_at`` are the times of
     the first and last response; ``aside_count`` is the number of responses not counted.
     """
 

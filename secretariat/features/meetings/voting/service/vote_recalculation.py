@@ -13,30 +13,23 @@ from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import ASSEMBLIES, MajorityBase
-from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
-from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.queries.meetings import load_meeting_statutes
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.models.voting import Election, Resolution
+from secretariat.features.meetings.queries import live_meeting as live_meeting_queries
+from secretariat.features.meetings.queries.meetings import load_meeting_statutes, load_resolutions
 from secretariat.features.meetings.rules.states import AssemblyPart
-from secretariat.features.meetings.voting.models import Election, Resolution
+from secretariat.features.meetings.rules.vote_enums import BallotChoice, ResolutionState
+from secretariat.features.meetings.voting.mutations import set_vote_result
 from secretariat.features.meetings.voting.queries import elections as election_queries
-from secretariat.features.meetings.voting.queries.resolutions import (
-    load_attendance_at,
-    load_counts,
-    load_electorate,
-    load_resolutions,
-)
+from secretariat.features.meetings.voting.queries.resolutions import load_attendance_at, load_counts, load_electorate
 from secretariat.features.meetings.voting.rules.electorate import Electorate
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState
 from secretariat.features.meetings.voting.rules.for_against_majority import (
     HALF,
     Verdict,
     VoteTally,
     compute_votes_needed,
 )
-from secretariat.features.meetings.voting.rules.result_snapshots import (
-    QuorumSnapshot,
-    VoteFigures,
-)
+from secretariat.features.meetings.voting.rules.result_snapshots import QuorumSnapshot, VoteFigures
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import (
     TooManyVotesError,
@@ -156,7 +149,7 @@ def decide_typed_up_vote_again(unit: WriteUnit, meeting: Meeting, resolution: Re
     voters, quorum = _load_voters_and_quorum(unit, meeting, resolution, stored.at)
     figures = compute_vote_figures(unit, meeting, resolution, voters, quorum, stored.at, stored.casting)
     figures = _keep_entered_values(resolution, figures, stored)
-    resolution.set_result(figures)
+    set_vote_result(resolution, figures)
     if figures.is_adopted != stored.is_adopted:
         yield _("Resolution {number} is now {result}.", number=resolution.number, result=_(resolution.state.label))
 
@@ -219,7 +212,7 @@ def save_corrected_result(unit: WriteUnit, resolution: Resolution, figures: Vote
     if resolution.state in (ResolutionState.NOT_PUT, ResolutionState.WITHDRAWN):
         resolution.explanation = ""  # It gave the reason for not voting.
     label_with_vote_result(unit, resolution, figures)
-    resolution.set_result(figures)
+    set_vote_result(resolution, figures)
 
 
 def check_tally_within_votes(resolution: Resolution, tally: VoteTally, votes: int) -> None:

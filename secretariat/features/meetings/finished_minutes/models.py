@@ -7,7 +7,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.db.column_types import EnumType, UtcDateTime
 from secretariat.db.model_base import Record
-from secretariat.features.meetings.minute_book.rules import SealKind
+from secretariat.features.meetings.finished_minutes.rules import SealKind
 
 
 class SignedDocument(Record):

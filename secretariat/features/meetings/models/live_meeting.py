@@ -7,7 +7,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.db.column_types import EnumType, UtcDateTime
 from secretariat.db.model_base import Record
-from secretariat.features.meetings.live_meeting.rules import MovementKind, ParticipationMode
+from secretariat.features.meetings.rules.presence import MovementKind, ParticipationMode
 
 
 class LiveMeeting(Record):

@@ -20,15 +20,15 @@ from secretariat.core.user_dirs import seen_fingerprints_folder
 from secretariat.db.change_journal import counter
 from secretariat.db.store import Store
 from secretariat.features.association.models import Association
-from secretariat.features.meetings.minute_book.models import Seal, SignedDocument
-from secretariat.features.meetings.minute_book.rows import SealRow, SignedDocumentRow, select_versions
-from secretariat.features.meetings.minute_book.rules import (
+from secretariat.features.meetings.finished_minutes.models import Seal, SignedDocument
+from secretariat.features.meetings.finished_minutes.rows import SealRow, SignedDocumentRow, select_versions
+from secretariat.features.meetings.finished_minutes.rules import (
     FingerprintEvidence,
     format_fingerprint_citation,
     format_sealed_name,
     format_signed_name,
 )
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES
 
 SERIES = "register"

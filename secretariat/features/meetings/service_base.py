@@ -1,4 +1,4 @@
-"""Provide the base class and state checks shared by the parts of the meetings service."""
+"""Provide the base class and state checks shared by the services of meetings."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import ReadUnit
 from secretariat.features.association.base_service import BaseService
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.queries import electoral_roll
 from secretariat.features.meetings.queries.meetings import load_meeting_detail, load_meeting_statutes
 from secretariat.features.meetings.rows import MeetingDetail, RollDetail
@@ -53,4 +53,16 @@ def check_meeting_not_ended(meeting: Meeting) -> None:
         raise MeetingEndedError(
             N_("“{title}” is over and can no longer be changed. Record the changes in the minutes."),
             title=meeting.title,
+        )
+
+
+class AgendaFixedError(UserError):
+    """A second meeting must keep the first one's agenda in order to decide without a quorum (AG-11)."""
+
+
+def check_agenda_not_fixed(meeting: Meeting) -> None:
+    """Raise ``AgendaFixedError`` for a second meeting, which must keep the agenda of the first."""
+    if meeting.first_meeting_id is not None:
+        raise AgendaFixedError(
+            N_("“{title}” uses the agenda of the first meeting, which cannot be changed."), title=meeting.title
         )

@@ -12,12 +12,12 @@ from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.models import Committee
 from secretariat.features.committees.rules import CommitteeKind, expand_presidency
 from secretariat.features.committees.terms import is_general_renewal
-from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.offices.queries import load_sitting_members
-from secretariat.features.meetings.offices.rows import SittingMember
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.models.voting import Election
 from secretariat.features.meetings.rules.states import MeetingState
-from secretariat.features.meetings.voting.models import Election
 from secretariat.features.meetings.voting.queries.elections import load_candidates, load_leaving_ids, load_winner_ids
+from secretariat.features.meetings.voting.queries.sitting_members import load_sitting_members
+from secretariat.features.meetings.voting.rows import SittingMember
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
 from secretariat.features.members.queries.members import resolve_merged_party_id
 

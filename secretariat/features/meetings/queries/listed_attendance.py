@@ -9,8 +9,10 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.text_normalization import is_same_name, name_key
-from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail, MovementRow
-from secretariat.features.meetings.live_meeting.rules import (
+from secretariat.features.meetings.models.meetings import Attendance, Meeting
+from secretariat.features.meetings.queries.meetings import is_short_minutes_started, load_attendance_records
+from secretariat.features.meetings.rows import LiveMeetingDetail, MovementRow
+from secretariat.features.meetings.rules.presence import (
     ATTENDANCE_BY_MODE,
     Elector,
     MovementKind,
@@ -18,8 +20,6 @@ from secretariat.features.meetings.live_meeting.rules import (
     QuorumCount,
     count_quorum,
 )
-from secretariat.features.meetings.models import Attendance, Meeting
-from secretariat.features.meetings.queries.meetings import is_short_minutes_started, load_attendance_records
 from secretariat.features.meetings.rules.states import HELD_MEETING_STATES, AttendanceStatus, MinutesState
 
 MODE_BY_ATTENDANCE = {presence: mode for mode, presence in ATTENDANCE_BY_MODE.items()}

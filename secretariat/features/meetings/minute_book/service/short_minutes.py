@@ -17,6 +17,9 @@ from secretariat.features.committees.models import Committee
 from secretariat.features.mail.rows import Enclosure, MailAttachment, build_addressee
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.decisions.mutations import unlink_tasks
+from secretariat.features.meetings.finished_minutes.queries.last_version import load_last_content
+from secretariat.features.meetings.finished_minutes.queries.seals import load_signed_records, record_latest_fingerprint
+from secretariat.features.meetings.finished_minutes.rules import SealKind
 from secretariat.features.meetings.live_meeting.service.service_base import lock_meeting
 from secretariat.features.meetings.minute_book.corrections import (
     ask_association_identity,
@@ -25,14 +28,12 @@ from secretariat.features.meetings.minute_book.corrections import (
     has_changed_records,
 )
 from secretariat.features.meetings.minute_book.documents import MinutesLetters
-from secretariat.features.meetings.minute_book.queries.last_version import load_last_content
 from secretariat.features.meetings.minute_book.queries.post_meeting_tasks import load_minutes_recipients
-from secretariat.features.meetings.minute_book.queries.seals import load_signed_records, record_latest_fingerprint
-from secretariat.features.meetings.minute_book.rules import SealKind
 from secretariat.features.meetings.minute_book.service.generate_official_documents import MinutesOutputActions
 from secretariat.features.meetings.minute_book.versions import add_version
 from secretariat.features.meetings.minutes.service.drafting import get_or_create_minutes
-from secretariat.features.meetings.models import Attendance, Meeting
+from secretariat.features.meetings.models.meetings import Attendance, Meeting
+from secretariat.features.meetings.models.voting import Election
 from secretariat.features.meetings.offices.recording import delete_election
 from secretariat.features.meetings.proxies.mutations import (
     changing_attendance,
@@ -40,7 +41,6 @@ from secretariat.features.meetings.proxies.mutations import (
     delete_proxy,
     set_proxy_holder,
 )
-from secretariat.features.meetings.proxies.queries import load_proxy_records
 from secretariat.features.meetings.queries.electoral_roll import load_roll_detail
 from secretariat.features.meetings.queries.meetings import (
     has_short_minutes,
@@ -49,25 +49,17 @@ from secretariat.features.meetings.queries.meetings import (
     load_meeting_statutes,
     load_minutes_record,
 )
-from secretariat.features.meetings.rules.states import (
-    MeetingState,
-    MinutesState,
-)
+from secretariat.features.meetings.queries.proxies import load_proxy_records
+from secretariat.features.meetings.rules.states import MeetingState, MinutesState
 from secretariat.features.meetings.service.date_change import propagate_date_change, update_reference
 from secretariat.features.meetings.service.meetings import add_meeting, ensure_committee_id
 from secretariat.features.meetings.service.roll import delete_frozen_roll, save_frozen_roll
 from secretariat.features.meetings.short_minutes import queries
 from secretariat.features.meetings.short_minutes.documents import build_quotable_notes, format_file_stem
 from secretariat.features.meetings.short_minutes.linked_rows import sync_linked_rows
-from secretariat.features.meetings.short_minutes.rows import (
-    ListedPerson,
-    MinutesBody,
-    ShortMinutes,
-    ShortMinutesPage,
-)
+from secretariat.features.meetings.short_minutes.rows import ListedPerson, MinutesBody, ShortMinutes, ShortMinutesPage
 from secretariat.features.meetings.short_minutes.rules import find_edits
 from secretariat.features.meetings.text.letter_templates import SHORT_MINUTES, SHORT_MINUTES_DRAFT
-from secretariat.features.meetings.voting.models import Election
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules.members import Channel
 
@@ -258,7 +250,7 @@ class ShortMinutesService(MinutesOutputActions):
             return MinutesLetters(
                 **fields,
                 title=_("Send the notes") if page.is_finished else _("Send for review"),
-                called=name.partition(" ")[2],
+                outbox_title=name.partition(" ")[2],
                 subtitle=meeting.title,
                 about_table=Meeting.__tablename__,
                 about_id=meeting_id,

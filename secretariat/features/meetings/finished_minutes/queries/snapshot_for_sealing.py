@@ -17,15 +17,15 @@ from secretariat.db.change_journal import to_journal_value
 from secretariat.db.model_base import Record
 from secretariat.db.statement_cache import find_record_by
 from secretariat.features.mail.models import Message
-from secretariat.features.meetings.live_meeting.models import (
+from secretariat.features.meetings.minutes.queries.minutes import load_annexes
+from secretariat.features.meetings.models.live_meeting import (
     AttendeeMovement,
     LiveMeeting,
     LiveMeetingNote,
     LiveMeetingPause,
     OfficerHandover,
 )
-from secretariat.features.meetings.minutes.queries.minutes import load_annexes
-from secretariat.features.meetings.models import (
+from secretariat.features.meetings.models.meetings import (
     Annex,
     Attendance,
     Meeting,
@@ -35,9 +35,8 @@ from secretariat.features.meetings.models import (
     Roll,
     RollLine,
 )
-from secretariat.features.meetings.proxies.models import Proxy, ProxyAssignment
-from secretariat.features.meetings.queries.convocation_send_log import select_all_convocations
-from secretariat.features.meetings.voting.models import (
+from secretariat.features.meetings.models.proxies import Proxy, ProxyAssignment
+from secretariat.features.meetings.models.voting import (
     BallotMark,
     Candidate,
     CandidateVotes,
@@ -50,6 +49,7 @@ from secretariat.features.meetings.voting.models import (
     Resolution,
     VoteCount,
 )
+from secretariat.features.meetings.queries.convocation_send_log import select_all_convocations
 from secretariat.pdf.archive_metadata import ANNEX_RELATION, EmbeddedFile
 
 # (model, foreign key column, parent model); the parent is None if the key refers to the meeting.

@@ -1,0 +1,1 @@
+"""Define the tables that make up the record of a meeting."""

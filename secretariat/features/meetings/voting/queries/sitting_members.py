@@ -1,0 +1,43 @@
+"""Load who sits on a committee before an election to it."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date, timedelta
+
+from sqlalchemy.orm import Session
+
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
+from secretariat.features.committees.models import Committee
+from secretariat.features.committees.queries.mandates import load_mandate_rows, select_seats
+from secretariat.features.committees.rules import GOVERNING_KINDS, CommitteeKind, MandateFunction, list_held_offices
+from secretariat.features.committees.terms import is_term_due, select_last_known
+from secretariat.features.meetings.voting.rows import SittingMember
+
+
+def load_sitting_members(session: Session, body: Committee, day: date) -> tuple[SittingMember, ...]:
+    """Load who sat on a committee on the eve of a date, including those whose term ran out while awaiting it."""
+    eve = day - timedelta(days=1)
+    # However old the last known board is, an election is the occasion to say what became of it.
+    running = [replace(row, in_office_until=None) for row in select_last_known(load_mandate_rows(session, eve), eve)]
+    officers = {
+        row.person_id: row
+        for row in running
+        if row.body_kind is CommitteeKind.BUREAU and row.function is not MandateFunction.MEMBER
+    }
+    members = []
+    for seat in select_seats(body, running, eve):
+        held = officers.get(seat.person_id, seat) if body.kind in GOVERNING_KINDS else seat
+        offices = list_held_offices(held.function, held.given_title)
+        members.append(
+            SittingMember(
+                person_id=seat.person_id,
+                organisation_id=seat.organisation_id,
+                name=seat.person,
+                offices=offices,
+                title=held.title if offices else held.given_title,
+                is_undated=held.starts_on == SINCE_ALWAYS,
+                is_due=seat.body_id == body.id and is_term_due(seat, day),
+            )
+        )
+    return tuple(members)
