@@ -151,9 +151,10 @@ class MembershipRow:
     @property
     def scheduled_state(self) -> StateRow | None:
         """Return the state change scheduled for a future date, or None."""
-        latest = self.states[0] if self.states else None
-        is_coming = latest is not None and self.state_since is not None and latest.since > self.state_since
-        return latest if is_coming else None
+        if not self.states or self.state_since is None:
+            return None
+        latest = self.states[0]
+        return latest if latest.since > self.state_since else None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -222,12 +223,15 @@ class MemberDetail(PartyFacts):
 
     def format_extra_fields(self, fields: Sequence[ExtraField]) -> dict[str, str]:
         """Return the filled ones of ``fields`` (e.g. « Parrain ») and the former names as texts, by title."""
-        filled = {
-            field.title: format_extra_value(value)
-            for field in fields
-            if (value := self.extra.get(field.name)) not in (None, "")
-        }
-        return filled | ({_("Formerly called"): ", ".join(self.former_names)} if self.former_names else {})
+        texts = {}
+        for field in fields:
+            value = self.extra.get(field.name)
+            if value not in (None, ""):
+                texts[field.title] = format_extra_value(value)
+
+        if self.former_names:
+            texts[_("Formerly called")] = ", ".join(self.former_names)
+        return texts
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -332,7 +336,7 @@ class BulkSummary:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CardRow:
-    """Hold one membership card. ``number`` is as printed: ``0042``, or ``0042-02`` for a contact (decision 8)."""
+    """Hold one membership card. ``number`` is as printed: ``0042``, or ``0042-02`` for a contact."""
 
     party_id: int
     number: str

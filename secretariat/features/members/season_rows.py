@@ -1,4 +1,4 @@
-"""Define what a member was on a day or in a season, and what the dues feature knows of it."""
+"""Define what a member was on a day or in a season, and the enrolments from which that is worked out."""
 
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass

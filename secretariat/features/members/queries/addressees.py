@@ -44,6 +44,7 @@ from secretariat.features.members.rules.family_mail import (
     NO_FAMILY_CONTACT,
     FamilyContact,
     FamilyMail,
+    HomeKey,
     NamedPerson,
     sort_persons,
 )
@@ -467,11 +468,13 @@ class FamilyDirectory:
             address_problem=(error.message, dict(error.values)) if error else None,
         )
 
-    def _find_home_key(self, subject: _Relative, readers: list[_Relative]) -> int:
+    def _find_home_key(self, subject: _Relative, readers: list[_Relative]) -> HomeKey:
         """Return the key of the home of the first reader, else of a housemate's guardian, else of the person."""
         heads = readers or self._list_guardians_with(subject) or [subject]
         head_id = heads[0].person.party_id
-        return self._household_ids.get(head_id, _build_single_home_key(head_id))
+        if head_id in self._household_ids:
+            return HomeKey(household_id=self._household_ids[head_id])
+        return HomeKey(party_id=head_id)
 
     def find_mailbox_borrowers(self, owner_ids: Collection[int]) -> set[int]:
         """Return the ids of the persons whose e-mails go to the address of one of these parties."""
@@ -562,16 +565,11 @@ def _build_single_family(addressee: MemberAddressee) -> FamilyMail:
     """Build the family of a person who has no relative on record."""
     person = NamedPerson(addressee.party_id, addressee.civility, addressee.first_name, addressee.last_name)
     return FamilyMail(
-        home_key=_build_single_home_key(person.party_id),
+        home_key=HomeKey(party_id=person.party_id),
         members=(person,),
         adults=(person,),
         street_lines=addressee.address_lines[1:],  # the first line is the name
     )
-
-
-def _build_single_home_key(party_id: int) -> int:
-    """Return the home key of a person without a household: negative, so that it equals no household's id."""
-    return -party_id
 
 
 def _find_mailbox(address_owners: Sequence[_Relative]) -> _Relative | None:

@@ -21,7 +21,7 @@ from secretariat.core.text_normalization import NO_WORDS, YES_WORDS, collapse_sp
 from secretariat.features.association.rules import MembershipPeriod
 
 _ISO_DATE = re.compile(r"\d{4}-\d\d-\d\d")
-_SEASON_ANSWER = re.compile(r"(?:(?:oui|yes) )?\(?(20\d\d)(?: ?[-/] ?20\d\d)?\)?", re.IGNORECASE)
+_SEASON_ANSWER = re.compile(r"(?:(?:oui|yes) )?\(?(?P<year>20\d\d)(?: ?[-/] ?20\d\d)?\)?", re.IGNORECASE)
 _NUMBER = re.compile(r"[+-]?\d{1,15}(\.\d{1,6})?")
 
 
@@ -96,21 +96,16 @@ class ExtraField:
         text = collapse_spaces(text)
         if not text:
             return None
+
         match self.kind:
             case ExtraKind.NUMBER:
-                plain = "".join(text.split()).replace(",", ".")
-                if not _NUMBER.fullmatch(plain):
-                    raise InvalidExtraValueError(N_("“{text}” is not a number: type for example 12 or 3,5."), text=text)
-                return float(plain) if "." in plain else int(plain)
+                return _parse_number(text)
             case ExtraKind.DATE:
                 return parse_date(text, self.tense, today).isoformat()
             case ExtraKind.YES_NO:
                 return self._parse_answer(text)
             case ExtraKind.CHOICE:
-                matching = next((choice for choice in self.choices if normalize(choice) == normalize(text)), None)
-                if matching is None:
-                    raise InvalidExtraValueError(N_("Choose one of {choices}."), choices=format_list(self.choices))
-                return matching
+                return self._parse_choice(text)
         return text
 
     def list_answers(self) -> tuple[bool | str, ...]:
@@ -120,7 +115,14 @@ class ExtraField:
 
         year = self.season.year
         earlier_years = range(year - 1, year - 1 - (self.validity_years or 1), -1)
-        return *(_format_season_answer(self.season, other) for other in (year, year + 1, *earlier_years)), False
+        yes_answers = [_format_season_answer(self.season, other) for other in (year, year + 1, *earlier_years)]
+        return (*yes_answers, False)
+
+    def _parse_choice(self, text: str) -> str:
+        for choice in self.choices:
+            if normalize(choice) == normalize(text):
+                return choice
+        raise InvalidExtraValueError(N_("Choose one of {choices}."), choices=format_list(self.choices))
 
     def _parse_answer(self, text: str) -> bool | str:
         answer = normalize(text)
@@ -135,10 +137,17 @@ class ExtraField:
         raise InvalidExtraValueError(N_("“{text}” is neither yes nor no."), text=text)
 
 
+def _parse_number(text: str) -> int | float:
+    plain = "".join(text.split()).replace(",", ".")
+    if not _NUMBER.fullmatch(plain):
+        raise InvalidExtraValueError(N_("“{text}” is not a number: type for example 12 or 3,5."), text=text)
+    return float(plain) if "." in plain else int(plain)
+
+
 def read_answer_year(value: object) -> int | None:
     """Return the starting year of the season in « Oui (2026-2027) » or « 2026-2027 »; None for any other value."""
     match = _SEASON_ANSWER.fullmatch(str(value))
-    return int(match[1]) if match else None
+    return int(match["year"]) if match else None
 
 
 def count_seasons_between(before: object, after: object) -> int:
@@ -187,7 +196,9 @@ def format_extra_value(value: Any) -> str:
     cell = convert_extra_to_cell(value)
     if isinstance(cell, date):
         return format_short_date(cell)
-    return format_number(cell) if isinstance(cell, int | Decimal) else cell or NOTHING
+    if isinstance(cell, int | Decimal):
+        return format_number(cell)
+    return cell or NOTHING
 
 
 def parse_extra_values(
@@ -202,9 +213,13 @@ def parse_extra_values(
     warnings: list[str] = []
     for title, text in values.items():
         field = fields_by_title.get(normalize(title))
+        if field is None:
+            parsed[title] = text
+            continue
+
         try:
-            parsed[field.name if field else title] = field.parse(str(text), today) if field else text
+            parsed[field.name] = field.parse(str(text), today)
         except UserError as error:
-            parsed[field.name if field else title] = text
+            parsed[field.name] = text
             warnings.append(_("{field}: {reason}", field=title, reason=str(error)))
     return parsed, warnings

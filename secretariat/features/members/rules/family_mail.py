@@ -18,6 +18,13 @@ class NamedPerson(NamedTuple):
     last_name: str
 
 
+class HomeKey(NamedTuple):
+    """Identify a home by its household or, without one, by the person who heads it."""
+
+    household_id: int | None = None
+    party_id: int | None = None
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FamilyMail:
     """Describe who reads the mail of one or several persons.
@@ -31,7 +38,7 @@ class FamilyMail:
         second_parent_email: Where a copy of a child's news and convocations goes, if anywhere.
     """
 
-    home_key: int
+    home_key: HomeKey
     members: tuple[NamedPerson, ...]
     adults: tuple[NamedPerson, ...]
     street_lines: tuple[str, ...] = ()
@@ -62,26 +69,31 @@ class FamilyMail:
     @property
     def party_ids(self) -> set[int]:
         """Return the ids of all the persons whose name or e-mail address the mail shows."""
-        named_ids = {person.party_id for person in (*self.members, *self.adults)}
-        return named_ids | ({self.mailbox_owner_id} if self.mailbox_owner_id else set())
+        party_ids = {person.party_id for person in (*self.members, *self.adults)}
+        if self.mailbox_owner_id:
+            party_ids.add(self.mailbox_owner_id)
+        return party_ids
 
 
 def join_family_mail(families: Sequence[FamilyMail]) -> FamilyMail:
     """Return the one mail that replaces several. It goes to the postal address of an adult member if there is one."""
     with_address = [family for family in families if family.street_lines] or families
     first = min(with_address, key=lambda family: bool(family.children))
+    mailbox_owner_ids = [family.mailbox_owner_id for family in families if family.mailbox_owner_id]
     return FamilyMail(
         home_key=first.home_key,
         members=sort_persons(member for family in families for member in family.members),
         adults=sort_persons(adult for family in families for adult in family.adults),
         street_lines=first.street_lines,
-        mailbox_owner_id=next(filter(None, (family.mailbox_owner_id for family in families)), None),
+        mailbox_owner_id=mailbox_owner_ids[0] if mailbox_owner_ids else None,
     )
 
 
 def sort_persons(persons: Iterable[NamedPerson]) -> tuple[NamedPerson, ...]:
     """Return the distinct persons by family name, then first name."""
-    return tuple(sorted(set(persons), key=lambda one: (normalize(one.last_name), normalize(one.first_name), one)))
+    return tuple(
+        sorted(set(persons), key=lambda person: (normalize(person.last_name), normalize(person.first_name), person))
+    )
 
 
 def format_joint_names(persons: Iterable[NamedPerson]) -> str:

@@ -14,11 +14,11 @@ from typing import Any
 from secretariat.features.members.rules.members import Channel
 
 # Field metadata: the use of a field in matching and in lists.
-REGISTRY_ID = {"tells": "which entry of a public register it is"}
-PERSONAL_ID = {"tells": "which of two namesakes it is"}
-CONTACT_DETAIL = {"tells": "where somebody answers"}
-LOCATION = {"tells": "where somebody is found"}
-RECORD_ONLY = {"tells": "what is looked up on the record, never in a list"}
+REGISTRY_ID = {"tag": "registry_id"}  # identifies an entry of a public register
+PERSONAL_ID = {"tag": "personal_id"}  # tells two namesakes apart
+CONTACT_DETAIL = {"tag": "contact_detail"}  # an e-mail address or a phone number
+LOCATION = {"tag": "location"}  # part of the postal address
+RECORD_ONLY = {"tag": "record_only"}  # shown on the record, never in a list
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

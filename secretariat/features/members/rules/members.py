@@ -48,12 +48,12 @@ ENDED = frozenset({State.RESIGNED, State.STRUCK_OFF, State.EXCLUDED, State.DISSO
 # States that only an organ of the association can decide, with a reason (COT-9).
 DECIDED = frozenset({State.STRUCK_OFF, State.EXCLUDED})
 
-_GONE = (State.DISSOLVED, State.DECEASED)
+_CEASED = (State.DISSOLVED, State.DECEASED)
 
 # Allowed transitions. An ended membership stays ended: a returning member gets a new period.
 TRANSITIONS: Mapping[State, frozenset[State]] = {
-    State.PROSPECT: frozenset({State.CANDIDATE, State.ACTIVE, State.RESIGNED, *_GONE}),
-    State.CANDIDATE: frozenset({State.PROSPECT, State.ACTIVE, State.RESIGNED, *_GONE}),
+    State.PROSPECT: frozenset({State.CANDIDATE, State.ACTIVE, State.RESIGNED, *_CEASED}),
+    State.CANDIDATE: frozenset({State.PROSPECT, State.ACTIVE, State.RESIGNED, *_CEASED}),
     State.ACTIVE: frozenset({State.SUSPENDED}) | ENDED,
     State.SUSPENDED: frozenset({State.ACTIVE}) | ENDED,
     **dict.fromkeys(ENDED, frozenset()),
@@ -67,7 +67,7 @@ def get_category_title(member_kind: MemberKind) -> str:
 
 def adapt_state_to_kind(kind: PartyKind, state: State) -> State:
     """Turn deceased or dissolved into the one that fits the party kind. Other states are unchanged."""
-    if state not in _GONE:
+    if state not in _CEASED:
         return state
     return State.DECEASED if kind is PartyKind.PERSON else State.DISSOLVED
 
@@ -208,7 +208,9 @@ def parse_exact_share(text: str) -> Fraction:
     """Parse « 3/5 », « 60 % » or « 0,6 » as an exact fraction. Raises ``UserError`` unless 0 < share <= 1."""
     typed = "".join(text.split()).replace(",", ".")
     try:
-        share = Fraction(typed.removesuffix("%")) / (100 if typed.endswith("%") else 1)
+        share = Fraction(typed.removesuffix("%"))
+        if typed.endswith("%"):
+            share /= 100
     except (ValueError, ZeroDivisionError):
         share = Fraction(0)
     if not 0 < share <= 1:
@@ -216,7 +218,7 @@ def parse_exact_share(text: str) -> Fraction:
     return share
 
 
-_FRENCH = frozenset(("", "FR", "GP", "MQ", "GF", "RE", "YT", "PM", "BL", "MF", "NC", "PF", "WF", "TF"))
+_FRENCH_COUNTRY_CODES = frozenset(("", "FR", "GP", "MQ", "GF", "RE", "YT", "PM", "BL", "MF", "NC", "PF", "WF", "TF"))
 
 
 def find_departement_or_province(postcode: str, city: str, country: str) -> str:
@@ -224,7 +226,7 @@ def find_departement_or_province(postcode: str, city: str, country: str) -> str:
 
     Return an empty string if it is unknown, and for foreign addresses, whose postcodes can look French.
     """
-    if country not in _FRENCH:
+    if country not in _FRENCH_COUNTRY_CODES:
         return ""
     if postcode.startswith("988"):
         return find_province(postcode, city) or ""

@@ -8,7 +8,7 @@ from datetime import date
 
 @dataclass(frozen=True, slots=True)
 class MembershipHistoryCoverage:
-    """Tells which periods the list of members covers.
+    """Tell which periods the list of members covers.
 
     Joining dates alone do not cover the past: a list of today's members leaves out everyone who has left.
 

@@ -49,14 +49,16 @@ def split_full_name(text: str, order: NameOrder | None = None, *, organisation: 
     civility, parts, suffix = _split_civility(text)
     name_text = " ".join(parts)
     is_one_name = all(map(is_particle, parts[:-1]))  # « Le Goff », « Aubert »
-    if suffix.istitle() and len(suffix.split()) == 1 and not civility and (is_one_name or name_text.isupper()):
+    is_suffix_one_name = suffix.istitle() and len(suffix.split()) == 1
+    if is_suffix_one_name and not civility and (is_one_name or name_text.isupper()):  # « Aubert, Claire »
         return FullName("", suffix, name_text, "")
 
     if names := _split_by_capitals(parts):
         return FullName(civility, *names, suffix)
 
     # « Le » and « Do » are family names too.
-    is_short_name = len(parts) == 2 and order and order.family_first and not civility and is_sure_first_name(parts[1])
+    expects_family_first = order is not None and order.family_first and not civility
+    is_short_name = expects_family_first and len(parts) == 2 and is_sure_first_name(parts[1])
     if is_one_name and not is_short_name:
         return FullName(civility, "", name_text, suffix)
 
@@ -96,7 +98,7 @@ def detect_name_order(texts: Iterable[str], header: str = "", *, is_listed: bool
 
     ``is_listed`` says that the column is expected to begin with family names, whatever its header.
     """
-    names = [_split_civility(text)[1] for text in texts]
+    names = [words for _civility, words, _suffix in map(_split_civility, texts)]
     stated = True if is_listed else _read_header_order(header)
     votes = [_compare_ends(parts, (*_WRITTEN_CLUES, *_GUESSED_CLUES)) for parts in names]
 
@@ -144,6 +146,7 @@ def _split_by_capitals(parts: Sequence[str]) -> tuple[str, str] | None:
 
 def _find_first_name_start(parts: Sequence[str]) -> int:
     """Return the index of the first name in the words of a name that begins with the family name."""
+    # The name stops before a remark or a second person.
     end = next((index for index, part in enumerate(parts) if index > 1 and _ends_name(part)), len(parts))
     for index in range(1, end - 1):
         if not is_particle(parts[index - 1]) and (is_first_name(parts[index]) or _INITIALS.fullmatch(parts[index])):
@@ -200,7 +203,11 @@ def is_titled_person_name(text: str) -> bool:
     if text[:1] not in ("M", "m"):
         return False
     civility, parts, _suffix = _split_civility(text)
-    return bool(civility) and (" " in civility or any(map(is_first_name, parts))) and not is_organisation_name(text)
+    if not civility:
+        return False
+
+    is_couple = " " in civility
+    return (is_couple or any(map(is_first_name, parts))) and not is_organisation_name(text)
 
 
 _GENERAL_MAILBOX = re.compile(
@@ -218,10 +225,13 @@ def is_personal_email(email: str, first_name: str, last_name: str) -> bool:
     """Return whether an address is made of a person's family name, first name or initials, as « jd@… » is."""
     first = split_words(first_name)
     last = split_words(last_name)
-    initials = "".join(word[0] for word in (*first, *last))
-    local_part = "".join(split_words(email.partition("@")[0]))
-    forms = (initials, "".join(first), "".join(first) + initials[len(first) :]) if first and last else ()
-    return local_part in forms or email_contains_name(email, last_name)
+    if first and last:
+        first_initials = "".join(word[0] for word in first)
+        last_initials = "".join(word[0] for word in last)
+        local_part = "".join(split_words(email.partition("@")[0]))
+        if local_part in (first_initials + last_initials, "".join(first), "".join(first) + last_initials):
+            return True
+    return email_contains_name(email, last_name)
 
 
 def email_contains_name(email: str, last_name: str) -> bool:

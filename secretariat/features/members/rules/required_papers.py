@@ -85,7 +85,7 @@ def rank_paper(value: object, today: date) -> int:
         return cell.toordinal()
     if year := read_answer_year(value):
         return date(year, 1, 1).toordinal()
-    return int(value is True)
+    return 1 if value is True else 0
 
 
 def _find_last_valid_day(
@@ -101,7 +101,8 @@ def _find_last_valid_day(
     year = read_answer_year(value)
 
     if paper.validity is PaperValidity.PERMANENT:
-        return date.max if value is True or dated_on or year else None
+        is_handed_in = value is True or dated_on or year
+        return date.max if is_handed_in else None
 
     if year is not None:
         starts_on = _get_season_start(season, year)
