@@ -12,7 +12,6 @@ from secretariat.cli.command_context import CommandContext, add_command, add_com
 from secretariat.cli.console import echo, echo_error, echo_json, echo_json_rows, echo_table
 from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import NotFoundError
-from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import get_currency, parse_amount
@@ -114,7 +113,8 @@ def add_scale(context: CommandContext, arguments: Namespace) -> None:
         late_from=latest.late_from if latest else None,
         reductions=latest.reductions if latest else (),
     )
-    forecast = app.dues.simulate_scale(copy_fields(SimulateScale, scale))
+    trial = SimulateScale(id=scale.id, effective_on=scale.effective_on, lines=scale.lines, reductions=scale.reductions)
+    forecast = app.dues.simulate_scale(trial)
     if not arguments.dry_run:
         app.dues.save_scale(scale)
     if arguments.json:

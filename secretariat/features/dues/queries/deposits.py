@@ -10,7 +10,6 @@ from decimal import Decimal
 from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying import copy_fields
 from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.queries.other_debts import is_other_debt
 from secretariat.features.dues.queries.payments import build_payment_part, join_part_names
@@ -67,12 +66,14 @@ def load_deposit_slip_rows(
     """Load the deposit slips matching SQL conditions, latest first."""
     query = select(DepositSlip).where(*conditions).order_by(DepositSlip.id.desc())
     return tuple(
-        copy_fields(
-            DepositSlipRow,
-            slip,
+        DepositSlipRow(
+            id=slip.id,
+            number=slip.number,
             deposited_on=slip.paid_on,
             account=slip.reference,
+            cheque_count=slip.cheque_count,
             total=slip.amount,
+            cancelled_on=slip.cancelled_on,
             is_matched=slip.is_cleared,
         )
         for slip in session.scalars(query.limit(limit))
@@ -131,11 +132,13 @@ def load_held_cheques(session: Session) -> tuple[HeldCheque, ...]:
         previous = cheques.get(payment.id)
         balance = balances.get(due_id, ZERO)
         balances[due_id] = max(balance - amount, ZERO)
-        cheques[payment.id] = copy_fields(
-            HeldCheque,
-            payment,
+        cheques[payment.id] = HeldCheque(
+            id=payment.id,
+            number=payment.number,
             name=name,
-            until=payment.deposit_from,
+            amount=payment.amount,
+            paid_on=payment.paid_on,
+            until=payment.deposit_from or payment.paid_on,
             party_ids=frozenset(filter(None, (payment.party_id, party_id, *(previous.party_ids if previous else ())))),
             spare=(previous.spare if previous else ZERO) + (max(amount - balance, ZERO) if due_id else ZERO),
         )
@@ -156,23 +159,36 @@ def load_batch_lines(session: Session, on: date, *conditions: ColumnElement[bool
             party_id, name, *names = targets[allocation.receivable_id, allocation.category_id]
             balance = ZERO if allocation.receivable_id is None else balances.get(allocation.receivable_id, ZERO)
             shares.setdefault(allocation.payment_id, []).append(
-                copy_fields(
-                    PaymentShare,
-                    allocation,
+                PaymentShare(
                     part=build_payment_part(allocation.amount, names),
                     party_id=party_id,
                     name=name,
                     # for a held cheque, the balance after its deposit
                     left=max(balance - allocation.amount, ZERO) if allocation.is_held else balance,
+                    receivable_id=allocation.receivable_id,
+                    category_id=allocation.category_id,
+                    event_id=allocation.event_id,
                 )
             )
     query = select(Payment, Party.name).outerjoin(Party, Party.id == Payment.party_id).where(*conditions)
     return tuple(
-        copy_fields(
-            PaymentBatchLine,
-            payment,
+        PaymentBatchLine(
+            id=payment.id,
+            version=payment.version,
+            party_id=payment.party_id,
             name=name or payment.payer,
+            paid_on=payment.paid_on,
+            amount=payment.amount,
+            method=payment.method,
+            cheque_number=payment.cheque_number,
+            bank=payment.bank,
+            reference=payment.reference,
             shares=tuple(shares.get(payment.id, ())),
+            account_id=payment.account_id,
+            deposit_from=payment.deposit_from,
+            description=payment.description,
+            payer_name=payment.payer_name,
+            guardian_id=payment.guardian_id,
             kept_until=payment.deposit_from if (payment.deposit_from or on) > on else None,
         )
         for payment, name in session.execute(query.order_by(Payment.id))

@@ -10,7 +10,6 @@ from typing import Any
 from sqlalchemy import ColumnElement, case, exists, func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying import copy_fields
 from secretariat.core.text_normalization import name_key_from_normalized, normalize
 from secretariat.db.statement_cache import alias, cache_statement
 from secretariat.features.dues.models import Campaign, Due, Enrolment, Instalment, OrderItem
@@ -291,7 +290,15 @@ def _load_adjustments(
     )
     adjustments: dict[int, tuple[DueChange, ...]] = {}
     for line in session.scalars(query.order_by(ReceivableAdjustment.id)):
-        adjustments[line.receivable_id] = (*adjustments.get(line.receivable_id, ()), copy_fields(DueChange, line))
+        change = DueChange(
+            kind=line.kind,
+            amount=line.amount,
+            reason=line.reason,
+            noted_on=line.noted_on,
+            former_headcount=line.former_headcount,
+            is_automatic=line.is_automatic,
+        )
+        adjustments[line.receivable_id] = (*adjustments.get(line.receivable_id, ()), change)
     return adjustments
 
 

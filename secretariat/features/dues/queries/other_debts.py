@@ -11,7 +11,6 @@ from datetime import date
 from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying import copy_fields
 from secretariat.core.text_normalization import name_key, search_key, sort_name
 from secretariat.features.dues.rows.deposits import PayerKey, get_payer_key
 from secretariat.features.dues.rows.dues import DueRow
@@ -120,7 +119,19 @@ def load_other_debts(
 
 
 def build_charge(debt: DueRow) -> Charge:
-    return copy_fields(Charge, debt, amount=debt.called)
+    return Charge(
+        id=debt.id,
+        year=debt.year,
+        amount=debt.called,
+        called_on=debt.called_on,
+        due_on=debt.due_on,
+        starts_on=debt.starts_on,
+        ends_on=debt.ends_on,
+        paid=debt.paid,
+        label=debt.label,
+        held=debt.held,
+        is_due=debt.is_due,
+    )
 
 
 def load_other_charges(session: Session, key: PayerKey | None, ids: Collection[int] = ()) -> tuple[Charge, ...]:

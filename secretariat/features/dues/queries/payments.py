@@ -12,7 +12,6 @@ from sqlalchemy import ColumnElement, Select, exists, func, literal, or_, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import NotFoundError
-from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_list, format_money, format_short_date
 from secretariat.core.text_normalization import search_key, sort_name
@@ -212,7 +211,7 @@ def load_payment_rows(
         refunded = refunded.where(Refund.payment_id.in_(ids))
     refunds: dict[int | None, tuple[RefundRow, ...]] = {}
     for refund in session.scalars(refunded):
-        row = copy_fields(RefundRow, refund, refunded_on=refund.paid_on, amount=-refund.amount)
+        row = RefundRow(id=refund.id, refunded_on=refund.paid_on, amount=-refund.amount, method=refund.method)
         refunds[refund.payment_id] = (*refunds.get(refund.payment_id, ()), row)
     amounts_by_payment: dict[int, dict[tuple[Any, ...], Decimal]] = {}
     credits: dict[int, Decimal] = {}
@@ -383,10 +382,10 @@ def load_payment_draft(
         credit=sum((credit.amount for credit in load_credits(session, [party_id]).get(party_id, ())), ZERO),
         owed=owed,
         others=tuple(
-            copy_fields(
-                OpenDue,
-                debt,
+            OpenDue(
                 charge=build_charge(debt),
+                reference=debt.reference,
+                label=debt.label,
                 held=held.get(debt.id, ZERO),
                 expected=parts.get(debt.id, ZERO),
             )

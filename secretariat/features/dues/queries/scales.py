@@ -5,7 +5,6 @@ from __future__ import annotations
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying import copy_fields
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_currency
 from secretariat.features.association.rules import MembershipYearKind
@@ -40,7 +39,16 @@ def load_scale_lines(session: Session, scale_id: int | None = None) -> dict[int,
         query = query.where(ScaleLine.scale_id == scale_id)
     lines: dict[int, list[ScaleLineRow]] = {}
     for line, category in session.execute(query):
-        lines.setdefault(line.scale_id, []).append(copy_fields(ScaleLineRow, line, category=category))
+        lines.setdefault(line.scale_id, []).append(
+            ScaleLineRow(
+                category_id=line.category_id,
+                category=category,
+                from_headcount=line.from_headcount,
+                to_headcount=line.to_headcount,
+                amount=line.amount,
+                is_never_reduced=line.is_never_reduced,
+            )
+        )
     return {key: tuple(group) for key, group in lines.items()}
 
 
@@ -48,7 +56,10 @@ def load_scale_reductions(session: Session) -> dict[int, tuple[Reduction, ...]]:
     """Load the reduction rules by scale id, in order of entry."""
     reductions: dict[int, tuple[Reduction, ...]] = {}
     for rule in session.scalars(select(ScaleReduction).order_by(ScaleReduction.id)):
-        reductions[rule.scale_id] = (*reductions.get(rule.scale_id, ()), copy_fields(Reduction, rule))
+        reduction = Reduction(
+            kind=rule.kind, parameter=rule.parameter, percent=rule.percent, is_applied=rule.is_applied
+        )
+        reductions[rule.scale_id] = (*reductions.get(rule.scale_id, ()), reduction)
     return reductions
 
 
@@ -61,12 +72,17 @@ def load_scale_rows(session: Session) -> tuple[ScaleRow, ...]:
     for scale_id, year in session.execute(uses.order_by(Campaign.year)):
         years.setdefault(scale_id, []).append(year)
     return tuple(
-        copy_fields(
-            ScaleRow,
-            scale,
+        ScaleRow(
+            id=scale.id,
+            version=scale.version,
+            name=scale.name,
+            effective_on=scale.effective_on,
+            prorata=scale.prorata,
             lines=lines.get(scale.id, ()),
             years=tuple(years.get(scale.id, ())),
             reductions=rules.get(scale.id, ()),
+            late_percent=scale.late_percent,
+            late_from=scale.late_from,
         )
         for scale in session.scalars(select(Scale).order_by(Scale.effective_on.desc(), Scale.id.desc()))
     )

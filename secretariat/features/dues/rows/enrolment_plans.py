@@ -5,7 +5,6 @@ from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 
-from secretariat.core.field_copying import copy_fields
 from secretariat.features.dues.rows.dues import CampaignPreview, DuesTotal, UncallableMember
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.settlement import Charge, DuesOrigin, Prorata
@@ -119,14 +118,14 @@ class EnrolmentPlan:
             by_category[due.category] = DuesTotal(amount=total.amount + due.owed, count=total.count + 1)
 
         taken_off = [due.taken_off for due in self.dues if due.taken_off]
-        return copy_fields(
-            CampaignPreview,
-            self,
+        return CampaignPreview(
             count=len(self.dues),
             exempt_count=len(self.exempt_ids),
             total=sum((due.owed for due in self.dues), ZERO),
             reductions=DuesTotal(amount=sum(taken_off, ZERO), count=len(taken_off)),
+            currency=self.currency,
             reduced_count=sum(due.amount < due.full_amount for due in self.dues),
+            left_out=self.left_out,
             by_category=by_category,
         )
 

@@ -6,7 +6,6 @@ from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 
-from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, TextChoices
 from secretariat.core.money import Currency
 from secretariat.features.dues.rules.pricing import ALL_REDUCIBLE, Enrollee, LateJoining, NeverReduced, PriceFormula
@@ -73,7 +72,13 @@ class DueBasis:
         made by hand is not repeated.
         """
         late_joining = LateJoining(self.prorata, self.late_percent, self.late_from)
-        formula = copy_fields(PriceFormula, self, late_joining=late_joining, currency=currency)
+        formula = PriceFormula(
+            late_joining=late_joining,
+            starts_on=self.starts_on,
+            ends_on=self.ends_on,
+            currency=currency,
+            never_reduced=self.never_reduced,
+        )
         new = formula.compute(full_amount, self.enrollees, self.reduction_percent)
         old = formula.compute(self.full_amount, self.enrollees, self.reduction_percent)
 

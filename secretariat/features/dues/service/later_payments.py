@@ -7,7 +7,6 @@ from decimal import Decimal
 
 from sqlalchemy import func, select
 
-from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import _, ngettext
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_first_unlocked_date, load_today
@@ -200,7 +199,19 @@ class _Resplit:
                 if payment.booked_on is not None and payment.booked_on > payment.paid_on:
                     amount = min(amount, paid + history.compute_room_at_deposit(source, timeline, payment.booked_on))
                 held = position.held[due.id]
-                charges.append(copy_fields(Charge, due, year=timeline.year, amount=amount, paid=paid, held=held))
+                charges.append(
+                    Charge(
+                        id=due.id,
+                        year=timeline.year,
+                        amount=amount,
+                        called_on=due.called_on,
+                        due_on=due.due_on,
+                        starts_on=due.starts_on,
+                        ends_on=due.ends_on,
+                        paid=paid,
+                        held=held,
+                    )
+                )
 
         # If it paid this season and she is not enrolled, a user has removed her. A held cheque keeps no trace of that.
         has_paid_season = any(due.year == year for due in history.dues.values() if due.id in self._paid)

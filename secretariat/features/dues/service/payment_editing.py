@@ -9,6 +9,7 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.questions import answering
+from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.queries import (
@@ -284,15 +285,7 @@ class _PaymentEditor:
         add_transaction(unit, reversal, [split._replace(amount=-split.amount) for split in splits])
         locked.cancelled_on = load_today(unit)
 
-        values = Payment.column_values(locked) | {"paid_on": on, "booked_on": on, "is_cleared": False}
-        own_columns = (
-            Payment.operation,
-            Payment.cancelled_on,
-            Payment.booked_to,
-            Payment.slip_id,
-            Payment.deposit_from,
-        )
-        values |= {column.key: None for column in own_columns}
+        values = _build_replacement_values(locked, on)
         copy = unit.get(Payment, receive_money_in_bulk(unit, [IncomingMoney(values, splits)])[0])
         # A locked slip goes on listing the locked cheque.
         if locked.deposit_from is not None and (self._slip is None or self._slip.paid_on >= on):
@@ -501,3 +494,42 @@ def _check_not_cancelled(payment: Payment) -> None:
 
 def _refuse(field: str, message: str, **values: object) -> ValidationError:
     return ValidationError({field: UserError(message, **values)})
+
+
+def _build_replacement_values(locked: Payment, on: date) -> dict[str, object]:
+    """Build the column values of the payment that replaces a locked one on the day ``on``."""
+    return {
+        "paid_on": on,
+        "booked_on": on,
+        "account_id": locked.account_id,
+        "amount": locked.amount,
+        "description": collapse_spaces(locked.description),
+        "party_id": locked.party_id,
+        "payer": collapse_spaces(locked.payer),
+        "payer_name": collapse_spaces(locked.payer_name),
+        "guardian_id": locked.guardian_id,
+        "payment_id": locked.payment_id,
+        "method": locked.method,
+        "cheque_number": collapse_spaces(locked.cheque_number),
+        "bank": collapse_spaces(locked.bank),
+        "reference": collapse_spaces(locked.reference),
+        "ticket": collapse_spaces(locked.ticket),
+        "note": collapse_spaces(locked.note),
+        "receipt_name": collapse_spaces(locked.receipt_name),
+        "receipt_digest": locked.receipt_digest,
+        "cancel_reason": collapse_spaces(locked.cancel_reason),
+        "ending": locked.ending,
+        "refunded_expense_id": locked.refunded_expense_id,
+        "is_automatic": locked.is_automatic,
+        "reserved_on": locked.reserved_on,
+        "reserved_year": locked.reserved_year,
+        "season_year": locked.season_year,
+        "is_split_automatic": locked.is_split_automatic,
+        # These describe the locked payment alone.
+        "is_cleared": False,
+        "operation": None,
+        "cancelled_on": None,
+        "booked_to": None,
+        "slip_id": None,
+        "deposit_from": None,
+    }

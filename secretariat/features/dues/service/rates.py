@@ -38,6 +38,7 @@ from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.dues.rules.settlement import DuesOrigin, Prorata
 from secretariat.features.dues.service.activities import write_activities
 from secretariat.features.dues.service.price_following import following_prices
+from secretariat.features.dues.service.scales import add_scale_line, add_scale_reduction
 from secretariat.features.members.models import Category, Membership
 from secretariat.features.members.queries.members import select_current_memberships
 from secretariat.features.members.rules.members import ENDED
@@ -376,9 +377,20 @@ def _open_year_scale(unit: WriteUnit, period: MembershipPeriod) -> Scale:
     frozen_by = session.scalar(select(Campaign.id).where(Campaign.scale_id == source.id, is_frozen).limit(1))
     if source.effective_on >= period.starts_on and frozen_by is None:
         return source
-    own_values = {"name": name, "effective_on": max(period.starts_on, source.effective_on)}
-    scale = unit.add(Scale(**Scale.column_values(source) | own_values))
-    for kind in (ScaleLine, ScaleReduction):
-        for row in session.scalars(select(kind).where(kind.scale_id == source.id).order_by(kind.id)).all():
-            unit.add(kind(**kind.column_values(row) | {"scale_id": scale.id}))
+
+    scale = unit.add(
+        Scale(
+            name=name,
+            effective_on=max(period.starts_on, source.effective_on),
+            prorata=source.prorata,
+            late_percent=source.late_percent,
+            late_from=source.late_from,
+        )
+    )
+    lines = select(ScaleLine).where(ScaleLine.scale_id == source.id).order_by(ScaleLine.id)
+    for line in session.scalars(lines).all():
+        add_scale_line(unit, scale.id, line)
+    reductions = select(ScaleReduction).where(ScaleReduction.scale_id == source.id).order_by(ScaleReduction.id)
+    for reduction in session.scalars(reductions).all():
+        add_scale_reduction(unit, scale.id, reduction)
     return scale

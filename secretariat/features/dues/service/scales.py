@@ -7,6 +7,7 @@ from sqlalchemy import ColumnElement, select
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_
 from secretariat.core.money import Currency, check_amount
+from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.queries import load_currency, load_today
@@ -15,6 +16,8 @@ from secretariat.features.dues.commands import DeleteScale, SaveScale, SimulateS
 from secretariat.features.dues.models import Campaign, Scale, ScaleLine, ScaleReduction
 from secretariat.features.dues.queries.income_forecast import load_forecast
 from secretariat.features.dues.rules.income_forecast import Forecast
+from secretariat.features.dues.rules.reductions import Reduction
+from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.dues.service.price_following import following_prices
 
@@ -44,14 +47,14 @@ class ScaleActions(BaseService):
             if command.id is not None:
                 is_past = (Campaign.origin == DuesOrigin.AUTOMATIC) & (Campaign.ends_on < load_today(unit))
                 _check_unused(unit, unit.get(Scale, command.id), (Campaign.origin == DuesOrigin.CALL) | is_past)
-            scale = unit.save(Scale, command.id, command)
+            scale = _save_scale_record(unit, command)
             if command.id is not None:
                 _remove_lines(unit, scale.id)
                 unit.touch(scale)
             for line in command.lines:
-                unit.add(ScaleLine(scale_id=scale.id, **ScaleLine.column_values(line)))
+                add_scale_line(unit, scale.id, line)
             for rule in command.reductions:
-                unit.add(ScaleReduction(scale_id=scale.id, **ScaleReduction.column_values(rule)))
+                add_scale_reduction(unit, scale.id, rule)
             return scale.id
 
     def delete_scale(self, command: DeleteScale) -> None:
@@ -89,3 +92,40 @@ def _check_amounts(command: SaveScale, currency: Currency) -> None:
             errors[f"lines.{index}"] = error
     if errors:
         raise ValidationError(errors)
+
+
+def add_scale_line(unit: WriteUnit, scale_id: int, line: ScaleLine | ScaleLineRow) -> None:
+    """Add to a scale a line with the rate, the bracket and the amount of ``line``."""
+    unit.add(
+        ScaleLine(
+            scale_id=scale_id,
+            category_id=line.category_id,
+            from_headcount=line.from_headcount,
+            to_headcount=line.to_headcount,
+            amount=line.amount,
+            is_never_reduced=line.is_never_reduced,
+        )
+    )
+
+
+def add_scale_reduction(unit: WriteUnit, scale_id: int, rule: ScaleReduction | Reduction) -> None:
+    """Add to a scale a reduction with the terms of ``rule``."""
+    unit.add(
+        ScaleReduction(
+            scale_id=scale_id,
+            kind=rule.kind,
+            parameter=rule.parameter,
+            percent=rule.percent,
+            is_applied=rule.is_applied,
+        )
+    )
+
+
+def _save_scale_record(unit: WriteUnit, command: SaveScale) -> Scale:
+    scale = Scale() if command.id is None else unit.edit(Scale, command.id, command.version)
+    scale.name = collapse_spaces(command.name)
+    scale.effective_on = command.effective_on
+    scale.prorata = command.prorata
+    scale.late_percent = command.late_percent
+    scale.late_from = command.late_from
+    return unit.add(scale)
