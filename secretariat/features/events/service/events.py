@@ -17,7 +17,7 @@ from secretariat.core.errors import NotFoundError, UserError, ValidationError
 from secretariat.core.i18n import N_, _, document_language, for_screen
 from secretariat.core.money import check_amount, get_currency
 from secretariat.core.progress import Progress
-from secretariat.core.text_normalization import group_key, name_key
+from secretariat.core.text_normalization import collapse_spaces, group_key, name_key
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import BaseService, query_method
@@ -102,7 +102,16 @@ def build_registration_values(event_id: int, bulk: BulkEvent, event: dict[str, A
     """Build the column values of imported registrations; directory parties pay the member price."""
     return [
         {
-            **Registration.column_values(row),
+            "person_id": row.person_id,
+            "organisation_id": row.organisation_id,
+            "name": collapse_spaces(row.name),
+            "organisation_name": collapse_spaces(row.organisation_name),
+            "email": collapse_spaces(row.email),
+            "state": row.state,
+            "registered_at": row.registered_at,
+            "arrived_at": row.arrived_at,
+            "is_walk_in": row.is_walk_in,
+            "options": row.options,
             "event_id": event_id,
             "folded_name": name_key(row.name),
             "price": event["member_price"] if row.organisation_id or row.person_id else event["guest_price"],
@@ -128,7 +137,7 @@ class EventKindActions(BaseService):
     def save_kind(self, command: SaveEventKind) -> str:
         """Add, rename or hide an event kind, update its events and return its key.
 
-        Raises ``ValidationError`` if the name is in use.
+        Raises ``ValidationError`` if the name is in use, and ``NotFoundError`` if the kind no longer exists.
         """
         with self._store.write(N_("Event type “{name}” saved"), name=command.name) as unit:
             kinds = load_event_kinds(unit.session)
@@ -137,10 +146,12 @@ class EventKindActions(BaseService):
             if any(kind.id != command.key and group_key(kind.name) == group_key(command.name) for kind in kinds):
                 message = N_("An event type named “{name}” already exists. Choose another name.")
                 raise ValidationError({"name": UserError(message, name=command.name)})
+
             kind_id = None if command.key is None else parse_custom_kind_id(command.key)
             if command.key is not None and kind_id is None:
                 _save_built_in_kind(unit, EventKind(command.key), command)
                 return command.key
+
             row = unit.save(CustomEventKind, kind_id, command)
             for event in unit.session.scalars(select(Event).where(Event.kind_id == row.id)):
                 event.kind = DEFAULT_KIND_BY_GROUP[row.family]
@@ -154,6 +165,7 @@ class EventKindActions(BaseService):
                 raise EventKindInUseError(
                     N_("This built-in event type cannot be deleted. Untick “offered” to hide it.")
                 )
+
             row = unit.get(CustomEventKind, kind_id)
             unit.label(N_("Event type “{name}” deleted"), name=row.name)
             message = N_("Some events use the type “{name}”. Untick “offered” to hide it.")
@@ -188,7 +200,7 @@ class EventsService(EventKindActions, RegistrationActions):
     """Manage events and their registrations."""
 
     activities = query_method(load_activities)
-    comers = query_method(load_attendee_counts)
+    attendee_counts = query_method(load_attendee_counts)
 
     def registrations(self, event_id: int) -> tuple[RegistrationRow, ...]:
         """Return an event's registrations, including cancelled ones, sorted by name."""
@@ -211,7 +223,7 @@ class EventsService(EventKindActions, RegistrationActions):
             return load_committee_events(unit.session, body_id, now=self._store.clock.now())
 
     def year_rows(self, year: int) -> tuple[EventRow, ...]:
-        """Return the events of the association year that begins in ``year``, whatever their state."""
+        """Return the events of the season that starts in ``year``, whatever their state."""
         with self._store.read() as unit:
             period = association_queries.load_year_starting_in(unit.session, year)
         return self.rows(period.starts_on, period.ends_on)
@@ -222,7 +234,7 @@ class EventsService(EventKindActions, RegistrationActions):
             return load_event_detail(unit.session, event_id, now=self._store.clock.now())
 
     def counts(self, year: int) -> YearCounts:
-        """Count the events held or planned in the association year that begins in ``year``."""
+        """Count the events held or planned in the season that starts in ``year``."""
         with self._store.read() as unit:
             return count_year_events(unit.session, year, now=self._store.clock.now())
 
@@ -248,11 +260,13 @@ class EventsService(EventKindActions, RegistrationActions):
     def defaults(self) -> EventDefaults:
         """Return the time zone, currency, territory and current date to use for a new event."""
         with self._store.read() as unit:
-            zone, code = load_zone_and_currency(unit.session)
+            zone, currency_code = load_zone_and_currency(unit.session)
             territory = association_queries.load_territory(unit.session)
             postcode = unit.session.scalar(select(Association.postcode)) or ""
         today = self._store.clock.today(zone)
-        return EventDefaults(time_zone=zone, currency=code, today=today, territory=territory, postcode=postcode)
+        return EventDefaults(
+            time_zone=zone, currency=currency_code, today=today, territory=territory, postcode=postcode
+        )
 
     def load_slots(self) -> dict[int, EventSlot]:
         """Return the slot of every event by id, to foresee which copies would be skipped."""
@@ -264,16 +278,19 @@ class EventsService(EventKindActions, RegistrationActions):
             }
 
     def create_event(self, command: CreateEvent) -> int:
-        """Create an event, with hours in the association's time zone, and its repetitions; return the first id."""
+        """Create an event, with hours in the association's time zone, and its repetitions; return the first id.
+
+        Raises ``ValidationError`` for an invalid price, or a time that the clocks skip.
+        """
         with self._store.write(N_("Event “{title}” created"), title=command.title.strip()) as unit:
-            zone, code = load_zone_and_currency(unit.session)
+            zone, currency_code = load_zone_and_currency(unit.session)
             event = Event(
                 uid=f"{uuid.uuid4()}@secretariat",
                 time_zone=zone,
                 state=EventState.DRAFT if command.is_draft else EventState.OPEN,
                 changed_at=unit.now,
             )
-            _apply_details(unit, event, command, zone, code)
+            _apply_details(unit, event, command, zone, currency_code)
             if repeat_count := _repeat_event(unit, unit.add(event), command):
                 unit.label(N_("{count} events created"), count=repeat_count + 1)
             return event.id
@@ -284,29 +301,34 @@ class EventsService(EventKindActions, RegistrationActions):
         A copy is skipped if an event has the same title, place and start. Raises ``UserError`` if all of them are.
         """
         with self._store.write() as unit:
-            copies = [
-                copy
-                for event_id, day in command.copies
-                if (copy := _copy_event(unit, unit.get(Event, event_id), day, title=command.title.strip()))
-            ]
+            copies = []
+            for event_id, day in command.copies:
+                if copy := _copy_event(unit, unit.get(Event, event_id), day, title=command.title.strip()):
+                    copies.append(copy)
             if not copies:
                 raise UserError(N_("The calendar already has these events on these dates. Nothing was created."))
+
+            # The copies of a series form a new series.
             new_series: defaultdict[str, str] = defaultdict(lambda: str(uuid.uuid4()))
             for copy in copies:
-                copy.series_uid = copy.series_uid and new_series[copy.series_uid]
+                if copy.series_uid:
+                    copy.series_uid = new_series[copy.series_uid]
+
             _set_journal_label(unit, copies, N_("Event “{title}” created"), N_("{count} events created"))
             return [copy.id for copy in copies]
 
     def edit_event(self, command: EditEvent) -> tuple[PromotedParticipant, ...]:
         """Update an event and return the people promoted from the waiting list to any added places.
 
-        In a series, asks whether the following dates change too. Places follow a new price.
+        In a series, asks whether the following dates change too. Places follow a new price. Raises
+        ``ValidationError`` for an invalid price, or a time that the clocks skip.
         """
         with self._store.write(N_("Event “{title}” changed"), title=command.title.strip()) as unit:
             event = unit.edit(Event, command.event_id, command.version)
             before = Event.column_values(event)
             former_prices = {event: load_event_prices(unit.session, event)}
-            _apply_details(unit, event, command, event.time_zone, load_zone_and_currency(unit.session)[1])
+            _zone, currency_code = load_zone_and_currency(unit.session)
+            _apply_details(unit, event, command, event.time_zone, currency_code)
             if event.state is EventState.POSTPONED and event.starts_at != before["starts_at"]:
                 event.state = EventState.OPEN  # the event now has a new date
             _bump_sequence(unit, event)
@@ -326,15 +348,24 @@ class EventsService(EventKindActions, RegistrationActions):
                 unit.label(
                     N_("Event “{title}” repeated: {count} dates in all"), title=event.title, count=repeat_count + 1
                 )
-            return tuple(person for changed in (event, *following) for person in promote_waiting(unit, changed))
+
+            promoted: list[PromotedParticipant] = []
+            for changed in (event, *following):
+                promoted += promote_waiting(unit, changed)
+            return tuple(promoted)
 
     def postpone(self, command: PostponeEvent) -> None:
-        """Move an event to a new date and time, or mark it as postponed without a date."""
+        """Move an event to a new date and time, or mark it as postponed without a date.
+
+        Raises ``InvalidEventTransitionError`` if the event is cancelled, and ``NonexistentTimeError`` for a time that
+        the clocks skip.
+        """
         with self._store.write(N_("Event “{title}” postponed")) as unit:
             event = unit.load(Event, command.event_id, command.version)
             unit.label(N_("Event “{title}” postponed"), title=event.title)
             if event.state is EventState.CANCELLED:
                 raise InvalidEventTransitionError(N_("“{title}” is cancelled: restore it first."), title=event.title)
+
             if command.starts_on and command.starts and command.ends_on and command.ends:
                 event.starts_at = local_time_to_utc(command.starts_on, command.starts, event.time_zone)
                 event.ends_at = local_time_to_utc(command.ends_on, command.ends, event.time_zone)
@@ -346,30 +377,39 @@ class EventsService(EventKindActions, RegistrationActions):
     def cancel_event(self, event_id: int, changed_on: date | None = None) -> None:
         """Cancel an event and, on request, the rest of its series. Registrations are kept but no longer counted.
 
-        Its places stay owed until ``changed_on``, if it is given.
+        Its places stay owed until ``changed_on``, if it is given. Raises ``InvalidEventTransitionError`` if it is
+        already cancelled.
         """
         with self._store.write() as unit:
             event = unit.load(Event, event_id)
             title = _("Cancel the following sessions too?")
             events = [event, *choose_following_events(unit.session, event, title, after=event.starts_at)]
             _set_journal_label(unit, events, N_("Event “{title}” cancelled"), N_("{count} events cancelled"))
+
             for cancelled in events:
                 _change_state(unit, cancelled, EventState.CANCELLED)
             event_ids = [cancelled.id for cancelled in events]
             TicketLedger(unit).record_change(Registration.event_id.in_(event_ids), changed_on)
 
     def open_event(self, event_id: int, version: int | None = None) -> None:
-        """Open an event for registration, whether it was a draft, closed, cancelled or postponed."""
+        """Open an event for registration, whether it was a draft, closed, cancelled or postponed.
+
+        Raises ``InvalidEventTransitionError`` if it is already open.
+        """
         self._set_state(event_id, version, EventState.OPEN, N_("Event “{title}” opened"))
 
     def close_registrations(self, event_id: int, version: int | None = None) -> None:
-        """Stop taking registrations; walk-ins can still be added at check-in."""
+        """Stop taking registrations; walk-ins can still be added at check-in.
+
+        Raises ``InvalidEventTransitionError`` if registrations are already closed.
+        """
         self._set_state(event_id, version, EventState.CLOSED, N_("Registrations for “{title}” closed"))
 
     def delete_event(self, event_id: int, version: int | None = None) -> None:
         """Delete an event and, on request, the rest of its series.
 
-        Raises ``EventHasRegistrationsError`` if anyone ever registered.
+        Raises ``EventHasRegistrationsError`` if anyone ever registered, and ``EventInUseError`` if the event has
+        income, expenses or volunteer hours.
         """
         with self._store.write() as unit:
             event = unit.load(Event, event_id, version)
@@ -380,7 +420,7 @@ class EventsService(EventKindActions, RegistrationActions):
                 _delete_event(unit, deleted)
 
     def delete_events(self, event_ids: Sequence[int]) -> None:
-        """Delete several events; none is deleted if one of them has registrations."""
+        """Delete several events, or none if one of them raises an error of ``delete_event``."""
         with self._store.write() as unit:
             events = [unit.get(Event, event_id) for event_id in event_ids]
             _set_journal_label(unit, events, N_("Event “{title}” deleted"), N_("{count} events deleted"))
@@ -388,41 +428,54 @@ class EventsService(EventKindActions, RegistrationActions):
                 _delete_event(unit, event)
 
     def cancel_events(self, event_ids: Sequence[int]) -> None:
-        """Cancel several events, skipping those already cancelled."""
+        """Cancel several events, skipping those already cancelled.
+
+        Raises ``InvalidEventTransitionError`` if all of them are.
+        """
         labels = N_("Event “{title}” cancelled"), N_("{count} events cancelled")
         self._set_field_on_events(event_ids, Event.state.key, EventState.CANCELLED, labels)
 
     def open_events(self, event_ids: Sequence[int]) -> None:
-        """Open or restore several events, skipping those already open."""
+        """Open or restore several events, skipping those already open.
+
+        Raises ``InvalidEventTransitionError`` if all of them are.
+        """
         labels = N_("Event “{title}” opened"), N_("{count} events opened")
         self._set_field_on_events(event_ids, Event.state.key, EventState.OPEN, labels)
 
     def assign_events_to_committee(self, event_ids: Sequence[int], body_id: int | None) -> None:
-        """Assign events to a club or commission, or to none if ``body_id`` is None."""
+        """Assign events to a club or commission, or to none if ``body_id`` is None.
+
+        Raises ``InvalidEventTransitionError`` if this changes none of them.
+        """
         labels = N_("Event “{title}” changed"), N_("{count} events changed")
         self._set_field_on_events(event_ids, Event.body_id.key, body_id, labels)
 
     def add_events_in_bulk(self, events: Sequence[BulkEvent]) -> list[int]:
         """Insert many events with their registrations in one undoable step; return their ids in order."""
         with self._store.write(N_("{count} events added"), count=len(events)) as unit:
-            zone, code = load_zone_and_currency(unit.session)
+            zone, currency_code = load_zone_and_currency(unit.session)
             ids = unit.allocate_ids(Event, len(events))
+
             rows = []
             people = []
             for event_id, bulk in zip(ids, events, strict=True):
-                values = {"time_zone": zone, **_build_column_values(unit, bulk.details, zone, code)}
+                values = {"time_zone": zone, **_build_column_values(unit, bulk.details, zone, currency_code)}
                 name = f"{bulk.details.title}|{values['starts_at'].isoformat()}|{event_id}"
                 uid = bulk.uid or f"{uuid.uuid5(uuid.NAMESPACE_URL, name)}@secretariat"
                 rows.append({"id": event_id, "uid": uid, "state": bulk.state, "changed_at": unit.now, **values})
                 people.extend(build_registration_values(event_id, bulk, values))
             unit.insert_rows(Event, rows)
+
             ledger = TicketLedger(unit)
+            registration_ids = ledger.insert_registrations(people)
             imported = (row for bulk in events for row in bulk.registrations)
-            paid = [
-                TicketMoney(id_, values["price"], row.paid_on, PaymentMethod.CARD, is_online=True)
-                for row, values, id_ in zip(imported, people, ledger.insert_registrations(people), strict=True)
-                if row.paid_on is not None and values["price"]
-            ]
+            paid = []
+            for row, values, registration_id in zip(imported, people, registration_ids, strict=True):
+                if row.paid_on is not None and values["price"]:
+                    paid.append(
+                        TicketMoney(registration_id, values["price"], row.paid_on, PaymentMethod.CARD, is_online=True)
+                    )
             ledger.insert_money(paid, is_numbered=False)
             return ids
 
@@ -449,11 +502,13 @@ class EventsService(EventKindActions, RegistrationActions):
         return write_attendance_sheet(target, document, progress=progress)
 
     def _set_field_on_events(self, event_ids: Sequence[int], name: str, value: object, labels: tuple[str, str]) -> None:
+        """Set the column ``name`` where it differs. ``labels`` are the journal labels for one event and for several."""
         with self._store.write() as unit:
             events = [unit.get(Event, event_id) for event_id in event_ids]
             events = [event for event in events if getattr(event, name) != value]
             if not events:
                 raise InvalidEventTransitionError(N_("These events already have this status. Nothing was changed."))
+
             _set_journal_label(unit, events, *labels)
             for event in events:
                 setattr(event, name, value)
@@ -486,7 +541,12 @@ def _repeat_event(unit: WriteUnit, event: Event, details: EventFields) -> int:
     """Create the rest of an event's series and return the number of copies; those of a draft are drafts."""
     if details.frequency and event.series_uid is None:
         event.series_uid = event.uid
-    copies = [copy for day in details.list_repeat_dates() if (copy := _copy_event(unit, event, day))]
+
+    copies = []
+    for day in details.list_repeat_dates():
+        if copy := _copy_event(unit, event, day):
+            copies.append(copy)
+
     for copy in copies:
         copy.link = event.link
         if event.state is EventState.DRAFT:
@@ -496,23 +556,45 @@ def _repeat_event(unit: WriteUnit, event: Event, details: EventFields) -> int:
 
 def _copy_event(unit: WriteUnit, source: Event, day: date, *, title: str = "") -> Event | None:
     """Copy an event, its options and its half-days to a date, at the same local hours; None if it is already there."""
-    starts, ends = (moment.astimezone(ZoneInfo(source.time_zone)) for moment in (source.starts_at, source.ends_at))
-    copy = Event(**Event.column_values(source))
-    copy.title = title or source.title
-    copy.link = ""
-    copy.state = EventState.OPEN
-    copy.copied_from_id = None
-    copy.uid = f"{uuid.uuid4()}@secretariat"
-    copy.sequence = 0
-    copy.changed_at = unit.now
-    copy.starts_at = local_time_to_utc(day, starts.time(), source.time_zone)
-    copy.ends_at = local_time_to_utc(day + (ends.date() - starts.date()), ends.time(), source.time_zone)
+    zone = ZoneInfo(source.time_zone)
+    starts = source.starts_at.astimezone(zone)
+    ends = source.ends_at.astimezone(zone)
+    copy = Event(
+        uid=f"{uuid.uuid4()}@secretariat",
+        sequence=0,
+        title=title or source.title,
+        kind=source.kind,
+        starts_at=local_time_to_utc(day, starts.time(), source.time_zone),
+        ends_at=local_time_to_utc(day + (ends.date() - starts.date()), ends.time(), source.time_zone),
+        time_zone=source.time_zone,
+        mode=source.mode,
+        place=collapse_spaces(source.place),
+        address=collapse_spaces(source.address),
+        postcode=collapse_spaces(source.postcode),
+        city=collapse_spaces(source.city),
+        link="",
+        host=collapse_spaces(source.host),
+        capacity=source.capacity,
+        member_price=source.member_price,
+        guest_price=source.guest_price,
+        state=EventState.OPEN,
+        description=source.description.strip(),
+        changed_at=unit.now,
+        kind_id=source.kind_id,
+        body_id=source.body_id,
+        copied_from_id=None,
+        series_uid=source.series_uid,
+        activity_id=source.activity_id,
+    )
+
     namesakes = select(Event.id).filter_by(title=copy.title, starts_at=copy.starts_at, place=copy.place)
     if unit.session.scalar(namesakes.where(Event.state != EventState.CANCELLED).limit(1)) is not None:
         return None
     unit.add(copy)
+
     for part in _load_event_parts(unit, source.id):
-        unit.add(type(part)(**part.column_values(part) | {"event_id": copy.id}))
+        values = part.column_values(part) | {"event_id": copy.id}
+        unit.add(type(part)(**values))
     return copy
 
 
@@ -531,6 +613,7 @@ def _delete_event(unit: WriteUnit, event: Event) -> None:
     if any(unit.session.scalar(select(kind.id).filter_by(event_id=event.id).limit(1)) for kind in (Split, Receivable)):
         message = N_("“{title}” has income or expenses and cannot be deleted. Cancel it instead.")
         raise EventInUseError(message, title=event.title)
+
     for copy in unit.session.scalars(select(Event).where(Event.copied_from_id == event.id)):
         copy.copied_from_id = None
     for part in _load_event_parts(unit, event.id):
@@ -545,12 +628,12 @@ def _bump_sequence(unit: WriteUnit, event: Event) -> None:
     event.changed_at = unit.now
 
 
-def _apply_details(unit: WriteUnit, event: Event, details: EventFields, zone: str, code: str) -> None:
-    for name, value in _build_column_values(unit, details, zone, code).items():
+def _apply_details(unit: WriteUnit, event: Event, details: EventFields, zone: str, currency_code: str) -> None:
+    for name, value in _build_column_values(unit, details, zone, currency_code).items():
         setattr(event, name, value)
 
 
-def _build_column_values(unit: WriteUnit, details: EventFields, zone: str, code: str) -> dict[str, Any]:
+def _build_column_values(unit: WriteUnit, details: EventFields, zone: str, currency_code: str) -> dict[str, Any]:
     """Convert entered details to column values. Raises ``ValidationError`` for a bad time or amount."""
     errors: dict[str, UserError] = {}
     moments: dict[str, datetime] = {}
@@ -559,22 +642,39 @@ def _build_column_values(unit: WriteUnit, details: EventFields, zone: str, code:
         ("ends", details.ends_on, details.ends),
     ):
         try:
-            moments[f"{field}_at"] = local_time_to_utc(on, local_time, zone)
+            moments[field] = local_time_to_utc(on, local_time, zone)
         except NonexistentTimeError as error:
             errors[field] = error
+
     prices: dict[str, Decimal] = {}
     for field, amount in (("member_price", details.member_price), ("guest_price", details.guest_price)):
         try:
-            prices[field] = check_amount(amount, get_currency(code))
+            prices[field] = check_amount(amount, get_currency(currency_code))
         except UserError as error:
             errors[field] = error
     if errors:
         raise ValidationError(errors)
+
     if details.activity_id is not None:
         unit.get(Activity, details.activity_id)  # a colleague may have deleted it
-    return (
-        Event.column_values(details)
-        | moments
-        | prices
-        | {"kind": resolve_built_in_kind(unit, details.kind, details.kind_id)}
-    )
+
+    return {
+        "title": collapse_spaces(details.title),
+        "kind": resolve_built_in_kind(unit, details.kind, details.kind_id),
+        "starts_at": moments["starts"],
+        "ends_at": moments["ends"],
+        "mode": details.mode,
+        "place": collapse_spaces(details.place),
+        "address": collapse_spaces(details.address),
+        "postcode": collapse_spaces(details.postcode),
+        "city": collapse_spaces(details.city),
+        "link": collapse_spaces(details.link),
+        "host": collapse_spaces(details.host),
+        "capacity": details.capacity,
+        "member_price": prices["member_price"],
+        "guest_price": prices["guest_price"],
+        "description": details.description.strip(),
+        "kind_id": details.kind_id,
+        "body_id": details.body_id,
+        "activity_id": details.activity_id,
+    }

@@ -13,7 +13,7 @@ from sqlalchemy import func, select
 from secretariat.core.gc_control import pause_gc
 from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
-from secretariat.core.text_normalization import name_key
+from secretariat.core.text_normalization import collapse_spaces, name_key
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.events.commands.events import RegisterParticipant
@@ -239,8 +239,24 @@ def _write_registrations(
 
 def _build_column_values(registration: PlannedRegistration) -> dict[str, Any]:
     participant = registration.participant
-    identity = Registration.column_values(participant) | {"folded_name": name_key(participant.name)}
-    return Registration.column_values(registration) | identity | {"options": dict(registration.options) or None}
+    return {
+        "person_id": participant.person_id,
+        "organisation_id": participant.organisation_id,
+        "name": collapse_spaces(participant.name),
+        "folded_name": name_key(participant.name),
+        "organisation_name": collapse_spaces(participant.organisation_name),
+        "email": collapse_spaces(registration.email),
+        "state": registration.state,
+        "price": registration.price,
+        "price_source": registration.price_source,
+        "note": collapse_spaces(registration.note),
+        "channel": registration.channel,
+        "ticket": collapse_spaces(registration.ticket),
+        "tariff": collapse_spaces(registration.tariff),
+        "options": dict(registration.options) or None,
+        "listed_state": registration.listed_state,
+        "listed_at": registration.listed_at,
+    }
 
 
 def _write_contacts(unit: WriteUnit, steps: Sequence[ParticipantImportStep], today: date) -> dict[object, int]:

@@ -464,8 +464,11 @@ def _build_or_reuse_registration(unit: WriteUnit, event: Event, command: Registe
         return row
     former.registered_at = unit.now
     former.is_walk_in = False
-    for name in Registration.column_values(command).keys() - {"name"}:
-        setattr(former, name, getattr(row, name) or getattr(former, name))
+    former.person_id = row.person_id or former.person_id
+    former.organisation_id = row.organisation_id or former.organisation_id
+    former.organisation_name = row.organisation_name or former.organisation_name
+    former.email = row.email or former.email
+    former.note = row.note or former.note
     return former
 
 
@@ -522,11 +525,13 @@ def _build_check_in(unit: WriteUnit, row: Registration, event: Event) -> EventCh
     if row.price:
         TicketLedger(unit).sync(Registration.id == row.id)
         left = load_amounts_left(unit.session, Registration.id == row.id).get(row.id, left)
-    return copy_fields(
-        EventCheckInResult,
-        row,
+    return EventCheckInResult(
         registration_id=row.id,
+        name=row.name,
+        organisation_name=row.organisation_name,
         left=max(ZERO, left.balance - left.held),
         arrived_at=row.arrived_at.astimezone(ZoneInfo(event.time_zone)) if row.arrived_at else None,
         is_member=is_member(unit.session, row),
+        is_walk_in=row.is_walk_in,
+        version=row.version,
     )
