@@ -56,6 +56,7 @@ def iter_event_entries(session: Session, _now: datetime, _today: date) -> Iterat
         CustomEventKind.name,
     )
     rows = session.execute(query.outerjoin(CustomEventKind, CustomEventKind.id == Event.kind_id))
+
     for id_, title, starts_at, zone, venue, city, host, description, kind, custom_kind in rows:
         day = starts_at.astimezone(ZoneInfo(zone)).date()
         detail = join_details(format_long_date(day), venue)
@@ -91,7 +92,8 @@ def iter_guest_entries(session: Session, _now: datetime, _today: date) -> Iterat
         .where(Registration.person_id.is_(None), Registration.state != RegistrationState.CANCELLED)
         .order_by(Event.starts_at, Registration.id)
     )
-    latest = {row[:3]: row for row in session.execute(query)}
+
+    latest = {(row.name, row.organisation_name, row.email): row for row in session.execute(query)}
     for name, firm, email, event_id, title, starts_at, id_ in latest.values():
         detail = join_details(firm, _("on the list of “{title}”", title=title))
         yield SearchEntry(
@@ -111,13 +113,14 @@ def iter_guest_entries(session: Session, _now: datetime, _today: date) -> Iterat
 def iter_registration_remark_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
     """Yield a search entry for each remark on a registration."""
     zone = ZoneInfo(load_time_zone(session))
-    remarks = select(Event.id, Event.title, Event.starts_at, Registration.name, Registration.note, Registration.id)
-    for id_, title, at, name, text, registration_id in session.execute(
-        remarks.join(Event, Event.id == Registration.event_id).where(Registration.note != "")
-    ):
-        yield build_note_entry(
-            EventRoute(id_, registration_id), title, _("Registration"), text, at.astimezone(zone).date(), name
-        )
+    query = (
+        select(Event.id, Event.title, Event.starts_at, Registration.name, Registration.note, Registration.id)
+        .join(Event, Event.id == Registration.event_id)
+        .where(Registration.note != "")
+    )
+    for event_id, title, starts_at, name, note, registration_id in session.execute(query):
+        day = starts_at.astimezone(zone).date()
+        yield build_note_entry(EventRoute(event_id, registration_id), title, _("Registration"), note, day, name)
 
 
 def iter_reminder_suggestions(app: Application) -> Iterator[PaletteSuggestion]:

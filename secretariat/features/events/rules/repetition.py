@@ -23,6 +23,8 @@ _LONGEST_SERIES_MONTHS = 24
 
 
 class Frequency(StrEnum):
+    """List how often an event can be repeated."""
+
     WEEKLY = "weekly"
     FORTNIGHTLY = "fortnightly"
     MONTHLY_DATE = "monthly_date"
@@ -43,7 +45,8 @@ class NthWeekday:
     def in_month(self, month: date) -> date:
         """Return the date of this nth weekday in the month of a date; a missing fifth becomes the last."""
         day = 1 + (self.weekday - month.replace(day=1).weekday()) % 7 + 7 * (self.number - 1)
-        return month.replace(day=day if day <= calendar.monthrange(month.year, month.month)[1] else day - 7)
+        _first_weekday, day_count = calendar.monthrange(month.year, month.month)
+        return month.replace(day=day if day <= day_count else day - 7)
 
 
 def list_series_dates(first: date, frequency: Frequency, until: date | None) -> list[date]:
@@ -57,7 +60,9 @@ def list_series_dates(first: date, frequency: Frequency, until: date | None) -> 
             return add_months(first, index)
         if frequency is Frequency.MONTHLY_WEEKDAY:
             return NthWeekday.from_date(first).in_month(add_months(first, index))
-        return first + index * WEEK * (2 if frequency is Frequency.FORTNIGHTLY else 1)
+        if frequency is Frequency.FORTNIGHTLY:
+            return first + index * 2 * WEEK
+        return first + index * WEEK
 
     if until is None:
         error = UserError(N_("Choose the date on which the repetition ends."))
@@ -110,12 +115,21 @@ def move_series(former: date, new: date, following: Sequence[date]) -> list[date
 
 
 def move_to_date(days: Sequence[date], first: date) -> list[date]:
-    """Shift all dates by as much, so that the earliest falls on ``first``."""
+    """Shift all dates by the same number of days, so that the earliest falls on ``first``."""
     return [day + (first - min(days)) for day in days]
 
 
 def format_frequency(frequency: Frequency, first: date) -> str:
     """Describe a frequency from the first date of its series, such as « Le 2e jeudi du mois »."""
+    if frequency is Frequency.WEEKLY:
+        return _("Every week")
+    if frequency is Frequency.FORTNIGHTLY:
+        return _("Every two weeks")
+    if frequency is Frequency.MONTHLY_DATE:
+        if first.day == 1:
+            return _("On the first day of the month")
+        return _("On day {number} of the month", number=first.day)
+
     weekday = format_weekday(first)
     ranks = {
         1: _("1st {weekday}", weekday=weekday),
@@ -124,18 +138,7 @@ def format_frequency(frequency: Frequency, first: date) -> str:
         4: _("4th {weekday}", weekday=weekday),
         _LAST_IN_MONTH: _("last {weekday}", weekday=weekday),
     }
-    if first.day > 1:
-        monthly_date = _("On day {number} of the month", number=first.day)
-    else:
-        monthly_date = _("On the first day of the month")
-    return {
-        Frequency.WEEKLY: _("Every week"),
-        Frequency.FORTNIGHTLY: _("Every two weeks"),
-        Frequency.MONTHLY_DATE: monthly_date,
-        Frequency.MONTHLY_WEEKDAY: _(
-            "On the {weekday} of the month", weekday=ranks[NthWeekday.from_date(first).number]
-        ),
-    }[frequency]
+    return _("On the {weekday} of the month", weekday=ranks[NthWeekday.from_date(first).number])
 
 
 def format_date_count(days: Sequence[date]) -> str:
@@ -158,13 +161,14 @@ def format_new_date_count(days: Sequence[date], existing_count: int) -> str:
 
 def format_holiday_warning(days: Iterable[date], territory: Territory, postcode: str) -> str:
     """Name the public holidays among the dates, or return an empty string. ``postcode`` adds the local ones."""
-    holidays = [
-        f"{format_short_date(day)} ({name})"
-        for day in sorted(set(days))
-        if (name := compute_local_holidays(postcode, day.year).get(day) or holiday_name(day, territory.value))
-    ]
+    holidays = []
+    for day in sorted(set(days)):
+        name = compute_local_holidays(postcode, day.year).get(day) or holiday_name(day, territory.value)
+        if name:
+            holidays.append(f"{format_short_date(day)} ({name})")
     if not holidays:
         return ""
+
     return ngettext(
         "Note that {dates} is a public holiday.",
         "Note that {dates} are public holidays.",

@@ -21,6 +21,8 @@ _NEGATIVE_WORDS = frozenset(("non", "no", "not", "0", "faux", "false", "aucun", 
 
 
 class RegistrationChannel(TextChoices):
+    """List the ways in which a registration can have been entered."""
+
     TYPED = "typed", N_("Entered by hand")
     PASTED = "pasted", N_("Pasted text")
     FILE = "file", N_("Imported file")
@@ -70,12 +72,12 @@ class EventPrices:
         """Return the tariff with this name, ignoring case and accents, or None."""
         return next((tariff for tariff in self.tariffs if name_key(tariff.name) == name_key(name)), None)
 
-    def get_base_price(self, pricing_status: ParticipantPriceCategory, tariff: str = "") -> Decimal:
+    def get_base_price(self, category: ParticipantPriceCategory, tariff: str = "") -> Decimal:
         """Return the price without options: the tariff's if it exists, else the member or guest price."""
         event_tariff = self.find_tariff(tariff)
         if event_tariff:
             return event_tariff.price
-        if pricing_status is ParticipantPriceCategory.MEMBER:
+        if category is ParticipantPriceCategory.MEMBER:
             return self.member
         return self.guest
 
@@ -85,22 +87,27 @@ class EventPrices:
 
     def lists_choices(self, tariff: str, answers: Mapping[str, str]) -> bool:
         """Return whether a place's tariff and all that its answers ask for are among these prices."""
-        taken = {name_key(question) for question, answer in answers.items() if is_affirmative_answer(answer)}
+        taken = _find_requested_options(answers)
         if tariff:
             taken.add(name_key(tariff))
         return taken <= {name_key(ticket_type.name) for ticket_type in self.ticket_types}
 
     def compute_options_price(self, answers: Mapping[str, str]) -> Decimal:
         """Sum the prices of the options selected by ``answers`` ({question: answer})."""
-        taken = {name_key(question) for question, answer in answers.items() if is_affirmative_answer(answer)}
+        taken = _find_requested_options(answers)
         return sum((option.price for option in self.options if name_key(option.name) in taken), ZERO)
 
 
+def _find_requested_options(answers: Mapping[str, str]) -> set[str]:
+    """Return the name keys of the questions whose answer requests something."""
+    return {name_key(question) for question, answer in answers.items() if is_affirmative_answer(answer)}
+
+
 def carry_ticket_types(
-    own: Sequence[TicketType], before: Sequence[TicketType], after: Sequence[TicketType]
+    current: Sequence[TicketType], before: Sequence[TicketType], after: Sequence[TicketType]
 ) -> list[TicketType]:
-    """Apply to a session's ``own`` tariffs and options only what changed in those of another session."""
-    by_name = {name_key(ticket_type.name): ticket_type for ticket_type in own}
+    """Apply to a session's ``current`` tariffs and options only what changed in those of another session."""
+    by_name = {name_key(ticket_type.name): ticket_type for ticket_type in current}
     for name in {name_key(former.name) for former in before} - {name_key(new.name) for new in after}:
         by_name.pop(name, None)
 
@@ -115,12 +122,12 @@ def is_affirmative_answer(answer: str) -> bool:
 
     « oui » and « végétarien » do; « non merci » and « je ne… » do not.
     """
-    tokens = split_words(answer)
-    return (
-        bool(tokens)
-        and tokens[len(tokens) > 1 and tokens[0] == "je"] not in _NEGATIVE_WORDS
-        and tokens[:2] != ("pas", "de")
-    )
+    words = split_words(answer)
+    if not words or words[:2] == ("pas", "de"):
+        return False
+    if len(words) > 1 and words[0] == "je":
+        words = words[1:]
+    return words[0] not in _NEGATIVE_WORDS
 
 
 class TicketPaymentEntry(NamedTuple):
@@ -164,21 +171,22 @@ _FOOD_PREFIXES = (
 
 def list_form_questions(ticket_types: Iterable[TicketType], answers: Iterable[Mapping[str, str]]) -> list[str]:
     """List an event's options, then the other questions answered, merging spelling variants."""
+    questions = [ticket_type.name for ticket_type in ticket_types if not ticket_type.is_tariff]
+    for person_answers in answers:
+        questions += person_answers.keys()
+
     questions_by_key: dict[str, str] = {}
-    for question in (
-        *(ticket_type.name for ticket_type in ticket_types if not ticket_type.is_tariff),
-        *(key for person_answers in answers for key in person_answers),
-    ):
+    for question in questions:
         questions_by_key.setdefault(name_key(question), question)
     return list(questions_by_key.values())
 
 
 def find_form_answer(question: str, answers: Mapping[str, str]) -> str:
     """Return a participant's answer to a question, or an empty string."""
-    return next(
-        (answer for answered_question, answer in answers.items() if name_key(answered_question) == name_key(question)),
-        "",
-    )
+    for answered_question, answer in answers.items():
+        if name_key(answered_question) == name_key(question):
+            return answer
+    return ""
 
 
 def count_catering_requests(
@@ -191,16 +199,18 @@ def count_catering_requests(
     option_names = list_form_questions(ticket_types, ())
     counts = {}
     for question in list_form_questions(ticket_types, answers):
-        if question in option_names or any(
-            word.startswith(_FOOD_PREFIXES) for word in (*split_words(question), name_key(question))
-        ):
-            requests = [
-                answer
-                for person_answers in answers
-                if is_affirmative_answer(answer := find_form_answer(question, person_answers))
-            ]
-            spellings = {name_key(answer): answer for answer in reversed(requests)}
-            counts[question] = [
-                (spellings[key], count) for key, count in Counter(map(name_key, requests)).most_common()
-            ]
+        if question in option_names or _is_about_food(question):
+            given_answers = [find_form_answer(question, person_answers) for person_answers in answers]
+            counts[question] = _count_requests(given_answers)
     return counts
+
+
+def _is_about_food(question: str) -> bool:
+    return any(word.startswith(_FOOD_PREFIXES) for word in (*split_words(question), name_key(question)))
+
+
+def _count_requests(answers: Iterable[str]) -> list[tuple[str, int]]:
+    """Count the affirmative answers, most frequent first; variants are merged under the first spelling."""
+    requests = [answer for answer in answers if is_affirmative_answer(answer)]
+    spellings = {name_key(answer): answer for answer in reversed(requests)}
+    return [(spellings[key], count) for key, count in Counter(map(name_key, requests)).most_common()]

@@ -22,13 +22,12 @@ from secretariat.features.events.queries.half_days import (
     load_ids_to_check_in_again,
 )
 from secretariat.features.events.rows.events import HalfDaysDetail
-from secretariat.features.events.rules.events import EventState, RegistrationState
+from secretariat.features.events.rules.events import CALLED_OFF_STATES, RegistrationState
 from secretariat.features.events.rules.half_days import HalfDayHours, count_event_days
 from secretariat.features.events.service.registrations import persist_half_days
 
 _HALF_DAY_GONE_MESSAGE = N_("This half-day was changed or deleted in the meantime. Check the list.")
 _OUTSIDE_EVENT_MESSAGE = N_("The event does not take place on {day}. Change the half-day or the event’s dates.")
-_CALLED_OFF_STATES = frozenset({EventState.CANCELLED, EventState.POSTPONED})
 
 
 class HalfDayNotRemovableError(UserError):
@@ -59,24 +58,27 @@ class AttendanceService(BaseService):
     def save_half_day(self, command: SaveHalfDay) -> None:
         """Add or change a half-day, keeping its attendance.
 
-        Raises ``ValidationError`` if the date is outside the event or the hours overlap another half-day.
+        Raises ``ValidationError`` if the date is outside the event or the hours overlap another half-day, and
+        ``NotFoundError`` if the half-day to change no longer exists.
         """
         with self._store.write() as unit:
             detail, rows = persist_half_days(unit, command.event_id)
             event = detail.event
             hours = HalfDayHours((command.starts_on - event.starts_on).days, command.starts, command.ends)
             unit.label(N_("Half-day of {day} recorded"), day=format_date(command.starts_on))
+
             if command.replaces is not None and command.replaces not in rows:
                 raise NotFoundError(_HALF_DAY_GONE_MESSAGE)
             if not 0 <= hours.day < count_event_days(event.starts_at, event.ends_at):
                 raise ValidationError(
                     {"starts_on": UserError(_OUTSIDE_EVENT_MESSAGE, day=format_date(command.starts_on))}
                 )
-            if other := next(
-                (existing for existing in rows if existing != command.replaces and existing.overlaps(hours)), None
-            ):
-                message = N_("Another half-day overlaps these times ({hours}). Change that one first.")
-                raise ValidationError({"starts": UserError(message, hours=format_time_range(other.starts, other.ends))})
+            for other in rows:
+                if other != command.replaces and other.overlaps(hours):
+                    message = N_("Another half-day overlaps these times ({hours}). Change that one first.")
+                    error = UserError(message, hours=format_time_range(other.starts, other.ends))
+                    raise ValidationError({"starts": error})
+
             row = HalfDay(event_id=event.id) if command.replaces is None else rows[command.replaces]
             row.days_after = hours.day
             row.starts = hours.starts
@@ -84,16 +86,22 @@ class AttendanceService(BaseService):
             unit.add(row)
 
     def remove_half_day(self, event_id: int, hours: HalfDayHours) -> None:
-        """Remove a half-day. Raises ``HalfDayNotRemovableError`` if it was attended or is the only one."""
+        """Remove a half-day.
+
+        Raises ``HalfDayNotRemovableError`` if it was attended or is the only one, and ``NotFoundError`` if it no longer
+        exists.
+        """
         with self._store.write() as unit:
             detail, rows = persist_half_days(unit, event_id)
             unit.label(N_("Half-day of {day} removed"), day=format_date(hours.compute_date(detail.event.starts_on)))
+
             if hours not in rows:
                 raise NotFoundError(_HALF_DAY_GONE_MESSAGE)
             if len(rows) == 1:
                 raise HalfDayNotRemovableError(N_("The only half-day cannot be deleted. You can change its times."))
             if any(hours in attended for attended in detail.attended.values()):
                 raise HalfDayNotRemovableError(N_("Somebody attended this half-day: untick them first."))
+
             unit.delete(rows[hours])
 
     def record_attendance(
@@ -108,23 +116,26 @@ class AttendanceService(BaseService):
             detail, rows = persist_half_days(unit, event_id)
             if not rows.keys() >= set(half_days) or not detail.attended.keys() >= set(registration_ids):
                 raise NotFoundError(N_("The list has changed in the meantime. Check it, then try again."))
-            if is_present and (
-                detail.event.state in _CALLED_OFF_STATES or not half_days or not set(detail.begun) >= set(half_days)
-            ):
+            have_all_begun = bool(half_days) and set(half_days) <= set(detail.begun)
+            if is_present and (detail.event.state in CALLED_OFF_STATES or not have_all_begun):
                 raise HalfDayNotStartedError(
                     N_("This half-day has not taken place yet. Tick the attendees on the day.")
                 )
+
             existing = {
-                (presence.registration_id, presence.half_day_id): presence
-                for presence in load_half_day_attendances(unit.session, event_id)
+                (attendance.registration_id, attendance.half_day_id): attendance
+                for attendance in load_half_day_attendances(unit.session, event_id)
             }
+            half_day_ids = [rows[hours].id for hours in half_days]
             for registration_id in registration_ids:
                 person = unit.get(Registration, registration_id)
-                for key in [(registration_id, rows[hours].id) for hours in half_days]:
-                    if is_present and key not in existing:
-                        unit.add(HalfDayAttendance(registration_id=registration_id, half_day_id=key[1]))
-                    elif not is_present and key in existing:
-                        unit.delete(existing[key])
+                for half_day_id in half_day_ids:
+                    attendance = existing.get((registration_id, half_day_id))
+                    if is_present and attendance is None:
+                        unit.add(HalfDayAttendance(registration_id=registration_id, half_day_id=half_day_id))
+                    elif not is_present and attendance is not None:
+                        unit.delete(attendance)
+
                 other_half_days = set(detail.attended[registration_id]) - set(half_days)
                 was_checked_in = len(rows) > 1 and (person.arrived_at is not None or person.is_walk_in)
                 if is_present:
@@ -132,6 +143,7 @@ class AttendanceService(BaseService):
                 elif person.state is RegistrationState.PRESENT and not other_half_days and not was_checked_in:
                     person.state = RegistrationState.REGISTERED
                     person.arrived_at = None
+
             if len(registration_ids) == 1:
                 message = N_("Attendance of {name} recorded") if is_present else N_("Attendance of {name} removed")
                 unit.label(message, name=person.name)
@@ -153,14 +165,16 @@ class AttendanceService(BaseService):
         with self._store.read() as unit:
             detail = load_half_days_detail(unit.session, event_id, now=self._store.clock.now())
             stationery = association_queries.load_stationery(unit.session, self._today(unit), self._store.person)
+
         event = detail.event
         last = detail.half_days[-1]
         if last.day >= count_event_days(event.starts_at, event.ends_at):
             raise CertificateUnavailableError(
                 _OUTSIDE_EVENT_MESSAGE, day=format_date(last.compute_date(event.starts_on))
             )
-        if event.state in _CALLED_OFF_STATES or last not in detail.begun:
+        if event.state in CALLED_OFF_STATES or last not in detail.begun:
             raise CertificateUnavailableError(N_("Certificates can be printed after the last half-day."))
+
         people = [row for row in detail.people if detail.attended[row.id] and only in (None, row.id)]
         if not people:
             raise CertificateUnavailableError(N_("Tick the attendance first. A certificate states the hours attended."))

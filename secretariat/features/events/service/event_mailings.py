@@ -34,6 +34,7 @@ from secretariat.features.events.rules.events import (
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.queries import PendingMessage, load_changes_since_mailing, load_previous_messages
 from secretariat.features.mail.rows import (
+    NO_PARTY_ID,
     Enclosure,
     MailAttachment,
     MessageRow,
@@ -88,7 +89,7 @@ class EventLettersService(LetterServiceBase):
 
             if chosen == INVITATION or (chosen != CHANGE and not only):
                 previous = load_previous_messages(session, chosen.name, Event.__tablename__, event_id, on)
-                exclusions = _load_already_told(session, detail, previous, recipients, people) | exclusions
+                exclusions = _load_already_notified(session, detail, previous, recipients, people) | exclusions
 
             frame = self._load_letter_fields(unit, chosen, recipients.values(), attach_letter=False)
             if chosen != THANKS:
@@ -99,6 +100,7 @@ class EventLettersService(LetterServiceBase):
                 build_addressee(recipient, _format_standing(detail, people.get(id_)), exclusions.get(id_))
                 for id_, recipient in recipients.items()
             ]
+
             return EventLetters(
                 **frame,
                 title=_(chosen.label),
@@ -120,13 +122,13 @@ class EventLettersService(LetterServiceBase):
 
 
 def _list_concerned(detail: EventDetail, template: TemplateType) -> list[RegistrationRow]:
-    """List the participants whom a message concerns, including those with no place if it tells of their refund."""
+    """List the participants whom a message concerns, including those with no place if it mentions their refund."""
     states = _RECIPIENT_STATES.get(template.name, EXPECTED)
     if template == THANKS:
         states = _PRESENT_STATES if detail.row.counts.present else OCCUPYING_STATES
 
-    tells_of_refunds = template == REGISTRATION or detail.row.state is EventState.CANCELLED
-    return [row for row in detail.registrations if row.state in states or (tells_of_refunds and row.left < 0)]
+    mentions_refunds = template == REGISTRATION or detail.row.state is EventState.CANCELLED
+    return [row for row in detail.registrations if row.state in states or (mentions_refunds and row.left < 0)]
 
 
 def _format_standing(detail: EventDetail, row: RegistrationRow | None) -> str:
@@ -156,7 +158,7 @@ def _load_uninvited(session: Session, detail: EventDetail, party_ids: Collection
     return reasons
 
 
-def _load_already_told(
+def _load_already_notified(
     session: Session,
     detail: EventDetail,
     previous: Mapping[int | str, MessageRow],
@@ -166,6 +168,8 @@ def _load_already_told(
     """Load by party id the reason to leave out each recipient whose ``previous`` message is still true."""
     event = detail.row
     is_over = event.status is EventStatus.HELD
+
+    # Only a mailing that still gives the event's time and venue counts; its entry holds the places changed since.
     place_changes = {}
     for mailing_id in {message.mailing_id for message in previous.values()}:
         changed = load_changes_since_mailing(session, mailing_id, Event, Event.id == event.id).get(event.id, {})
@@ -175,7 +179,8 @@ def _load_already_told(
 
     reasons = {}
     for party_id, recipient in recipients.items():
-        message = previous.get(party_id if party_id > 0 else recipient.email)
+        is_guest = party_id <= 0  # see ``build_guest_recipient``
+        message = previous.get(recipient.email if is_guest else party_id)
         if message is None or message.mailing_id not in place_changes:
             continue
 
@@ -183,7 +188,7 @@ def _load_already_told(
             former = place_changes[message.mailing_id].get(row.id, {})
             waited_in_vain = is_over and row.state is _WAITING and message.state_at < event.ends_at
             has_new_balance = "price" in former and row.left != 0
-            if waited_in_vain or has_new_balance or _stood_elsewhere(former, row.state):
+            if waited_in_vain or has_new_balance or _had_other_standing(former, row.state):
                 continue
 
         if reason := find_already_sent_reason(previous, recipient):
@@ -191,8 +196,8 @@ def _load_already_told(
     return reasons
 
 
-def _stood_elsewhere(former: Mapping[str, Any], state: RegistrationState) -> bool:
-    """Return whether a place stood otherwise before its changes, whose ``former`` values are given."""
+def _had_other_standing(former: Mapping[str, Any], state: RegistrationState) -> bool:
+    """Return whether a place had another standing before its changes, whose ``former`` values are given."""
     former_state = former.get("state", state) or RegistrationState.CANCELLED  # None: it did not exist yet
     return get_place_standing(RegistrationState(former_state)) is not get_place_standing(state)
 
@@ -221,16 +226,13 @@ def _find_last_change_time(
 ) -> datetime | None:
     """Return when an event's time or venue last changed, or it entered or left one of ``states``."""
     announced = Event.list_announced_columns()
-    return next(
-        (
-            row.at
-            for row in load_journal_history(session, table=Event.__tablename__, row_id=event_id)
-            if row.kind != "undo"
-            and not row.is_undone
-            and not (row.changed.keys().isdisjoint(announced) and states.isdisjoint(row.changed.get("state", ())))
-        ),
-        None,
-    )
+    for row in load_journal_history(session, table=Event.__tablename__, row_id=event_id):
+        if row.kind == "undo" or row.is_undone:
+            continue
+        has_moved = not row.changed.keys().isdisjoint(announced)
+        if has_moved or not states.isdisjoint(row.changed.get("state", ())):
+            return row.at
+    return None
 
 
 def is_event_message_stale(message: PendingMessage) -> bool:
@@ -249,7 +251,7 @@ def is_registration_cancelled(message: PendingMessage) -> bool:
 
 def has_standing_changed(message: PendingMessage) -> bool:
     """Return whether somebody has got or lost a place since their message was queued."""
-    return any(_stood_elsewhere(former, state) for former, state in _load_place_changes(message))
+    return any(_had_other_standing(former, state) for former, state in _load_place_changes(message))
 
 
 def has_place_price_changed(message: PendingMessage) -> bool:
@@ -261,7 +263,7 @@ def _load_place_changes(message: PendingMessage) -> list[tuple[dict[str, Any], R
     """Load the former values and the present state of the recipients' places that changed after the queuing."""
     session = message.session
     is_theirs: ColumnElement[bool] = Registration.person_id.in_(message.party_ids)
-    if 0 in message.party_ids:
+    if NO_PARTY_ID in message.party_ids:  # the message is for a guest
         is_guest = Registration.person_id.is_(None) & (Registration.email == message.address)
         if message.message_id and len(message.party_ids) == 1:  # the guests of one buyer share an address
             is_guest &= Registration.name == session.get_one(Message, message.message_id).name

@@ -96,7 +96,7 @@ def load_club_page_data(app: Application, body_id: int | None) -> ClubPageData:
         return ClubPageData(groups=groups, now=now)
     events = app.events.load_committee_events(body.id)
     held = [event.id for event in events if event.status is EventStatus.HELD and event.starts_at > now - _YEAR]
-    attendees = {attendee.person_id or attendee.name: attendee for attendee in app.events.comers(held)}
+    attendees = {attendee.person_id or attendee.name: attendee for attendee in app.events.attendee_counts(held)}
     mandates = app.committees.mandates(body.id)
     today = app.today
     people = [

@@ -494,12 +494,11 @@ class _ParticipantImportPlanner:
             return step
 
         is_ticked = self.answers.ticked.get(step.line.id, is_ticked_by_default)
-        action = step.action
         if is_ticked:
             self._index_registration(step.registration)
         elif unticked_action is not None:
-            action = unticked_action
-        return replace(step, can_tick=True, is_ticked=is_ticked, action=action)
+            step = replace(step, action=unticked_action)
+        return replace(step, can_tick=True, is_ticked=is_ticked)
 
     def _index_registration(self, registration: PlannedRegistration) -> None:
         if registration.key not in self.registrations:
