@@ -125,7 +125,17 @@ def load_receipt_rows(
     lines: defaultdict[int, list[Gift]] = defaultdict(list)
     of_receipts = select(TaxReceiptLine).join(TaxReceipt).where(*conditions)
     for line in session.scalars(of_receipts.order_by(TaxReceiptLine.given_on, TaxReceiptLine.id)):
-        lines[line.receipt_id].append(copy_fields(Gift, line))
+        lines[line.receipt_id].append(
+            Gift(
+                transaction_id=line.transaction_id,
+                given_on=line.given_on,
+                amount=line.amount,
+                method=line.method,
+                is_for_child=line.is_for_child,
+                is_waived=line.is_waived,
+                means_name=line.means_name,
+            )
+        )
     transaction_ids = of_receipts.with_only_columns(TaxReceiptLine.transaction_id).correlate(None)
     if gifts is None:
         gifts = load_gifts(session, original_payment_id().in_(transaction_ids))
@@ -142,12 +152,17 @@ def load_receipt_rows(
         )
 
     return [
-        copy_fields(
-            TaxReceiptRow,
-            receipt,
+        TaxReceiptRow(
+            id=receipt.id,
+            number=receipt.number,
+            issued_on=receipt.issued_on,
+            amount=receipt.amount,
+            party_id=receipt.party_id,
             donor=copy_fields(DonorDetails, receipt),
             issuer=ReceiptIssuer(**receipt.issuer),
             gifts=tuple(lines[receipt.id]),
+            cancelled_on=receipt.cancelled_on,
+            cancel_reason=receipt.cancel_reason,
             must_be_cancelled=not (receipt.cancelled_on or all(is_true(receipt, line) for line in lines[receipt.id])),
             search_key=search_key(receipt.name, receipt.number),
         )

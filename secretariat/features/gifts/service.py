@@ -287,7 +287,15 @@ def _add_receipt(unit: WriteUnit, issuer: ReceiptIssuer, donor: DonorDetails, gi
     series = f"RF-{today.year}"
     receipt = unit.add(
         TaxReceipt(
-            **TaxReceipt.column_values(donor),
+            name=collapse_spaces(donor.name),
+            is_company=donor.is_company,
+            legal_form=collapse_spaces(donor.legal_form),
+            siren=collapse_spaces(donor.siren),
+            street=collapse_spaces(donor.street),
+            postcode=collapse_spaces(donor.postcode),
+            city=collapse_spaces(donor.city),
+            country=collapse_spaces(donor.country),
+            email=collapse_spaces(donor.email),
             number=format_serial_number(series, unit.take_number(series)),
             issued_on=today,
             amount=sum((gift.amount for gift in gifts), ZERO),
@@ -296,7 +304,18 @@ def _add_receipt(unit: WriteUnit, issuer: ReceiptIssuer, donor: DonorDetails, gi
         )
     )
     for gift in gifts:
-        unit.add(TaxReceiptLine(**TaxReceiptLine.column_values(gift), receipt_id=receipt.id))
+        unit.add(
+            TaxReceiptLine(
+                receipt_id=receipt.id,
+                transaction_id=gift.transaction_id,
+                given_on=gift.given_on,
+                amount=gift.amount,
+                method=gift.method,
+                means_name=collapse_spaces(gift.means_name),
+                is_waived=gift.is_waived,
+                is_for_child=gift.is_for_child,
+            )
+        )
     return receipt
 
 

@@ -119,13 +119,17 @@ def load_debts(session: Session, *conditions: ColumnElement[bool]) -> list[Invoi
     )
     query = query.outerjoin(Party, Party.id == Receivable.party_id).order_by(Receivable.reference)
     return [
-        copy_fields(
-            InvoicedDebt,
-            row,
+        InvoicedDebt(
+            id=row.id,
             is_due=row.kind is ReceivableKind.DUE,
             event_id=row.event_id if row.kind is ReceivableKind.TICKET else None,
+            reference=row.reference,
+            description=row.description,
             party_id=row.party_id or _find_party_id(session, row.counterparty),
             name=name or row.counterparty,
+            starts_on=row.starts_on,
+            ends_on=row.ends_on,
+            due_on=row.due_on,
             amount=amount,
             paid=paid,
             balance=balance,

@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING, Any, TypeVar
 
 from PySide6.QtWidgets import QPushButton, QWidget
 
-from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.roles import Permission
@@ -222,14 +221,23 @@ class InvoiceMenu:
     @needs(Permission.MONEY)
     def _issue(self, dues: Sequence[DueRow], book: InvoiceBook) -> None:
         debts = [
-            copy_fields(
-                InvoicedDebt,
-                due,
+            InvoicedDebt(
+                id=due.id,
                 non_member=None,
                 is_due=True,
                 event_id=None,
+                reference=due.reference,
                 description="",
+                party_id=due.party_id,
+                name=due.name,
+                starts_on=due.starts_on,
+                ends_on=due.ends_on,
+                due_on=due.due_on,
                 amount=due.called,
+                paid=due.paid,
+                balance=due.balance,
+                held=due.held,
+                last_paid_on=due.last_paid_on,
                 is_invoiceable=True,
             )
             for due in dues

@@ -12,6 +12,7 @@ from secretariat.core.errors import OperationCancelledError, UserError
 from secretariat.core.i18n import N_, _, ngettext, screen_language
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.questions import ActionQuestion, chooses_alternative
+from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.change_journal import RowChange
 from secretariat.db.idempotency import get_current_operation
 from secretariat.db.undo import NothingToUndoError
@@ -125,17 +126,24 @@ def issue_credit_note(unit: WriteUnit, invoice: Invoice, reason: str, *, is_conf
         unit.session.info.setdefault(_UNCONFIRMED_KEY, []).append(invoice.id)
 
     today = load_today(unit)
-    overrides = {
-        "number": take_invoice_number(unit, "AV", today),
-        "issued_on": today,
-        "due_on": today,
-        "reason": reason,
-    }
-    note = unit.add(Invoice(**Invoice.column_values(invoice) | overrides | {"cancels_id": invoice.id}))
+    note = Invoice(
+        number=take_invoice_number(unit, "AV", today),
+        party_id=invoice.party_id,
+        cancels_id=invoice.id,
+        issued_on=today,
+        due_on=today,
+        taxation=invoice.taxation,
+        net=invoice.net,
+        tax=invoice.tax,
+        order_reference=collapse_spaces(invoice.order_reference),
+        reason=reason,
+        particulars=invoice.particulars,
+    )
+    unit.add(note)
 
     items = select(InvoiceItem).filter_by(invoice_id=invoice.id).order_by(InvoiceItem.id)
     for item in unit.session.scalars(items).all():
-        unit.add(InvoiceItem(**InvoiceItem.column_values(item) | {"invoice_id": note.id}))
+        unit.add(InvoiceItem(invoice_id=note.id, receivable_id=item.receivable_id, net=item.net, tax=item.tax))
     return note
 
 

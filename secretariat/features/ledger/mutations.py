@@ -111,9 +111,16 @@ def replace_splits(unit: WriteUnit, transaction: Transaction, splits: Iterable[S
     receivable_ids = _delete_splits(unit, transaction)
     for destination, amount in amounts.items():
         if amount:
-            values = destination._replace(amount=amount)._asdict()
-            is_cleared = (destination.account_id, amount) in cleared_sides
-            unit.add(Split(transaction_id=transaction.id, is_cleared=is_cleared, **values))
+            split = Split(
+                transaction_id=transaction.id,
+                amount=amount,
+                receivable_id=destination.receivable_id,
+                category_id=destination.category_id,
+                account_id=destination.account_id,
+                event_id=destination.event_id,
+                is_cleared=(destination.account_id, amount) in cleared_sides,
+            )
+            unit.add(split)
             receivable_ids.add(destination.receivable_id)
     _touch_receivables(unit, receivable_ids)
 

@@ -19,7 +19,7 @@ from secretariat.core.file_names import guess_media_type
 from secretariat.core.i18n import N_, _, document_language, for_document, for_screen
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import check_amount
-from secretariat.core.text_normalization import name_key
+from secretariat.core.text_normalization import collapse_spaces, name_key
 from secretariat.db.attachments import load_attachment_content, store_attachment
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.db.version_conflicts import check_value_unchanged
@@ -463,8 +463,7 @@ def record_transaction(unit: WriteUnit, command: SaveTransaction) -> Transaction
         check_new_cheques(unit, [(command.cheque_number, command.bank)], command.id)
     is_held = is_same_cheque and transaction.booked_on is None
     has_other_party = command.id is not None and transaction.party_id != command.party_id
-    for column, value in Transaction.column_values(command).items():
-        setattr(transaction, column, value)
+    _set_typed_fields(transaction, command)
     if has_other_party and command.amount > 0:
         name_payer(unit, transaction)
     transaction.account_id = account_id
@@ -683,3 +682,16 @@ def _check_kind_remains(account: Account, accounts: Iterable[Account], field: st
         other.kind is account.kind for other in accounts if other is not account
     ):
         raise ValidationError({field: UserError(N_("This account is used for payments. It can only be renamed."))})
+
+
+def _set_typed_fields(transaction: Transaction, command: SaveTransaction) -> None:
+    transaction.account_id = command.account_id
+    transaction.paid_on = command.paid_on
+    transaction.amount = command.amount
+    transaction.description = collapse_spaces(command.description)
+    transaction.party_id = command.party_id
+    transaction.payer = collapse_spaces(command.payer)
+    transaction.method = command.method
+    transaction.cheque_number = collapse_spaces(command.cheque_number)
+    transaction.bank = collapse_spaces(command.bank)
+    transaction.note = collapse_spaces(command.note)

@@ -7,7 +7,6 @@ from collections.abc import Iterator
 from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying import copy_fields
 from secretariat.features.association.queries import load_financial_years
 from secretariat.features.bank.rows import AccountFinding, BankAccountRow, BankLineRow, StatementRow
 from secretariat.features.bank.rules.matching_types import BankMovement
@@ -43,10 +42,11 @@ def load_bank_accounts(session: Session, *, with_unused: bool = False) -> tuple[
         count, last_on = lines.get(account.id, (0, None))
         closed = latest.get(account.id)
         rows.append(
-            copy_fields(
-                BankAccountRow,
-                account,
+            BankAccountRow(
+                id=account.id,
                 name=account.display_name,
+                number=account.number,
+                currency=account.currency,
                 is_online=account.kind is AccountKind.ONLINE,
                 line_count=count,
                 last_on=last_on,
@@ -61,7 +61,22 @@ def load_bank_statements(session: Session, account_id: int) -> tuple[StatementRo
     """Load the statements of an account in chronological order."""
     query = select(BankStatement).where(BankStatement.account_id == account_id)
     records = session.scalars(query.order_by(BankStatement.first_on, BankStatement.id))
-    return tuple(copy_fields(StatementRow, statement) for statement in records)
+    return tuple(
+        StatementRow(
+            id=statement.id,
+            account_id=statement.account_id,
+            file_name=statement.file_name,
+            first_on=statement.first_on,
+            last_on=statement.last_on,
+            line_count=statement.line_count,
+            total=statement.total,
+            opening=statement.opening,
+            closing=statement.closing,
+            closing_on=statement.closing_on,
+            unread_count=statement.unread_count,
+        )
+        for statement in records
+    )
 
 
 def load_bank_lines(
@@ -77,7 +92,18 @@ def load_bank_lines(
         query = query.where(BankLine.booked_on.between(period.starts_on, period.ends_on))
     rows = session.execute(query)
     return tuple(
-        copy_fields(BankLineRow, line, account=account.display_name, currency=account.currency)
+        BankLineRow(
+            id=line.id,
+            account=account.display_name,
+            booked_on=line.booked_on,
+            amount=line.amount,
+            currency=account.currency,
+            text=line.text,
+            payer=line.payer,
+            iban=line.iban,
+            email=line.email,
+            reference=line.reference,
+        )
         for line, account in rows
     )
 

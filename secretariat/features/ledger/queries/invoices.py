@@ -10,7 +10,6 @@ from typing import Any
 from sqlalchemy import ColumnElement, Select, exists, func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying import copy_fields
 from secretariat.db.statement_cache import alias
 from secretariat.features.ledger.models import Invoice, InvoiceItem, Receivable
 from secretariat.features.ledger.rows.invoices import InvoiceRow
@@ -61,7 +60,6 @@ def load_invoice_rows(
     session: Session, ids: Collection[int] | None = None, *, receivable_ids: Collection[int] | None = None
 ) -> tuple[InvoiceRow, ...]:
     """Load invoices and credit notes in order of issue, optionally filtered by id or by receivable."""
-
     conditions = []
     if ids is not None:
         conditions.append(Invoice.id.in_(ids))
@@ -86,13 +84,21 @@ def load_invoice_rows(
         covered.setdefault((invoice, cancels, cancelled_issue_on, cancelled_by), []).append(receivable_id)
 
     return tuple(
-        copy_fields(
-            InvoiceRow,
-            invoice,
+        InvoiceRow(
+            id=invoice.id,
+            number=invoice.number,
             receivable_ids=tuple(covered_ids),
+            party_id=invoice.party_id,
             name=invoice.particulars["name"],
             parties=tuple(map(tuple, invoice.particulars["parties"])),
             lines=tuple((text, Decimal(amount)) for text, amount in invoice.particulars["lines"]),
+            issued_on=invoice.issued_on,
+            due_on=invoice.due_on,
+            taxation=invoice.taxation,
+            net=invoice.net,
+            tax=invoice.tax,
+            order_reference=invoice.order_reference,
+            reason=invoice.reason,
             cancels=cancels or "",
             cancelled_issue_on=cancelled_issue_on,
             cancelled_by=cancelled_by or "",
