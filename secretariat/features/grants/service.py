@@ -599,14 +599,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
             before = None if command.id is None else self._load_editable_row(unit, command.id)
             if before and before.received and (before.aid is AidType.IN_KIND) != (command.aid is AidType.IN_KIND):
                 raise _build_field_error("aid", N_("Payments were received for this grant. Delete them first."))
-            saved = unit.save(
-                Grant,
-                command.id,
-                command,
-                funder_id=get_or_create_funder(unit, command.funder).id,
-                action_id=get_or_create_action(unit, command.action).id,
-                year_to=command.year_to or command.year_from,
-            )
+            saved = _save_grant_record(unit, command)
             row = self._load_row(unit, saved.id)
             set_award(unit, row, row.granted)
             unit.label(N_("Grant “{title}” saved"), title=row.title)
@@ -739,7 +732,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
             unit.label(message, title=row.title, amount=format_money(amount, row.currency))
             last_id = unit.session.scalar(select(func.max(Transaction.id))) or 0
             if row.aid is AidType.IN_KIND:
-                unit.save(GrantStep, command.id, command)
+                unit.add(_build_or_edit_step(unit, command))
                 return
             if on is not None:
                 given_up = _choose_given_up(unit, row, command.kind, existing, left - amount)
@@ -752,7 +745,10 @@ class GrantsService(GrantDossierActions, ExpenseActions):
                 if command.kind is GrantStepKind.BALANCE and given_up < left - amount:
                     return  # not the last payment after all, so no planned balance is done
             if on is None or command.id or command.due_on or command.kind is GrantStepKind.BALANCE:
-                unit.save(GrantStep, command.id, command, done_on=None, last_transaction_id=last_id)
+                step = _build_or_edit_step(unit, command)
+                step.done_on = None
+                step.last_transaction_id = last_id
+                unit.add(step)
 
     def complete_instalment(self, subsidy_id: int, step: GrantStepRow, payment_id: int) -> None:
         """Take a payment that was just recorded as the awaited ``step``, even if its amount is not the planned one.
@@ -864,3 +860,28 @@ def _check_step_date(row: GrantRow, done_on: date | None, after: GrantStepKind |
 
 
 N_("Expense “{label}” recorded")  # stays translated for the history of older files
+
+
+def _save_grant_record(unit: WriteUnit, command: SaveGrant) -> Grant:
+    funder = get_or_create_funder(unit, command.funder)
+    action = get_or_create_action(unit, command.action)
+
+    grant = Grant() if command.id is None else unit.edit(Grant, command.id, command.version)
+    grant.funder_id = funder.id
+    grant.action_id = action.id
+    grant.aid = command.aid
+    grant.year_from = command.year_from
+    grant.year_to = command.year_to or command.year_from
+    grant.asked = command.asked
+    return unit.add(grant)
+
+
+def _build_or_edit_step(unit: WriteUnit, command: SaveGrantInstalment) -> GrantStep:
+    """Return the step of an instalment with the values of the command, for the caller to save."""
+    step = GrantStep() if command.id is None else unit.edit(GrantStep, command.id, command.version)
+    step.subsidy_id = command.subsidy_id
+    step.kind = command.kind
+    step.due_on = command.due_on
+    step.done_on = command.done_on
+    step.amount = command.amount
+    return step

@@ -179,10 +179,13 @@ def load_aids_between(session: Session, first_on: date, last_on: date) -> tuple[
     results = session.execute(
         query.where(Project.aid_on.between(first_on, last_on)).order_by(Project.aid_on, Project.id)
     )
-    return tuple(
-        AidRow(id=project.id, title=project.title, carrier=carrier, aid_on=project.aid_on, aid=project.aid)
-        for project, carrier in results
-    )
+
+    rows = []
+    for project, carrier in results:
+        assert project.aid_on is not None
+        assert project.aid is not None  # ``SaveFollowUp`` refuses a date without an amount
+        rows.append(AidRow(id=project.id, title=project.title, carrier=carrier, aid_on=project.aid_on, aid=project.aid))
+    return tuple(rows)
 
 
 def load_projects(session: Session, project_id: int | None = None) -> tuple[ProjectRow, ...]:
@@ -225,6 +228,10 @@ def load_projects(session: Session, project_id: int | None = None) -> tuple[Proj
         held_on = next(
             (latest.given_on for latest in opinions[project.id][-1:] if latest.is_awaited or latest.is_voted), None
         )
+        deadlines = None
+        if project.closes_on is not None:
+            deadlines = compute_project_deadlines(project.closes_on, rules.delays, home_territory, held_on)
+
         return ProjectRow(
             id=project.id,
             version=project.version,
@@ -249,8 +256,7 @@ def load_projects(session: Session, project_id: int | None = None) -> tuple[Proj
             stopped_on=project.stopped_on,
             stop_reason=project.stop_reason,
             grid=rules.grid if project.grid is None else ScoringGrid.from_json(project.grid),
-            days=project.closes_on
-            and compute_project_deadlines(project.closes_on, rules.delays, home_territory, held_on),
+            days=deadlines,
         )
 
     rows = [build_row(project, carrier) for project, carrier in results]

@@ -13,7 +13,6 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.date_parsing import add_months
-from secretariat.core.field_copying import copy_fields
 from secretariat.core.money import round_half_up
 from secretariat.db.column_types import Cents
 from secretariat.features.association.rules.financial_years import FinancialYear
@@ -82,7 +81,19 @@ def load_grant_income(session: Session) -> list[GrantIncomeRow]:
         .group_by(*columns)
         .order_by(Transaction.booked_on, Transaction.id)
     )
-    return [GrantIncomeRow(**row._mapping) for row in session.execute(query)]
+    return [
+        GrantIncomeRow(
+            id=row.id,
+            payment_id=row.payment_id,
+            subsidy_id=row.subsidy_id,
+            account_id=row.account_id,
+            on=row.on,
+            amount=row.amount,
+            name=row.name,
+            description=row.description,
+        )
+        for row in session.execute(query)
+    ]
 
 
 def load_grant_payments(session: Session) -> dict[int | None, list[GrantIncomeRow]]:
@@ -126,7 +137,7 @@ def load_costs(session: Session, row: GrantRow) -> tuple[tuple[GrantExpenseRow, 
         paid = -expense.share
         percents = [share.percent for share, _name in records]
         shares = tuple(
-            copy_fields(ExpenseShareRow, share, action=name, kept=amount)
+            ExpenseShareRow(action_id=share.action_id, action=name, percent=share.percent, kept=amount)
             for (share, name), amount in zip(records, split_expense(paid, percents, row.currency), strict=True)
         )
         own = next((share for share in shares if share.action_id == row.action_id), empty_share)
@@ -183,10 +194,10 @@ def load_statement_lines(
             kept[category_id] += after - before
     used = select(FinanceCategory).where(FinanceCategory.id.in_([*budgets, *kept]))
     return tuple(
-        copy_fields(
-            GrantStatementLine,
-            category,
+        GrantStatementLine(
+            id=category.id,
             label=category.display_name,
+            ledger_number=category.ledger_number,
             budgets=budgets[category.id],
             kept=kept[category.id],
         )
