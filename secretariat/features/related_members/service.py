@@ -359,9 +359,20 @@ class RelatedMembersService(BaseService):
                 unit.session.scalars(select(RelatedMembersSettings).order_by(RelatedMembersSettings.id)).first()
                 or RelatedMembersSettings()
             )
-            row.group_percent = command.group_percent
-            row.newcomers_percent = command.newcomers_percent
-            row.days = command.days
-            row.sponsored = command.sponsored
-            row.proxies = command.proxies
+            _fill_limits(row, command)
             unit.add(row)
+
+
+def _fill_limits(row: RelatedMembersSettings, command: SetRelatedMembersLimits) -> None:
+    # The command has refused an empty field.
+    assert command.group_percent is not None
+    assert command.newcomers_percent is not None
+    assert command.days is not None
+    assert command.sponsored is not None
+    assert command.proxies is not None
+
+    row.group_percent = command.group_percent
+    row.newcomers_percent = command.newcomers_percent
+    row.days = command.days
+    row.sponsored = command.sponsored
+    row.proxies = command.proxies

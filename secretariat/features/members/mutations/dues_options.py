@@ -6,11 +6,12 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.field_copying import copy_fields
+from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency
 from secretariat.features.members.models import Activity, MemberActivity, MemberDiscount, Party
+from secretariat.features.members.queries.dues_options import build_discount
 from secretariat.features.members.rules.discounts import Discount
 
 
@@ -28,10 +29,21 @@ def set_activities(unit: WriteUnit, party_id: int, activity_ids: Collection[int]
         unit.add(MemberActivity(party_id=party_id, activity_id=unit.get(Activity, activity_id).id))
 
 
+def build_discount_values(party_id: int, discount: Discount) -> dict[str, object]:
+    """Build the column values of a member's discount."""
+    return {
+        "party_id": party_id,
+        "percent": discount.percent,
+        "amount": discount.amount,
+        "reason": collapse_spaces(discount.reason),
+        "year": discount.year,
+    }
+
+
 def set_discount(unit: WriteUnit, party_id: int, discount: Discount | None) -> None:
     """Replace a member's discount, or remove it with None. Raises like :func:`check_discount`."""
     row = unit.session.scalar(select(MemberDiscount).filter_by(party_id=party_id))
-    current = None if row is None else copy_fields(Discount, row)
+    current = None if row is None else build_discount(row)
     if discount == current:
         return
 
@@ -41,7 +53,7 @@ def set_discount(unit: WriteUnit, party_id: int, discount: Discount | None) -> N
         unit.delete(row)
     if discount is not None:
         check_discount(unit.session, discount)
-        unit.add(MemberDiscount(party_id=party_id, **MemberDiscount.column_values(discount)))
+        unit.add(MemberDiscount(**build_discount_values(party_id, discount)))
 
 
 def _touch_record(unit: WriteUnit, party_id: int) -> None:

@@ -75,9 +75,18 @@ def load_categories(session: Session) -> tuple[CategoryRow, ...]:
         .group_by(Category.id)
         .order_by(Category.position, Category.id)
     )
-    names = [field.name for field in fields(CategoryRow) if field.name != "used_count"]
     return tuple(
-        CategoryRow(**{name: getattr(row, name) for name in names}, used_count=count)
+        CategoryRow(
+            id=row.id,
+            version=row.version,
+            name=row.name,
+            position=row.position,
+            is_voting=row.is_voting,
+            is_honorary=row.is_honorary,
+            votes=row.votes,
+            is_per_household=row.is_per_household,
+            used_count=count,
+        )
         for row, count in session.execute(query)
     )
 

@@ -8,7 +8,7 @@ from fractions import Fraction
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.questions import ActionQuestion, chooses_alternative
-from secretariat.core.text_normalization import normalize
+from secretariat.core.text_normalization import collapse_spaces, normalize
 from secretariat.db.change_journal import load_insertion_times
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService
@@ -28,10 +28,20 @@ class CategoryAndCollegeActions(BaseService):
         """Add or change a category and return its id. Raises ``NameTakenError``."""
         with self._store.write(N_("Category {name} recorded"), name=command.name) as unit:
             _check_name_free(unit, Category, command.name, command.id)
-            if command.id is not None:
+            if command.id is None:
+                category = Category()
+            else:
                 former_votes = _build_voting_history(unit, unit.get(Category, command.id), command, self._today(unit))
-                return unit.save(Category, command.id, command, former_votes=former_votes).id
-            return unit.save(Category, None, command).id
+                category = unit.edit(Category, command.id, command.version)
+                category.former_votes = former_votes
+
+            category.name = collapse_spaces(command.name)
+            category.position = command.position
+            category.is_voting = command.is_voting
+            category.is_honorary = command.is_honorary
+            category.votes = command.votes
+            category.is_per_household = command.is_per_household
+            return unit.add(category).id
 
     def remove_category(self, category_id: int) -> None:
         """Remove an unused category. Raises ``InUseError`` if it is in use."""
@@ -46,7 +56,12 @@ class CategoryAndCollegeActions(BaseService):
         with self._store.write(N_("College {name} recorded"), name=command.name) as unit:
             _check_name_free(unit, College, command.name, command.id)
             _check_weights(unit, command)
-            return unit.save(College, command.id, command).id
+
+            college = College() if command.id is None else unit.edit(College, command.id, command.version)
+            college.name = collapse_spaces(command.name)
+            college.position = command.position
+            college.weight = collapse_spaces(command.weight)
+            return unit.add(college).id
 
     def remove_college(self, college_id: int) -> None:
         """Remove an unused college. Raises ``InUseError`` if it is in use."""
