@@ -64,13 +64,15 @@ def receive_money(
             money.number = take_payment_number(unit, load_today(unit))
         if money.id is None:
             name_payer(unit, money, money.payer_name or "")
+
         values = Transaction.column_values(money)
         for column, value in _Routing(unit, source).complete(values, is_online=is_online).items():
             setattr(money, column, value)
+
         receivable_ids = [split.receivable_id for split in splits if split.receivable_id]
-        check_not_duplicate_payment(
-            unit, money, receivable_ids, is_another=is_another or source is not MoneySource.FORM
-        )
+        skips_similar = is_another or source is not MoneySource.FORM
+        check_not_duplicate_payment(unit, money, receivable_ids, is_another=skips_similar)
+
     replace_splits(unit, unit.add(money), splits)
     return money
 
@@ -78,10 +80,23 @@ def receive_money(
 def receive_money_in_bulk(unit: WriteUnit, entries: Sequence[IncomingMoney]) -> list[int]:
     """Do what :func:`receive_money` does for a whole file in a few statements, and return the ids.
 
-    An entry's own ``booked_on`` is kept. Undoing the action releases the numbers.
+    An entry's own ``booked_on`` is kept. Undoing the action releases the numbers. Raises ``DuplicateChequeError``.
     """
+    rows = _build_transaction_values(unit, entries)
+    _number_payments(unit, [row for row in rows if row["kind"] is TransactionKind.PAYMENT])
+    check_new_cheques(unit, [(row["cheque_number"], row.get("bank", "")) for row in rows])
+
+    ids = unit.insert_rows(Transaction, rows)
+    _insert_splits(unit, ids, entries)
+    return ids
+
+
+def _build_transaction_values(unit: WriteUnit, entries: Sequence[IncomingMoney]) -> list[dict[str, Any]]:
+    """Build the column values of each entry, completed with its account, its dates and its payer."""
     routing = _Routing(unit, MoneySource.FILE)
-    adults = PayingAdults(unit.session, [entries[0].values.get("party_id") or 0] if len(entries) == 1 else None)
+    party_ids = [entries[0].values.get("party_id") or 0] if len(entries) == 1 else None
+    adults = PayingAdults(unit.session, party_ids)
+
     rows = []
     for entry in entries:
         row = {"kind": TransactionKind.PAYMENT, "number": None, **entry.values}
@@ -91,22 +106,25 @@ def receive_money_in_bulk(unit: WriteUnit, entries: Sequence[IncomingMoney]) -> 
             payer = adults.identify_payer(row.get("party_id"), row["paid_on"], row.get("payer_name", ""))
             row["guardian_id"], row["payer_name"] = payer
         rows.append(row)
-    _number_payments(unit, [row for row in rows if row["kind"] is TransactionKind.PAYMENT])
-    check_new_cheques(unit, [(row["cheque_number"], row.get("bank", "")) for row in rows])
-    ids = unit.insert_rows(Transaction, rows)
-    splits: list[dict[str, Any]] = []
+    return rows
+
+
+def _insert_splits(unit: WriteUnit, transaction_ids: Sequence[int], entries: Sequence[IncomingMoney]) -> None:
+    """Insert the splits of new transactions, and a credit for each split that has no destination."""
+    splits = []
     credits = []
     credit_splits = []
-    for id_, entry in zip(ids, entries, strict=True):
+    for transaction_id, entry in zip(transaction_ids, entries, strict=True):
         for draft in entry.splits:
-            splits.append({"transaction_id": id_, **draft._asdict()})
+            split: dict[str, Any] = {"transaction_id": transaction_id, **draft._asdict()}
+            splits.append(split)
             if not (draft.receivable_id or draft.category_id or draft.account_id):
-                credits.append(build_credit_values(id_, entry.values["paid_on"]))
-                credit_splits.append(splits[-1])
+                credits.append(build_credit_values(transaction_id, entry.values["paid_on"]))
+                credit_splits.append(split)
+
     for split, credit_id in zip(credit_splits, unit.insert_rows(Credit, credits), strict=True):
         split["receivable_id"] = credit_id
     unit.insert_rows(Split, splits)
-    return ids
 
 
 def name_payer(unit: WriteUnit, money: Transaction, typed_name: str = "") -> None:
@@ -144,6 +162,7 @@ class _Routing:
         else:
             destination = AccountKind.ONLINE if is_online else values["method"]
             account_id = values.get("account_id") or self._get_account_id(destination)
+
         return {
             "cheque_number": clean_cheque_number(values.get("cheque_number") or ""),
             "account_id": account_id,
@@ -172,6 +191,7 @@ class _Routing:
 def _number_payments(unit: WriteUnit, rows: Sequence[dict[str, Any]]) -> None:
     if not rows:
         return
+
     series = format_payment_series(load_today(unit).year)
     first = unit.take_number(series)
     unit.reserve_undoable_numbers(series, first, first + len(rows) - 1)

@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from decimal import Decimal
 from pathlib import Path
+from typing import NamedTuple
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money
 from secretariat.features.ledger.report_tables import (
+    ReportLine,
     ReportTable,
     build_printed_tables,
     describe_basis,
@@ -26,9 +29,16 @@ from secretariat.pdf.styles import MARGIN, PANEL, TEXT_WIDTH
 from secretariat.pdf.table_layout import Align, PdfColumn, PdfTableLayout, add_background
 from secretariat.pdf.writer import create_pdf
 
+
+class _Density(NamedTuple):
+    font_size: float
+    line_pitch: float
+    padding: float
+
+
 _AMOUNT_WIDTH = 29.0
-_DENSITIES = ((9.5, 4.4, 1.2), (8.5, 3.8, 0.8), (8.0, 3.4, 0.45), (7.0, 3.0, 0.25))
-"""The ``(font size, line pitch, padding)`` to try in turn, until the report fits on one page."""
+_DENSITIES = (_Density(9.5, 4.4, 1.2), _Density(8.5, 3.8, 0.8), _Density(8.0, 3.4, 0.45), _Density(7.0, 3.0, 0.25))
+"""The densities to try in turn, until the report fits on one page."""
 
 
 def write_financial_report_pdf(
@@ -38,10 +48,11 @@ def write_financial_report_pdf(
     title = format_report_title(report)
     tables = build_printed_tables(report)
     notes = (format_report_dates(report), describe_basis(report))
+
     with create_pdf(target, title=title, author=letterhead.name, invariant=invariant) as pdf:
         heading = Block(tuple(build_heading_strips(title, notes, wide=TEXT_WIDTH)))
         for density in _DENSITIES:
-            blocks = [heading, *_iter_blocks(tables, report.currency, *density)]
+            blocks = [heading, *_iter_blocks(tables, report.currency, density)]
             if len(paginate_document(pdf, blocks)) == 1:
                 break
         return write_block_pages(pdf, letterhead, title, [*blocks, *_iter_comment_blocks(report.comment)])
@@ -56,39 +67,55 @@ def _iter_comment_blocks(comment: str) -> Iterator[Block]:
         yield Block((gap(1.5, keeps_with_next=True), *paragraph(text, size=9.5, pitch=4.6)))
 
 
-def _iter_blocks(
-    tables: Sequence[ReportTable], currency: str, size: float, pitch: float, padding: float
-) -> Iterator[Block]:
+def _iter_blocks(tables: Sequence[ReportTable], currency: str, density: _Density) -> Iterator[Block]:
     for table in tables:
         columns = (
             PdfColumn(title=table.title, width=TEXT_WIDTH - _AMOUNT_WIDTH * len(table.headers)),
             *(PdfColumn(title=header, width=_AMOUNT_WIDTH, align=Align.RIGHT) for header in table.headers),
         )
-        layout = PdfTableLayout(columns, size=size, pitch=pitch, padding=padding)
+        layout = PdfTableLayout(columns, size=density.font_size, pitch=density.line_pitch, padding=density.padding)
+
         strips = []
         for line in table.lines:
-            texts = [line.label, *("" if c.amount is None else format_money(c.amount, currency) for c in line.cells)]
-            strips += layout.build_row([(((Face.BOLD, text),),) for text in texts] if line.is_total else texts)
+            texts = _format_line(line, currency)
+            if line.is_total:
+                strips += layout.build_row([(((Face.BOLD, text),),) for text in texts])
+            else:
+                strips += layout.build_row(texts)
+
         header = add_background(layout.build_header(columns), left=MARGIN, wide=TEXT_WIDTH, fill=PANEL)
         yield Block(tuple(strips), header=header)
         if table is not tables[-1]:
-            yield Block((gap(pitch + padding),))
+            yield Block((gap(density.line_pitch + density.padding),))
+
+
+def _format_line(line: ReportLine, currency: str) -> list[str]:
+    amounts = ["" if cell.amount is None else format_money(cell.amount, currency) for cell in line.cells]
+    return [line.label, *amounts]
 
 
 def write_financial_report_workbook(target: Path, report: FinancialReport) -> None:
     """Write the report on one worksheet, with amounts as numbers."""
     tables = build_printed_tables(report)
-    width = 1 + max(len(table.headers) for table in tables)
     rows: list[list[Value]] = []
     for table in tables:
-        rows += [[], [table.title, *table.headers]]
+        rows.append([table.title, *table.headers])
         for line in table.lines:
-            amounts = (cell.amount for cell in line.cells)
-            rows.append([line.label, *(int(a) if a is not None and report.currency == "XPF" else a for a in amounts)])
-    rows += [[], [format_report_dates(report)], [describe_basis(report)], [_("Currency"), report.currency]]
+            rows.append([line.label, *(_convert_amount(cell.amount, report.currency) for cell in line.cells)])
+        rows.append([])
+
+    rows += [[format_report_dates(report)], [describe_basis(report)], [_("Currency"), report.currency]]
     if report.comment:
         rows += [[], [_("Treasurer’s comment")]]
         rows.extend([text] for text in report.comment.splitlines())
-    padded = [[*row, *[None] * (width - len(row))] for row in rows[1:]]
-    headers = [str(cell or "") for cell in padded[0]]
-    write_workbook(target, [WorksheetData(format_report_title(report), headers, padded[1:])])
+
+    # The heading of the first table serves as the worksheet's header.
+    width = 1 + max(len(table.headers) for table in tables)
+    first_row, *other_rows = [row + [None] * (width - len(row)) for row in rows]
+    headers = [str(cell or "") for cell in first_row]
+    write_workbook(target, [WorksheetData(format_report_title(report), headers, other_rows)])
+
+
+def _convert_amount(amount: Decimal | None, currency: str) -> Value:
+    """Return an amount as a worksheet's value; francs have no decimals."""
+    return int(amount) if amount is not None and currency == "XPF" else amount

@@ -25,6 +25,7 @@ def iter_other_transaction_entries(session: Session, _now: datetime, _today: dat
     """Yield an entry per transaction, found by its amount or label; none while no page lists the transactions."""
     if "accounts_tab" not in load_enabled_features(session):
         return
+
     query = select(
         Transaction.id,
         func.coalesce(Party.name, Transaction.payer),
@@ -33,6 +34,7 @@ def iter_other_transaction_entries(session: Session, _now: datetime, _today: dat
         Transaction.description,
         Transaction.note,
     ).outerjoin(Party, Party.id == Transaction.party_id)
+
     currency = load_currency(session)
     category = _("Transaction")
     for id_, name, day, amount, text, note in session.execute(query.where(Transaction.kind == TransactionKind.OTHER)):

@@ -60,12 +60,15 @@ def load_receivable_rows(session: Session, chosen: ReceivableFilter) -> tuple[Re
             receipt_name=receivable.receipt_name,
             held=held,
             is_person=party_kind is PartyKind.PERSON,
-            year=format_year_containing(receivable.starts_on, first_month)
-            if receivable.kind is ReceivableKind.DUE
-            else "",
+            year=_format_season(receivable, first_month),
         )
         for receivable, name, party_kind, amount, paid, held, due_on in session.execute(query)
     )
+
+
+def _format_season(receivable: Receivable, first_month: int) -> str:
+    """Return the label of a due's season, or an empty string for another kind of receivable."""
+    return format_year_containing(receivable.starts_on, first_month) if receivable.kind is ReceivableKind.DUE else ""
 
 
 def load_unsettled_rows(session: Session, on: date) -> list[ReceivableRow]:

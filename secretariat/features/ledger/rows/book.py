@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import enum
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
@@ -93,6 +94,15 @@ class SplitRow:
     is_refundable: bool = False  # dues, places, grants and invoices go back through their own features
 
 
+class BookRowKind(enum.Enum):
+    """List what a ``TransactionRow`` stands for. The last two appear only in a figure of the financial report."""
+
+    TRANSACTION = enum.auto()
+    AMOUNT_OWED = enum.auto()
+    """A receivable arose or changed, and no money moved."""
+    OPENING_BALANCE = enum.auto()
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TransactionRow:
     """Hold a transaction as it was entered, and its signed ``share`` in the filter that selected it.
@@ -100,7 +110,7 @@ class TransactionRow:
     The share is the part in the chosen category, event or grant, or the movement of the chosen account; otherwise it is
     the amount less any transfer. ``is_cleared`` is the tick of the chosen account, or else of the bank's side; a
     cheque has the tick of its deposit slip. ``is_on_statement`` means that a statement shows it as a line of its own.
-    In a figure of the financial report, a row with a negative ``id`` is an amount owed or an opening balance.
+    If ``row_kind`` says that the row is no transaction, its ``id`` is only a key for lists and names no record.
     """
 
     id: int
@@ -130,10 +140,12 @@ class TransactionRow:
     guardian_id: int | None = None
     is_bounced: bool = False
     is_on_statement: bool = False
+    row_kind: BookRowKind = BookRowKind.TRANSACTION
+    position: int = 0  # orders the rows of one day that are no transactions
 
     @property
     def is_transaction(self) -> bool:
-        return self.id > 0
+        return self.row_kind is BookRowKind.TRANSACTION
 
     @property
     def is_transfer(self) -> bool:
@@ -193,7 +205,7 @@ class ReceivableRow:
     is_cancelled: bool
     amount: Decimal
     paid: Decimal
-    year: str = ""  # of a due
+    year: str = ""  # the label of a due's season
     receipt_name: str = ""
     held: Decimal = ZERO  # what cheques kept for later will pay
     is_person: bool = False  # the other party is a person of the directory

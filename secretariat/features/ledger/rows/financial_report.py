@@ -69,6 +69,7 @@ class FinancialReport:
 
     @property
     def year(self) -> int:
+        """Return the key of the financial year."""
         return self.financial_year.key
 
     @property

@@ -13,7 +13,7 @@ from secretariat.features.ledger.rules.invoice_tax import Taxation
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class InvoiceRow:
-    """An invoice as it was issued, or the credit note that ``cancels`` one; ``lines`` are without tax."""
+    """Hold an invoice as it was issued, or the credit note that ``cancels`` one; ``lines`` are without tax."""
 
     id: int
     number: str
@@ -33,8 +33,7 @@ class InvoiceRow:
     cancelled_issue_on: date | None  # issue date of the invoice that this credit note cancels
     cancelled_by: str
     traders: tuple[Mapping[str, Any], ...] = field(default=(), hash=False)  # seller and buyer, where VAT is charged
-    # (paid at issue, last payment date); None on older invoices
-    received: tuple[Decimal, date | None] | None = None
+    received: tuple[Decimal, date | None] | None = None  # (paid at issue, last payment date); None on older invoices
     held: Decimal = Decimal(0)  # what cheques kept for later covered at issue
 
     @property

@@ -13,7 +13,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
-from operator import attrgetter
+from itertools import groupby
+from operator import attrgetter, itemgetter
 from typing import NamedTuple
 
 from secretariat.core.money import Currency, round_half_up
@@ -202,6 +203,7 @@ class ReceivableHistory:
         tax = next((invoice.tax for invoice in reversed(self.invoices) if invoice.on <= on), None)
         if tax is None:
             tax = sum((change.amount for change in self.changes if change.is_tax and change.on <= on), ZERO)
+
         # The tax never exceeds the amount, and both are negative for a bill.
         return max(tax, amount) if self.amount < 0 else min(tax, amount)
 
@@ -231,7 +233,9 @@ class ReceivableHistory:
         voucher = self.reference
         for invoice in self.invoices:
             if invoice.on <= on:
-                voucher = self.reference if invoice.tax is None and invoice.on < on else invoice.number
+                is_earlier_credit_note = invoice.tax is None and invoice.on < on
+                voucher = self.reference if is_earlier_credit_note else invoice.number
+
         postings = tuple([self.build_posting(target, amount) for target, amount in amounts if amount])
         return BookEntry(on, cause, voucher, postings, None, self.id, self.party_id, self.name, self.description)
 
@@ -243,6 +247,34 @@ class EntrySettings(NamedTuple):
     currency: Currency
     years: FinancialYears
     bad_debts_id: int
+
+
+class _AccrualStep(NamedTuple):
+    """Hold what is owed on a receivable at one point of a day, the tax in it, and all that was given up so far."""
+
+    invoice: InvoiceIssue | None
+    owed: Decimal
+    tax: Decimal
+    lost: Decimal
+
+
+class _AccrualBalances(NamedTuple):
+    """Hold the balance that a receivable gives to each of its targets on the accrual basis."""
+
+    debt: Decimal = ZERO
+    vat: Decimal = ZERO
+    bad_debts: Decimal = ZERO
+    category: Decimal = ZERO
+    deferred: Decimal = ZERO
+
+
+class _AdvanceBalances(NamedTuple):
+    """Hold the balances by which money paid early or in excess is set apart on the accrual basis."""
+
+    debt: Decimal = ZERO
+    credit: Decimal = ZERO
+    deferred: Decimal = ZERO
+    advance_dues: Decimal = ZERO
 
 
 _VAT = PostingTarget(TargetKind.VAT)
@@ -275,6 +307,7 @@ def build_entries(
             advances += _iter_advance_entries(receivable, settings.currency)
         for split in receivable.splits:
             postings_by_split[split.id] = [receivable.build_posting(receivable.debt_target, -split.amount)]
+
     entries += _iter_transaction_entries(splits, postings_by_split)
     # The sort is stable, so an advance is set apart after the payment of the same day that brought it.
     return sorted(entries + advances, key=attrgetter("on"))
@@ -290,30 +323,40 @@ def _post_as_paid(
     """
     if not receivable.splits:
         return []
+
     category = PostingTarget(TargetKind.CATEGORY, receivable.category_id)
     if not receivable.invoices and not receivable.changes and not receivable.is_advance(receivable.splits[0].on):
         for split in receivable.splits:
             postings_by_split[split.id] = [receivable.build_posting(category, -split.amount)]
         return []
+
+    # The sort is stable, so on one day the receivable's own change comes before its splits.
     causes = receivable.list_causes()
+    steps: list[tuple[date, BookedSplit | None]] = [(on, None) for on in causes]
+    steps += [(split.on, split) for split in receivable.splits]
+    steps.sort(key=itemgetter(0))
+
     entries = []
     paid = ZERO
-    held = ZERO
+    tax_held = ZERO
     advance = ZERO
-    steps = [*((on, None) for on in causes), *((split.on, split) for split in receivable.splits)]
-    for on, step in sorted(steps, key=lambda pair: pair[0]):
-        paid += step.amount if step else ZERO
-        change = receivable.compute_paid_tax(on, paid, currency) - held
-        held += change
+    for on, step in steps:
+        if step is not None:
+            paid += step.amount
+        tax_change = receivable.compute_paid_tax(on, paid, currency) - tax_held
+        tax_held += tax_change
+
         target = category
         if receivable.is_advance(on):
             target = _ADVANCE_DUES
-            advance = paid - held
+            advance = paid - tax_held
+
         if step is not None:
-            amounts = ((target, change - step.amount), (_VAT, -change))
-            postings_by_split[step.id] = [receivable.build_posting(*pair) for pair in amounts if pair[1]]
-        elif change:
-            entries.append(receivable.build_entry(on, causes[on], ((target, change), (_VAT, -change))))
+            amounts = ((target, tax_change - step.amount), (_VAT, -tax_change))
+            postings_by_split[step.id] = [receivable.build_posting(to, amount) for to, amount in amounts if amount]
+        elif tax_change:
+            entries.append(receivable.build_entry(on, causes[on], ((target, tax_change), (_VAT, -tax_change))))
+
     if advance:
         amounts = ((_ADVANCE_DUES, advance), (category, -advance))
         entries.append(receivable.build_entry(receivable.earned_on, EntryCause.BEGUN, amounts))
@@ -321,6 +364,7 @@ def _post_as_paid(
 
 
 def _iter_accrual_entries(receivable: ReceivableHistory, settings: EntrySettings) -> Iterator[BookEntry]:
+    """Yield an entry for each change in what a receivable owes or earns, and for each invoice and credit note."""
     debt = receivable.debt_target
     category = PostingTarget(TargetKind.CATEGORY, receivable.category_id)
     is_unchanged = not (receivable.changes or receivable.invoices or receivable.cancelled_on)
@@ -328,37 +372,65 @@ def _iter_accrual_entries(receivable: ReceivableHistory, settings: EntrySettings
         if amount := receivable.amount:  # by far the commonest case
             yield receivable.build_entry(receivable.called_on, EntryCause.CALLED, ((debt, amount), (category, -amount)))
         return
+
     deferred = PostingTarget(TargetKind.PREPAID_EXPENSE if receivable.amount < 0 else TargetKind.DEFERRED_INCOME)
     bad_debts = PostingTarget(TargetKind.CATEGORY, settings.bad_debts_id)
+    targets = (debt, _VAT, bad_debts, category, deferred)  # in the order of ``_AccrualBalances``
     causes = receivable.list_causes()
-    before = (ZERO,) * 5
-    lost = ZERO
-    targets = (debt, _VAT, bad_debts, category, deferred)
+    before = _AccrualBalances()
     for on in sorted(causes):
-        owed = receivable.compute_owed(on)
-        tax = receivable.compute_tax(on, owed)
-        if _is_given_up_late(receivable, on, settings.years):
-            lost += max(ZERO, before[0] + before[1] - (owed - tax))
-        issued = [invoice for invoice in receivable.invoices if invoice.on == on and _has_new_rules(receivable, on)]
-        # Each of a day's invoices and credit notes has its entry. The last one leads to that day's balances.
-        steps: list[tuple[InvoiceIssue | None, Decimal, Decimal, Decimal]] = [
-            (invoice, ZERO if invoice.tax is None else invoice.total, invoice.tax or ZERO, before[2])
-            for invoice in issued[:-1]
-        ]
-        steps.append((issued[-1] if issued else None, owed, tax, lost))
-        for invoice, step_owed, step_tax, step_lost in steps:
-            earned = step_tax - step_owed - step_lost
-            now = (step_owed, -step_tax, step_lost, *((earned, ZERO) if on >= receivable.earned_on else (ZERO, earned)))
-            cause = invoice.cause if invoice and (issued[1:] or now == before) else causes[on]
+        steps = _list_accrual_steps(receivable, on, before, settings.years)
+        for step in steps:
+            now = _compute_accrual_balances(step, is_earned=on >= receivable.earned_on)
+            invoice = step.invoice
+            cause = causes[on]
+            if invoice and (len(steps) > 1 or now == before):
+                cause = invoice.cause
+
             if now != before:
-                changes = [after - former for after, former in zip(now, before, strict=True)]
-                entry = receivable.build_entry(on, cause, zip(targets, changes, strict=True))
+                entry = receivable.build_entry(on, cause, _list_differences(targets, before, now))
                 yield entry._replace(voucher=invoice.number) if invoice else entry
             elif invoice:
                 # The debt is booked under another voucher: the accountant must still find this number.
                 entry = receivable.build_entry(on, cause, ((debt, invoice.total), (debt, -invoice.total)))
                 yield entry._replace(voucher=invoice.number)
             before = now
+
+
+def _list_accrual_steps(
+    receivable: ReceivableHistory, on: date, before: _AccrualBalances, years: FinancialYears
+) -> list[_AccrualStep]:
+    """List a step for each of a day's invoices and credit notes, or else one. The last gives that day's balances."""
+    owed = receivable.compute_owed(on)
+    tax = receivable.compute_tax(on, owed)
+    lost = before.bad_debts
+    if _is_given_up_late(receivable, on, years):
+        net_before = before.debt + before.vat
+        lost += max(ZERO, net_before - (owed - tax))
+
+    issued = [invoice for invoice in receivable.invoices if invoice.on == on and _has_new_rules(receivable, on)]
+    steps = []
+    for invoice in issued[:-1]:
+        if invoice.tax is None:  # a credit note cancels everything
+            steps.append(_AccrualStep(invoice, ZERO, ZERO, before.bad_debts))
+        else:
+            steps.append(_AccrualStep(invoice, invoice.total, invoice.tax, before.bad_debts))
+    steps.append(_AccrualStep(issued[-1] if issued else None, owed, tax, lost))
+    return steps
+
+
+def _compute_accrual_balances(step: _AccrualStep, *, is_earned: bool) -> _AccrualBalances:
+    income = step.tax - step.owed - step.lost
+    if is_earned:
+        return _AccrualBalances(debt=step.owed, vat=-step.tax, bad_debts=step.lost, category=income)
+    return _AccrualBalances(debt=step.owed, vat=-step.tax, bad_debts=step.lost, deferred=income)
+
+
+def _list_differences(
+    targets: Sequence[PostingTarget], before: Sequence[Decimal], now: Sequence[Decimal]
+) -> list[tuple[PostingTarget, Decimal]]:
+    """Pair each target with the change in its balance."""
+    return [(target, after - former) for target, former, after in zip(targets, before, now, strict=True)]
 
 
 def _has_new_rules(receivable: ReceivableHistory, on: date) -> bool:
@@ -381,63 +453,77 @@ def _iter_advance_entries(receivable: ReceivableHistory, currency: Currency) -> 
     splits = receivable.splits
     if not splits or receivable.amount < 0 or receivable.kind is ReceivableKind.GRANT:
         return
-    is_simple = len(splits) == 1 and not (
-        receivable.changes or receivable.cancelled_on or receivable.is_advance(splits[0].on)
-    )
-    if is_simple and splits[0].on >= receivable.called_on and splits[0].amount <= receivable.amount:
+
+    # Most receivables are paid once, after their call, and set nothing apart.
+    first = splits[0]
+    is_simple = len(splits) == 1 and not (receivable.changes or receivable.cancelled_on)
+    is_paid_in_turn = first.on >= receivable.called_on and not receivable.is_advance(first.on)
+    if is_simple and is_paid_in_turn and first.amount <= receivable.amount:
         return
+
+    # The targets are in the order of ``_AdvanceBalances``.
     targets = (receivable.debt_target, receivable.credit_target, _DEFERRED_INCOME, _ADVANCE_DUES)
-    before = (ZERO, ZERO, ZERO, ZERO)
+    before = _AdvanceBalances()
     for on in sorted({receivable.earned_on, *receivable.list_causes(), *(split.on for split in splits)}):
-        paid = sum((split.amount for split in splits if split.on <= on), ZERO)
-        excess = max(ZERO, paid - receivable.compute_owed(on))
-        if not receivable.is_advance(on):
-            now = (excess, -excess, ZERO, ZERO)
-        elif on < receivable.called_on:
-            now = (excess, ZERO, ZERO, -excess)
-        else:
-            # The call has already deferred the whole due, without its VAT.
-            advance = paid - excess - receivable.compute_paid_tax(on, paid - excess, currency)
-            now = (excess, -excess, advance, -advance)
+        now = _compute_advance_balances(receivable, on, currency)
         if now != before:
-            changes = [after - former for after, former in zip(now, before, strict=True)]
-            yield receivable.build_entry(on, EntryCause.AHEAD, zip(targets, changes, strict=True))
+            yield receivable.build_entry(on, EntryCause.AHEAD, _list_differences(targets, before, now))
         before = now
+
+
+def _compute_advance_balances(receivable: ReceivableHistory, on: date, currency: Currency) -> _AdvanceBalances:
+    paid = sum((split.amount for split in receivable.splits if split.on <= on), ZERO)
+    excess = max(ZERO, paid - receivable.compute_owed(on))
+    if not receivable.is_advance(on):
+        return _AdvanceBalances(debt=excess, credit=-excess)
+    if on < receivable.called_on:
+        return _AdvanceBalances(debt=excess, advance_dues=-excess)
+
+    # The call has already deferred the whole due, without its VAT.
+    advance = paid - excess - receivable.compute_paid_tax(on, paid - excess, currency)
+    return _AdvanceBalances(debt=excess, credit=-excess, deferred=advance, advance_dues=-advance)
 
 
 def _iter_transaction_entries(
     splits: Sequence[BookedSplit], postings_by_split: Mapping[int, list[Posting]]
 ) -> Iterator[BookEntry]:
-    postings: list[Posting] = []
-    total = ZERO
-    is_transfer = True
-    for index, split in enumerate(splits, start=1):
-        total += split.amount
-        is_transfer = is_transfer and split.account_id is not None
-        if split.receivable_id is not None:
-            postings += postings_by_split[split.id]
-        elif split.account_id is not None:
-            postings.append(Posting(PostingTarget(TargetKind.ACCOUNT, split.account_id), -split.amount))
-        else:
-            category = PostingTarget(TargetKind.CATEGORY, split.category_id)
-            postings.append(Posting(category, -split.amount, None, split.event_id))
-        if index < len(splits) and splits[index].transaction_id == split.transaction_id:
-            continue
-        if total:
-            postings.insert(0, Posting(PostingTarget(TargetKind.ACCOUNT, split.own_account_id), total))
-        if split.kind in _CAUSES_BY_KIND:
-            cause = _CAUSES_BY_KIND[split.kind]
-        elif is_transfer:
-            cause = EntryCause.TRANSFERRED
-        elif total < 0:
-            cause = EntryCause.SPENT
-        else:
-            cause = EntryCause.RECEIVED
-        if cause is EntryCause.REFUNDED and split.category_id is not None:  # an income went back, not a credit
-            cause = EntryCause.RETURNED
-        voucher = split.number or f"OP-{split.transaction_id}"
-        person = (split.party_id, split.name, split.description)
-        yield BookEntry(split.on, cause, voucher, tuple(postings), split.transaction_id, None, *person)
-        postings = []
+    """Yield one entry for each transaction, whose splits are consecutive."""
+    for transaction_id, transaction_splits in groupby(splits, key=attrgetter("transaction_id")):
+        postings: list[Posting] = []
         total = ZERO
         is_transfer = True
+        for split in transaction_splits:
+            total += split.amount
+            is_transfer = is_transfer and split.account_id is not None
+            if split.receivable_id is not None:
+                postings += postings_by_split[split.id]
+            elif split.account_id is not None:
+                postings.append(Posting(PostingTarget(TargetKind.ACCOUNT, split.account_id), -split.amount))
+            else:
+                category = PostingTarget(TargetKind.CATEGORY, split.category_id)
+                postings.append(Posting(category, -split.amount, event_id=split.event_id))
+
+        # Every split carries the values of its transaction, so the last one serves.
+        if total:
+            postings.insert(0, Posting(PostingTarget(TargetKind.ACCOUNT, split.own_account_id), total))
+        yield BookEntry(
+            on=split.on,
+            cause=_find_transaction_cause(split, total, is_transfer=is_transfer),
+            voucher=split.number or f"OP-{transaction_id}",
+            postings=tuple(postings),
+            transaction_id=transaction_id,
+            receivable_id=None,
+            party_id=split.party_id,
+            name=split.name,
+            description=split.description,
+        )
+
+
+def _find_transaction_cause(split: BookedSplit, total: Decimal, *, is_transfer: bool) -> EntryCause:
+    if split.kind is TransactionKind.REFUND and split.category_id is not None:  # an income went back, not a credit
+        return EntryCause.RETURNED
+    if split.kind in _CAUSES_BY_KIND:
+        return _CAUSES_BY_KIND[split.kind]
+    if is_transfer:
+        return EntryCause.TRANSFERRED
+    return EntryCause.SPENT if total < 0 else EntryCause.RECEIVED

@@ -10,7 +10,7 @@ from secretariat.features.ledger.rules.kinds import ZERO
 
 
 class Taxation(TextChoices):
-    """Tax regime of an invoice, chosen by the association and its accountant; the label is printed on the invoice."""
+    """List the tax regimes, which the association and its accountant choose; the label is printed on the invoice."""
 
     OUTSIDE = "outside", N_("Outside the scope of VAT")
     EXEMPT_SERVICES = "261-7", N_("Exempt from VAT, art. 261-7-1° of the CGI")
@@ -28,12 +28,12 @@ class Taxation(TextChoices):
     @property
     def rate(self) -> Decimal:
         """Return the tax rate as a percentage; 0 if no tax is charged."""
-        return Decimal(self.partition("-")[2]) if self.startswith(("vat-", "tgc-")) else ZERO
+        return _VAT_RATES.get(self) or _TGC_RATES.get(self) or ZERO
 
     @property
     def is_vat(self) -> bool:
         """Return whether VAT is charged, in which case the invoice embeds Factur-X data."""
-        return self.startswith("vat-")
+        return self in _VAT_RATES
 
     @property
     def e_invoicing_notice(self) -> str:
@@ -50,4 +50,13 @@ class Taxation(TextChoices):
 
     @property
     def territory(self) -> Territory:
-        return Territory.CALEDONIE if "tgc" in self else Territory.METROPOLE
+        return Territory.CALEDONIE if self in _TGC_RATES or self is Taxation.NO_TGC else Territory.METROPOLE
+
+
+_VAT_RATES = {
+    Taxation.VAT: Decimal(20),
+    Taxation.VAT_INTERMEDIATE: Decimal(10),
+    Taxation.VAT_REDUCED: Decimal("5.5"),
+    Taxation.VAT_OVERSEAS: Decimal("8.5"),
+}
+_TGC_RATES = {Taxation.TGC_SERVICES: Decimal(6), Taxation.TGC: Decimal(11)}

@@ -132,7 +132,7 @@ class PaymentReversal(enum.StrEnum):
 
 
 class AdjustmentKind(enum.StrEnum):
-    """Kind of amount added to or deducted from a receivable."""
+    """List the kinds of amount added to or deducted from a receivable."""
 
     ENTRY_FEE = "entry_fee"
     COMPLEMENT = "complement"

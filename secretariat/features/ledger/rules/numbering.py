@@ -7,5 +7,5 @@ def format_serial_number(series: str, number: int) -> str:
 
 
 def format_payment_series(year: int) -> str:
-    """Return the name of the series that numbers a year's payments."""
+    """Return the name of the series that numbers a calendar year's payments."""
     return f"PAI-{year}"

@@ -10,6 +10,7 @@ from secretariat.core.working_days import next_working_day
 from secretariat.features.association.rules.financial_years import FinancialYear, FinancialYears
 
 DAY = timedelta(days=1)
+_RECENT_QUARTER_COUNT = 5
 
 
 class AccountingPeriod(NamedTuple):
@@ -55,10 +56,18 @@ def list_recent_quarters(years: FinancialYears, today: date) -> list[AccountingP
         for months in reversed(range(0, year.month_count, 3)):
             length = min(3, year.month_count - months)
             quarters.append(AccountingPeriod.from_months(add_months(year.starts_on, months), length))
-    return [quarter for quarter in quarters if quarter.first_on <= today][:5]
+    return [quarter for quarter in quarters if quarter.first_on <= today][:_RECENT_QUARTER_COUNT]
 
 
 def choose_default_year(today: date, years: list[AccountingPeriod], locked_until: date | None) -> AccountingPeriod:
-    """Return last year if it ended under six months ago and is not locked, otherwise this year."""
-    is_awaited = len(years) > 1 and today < add_months(years[0].first_on, 6)
-    return years[1] if is_awaited and (locked_until is None or locked_until < years[1].last_on) else years[0]
+    """Return last year if it ended under six months ago and is not locked, otherwise this year.
+
+    ``years`` are the financial years, the current one first.
+    """
+    current, *earlier = years
+    if not earlier or today >= add_months(current.first_on, 6):
+        return current
+
+    previous = earlier[0]
+    is_locked = locked_until is not None and locked_until >= previous.last_on
+    return current if is_locked else previous
