@@ -311,10 +311,10 @@ def load_current_addresses(
         by_roles[roles, message.contact_id].append(message)
 
     addresses: dict[int, str] = {}
-    for (roles, contact_id), group in by_roles.items():
+    for (group_roles, contact_id), group in by_roles.items():
         party_ids = {message.party_id for message in group if message.party_id}
         recipients = load_addressees(
-            session, on, roles, party_ids, contact_ids=[contact_id] if contact_id else (), with_non_members=True
+            session, on, group_roles, party_ids, contact_ids=[contact_id] if contact_id else (), with_non_members=True
         )
 
         for message in group:

@@ -18,6 +18,7 @@ from secretariat.core.i18n import _
 from secretariat.core.identifier_validation import check_email
 from secretariat.core.progress import Progress
 from secretariat.core.user_dirs import documents_folder
+from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.mail.account_advice import (
     AccountAdvice,
     build_google_advice,
@@ -82,9 +83,16 @@ _SIZE = QSize(888, 680)  # the most that a 1366 × 768 screen allows
 _LEFT_WIDTH = 466
 _ENTER = (Qt.Key.Key_Return, Qt.Key.Key_Enter)
 _SERVER_FIELDS = ("server", "port", "encryption", "username", "incoming")
-# the other methods of sending are the keys of ``RELAYS``
+# The methods of sending; the others are the keys of ``RELAYS``.
 _BY_PASSWORD = "password"
 _BY_MICROSOFT = "microsoft"
+_ACCOUNT_HALTS = (
+    SendingHaltReason.PASSWORD,
+    SendingHaltReason.UNTYPED,
+    SendingHaltReason.SIGN_IN,
+    SendingHaltReason.SERVER,
+)
+"""Reasons for which sending stops until the user checks the account."""
 
 
 class AccountTestPanel(Panel):
@@ -125,9 +133,11 @@ class AccountTestPanel(Panel):
         self._set_page(_("Check"))
         self.progress_label.show()
 
-    def add_success(self, done: str, detail: str = "") -> None:
+    def add_success(self, step: str, detail: str = "") -> None:
         """Add a line for a test step that succeeded."""
-        labels = [label(done, "medium"), *([label(detail, "small", wrap=True)] if detail else [])]
+        labels = [label(step, "medium")]
+        if detail:
+            labels.append(label(detail, "small", wrap=True))
         self._add(
             wrap_layout(row((ThemedIcon("checkcircle", "ok_fill"), _TOP), (column(*labels, spacing=1), 1), spacing=10))
         )
@@ -162,14 +172,15 @@ class AccountTestPanel(Panel):
         """Show numbered steps, with a button that opens the page of the first one."""
         first, *others = advice.steps
         page = button(_("Open"), icon="globe", on=partial(self._open_page, advice.url), compact=True)
-        self._set_page(
-            advice.title,
-            *([label(advice.introduction, wrap=True)] if advice.introduction else []),
-            _build_numbered_step(1, first, page),
-            *(_build_numbered_step(number, step) for number, step in enumerate(others, 2)),
-            *([label(advice.note, "muted", wrap=True)] if advice.note else []),
-            *footer,
-        )
+
+        parts: list[QWidget] = []
+        if advice.introduction:
+            parts.append(label(advice.introduction, wrap=True))
+        parts.append(_build_numbered_step(1, first, page))
+        parts.extend(_build_numbered_step(number, step) for number, step in enumerate(others, 2))
+        if advice.note:
+            parts.append(label(advice.note, "muted", wrap=True))
+        self._set_page(advice.title, *parts, *footer)
 
     def _open_page(self, url: str) -> None:
         open_external_url(QUrl(url), lambda: self._add(label(url, wrap=True)))
@@ -320,19 +331,16 @@ class MailAccountButton(QPushButton):
         """Show the currently saved sender address and its status."""
         if self._context.app is None:
             return
+
         accounts = self._context.opened.accounts()
         mail_sender = self._context.shared(BackgroundMailSender)
         address = accounts[0].address if accounts else _("Choose an address to send from")
         problem = mail_sender.bounce_watcher.errors.get(address, "")
-        is_blocked = bool(accounts) and mail_sender.halt in (
-            SendingHaltReason.PASSWORD,
-            SendingHaltReason.UNTYPED,
-            SendingHaltReason.SIGN_IN,
-            SendingHaltReason.SERVER,
-        )
+        is_blocked = bool(accounts) and mail_sender.halt in _ACCOUNT_HALTS
         if not accounts and (waiting := self._context.opened.mail_accounts.list_all()):
             address = waiting[0].address
             is_blocked = True
+
         self.setText(_("{address}: to check", address=address) if is_blocked else address)
         self.setToolTip(problem or _("The address that e-mails are sent from"))
         set_icon(self, "dot", "ok_fill" if accounts and not problem and not is_blocked else "warn_fill")
@@ -353,45 +361,50 @@ class MailAccountDialog(ModalDialog):
         self._context = context
         self._provider: MailProvider | None = None
         self._lookup_address = ""
-        self._is_looking_up = self._is_test_pending = False
+        self._is_looking_up = False
+        self._is_test_pending = False
         self._tested_account: MailAccount | None = None
         self._test_job: Job | None = None
         self._new_sign_ins: set[MailAccount] = set()  # forgotten on closing, unless their account is saved
-        self._shows_methods = self._shows_server = self._is_method_chosen = False
+        self._shows_methods = False
+        self._shows_server = False
+        self._is_method_chosen = False
         self._is_relay_proposed = False  # by the dialog, so that another address may change the method
+
         self.checks = AccountTestPanel()
         modes = [("here", _("Send directly")), ("drafts", _("Prepare drafts"))]
         self.mode = SegmentedControl(modes, name=_("Sending mode"), stretch=True)
         self.read_bounces = QCheckBox(_("Detect undelivered e-mails"))
         self.read_bounces.setChecked(account is None or bool(account.incoming))
         self._is_reading_chosen = account is not None  # by the user, rather than ticked by default
+
         is_confirmed = account is None or context.opened.mail_accounts.is_confirmed(account)
         self._unconfirmed = None if is_confirmed else account  # somebody else named its servers
-        has_password = (
-            account is not None
-            and self._unconfirmed is None
-            and not account.client_id
-            and account.has_credentials
-            and context.shared(BackgroundMailSender).halt is not SendingHaltReason.PASSWORD
-        )
-        self.form = self._build_form(has_password=has_password)
+        self.form = self._build_form(has_password=is_confirmed and self._has_usable_password(account))
         self.drafts = DraftsFolderForm(SenderSettings(context))
+
+        self._build_mode_pages()
+        self._build()
+        self._connect()
+        self._fill(account)
+
+    def _has_usable_password(self, account: MailAccount | None) -> bool:
+        """Return whether an account's password is stored, and sending is not halted by a refused password."""
+        if account is None or account.client_id or not account.has_credentials:
+            return False
+        return self._context.shared(BackgroundMailSender).halt is not SendingHaltReason.PASSWORD
+
+    def _build_mode_pages(self) -> None:
         drafts = Panel("surface", margins=(0,), spacing=12)
-        drafts.add(
-            label(
-                _("Secrétariat prepares the messages and you send them with your mail program. No password is needed."),
-                wrap=True,
-            ),
-            self.drafts,
-            None,
+        explanation = _(
+            "Secrétariat prepares the messages and you send them with your mail program. No password is needed."
         )
+        drafts.add(label(explanation, wrap=True), self.drafts, None)
+
         fields = Panel("surface", margins=(0, 0, 4, 0))
         fields.add(self.form)
         self._mode_pages = make_stack(ScrollColumn(fields))
         add_page(self._mode_pages, drafts)
-        self._build()
-        self._connect()
-        self._fill(account)
 
     def _build_form(self, *, has_password: bool) -> FormWidget:
         form = FormWidget()
@@ -405,6 +418,7 @@ class MailAccountDialog(ModalDialog):
         form.add("method", _("Send with"), ComboField(methods))
         form.add_text("client_id", _("Application (client) ID"), check=make_field_validator(parse_client_id))
         form.add_text("login", _("Brevo login"))
+
         self._is_password_known = has_password
         self.password = QLineEdit()
         self.password.setEchoMode(QLineEdit.EchoMode.Password)
@@ -415,8 +429,10 @@ class MailAccountDialog(ModalDialog):
         field = form.add("password", _("Password of this mailbox"), self.password, help=password_help)
         self.reveal = button(_("Show"), "link", compact=True)
         field.add_link(self.reveal)
+
         form.add_text("name", _("Sender name"), missing=missing)
         form.add_text("reply_to", _("Address for replies"), check=make_field_validator(check_email), help=_("Optional"))
+
         form.add_text("server", _("Outgoing server"), span=8)
         port = CountEdit(max_digits=5)
         port.setPlaceholderText(str(DEFAULT_PORT))
@@ -428,6 +444,7 @@ class MailAccountDialog(ModalDialog):
             6,
         )
         form.add_text("username", _("User name"), span=6)
+
         bounces_hint = _(
             "Secrétariat looks at the sender and subject of incoming messages. It opens only bounces and requests to "
             "unsubscribe. Nothing is deleted, moved or marked as read."
@@ -464,6 +481,7 @@ class MailAccountDialog(ModalDialog):
         set_layout_spacing(self.body, spacing=0)
         self.body.addWidget(divider_line())
         self.body.addLayout(row(left, divider_line(vertical=True), (self.checks, 1), spacing=0), 1)
+
         self.server_button = button(_("Server settings"), "link", on=self.expand_server_settings)
         self.methods_button = button(_("Other ways to send"), "link", on=self._expand_methods)
         self.footer.insertWidget(0, self.server_button)
@@ -499,26 +517,8 @@ class MailAccountDialog(ModalDialog):
         """Prefill the form from a saved account, or else with the association's address."""
         self.form.set_values({"client_id": choose_client_id(self._context.opened.mail_accounts.list_all())})
         if account is not None:
-            self.form.set_values(
-                {key: getattr(account, key) for key in ("address", "name", "reply_to", *_SERVER_FIELDS)}
-            )
-            self._lookup_address = account.address
-            self._provider = OUTLOOK_COM if account.is_personal else None
-            if account.client_id:
-                self.form.set_values({"client_id": account.client_id})
-                self.choose_method(_BY_MICROSOFT)
-                self.test.setFocus()
-                return
-            if account.server == BREVO.server:
-                self.form.set_values({"login": account.username})
-                self.choose_method("brevo")
-                self._detect_provider(account.address)  # the server fields must describe the mailbox, not the relay
-            self._show_fields()
-            self._show_method_advice()
-            self.form.focus("password")
-            return
-        app = self._context.app
-        if app is not None:
+            self._fill_from_account(account)
+        elif (app := self._context.app) is not None:
             act(
                 self._context,
                 lambda _progress: app.association.detail(),
@@ -526,7 +526,37 @@ class MailAccountDialog(ModalDialog):
                 on_done=self._prefill_from_association,
             )
 
-    def _prefill_from_association(self, association: Any) -> None:
+    def _fill_from_account(self, account: MailAccount) -> None:
+        self.form.set_values(
+            {
+                "address": account.address,
+                "name": account.name,
+                "reply_to": account.reply_to,
+                "server": account.server,
+                "port": account.port,
+                "encryption": account.encryption,
+                "username": account.username,
+                "incoming": account.incoming,
+            }
+        )
+        self._lookup_address = account.address
+        self._provider = OUTLOOK_COM if account.is_personal else None
+
+        if account.client_id:
+            self.form.set_values({"client_id": account.client_id})
+            self.choose_method(_BY_MICROSOFT)
+            self.test.setFocus()
+            return
+
+        if account.server == BREVO.server:
+            self.form.set_values({"login": account.username})
+            self.choose_method("brevo")
+            self._detect_provider(account.address)  # the server fields must describe the mailbox, not the relay
+        self._show_fields()
+        self._show_method_advice()
+        self.form.focus("password")
+
+    def _prefill_from_association(self, association: AssociationDetail) -> None:
         if not self._line_edit("address").text():
             self.form.set_values({"address": association.email, "name": association.short_name or association.name})
             self._look_up_provider()
@@ -564,6 +594,7 @@ class MailAccountDialog(ModalDialog):
         set_control_value(self.form.fields["method"].control, method)
         self._show_fields()
         self._show_method_advice()
+
         if method in RELAYS and not self.form.fields["method"].control.hasFocus():
             self.form.focus("login")
         elif had_focus and method == _BY_MICROSOFT:
@@ -601,6 +632,7 @@ class MailAccountDialog(ModalDialog):
         fields = self.form.fields
         by_password = method == _BY_PASSWORD
         by_microsoft = method == _BY_MICROSOFT
+
         self._shows_methods = self._shows_methods or not by_password
         is_expanded = self._shows_methods or self._shows_server
         shown = dict.fromkeys(_SERVER_FIELDS, by_password and self._shows_server) | {
@@ -613,22 +645,28 @@ class MailAccountDialog(ModalDialog):
         for key, is_shown in shown.items():
             set_shown(fields[key], is_shown)
         set_shown(self._bounces_option, by_password)
+
         missing = _("This field is required to send e-mails.")
         self.form.set_required("client_id", by_microsoft, missing)
         self.form.set_required("login", method in RELAYS, missing)
         self.form.set_required("password", not by_microsoft and not self._is_password_known, missing)
-        is_brevo = RELAYS.get(method) is BREVO
+
+        self._set_credential_titles()
+        self.test.setText(_("Sign in with Microsoft") if by_microsoft else _("Test"))
+        set_icon(self.test, "globe" if by_microsoft else "refresh")
+        self._show_buttons()
+
+    def _set_credential_titles(self) -> None:
+        """Name the login and the password as the provider does, and check the login accordingly."""
+        is_brevo = RELAYS.get(self._method) is BREVO
         password_title = _("App password") if self._wants_app_password else _("Password of this mailbox")
         for key, title in (
             ("login", _("Brevo login") if is_brevo else _("Infomaniak address")),
             ("password", _("SMTP key") if is_brevo else password_title),
         ):
-            fields[key].title.setText(title)
-            fields[key].control.setAccessibleName(title)
+            self.form.fields[key].title.setText(title)
+            self.form.fields[key].control.setAccessibleName(title)
         self.form.set_check("login", make_field_validator(str if is_brevo else check_email))
-        self.test.setText(_("Sign in with Microsoft") if by_microsoft else _("Test"))
-        set_icon(self.test, "globe" if by_microsoft else "refresh")
-        self._show_buttons()
 
     def _show_method_advice(self) -> None:
         if self.mode.current() != "here":
@@ -655,13 +693,16 @@ class MailAccountDialog(ModalDialog):
         address = self._line_edit("address").text().strip()
         if address == self._lookup_address or not self.form.validate("address") or not address:
             return
+
         known = self._context.opened.mail_accounts.find_known_account(address)
         if known is None or self._is_method_chosen:
             self._detect_provider(address)
             return
+
         self._is_looking_up = False
         self.choose_method(_BY_PASSWORD)
-        name, reply_to = (self._line_edit(key).text() for key in ("name", "reply_to"))
+        name = self._line_edit("name").text()
+        reply_to = self._line_edit("reply_to").text()
         self._fill(replace(known, name=name or known.name, reply_to=reply_to, incoming=""))
 
     def _detect_provider(self, address: str) -> None:
@@ -678,37 +719,49 @@ class MailAccountDialog(ModalDialog):
     def _on_provider_resolved(self, address: str, provider: MailProvider | None) -> None:
         if address != self._lookup_address:
             return
+
         self._provider = provider
         self._is_looking_up = False
         is_test_pending = self._is_test_pending
         self._is_test_pending = False
-        if (self._method not in RELAYS or self._is_relay_proposed) and not self._is_method_chosen:
+
+        may_change_method = self._method not in RELAYS or self._is_relay_proposed
+        if may_change_method and not self._is_method_chosen:
             if provider is not None and provider.wants_sign_in:
                 self._propose_method_for_microsoft()
             else:
                 self.choose_method(_BY_PASSWORD)
-        if provider is None:
-            if self._method != _BY_PASSWORD:
-                return
-            self._reveal_server_fields()
-            self.form.fields["server"].set_state(
-                "help", _("Ask your mail provider for the name of the “outgoing server”.")
-            )
-            if self._line_edit("address").isModified():  # show no error for an address that was only prefilled
-                self.checks.start_progress()
-                self.checks.add_failure(self._format_lookup_failure())
-            if is_test_pending:
-                self.run_account_test()
-            return
+
+        if provider is not None:
+            self._fill_server_fields(provider, address)
+        elif self._method == _BY_PASSWORD:
+            self._ask_for_server()
+        if is_test_pending and self._method == _BY_PASSWORD:
+            self.run_account_test()
+
+    def _fill_server_fields(self, provider: MailProvider, address: str) -> None:
         self.form.validate("address")
-        values = {key: getattr(provider, key) for key in ("server", "port", "encryption")}
-        for key, value in (values | {"username": provider.derive_username(address), "incoming": ""}).items():
+        values = {
+            "server": provider.server,
+            "port": provider.port,
+            "encryption": provider.encryption,
+            "username": provider.derive_username(address),
+            "incoming": "",
+        }
+        for key, value in values.items():
             set_control_value(self.form.fields[key].control, value)
+
         self._show_fields()
         if self._test_job is None:
             self._show_method_advice()
-        if is_test_pending and self._method == _BY_PASSWORD:
-            self.run_account_test()
+
+    def _ask_for_server(self) -> None:
+        """Show the server settings, for an address whose provider was not found."""
+        self._reveal_server_fields()
+        self.form.fields["server"].set_state("help", _("Ask your mail provider for the name of the “outgoing server”."))
+        if self._line_edit("address").isModified():  # show no error for an address that was only prefilled
+            self.checks.start_progress()
+            self.checks.add_failure(self._format_lookup_failure())
 
     def _format_lookup_failure(self) -> str:
         domain = self._lookup_address.partition("@")[2]
@@ -736,10 +789,12 @@ class MailAccountDialog(ModalDialog):
     def _start_test(self, *, signs_in: bool) -> None:
         if self.test.isHidden() or self._test_job is not None:
             return
+
         shown = [key for key, field in self.form.fields.items() if not field.isHidden()]
         if wrong := [key for key in shown if not self.form.validate(key)]:
             self.form.focus(wrong[0])
             return
+
         self.checks.start_progress()
         if self._method == _BY_PASSWORD and not self._line_edit("server").text().strip():
             self._is_test_pending = self._is_looking_up  # the test starts once the provider is known
@@ -749,10 +804,9 @@ class MailAccountDialog(ModalDialog):
                 self.form.focus("server")
                 self.checks.add_failure(self._format_lookup_failure())
             return
+
         account = self._build_account()
-        reads_bounces: bool | None = self._wants_bounces
-        if reads_bounces and not self._is_reading_chosen and not account.incoming:
-            reads_bounces = None  # a box that she did not tick must not keep her from sending
+
         password = self.password.text() or None  # None means the stored password
         if account.client_id:
             if not account.has_credentials:
@@ -763,10 +817,17 @@ class MailAccountDialog(ModalDialog):
             self._show_method_advice()
             return
 
+        self._submit_test(account, password, signs_in=signs_in)
+
+    def _submit_test(self, account: MailAccount, password: str | None, *, signs_in: bool) -> None:
+        reads_bounces: bool | None = self._wants_bounces
+        if reads_bounces and not self._is_reading_chosen and not account.incoming:
+            reads_bounces = None  # a box that is only ticked by default must not keep the user from sending
+
         def verify(progress: Progress) -> MailAccount:
-            def report_step(done: AccountTestStep, detail: str) -> None:
+            def report_step(step: AccountTestStep, detail: str) -> None:
                 if not progress.is_cancelled:  # the dialog may be gone
-                    self.step_completed.emit(done.value, detail)
+                    self.step_completed.emit(step.value, detail)
 
             if account.client_id:
                 open_browser = self.browser_requested.emit if signs_in else None
@@ -852,31 +913,46 @@ class MailAccountDialog(ModalDialog):
         self.use_button.setFocus()
 
     def _on_test_failed(self, error: UserError) -> None:
-        field = error.field if isinstance(error, MailAccountError) else "password"
-        if isinstance(error, MailAccountError) and error.wants_sign_in:
+        if not isinstance(error, MailAccountError):
+            self._show_field_error("password", str(error))
+            self._show_failure_advice("password", str(error))
+            return
+
+        if error.wants_sign_in:
             self._propose_method_for_microsoft()
             self.form.set_error("method", str(error))
             return
+
+        field = error.field
         is_preset = self._find_typed_provider() is not None or not self._line_edit("server").isModified()
-        if isinstance(error, MailAccountError) and error.is_unreachable and field == "server" and is_preset:
+        if error.is_unreachable and field == "server" and is_preset:
             field = ""  # no setting is to blame
+        self._show_field_error(field, str(error))
+
+        if error.wants_app_password:
+            self.checks.show_advice(build_google_advice())
+        else:
+            self._show_failure_advice(field, str(error))
+
+    def _show_field_error(self, field: str, reason: str) -> None:
+        """Point at the field that made the test fail, if the form shows it."""
         if field in _SERVER_FIELDS and self._method == _BY_PASSWORD:
             self._reveal_server_fields()
         if field == "refusals":
             self.read_bounces.setFocus()
         elif field in self.form.fields and not self.form.fields[field].isHidden():
-            self.form.set_error(field, str(error))
+            self.form.set_error(field, reason)
             self.form.focus(field)
-        if isinstance(error, MailAccountError) and error.wants_app_password:
-            self.checks.show_advice(build_google_advice())
-        elif self._method in RELAYS:
-            self.checks.show_failure_with_steps(str(error), build_relay_advice(RELAYS[self._method]))
+
+    def _show_failure_advice(self, field: str, reason: str) -> None:
+        if self._method in RELAYS:
+            self.checks.show_failure_with_steps(reason, build_relay_advice(RELAYS[self._method]))
         elif self._method == _BY_MICROSOFT and field != "address":
-            self.checks.show_failure_with_steps(str(error), build_registration_advice())
+            self.checks.show_failure_with_steps(reason, build_registration_advice())
         elif self._wants_app_password:
-            self.checks.show_failure_with_steps(str(error), build_google_advice())
+            self.checks.show_failure_with_steps(reason, build_google_advice())
         else:
-            self.checks.add_failure(str(error))
+            self.checks.add_failure(reason)
 
     def _on_not_received(self) -> None:
         self._show_buttons()
@@ -913,6 +989,7 @@ class MailAccountDialog(ModalDialog):
         if account.client_id:
             password = ""  # one may have been typed for another method
             self._new_sign_ins.discard(account)
+
         act(
             self._context,
             lambda _progress: save_mail_account(storage, account, password),

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import Any
+
+from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _
 from secretariat.core.roles import Permission
@@ -36,6 +37,7 @@ class AccountSection(SettingsSection):
         clear_layout(self._lines)
         if self.context.app is None:
             return
+
         accounts = self.app.mail_accounts.list_all()
         confirmed = {saved.address: saved for saved in self.app.accounts()}
         for account in accounts:
@@ -44,17 +46,20 @@ class AccountSection(SettingsSection):
             self._lines.addWidget(label(_("No address yet: messages are prepared as drafts."), "muted", wrap=True))
         self.new.setText(_("Add an address") if accounts else _("Choose an address to send from"))
 
-    def _build_account_row(self, account: MailAccount) -> Any:
-        trouble = self.context.shared(BackgroundMailSender).bounce_watcher.errors.get(account.address)
-        status = trouble or " · ".join(
-            [account.name, *([_("undelivered e-mails are detected")] if account.incoming else [])]
-        )
+    def _build_account_row(self, account: MailAccount) -> QWidget:
+        status = account.name
+        if trouble := self.context.shared(BackgroundMailSender).bounce_watcher.errors.get(account.address):
+            status = trouble
+        elif account.incoming:
+            status += " · " + _("undelivered e-mails are detected")
+
         is_confirmed = self.app.mail_accounts.is_confirmed(account)
         if not is_confirmed:
             status = _("To use it on this computer, click “Change…” and type its password.")
         if account.client_id and not (is_confirmed and account.has_credentials):
             is_confirmed = False
             status = _("To use it on this computer, click “Change…” and sign in with Microsoft.")
+
         dot = ThemedIcon("dot", "ok_fill" if is_confirmed else "warn_fill")
         labels = column(label(account.address, "medium"), label(status, "small", wrap=True), spacing=0)
         change = button(_("Change…"), on=partial(self._open, account), compact=True)

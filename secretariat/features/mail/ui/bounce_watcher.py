@@ -77,18 +77,20 @@ class BounceWatcher(QObject):
     def _on_polled(self, app: Application, result: MailboxScanResult) -> None:
         if app is not self._context.app:
             return  # The association file was closed during the poll.
+
         for notice in result.opt_outs:
             self._context.notify(notice)
         if result.messages:
-            first, *others = result.messages
+            first = result.messages[0]
             message = ngettext(
                 "The e-mail to {name} bounced",
                 "{count} e-mails bounced, including the one to {name}",
-                1 + len(others),
+                len(result.messages),
                 name=first.name,
             )
             open_mailing = partial(self._context.go_to, MailingRoute(first.mailing_id))
             self._context.notify(message, kind="warning", action=_("See"), on_action=open_mailing)
+
         if result.errors != self.errors:
             self.errors = result.errors
             self.changed.emit()
@@ -116,6 +118,7 @@ def import_dropped_email(context: UiContext, file: Path) -> None:
                     "the attachment here."
                 )
             )
+
         try:
             content = read_user_file(file, _MAX_FILE_BYTES)
         except OSError as error:

@@ -59,11 +59,11 @@ class ComposerData:
         withdrawn_ids = app.outbox.withdrawn_mailing_ids()
         changed = app.association.template_last_change(text.kind)
         return cls(
-            text,
-            readers,
-            app.association.detail(),
-            app.members.picker_rows(),
-            list_accounts_without_password(app),
-            withdrawn_ids,
-            changed,
+            text=text,
+            readers=readers,
+            association=app.association.detail(),
+            members=app.members.picker_rows(),
+            accounts_without_password=list_accounts_without_password(app),
+            withdrawn_ids=withdrawn_ids,
+            changed=changed,
         )

@@ -65,7 +65,10 @@ def save_letter_draft(drafts: FormDrafts, name: str, draft: Draft) -> None:
 
 def notify_draft_saved(context: UiContext, name: str) -> None:
     """Show a notice that an unfinished letter was saved, with a link to resume it."""
-    if has_draft_text(context.drafts, name) and (draft := context.drafts.get(name)) and "members" in draft:
+    if not has_draft_text(context.drafts, name):
+        return
+    draft = context.drafts.get(name)
+    if draft and "members" in draft:
         context.notify(
             _("Your letter is kept in the Mail tab, with the unfinished letters."),
             action=_("Continue writing"),
@@ -80,11 +83,14 @@ def _build_route(draft: Draft) -> Route:
 def archive_sent_draft(drafts: FormDrafts, name: str, mailing_id: int) -> None:
     """Remove a sent draft. The last ten with custom text are archived, in case a mailing is withdrawn."""
     draft = drafts.get(name) or {}
-    sent = f"{_SENT_PREFIX}{mailing_id}"
-    for old in (name, sent, *[key for key in drafts.names() if key.startswith(_SENT_PREFIX)][: 1 - _MAX_SENT_DRAFTS]):
-        drafts.discard(old)
+    sent_name = f"{_SENT_PREFIX}{mailing_id}"
+    archived = [key for key in drafts.names() if key.startswith(_SENT_PREFIX)]
+    oldest = archived[: -(_MAX_SENT_DRAFTS - 1)]  # leaves room for this one
+
+    for key in (name, sent_name, *oldest):
+        drafts.discard(key)
     if draft.get("text"):
-        drafts.save(sent, {"name": name, "draft": draft})
+        drafts.save(sent_name, {"name": name, "draft": draft})
 
 
 def restore_withdrawn_drafts(drafts: FormDrafts, mailing_ids: Iterable[int]) -> None:
@@ -115,11 +121,12 @@ class LetterDraftsMenu:
     def refresh(self) -> None:
         """Rebuild the menu from the saved drafts."""
         drafts = self._context.drafts
-        letters = {
-            name: draft
-            for name in drafts.names()
-            if "members" in (draft := drafts.get(name) or {}) and (draft["added"] or has_draft_text(drafts, name))
-        }
+        letters = {}
+        for name in drafts.names():
+            draft = drafts.get(name) or {}
+            if "members" in draft and (draft["added"] or has_draft_text(drafts, name)):
+                letters[name] = draft
+
         self._menu.clear()
         titles = {name: self._format_title(name, draft, letters.values()) for name, draft in letters.items()}
         for name, draft in letters.items():
@@ -127,6 +134,7 @@ class LetterDraftsMenu:
         self._menu.addSeparator()
         for name, title in titles.items():
             self._menu.addAction(_("Discard “{title}”", title=title), partial(self._discard, name))
+
         self.button.setText(ngettext("{count} unfinished letter", "{count} unfinished letters", len(letters)))
         set_shown(self.button, bool(letters))
 
@@ -134,13 +142,16 @@ class LetterDraftsMenu:
         """Return a draft's title, with an excerpt of its custom text if the title is not unique."""
         if sum(other["title"] == draft["title"] for other in letters) == 1:
             return str(draft["title"])
-        body = (self._context.drafts.get(build_typed_text_key(name)) or {}).get("text") or "".join(draft["text"][1:])
+
+        typed = self._context.drafts.get(build_typed_text_key(name)) or {}
+        body = typed.get("text") or "".join(draft["text"][1:])  # the subject comes first
         if draft["kind"].startswith(CUSTOM_TEMPLATE_PREFIX):
             default_body = ""
         else:
             default_body = load_default_template(
                 draft["kind"], has_organisations=self._context.member_kind.has_organisations
             )
+
         custom_lines = (line for line in body.splitlines() if line not in default_body)
         excerpt = shorten(_TEMPLATE_SYNTAX.sub("", " ".join(custom_lines)), _EXCERPT_LENGTH, placeholder="…")
         return join_details(draft["title"], excerpt)

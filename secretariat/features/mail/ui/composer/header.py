@@ -37,6 +37,7 @@ class ComposerHeader(QFrame):
         self.status = Pill()
         self.add_recipient = button(_("Add a recipient"), "link", icon="plus")
         self.add_recipient.hide()
+
         separator = divider_line(vertical=True)
         separator.setFixedHeight(24)
         titles = column(None, self.title, self.subtitle, None, spacing=0)

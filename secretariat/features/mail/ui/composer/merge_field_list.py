@@ -76,9 +76,8 @@ class MergeFieldList(TextList):
         hidden = () if has_organisations else ORGANISATION_FIELDS
         fields = {name: field for name, field in kind.fields.items() if field.label and name not in hidden}
         personal = [name for name, field in fields.items() if field.is_personal]
-        member_fields = [name for name in personal if find_custom_merge_fields(name)] + [
-            name for name in personal if name in MEMBER_FACT_FIELDS
-        ]
+        member_fields = [name for name in personal if find_custom_merge_fields(name)]
+        member_fields += [name for name in personal if name in MEMBER_FACT_FIELDS]
 
         def build_rows(names: Iterable[str]) -> list[_FieldListRow]:
             by_label = {_(fields[name].label): name for name in names}
@@ -86,6 +85,7 @@ class MergeFieldList(TextList):
 
         stock = load_stock_paragraphs(kind.name, has_organisations=has_organisations)
         paragraphs = [_FieldListRow(text, paragraph=body) for text, body in stock.items()]
+
         self.rows = []
         self.hints = {}
         for title, choices in (
@@ -96,6 +96,7 @@ class MergeFieldList(TextList):
         ):
             if choices:
                 self.rows += [_FieldListRow(title), *choices]
+
         headings = {number for number, row in enumerate(self.rows) if row.is_heading}
         self.set_texts([row.text for row in self.rows], headings)
 
@@ -159,22 +160,26 @@ class MergeFieldMenu(MergeFieldList):
         text = self._editor
         if text is None:
             return
+
         rows = sum(not self.isRowHidden(index) for index in range(self.count()))
         self.setFixedHeight(min(rows, _MAX_ROWS) * self.sizeHintForRow(1) + _HEIGHT + 2 * _PADDING + 2)
         self._keys_hint.setGeometry(
             3 * _PADDING, self.height() - _HEIGHT - _PADDING, self.width() - 6 * _PADDING, _HEIGHT
         )
+
         corner = text.viewport().mapTo(self._container, text.cursorRect().bottomLeft())
         bounds = self._container.rect()
         x = max(0, min(corner.x(), bounds.width() - self.width()))
         below = corner.y() + 4
         is_above = below + self.height() > bounds.height()
-        self.move(x, max(0, corner.y() - text.cursorRect().height() - self.height() - 4) if is_above else below)
+        above = max(0, corner.y() - text.cursorRect().height() - self.height() - 4)
+        self.move(x, above if is_above else below)
 
     def handle_key(self, event: QKeyEvent) -> bool:
         """Handle a key typed in the editor and return whether the menu consumed it."""
         if self.isHidden() or self._editor is None:
             return False
+
         if event.key() in (Qt.Key.Key_Up, Qt.Key.Key_Down):
             super().keyPressEvent(event)
         elif event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_Tab):
@@ -186,7 +191,10 @@ class MergeFieldMenu(MergeFieldList):
             self.hide()
         elif event.key() == Qt.Key.Key_Backspace:
             self._typed = self._typed[:-1]
-            if self._editor.textCursor().block().text()[self._editor.textCursor().positionInBlock() - 1 :][:1] == "/":
+
+            # The editor has not deleted the character yet.
+            cursor = self._editor.textCursor()
+            if cursor.block().text()[cursor.positionInBlock() - 1 :].startswith("/"):
                 self.hide()
             self.apply_filter(self._typed)
             return False
@@ -222,6 +230,7 @@ class _FieldListDelegate(QStyledItemDelegate):
         if is_current:
             painter.fillRect(rect, theme.current().color("selected"))
             painter.fillRect(QRectF(rect.left(), rect.top(), 3, rect.height()), theme.current().color("accent"))
+
         if paragraph is not None:
             self._draw_paragraph(painter, rect, text, strong=is_current)
             return
@@ -230,10 +239,12 @@ class _FieldListDelegate(QStyledItemDelegate):
             painter.setPen(theme.current().color("text"))
             painter.drawText(rect.adjusted(_PADDING, 0, 0, -2), int(Qt.AlignmentFlag.AlignBottom), text)
             return
-        tone = describe_tile(TemplateFieldNode("{{ " + name + " }}"), {})[1]
+
+        _label, tone = describe_tile(TemplateFieldNode("{{ " + name + " }}"), {})
         width = min(tile_width(text, tone, strong=is_current), rect.width() - 2 * _PADDING)
         tile = QRectF(rect.left() + _PADDING, rect.top() + 3, width, rect.height() - 6)
         draw_tile(painter, tile, text, tone, strong=is_current)
+
         if hint := view.hints.get(name):
             look = theme.current()
             painter.setFont(look.font("small"))

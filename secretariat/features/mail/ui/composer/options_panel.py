@@ -89,36 +89,53 @@ class ComposerOptionsPanel(QFrame):
         super().__init__()
         self.setProperty("panel", "surface")
         self.setFixedWidth(OPTIONS_WIDTH)
-        self.text = SectionTitle(_("Message"), link=_("Edit the text"), on_link=self.edit_requested.emit, icon="edit")
-        self.kinds = ComboField()
-        self.senders = ComboField()
-        self.kinds.activated.connect(lambda _index: self.kind_chosen.emit(self.kinds.value()))
-        self.senders.activated.connect(lambda _index: self.sender_chosen.emit(self.senders.value()))
-        self.signers = ComboField()
-        self.channels = ComboField()
-        self.signers.activated.connect(lambda _index: self.signer_chosen.emit(self.signers.value()))
-        self._signers = FieldRow(_("Signed by"), self.signers)
-        self.channels.activated.connect(lambda _index: self.channels_chosen.emit(self.channels.value()))
-        self._channels_row = FieldRow(_("Channel"), self.channels)
-        self._channels_row.hide()
-        self.all_on_paper = QCheckBox(_("Print everything on paper"))
-        self.all_on_paper.hide()
-        self.parent_copies = QCheckBox(_("Send a copy to the second parent"))
-        self.parent_copies.setChecked(True)
-        self.parent_copies.hide()
+        self._create_message_options()
+
         self.files = SectionTitle(_("Attachments"), link=_("Attach"), on_link=self.attach_requested.emit, icon="plus")
         self._boxes: dict[str, QCheckBox] = {}
         self._enclosures = column(spacing=6)
         self._email_only_rows: list[QWidget] = []
         self._is_paper_only = False
+
         self.streets_check = SendChecklistItem()
-        self.duplicates_check, self.fields_check, self.test_check, self.bounces_check, self.pages_check = (
-            SendChecklistItem() for _index in range(5)
-        )
+        self.duplicates_check = SendChecklistItem()
+        self.fields_check = SendChecklistItem()
+        self.test_check = SendChecklistItem()
+        self.bounces_check = SendChecklistItem()
+        self.pages_check = SendChecklistItem()
         self.show_deliveries((), ())
+
+        body = self._build_body()
+        self.show_letter_warnings((), 0, 0, ())
+        self.setLayout(row(divider_line(vertical=True), (ScrollColumn(body), 1), spacing=0))
+
+    def _create_message_options(self) -> None:
+        self.text = SectionTitle(_("Message"), link=_("Edit the text"), on_link=self.edit_requested.emit, icon="edit")
+        self.kinds = ComboField()
+        self.kinds.activated.connect(lambda _index: self.kind_chosen.emit(self.kinds.value()))
+        self.senders = ComboField()
+        self.senders.activated.connect(lambda _index: self.sender_chosen.emit(self.senders.value()))
+
+        self.signers = ComboField()
+        self.signers.activated.connect(lambda _index: self.signer_chosen.emit(self.signers.value()))
+        self._signers = FieldRow(_("Signed by"), self.signers)
+
+        self.channels = ComboField()
+        self.channels.activated.connect(lambda _index: self.channels_chosen.emit(self.channels.value()))
+        self._channels_row = FieldRow(_("Channel"), self.channels)
+        self._channels_row.hide()
+
+        self.all_on_paper = QCheckBox(_("Print everything on paper"))
+        self.all_on_paper.hide()
+        self.parent_copies = QCheckBox(_("Send a copy to the second parent"))
+        self.parent_copies.setChecked(True)
+        self.parent_copies.hide()
+
+    def _build_body(self) -> Panel:
         proof = SectionTitle(_("Checks before sending"), link=_("Preview"), on_link=self.proof_requested.emit)
         if proof.link is not None:
             proof.link.setToolTip(_("Show all the letters for proofreading, without sending them"))
+
         body = Panel("surface", margins=(16, 12, 16, 12), spacing=10)
         body.add(
             self.text,
@@ -143,8 +160,7 @@ class ComposerOptionsPanel(QFrame):
             self.test_check,
             None,
         )
-        self.show_letter_warnings((), 0, 0, ())
-        self.setLayout(row(divider_line(vertical=True), (ScrollColumn(body), 1), spacing=0))
+        return body
 
     def show_templates(self, kinds: Sequence[tuple[str, str]], kind: str) -> None:
         """List the available templates as (name, label) pairs and select ``kind``."""
@@ -175,25 +191,31 @@ class ComposerOptionsPanel(QFrame):
             for key, box in self._boxes.items():
                 box.setChecked(key in keys)
             return
+
         clear_layout(self._enclosures)
         self._boxes.clear()
         self._email_only_rows.clear()
         for enclosure in enclosures:
-            box = self._boxes[enclosure.key] = _WrappedCheckBox(enclosure.label)
-            box.setChecked(enclosure.key in keys)
-            box.toggled.connect(lambda _on: self.enclosures_changed.emit())
-            detail = enclosure.detail or (
-                _("Personalised for each recipient") if enclosure.is_personal else _("The same file for all")
-            )
-            is_email_only = enclosure.is_email_only or enclosure.make
+            self._add_enclosure(enclosure, is_ticked=enclosure.key in keys)
+
+    def _add_enclosure(self, enclosure: Enclosure, *, is_ticked: bool) -> None:
+        box = self._boxes[enclosure.key] = _WrappedCheckBox(enclosure.label)
+        box.setChecked(is_ticked)
+        box.toggled.connect(lambda _on: self.enclosures_changed.emit())
+
+        default_detail = _("Personalised for each recipient") if enclosure.is_personal else _("The same file for all")
+        detail = enclosure.detail or default_detail
+        is_email_only = enclosure.is_email_only or enclosure.make is not None
+        if enclosure.is_printed:
             note = label(_("{whose}, by e-mail", whose=detail) if is_email_only else detail, "small", wrap=True)
-            if not enclosure.is_printed:
-                note = label(_("Attached to e-mails only (only PDFs are printed)"), "small", tone="warn", wrap=True)
-            holder = wrap_layout(column(box, row(24, note), spacing=0))
-            self._enclosures.addWidget(holder)
-            if is_email_only:
-                self._email_only_rows.append(holder)
-                holder.setVisible(not self._is_paper_only)
+        else:
+            note = label(_("Attached to e-mails only (only PDFs are printed)"), "small", tone="warn", wrap=True)
+
+        holder = wrap_layout(column(box, row(24, note), spacing=0))
+        self._enclosures.addWidget(holder)
+        if is_email_only:
+            self._email_only_rows.append(holder)
+            holder.setVisible(not self._is_paper_only)
 
     def enclosure_states(self) -> dict[str, bool]:
         """Return whether each enclosure is ticked, by key."""
@@ -206,28 +228,28 @@ class ComposerOptionsPanel(QFrame):
     def show_deliveries(
         self, emails: Sequence[Sequence[Addressee]], envelopes: Sequence[Sequence[Addressee]], contents: str = ""
     ) -> None:
-        """Tell who shares an e-mail or an envelope, with what ``contents``, and whose envelope has no street."""
+        """Show who shares an e-mail or an envelope, and whose envelope has no street.
+
+        ``contents`` comes from ``Correspondence.format_shared_contents``.
+        """
         self._is_paper_only = bool(envelopes) and not emails
         for holder in self._email_only_rows:
             holder.setVisible(not self._is_paper_only)
         self._show_missing_streets([group[0].name for group in envelopes if _lacks_street(group[0].address_lines)])
-        shared_emails, shared_envelopes = (
-            [group for group in groups if len(group) > 1] for groups in (emails, envelopes)
-        )
-        family_count = sum(group[0].family is not None for group in shared_emails)
-        repeated_count = sum(count > 1 for count in Counter(group[0].email.casefold() for group in emails).values())
-        sentences = [
-            format_count(count)
-            for format_count, count in (
-                (_format_family_emails, family_count),
-                (_format_family_envelopes, len(shared_envelopes)),
-                (_format_shared_addresses, len(shared_emails) - family_count),
-                (_format_repeated_addresses, repeated_count),
-            )
-            if count
-        ]
+
+        shared_emails = [group for group in emails if len(group) > 1]
+        shared_envelopes = [group for group in envelopes if len(group) > 1]
         names = (", ".join(addressee.name for addressee in group) for group in (*shared_emails, *shared_envelopes))
         self.duplicates_check.setToolTip("\n".join(islice(names, _MAX_TOOLTIP_LINES)))
+
+        family_count = sum(group[0].family is not None for group in shared_emails)
+        emails_by_address = Counter(group[0].email.casefold() for group in emails)
+        sentences = _describe_sharing(
+            family_emails=family_count,
+            family_envelopes=len(shared_envelopes),
+            shared_addresses=len(shared_emails) - family_count,
+            repeated_addresses=sum(count > 1 for count in emails_by_address.values()),
+        )
         if not sentences:
             sentences = [_("One message for each person"), _("Nobody sees the other addresses.") if emails else ""]
         elif contents and (shared_emails or shared_envelopes):
@@ -253,6 +275,7 @@ class ComposerOptionsPanel(QFrame):
         else:
             text = ngettext("{count} text checked.", "{count} texts checked.", count)
             self.fields_check.set_status("ok", _("No empty field"), text)
+
         if test_sent_at:
             self.test_check.set_status("ok", _("Test sent at {time}", time=test_sent_at), _("Check it in your inbox."))
         else:
@@ -270,6 +293,7 @@ class ComposerOptionsPanel(QFrame):
         )
         self.bounces_check.set_status("warn", text, _format_names(bounced))
         set_shown(self.bounces_check, bool(bounced))
+
         detail = _format_names(longer) or _("Check the preview before filling the envelopes.")
         self.pages_check.set_status("warn", _("Some letters are longer"), detail)
         set_shown(self.pages_check, bool(letters and pages % letters))
@@ -286,12 +310,29 @@ class ComposerOptionsPanel(QFrame):
 
 def _lacks_street(lines: Sequence[str]) -> bool:
     """Return whether no street or locality, which are in capitals on an envelope, precedes the postcode."""
-    city = max((index for index, line in enumerate(lines) if re.match(r"\d{5} ", line)), default=0)
-    return city == 1 or (city > 1 and lines[city - 1] != lines[city - 1].upper())
+    # The first line is the name.
+    city_line = max((index for index, line in enumerate(lines) if re.match(r"\d{5} ", line)), default=0)
+    return city_line == 1 or (city_line > 1 and lines[city_line - 1] != lines[city_line - 1].upper())
 
 
 def _format_names(names: Sequence[str]) -> str:
     return ", ".join(names[:_MAX_NAMES]) + ("…" if len(names) > _MAX_NAMES else "")
+
+
+def _describe_sharing(
+    *, family_emails: int, family_envelopes: int, shared_addresses: int, repeated_addresses: int
+) -> list[str]:
+    """Return one sentence for each count that is not zero."""
+    sentences = []
+    if family_emails:
+        sentences.append(_format_family_emails(family_emails))
+    if family_envelopes:
+        sentences.append(_format_family_envelopes(family_envelopes))
+    if shared_addresses:
+        sentences.append(_format_shared_addresses(shared_addresses))
+    if repeated_addresses:
+        sentences.append(_format_repeated_addresses(repeated_addresses))
+    return sentences
 
 
 def _format_family_emails(count: int) -> str:
