@@ -14,7 +14,6 @@ from secretariat.db.version_conflicts import check_value_unchanged
 from secretariat.features.meetings.live_meeting.commands import TakeNote
 from secretariat.features.meetings.live_meeting.service.check_in import NotOnRollError, RemoteAttendanceForbiddenError
 from secretariat.features.meetings.live_meeting.service.correction_effects import propagate_correction
-from secretariat.features.meetings.live_meeting.service.live_meeting import 
 from secretariat.features.meetings.live_meeting.service.service_base import (
     InvalidMeetingTimeError,
     format_meeting_local_time,
