@@ -39,7 +39,7 @@ from secretariat.features.meetings.rules.states import (
     MeetingState,
     MinutesState,
 )
-from secretariat.features.members.rules.family_mail import FamilyMail
+from secretariat.features.members.rules.family_mail import FamilyMail, HomeKey
 from secretariat.features.members.rules.members import Channel
 
 
@@ -368,10 +368,15 @@ class RecipientRow:
 
 def group_by_envelope(rows: Sequence[RecipientRow]) -> tuple[tuple[RecipientRow, ...], ...]:
     """Group recipients into one envelope per organisation or household, in order of first appearance."""
-    envelopes: dict[tuple[str, int], list[RecipientRow]] = {}
+    envelopes: dict[tuple[str, int | HomeKey], list[RecipientRow]] = {}
     for row in rows:
-        key = ("organisation", row.organisation_id) if row.organisation_id is not None else ("party", row.id)
-        key = key if row.family is None else ("home", row.family.home_key)
+        key: tuple[str, int | HomeKey]
+        if row.family is not None:
+            key = ("home", row.family.home_key)
+        elif row.organisation_id is not None:
+            key = ("organisation", row.organisation_id)
+        else:
+            key = ("party", row.id)
         envelopes.setdefault(key, []).append(row)
     return tuple(tuple(envelope) for envelope in envelopes.values())
 

@@ -1,4 +1,4 @@
-"""Format a member's discount."""
+"""Format a member's discount and her answer about image rights."""
 
 from datetime import date
 from fractions import Fraction
@@ -17,6 +17,7 @@ def format_discount(discount: Discount | None, currency: Currency | str, season:
     """
     if discount is None:
         return ""
+
     details = [discount.reason] if discount.reason else []
     if discount.year is not None and season is not None:
         details.append(format_only_season(discount.year, season))

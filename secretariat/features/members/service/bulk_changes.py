@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from secretariat.core.field_copying import UNCHANGED, Unchanged
+from secretariat.core.field_copying import Unchanged
 from secretariat.core.i18n import N_, _
 from secretariat.core.text_normalization import normalize
 from secretariat.db.id_chunks import chunk_ids
@@ -67,8 +67,11 @@ def apply_admission(unit: WriteUnit, command: AdmitMembers, today: date) -> int:
     """Admit the members and return how many changed. Raises ``WrongStateError`` if one cannot be admitted."""
     groups = _group_by_outcome(unit, command)
     if groups.refused:
-        names = ", ".join(groups.refused[:_MAX_LISTED_NAMES]) + ("…" if len(groups.refused) > _MAX_LISTED_NAMES else "")
+        names = ", ".join(groups.refused[:_MAX_LISTED_NAMES])
+        if len(groups.refused) > _MAX_LISTED_NAMES:
+            names += "…"
         raise WrongStateError(N_("This decision cannot admit {names}. Deselect them first."), names=names)
+
     assert command.admitted_on is not None
     for membership in groups.admitted:
         change_membership_state(
@@ -77,6 +80,7 @@ def apply_admission(unit: WriteUnit, command: AdmitMembers, today: date) -> int:
     for membership in (*groups.admitted, *groups.completed):
         membership.admitted_on = command.admitted_on
         membership.admitted_by = command.admitted_by
+
     unit.session.flush()
     return len(groups.admitted) + len(groups.completed)
 
@@ -87,16 +91,16 @@ def _group_by_outcome(unit: ReadUnit, command: AdmitMembers) -> _AdmissionGroups
     refused = []
     already_admitted = 0
     for party, membership in load_parties_with_membership(unit, command.party_ids):
-        if membership.state in ENDED or (
-            membership.state in WAITING and _is_too_early(membership, command.admitted_on)
-        ):
+        is_waiting = membership.state in WAITING
+        if membership.state in ENDED or (is_waiting and _is_too_early(membership, command.admitted_on)):
             refused.append(party.name)
-        elif membership.state in WAITING:
+        elif is_waiting:
             admitted.append(membership)
         elif membership.admitted_on is None and not membership.admitted_by:
             completed.append(membership)
         else:
             already_admitted += 1
+
     return _AdmissionGroups(
         admitted=admitted, completed=completed, known_count=already_admitted, refused=tuple(refused)
     )
@@ -109,68 +113,104 @@ def _is_too_early(membership: Membership, on: date | None) -> bool:
 
 def summarize_bulk_change(unit: ReadUnit, command: BulkChange) -> BulkSummary:
     """Count the members that a bulk change would affect per field, and name those whose state forbids it."""
-    members = load_parties_with_membership(unit, command.party_ids)
-    tags = _load_tags(unit, command.party_ids)
-    lines: list[BulkLine] = []
-    touched: set[int] = set()
-    refused: list[str] = []
+    preview = _BulkPreview(unit, command)
+    preview.add_field_lines()
+    preview.add_state_line()
+    preview.add_custom_field_line()
+    preview.add_domain_lines()
+    preview.add_activity_lines()
+    return preview.build_summary()
 
-    def add_line(field: str, label: str, value: str, differs: Sequence[int]) -> None:
-        touched.update(differs)
-        lines.append(
-            BulkLine(
-                field=field,
-                label=label,
-                value=value,
-                changed_count=len(differs),
-                same_count=len(members) - len(differs),
-            )
-        )
 
-    if not isinstance(command.category_id, Unchanged):
-        category = unit.get(Category, command.category_id)
-        differs = [party.id for party, membership in members if membership.category_id != category.id]
-        add_line("category_id", get_category_title(load_member_kind(unit.session)), category.name, differs)
-    if not isinstance(command.college_id, Unchanged):
-        college = unit.get(College, command.college_id).name if command.college_id else _("None")
-        differs = [party.id for party, membership in members if membership.college_id != command.college_id]
-        add_line("college_id", _("College"), college, differs)
-    if not isinstance(command.channel, Unchanged):
-        differs = [party.id for party, _membership in members if party.channel != command.channel]
-        add_line("channel", _("Contact method"), _(command.channel.label), differs)
-    if not isinstance(command.departement, Unchanged):
-        differs = [party.id for party, _membership in members if party.departement != command.departement]
-        add_line("departement", _("Département"), command.departement or _("From the address"), differs)
-    if not isinstance(command.state, Unchanged):
-        differs = []
-        for party, membership in members:
-            state = adapt_state_to_kind(party.kind, command.state)
+class _BulkPreview:
+    """Collect one line for each part of a bulk change, with the members whom it would change."""
+
+    def __init__(self, unit: ReadUnit, command: BulkChange) -> None:
+        self._unit = unit
+        self._command = command
+        self._members = load_parties_with_membership(unit, command.party_ids)
+        self._parties = [party for party, _membership in self._members]
+        self._lines: list[BulkLine] = []
+        self._changed_ids: set[int] = set()
+        self._refused_names: list[str] = []
+
+    def add_field_lines(self) -> None:
+        unit = self._unit
+        command = self._command
+        if not isinstance(command.category_id, Unchanged):
+            category = unit.get(Category, command.category_id)
+            ids = [party.id for party, membership in self._members if membership.category_id != category.id]
+            self._add_line("category_id", get_category_title(load_member_kind(unit.session)), category.name, ids)
+
+        if not isinstance(command.college_id, Unchanged):
+            college = unit.get(College, command.college_id).name if command.college_id else _("None")
+            ids = [party.id for party, membership in self._members if membership.college_id != command.college_id]
+            self._add_line("college_id", _("College"), college, ids)
+
+        if not isinstance(command.channel, Unchanged):
+            ids = [party.id for party in self._parties if party.channel != command.channel]
+            self._add_line("channel", _("Contact method"), _(command.channel.label), ids)
+
+        if not isinstance(command.departement, Unchanged):
+            ids = [party.id for party in self._parties if party.departement != command.departement]
+            self._add_line("departement", _("Département"), command.departement or _("From the address"), ids)
+
+    def add_state_line(self) -> None:
+        wanted = self._command.state
+        if isinstance(wanted, Unchanged):
+            return
+
+        ids = []
+        for party, membership in self._members:
+            state = adapt_state_to_kind(party.kind, wanted)
             if membership.state == state:
                 continue
             if state in TRANSITIONS[membership.state]:
-                differs.append(party.id)
+                ids.append(party.id)
             else:
-                refused.append(party.name)
-        add_line("state", _("State"), _(command.state.label), differs)
-    if name := command.custom_field:
-        differs = [party.id for party, _membership in members if party.extra.get(name) != command.custom_value]
-        add_line("custom_field", name, format_extra_value(command.custom_value), differs)
-    for name in command.add_domains:
-        differs = [party.id for party, _membership in members if normalize(name) not in tags.get(party.id, {})]
-        add_line("add_domains", _("Domain added"), name, differs)
-    for name in command.remove_domains:
-        differs = [party.id for party, _membership in members if normalize(name) in tags.get(party.id, {})]
-        add_line("remove_domains", _("Domain removed"), name, differs)
-    taken = load_member_activity_ids(unit.session)
-    for activity_id in command.add_activity_ids:
-        differs = [party.id for party, _membership in members if activity_id not in taken.get(party.id, ())]
-        add_line("add_activity_ids", _("Activity added"), unit.get(Activity, activity_id).name, differs)
-    for activity_id in command.remove_activity_ids:
-        differs = [party.id for party, _membership in members if activity_id in taken.get(party.id, ())]
-        add_line("remove_activity_ids", _("Activity removed"), unit.get(Activity, activity_id).name, differs)
-    return BulkSummary(
-        member_count=len(members), changed_count=len(touched), lines=tuple(lines), refused=tuple(refused)
-    )
+                self._refused_names.append(party.name)
+        self._add_line("state", _("State"), _(wanted.label), ids)
+
+    def add_custom_field_line(self) -> None:
+        if name := self._command.custom_field:
+            value = self._command.custom_value
+            ids = [party.id for party in self._parties if party.extra.get(name) != value]
+            self._add_line("custom_field", name, format_extra_value(value), ids)
+
+    def add_domain_lines(self) -> None:
+        tags = _load_tags(self._unit, self._command.party_ids)
+        for name in self._command.add_domains:
+            ids = [party.id for party in self._parties if normalize(name) not in tags.get(party.id, {})]
+            self._add_line("add_domains", _("Domain added"), name, ids)
+        for name in self._command.remove_domains:
+            ids = [party.id for party in self._parties if normalize(name) in tags.get(party.id, {})]
+            self._add_line("remove_domains", _("Domain removed"), name, ids)
+
+    def add_activity_lines(self) -> None:
+        taken = load_member_activity_ids(self._unit.session)
+        for activity_id in self._command.add_activity_ids:
+            ids = [party.id for party in self._parties if activity_id not in taken.get(party.id, ())]
+            self._add_line("add_activity_ids", _("Activity added"), self._unit.get(Activity, activity_id).name, ids)
+        for activity_id in self._command.remove_activity_ids:
+            ids = [party.id for party in self._parties if activity_id in taken.get(party.id, ())]
+            self._add_line(
+                "remove_activity_ids", _("Activity removed"), self._unit.get(Activity, activity_id).name, ids
+            )
+
+    def build_summary(self) -> BulkSummary:
+        return BulkSummary(
+            member_count=len(self._members),
+            changed_count=len(self._changed_ids),
+            lines=tuple(self._lines),
+            refused=tuple(self._refused_names),
+        )
+
+    def _add_line(self, field: str, label: str, value: str, changed_ids: Sequence[int]) -> None:
+        self._changed_ids.update(changed_ids)
+        same_count = len(self._members) - len(changed_ids)
+        self._lines.append(
+            BulkLine(field=field, label=label, value=value, changed_count=len(changed_ids), same_count=same_count)
+        )
 
 
 def apply_bulk_change(unit: WriteUnit, command: BulkChange, today: date) -> int:
@@ -183,43 +223,67 @@ def apply_bulk_change(unit: WriteUnit, command: BulkChange, today: date) -> int:
     ids = get_or_create_domain_ids(unit, command.add_domains)
     added = {normalize(name): ids[normalize(name)] for name in command.add_domains if name.strip()}
     removed = {normalize(name) for name in command.remove_domains}
-    changed = _change_activities(unit, command, [party.id for party, _membership in members])
+
+    changed_ids = _change_activities(unit, command, [party.id for party, _membership in members])
     for party, membership in members:
-        before = (membership.category_id, membership.college_id, party.channel, party.departement, membership.state)
-        if not isinstance(command.category_id, Unchanged):
-            membership.category_id = command.category_id
-        if not isinstance(command.college_id, Unchanged):
-            membership.college_id = command.college_id
-        if not isinstance(command.channel, Unchanged):
-            party.channel = command.channel
-        if command.departement is not UNCHANGED:
-            set_departement(party, command.departement)
-        is_custom_changed = bool(command.custom_field) and party.extra.get(command.custom_field) != command.custom_value
-        if is_custom_changed:
-            values = party.extra | {command.custom_field: command.custom_value}
-            party.extra = {name: value for name, value in values.items() if value is not None}
-        is_moved = (
-            not isinstance(command.state, Unchanged)
-            and adapt_state_to_kind(party.kind, command.state) != membership.state
+        changes = (
+            _change_fields(party, membership, command),
+            _change_custom_field(party, command),
+            _change_state(unit, party, membership, command, today),
+            _change_domains(unit, party.id, tags.get(party.id, {}), added, removed),
         )
-        if is_moved and command.since:
-            state = command.state
-            assert not isinstance(state, Unchanged)
-            change_membership_state(
-                unit, membership, state, command.since, command.decided_by, command.reason, today=today
-            )
-        after = (membership.category_id, membership.college_id, party.channel, party.departement, membership.state)
-        party_tags = tags.get(party.id, {})
-        gained = [domain_id for folded, domain_id in added.items() if folded not in party_tags]
-        lost = [tag for folded, tag in party_tags.items() if folded in removed]
-        for domain_id in gained:
-            unit.session.add(PartyDomain(party_id=party.id, domain_id=domain_id))
-        for tag in lost:
-            unit.session.delete(tag)
-        if before != after or is_moved or is_custom_changed or gained or lost:
-            changed.add(party.id)
+        if any(changes):
+            changed_ids.add(party.id)
+
     unit.session.flush()
-    return len(changed)
+    return len(changed_ids)
+
+
+def _change_fields(party: Party, membership: Membership, command: BulkChange) -> bool:
+    """Apply the category, college, channel and département of a bulk change, and return whether any differed."""
+    before = (membership.category_id, membership.college_id, party.channel, party.departement)
+    if not isinstance(command.category_id, Unchanged):
+        membership.category_id = command.category_id
+    if not isinstance(command.college_id, Unchanged):
+        membership.college_id = command.college_id
+    if not isinstance(command.channel, Unchanged):
+        party.channel = command.channel
+    if not isinstance(command.departement, Unchanged):
+        set_departement(party, command.departement)
+    return before != (membership.category_id, membership.college_id, party.channel, party.departement)
+
+
+def _change_custom_field(party: Party, command: BulkChange) -> bool:
+    if not command.custom_field or party.extra.get(command.custom_field) == command.custom_value:
+        return False
+
+    values = party.extra | {command.custom_field: command.custom_value}
+    party.extra = {name: value for name, value in values.items() if value is not None}
+    return True
+
+
+def _change_state(unit: WriteUnit, party: Party, membership: Membership, command: BulkChange, today: date) -> bool:
+    state = command.state
+    if isinstance(state, Unchanged) or adapt_state_to_kind(party.kind, state) == membership.state:
+        return False
+
+    assert command.since is not None  # the command requires it with a state
+    change_membership_state(unit, membership, state, command.since, command.decided_by, command.reason, today=today)
+    return True
+
+
+def _change_domains(
+    unit: WriteUnit, party_id: int, tags: dict[str, PartyDomain], added: dict[str, int], removed: set[str]
+) -> bool:
+    """Add and remove a party's domains, all given by normalized name, and return whether any changed."""
+    gained_ids = [domain_id for name, domain_id in added.items() if name not in tags]
+    lost_tags = [tag for name, tag in tags.items() if name in removed]
+
+    for domain_id in gained_ids:
+        unit.session.add(PartyDomain(party_id=party_id, domain_id=domain_id))
+    for tag in lost_tags:
+        unit.session.delete(tag)
+    return bool(gained_ids or lost_tags)
 
 
 def _change_activities(unit: WriteUnit, command: BulkChange, party_ids: Sequence[int]) -> set[int]:
@@ -238,9 +302,7 @@ def _change_activities(unit: WriteUnit, command: BulkChange, party_ids: Sequence
 def has_pending_admission(unit: ReadUnit, party_ids: Sequence[int]) -> bool:
     """Return whether any of the parties is a prospect or candidate without an admission decision."""
     return any(
-        membership.state in (State.PROSPECT, State.CANDIDATE)
-        and not membership.admitted_by
-        and not membership.admitted_on
+        membership.state in WAITING and not membership.admitted_by and not membership.admitted_on
         for _party, membership in load_parties_with_membership(unit, party_ids)
     )
 
@@ -261,6 +323,7 @@ def load_parties_with_membership(unit: ReadUnit, party_ids: Sequence[int]) -> li
 
 
 def _load_tags(unit: ReadUnit, party_ids: Sequence[int]) -> dict[int, dict[str, PartyDomain]]:
+    """Load the parties' domains of competence, by party id and then by normalized name."""
     tags: dict[int, dict[str, PartyDomain]] = {}
     for chunk in chunk_ids(party_ids):
         query = (

@@ -120,6 +120,7 @@ def _check_weights(unit: WriteUnit, command: SaveCollege) -> None:
     """
     if not command.weight:
         return
+
     others = unit.session.query(College.weight).filter(College.weight != "")
     if command.id is not None:
         others = others.filter(College.id != command.id)

@@ -30,17 +30,22 @@ class ContactActions(BaseService):
         with self._store.write() as unit:
             organisation = unit.get(Party, command.organisation_id)
             since = contact.since or self._today(unit)
+
             person_id = contact.person_id or find_existing_persons(unit, [contact]).get(build_person_key(contact))
             if person_id is None:
                 row = build_person_values(0, contact)
                 row.pop("id")
                 person_id = unit.add(Party(**row)).id
+
             person = unit.get(Party, person_id)
             unit.label(N_("{person} added to {name}"), person=person.name, name=organisation.name)
+
             position = unit.session.query(Contact).filter_by(organisation_id=organisation.id).count()
-            added = unit.add(Contact(**build_contact_values(organisation.id, person.id, contact, position, since)))
-            set_roles(unit, added, contact.roles, since)
-            return added.id
+            new_contact = unit.add(
+                Contact(**build_contact_values(organisation.id, person.id, contact, position, since))
+            )
+            set_roles(unit, new_contact, contact.roles, since)
+            return new_contact.id
 
     def edit_contact(self, command: EditContact) -> None:
         """Change a contact, its person and its roles. Raises ``UserError`` if the record changed meanwhile."""
@@ -48,12 +53,14 @@ class ContactActions(BaseService):
             contact = unit.edit(Contact, command.contact_id, command.version)
             person = unit.get(Party, contact.person_id)
             old_name = person.name
+
             for name in ("function", *PERSON_FACTS):
                 value = getattr(command, name)
                 if not isinstance(value, Unchanged):  # function, e-mail and phone are stored on the contact
                     setattr(contact if hasattr(Contact, name) else person, name, value)
             update_party_names(person)
             unit.label(N_("Contact {name} changed"), name=person.name)
+
             if not person.email:
                 person.email = contact.email
             record_rename(unit, person, old_name)
@@ -76,6 +83,7 @@ class ContactActions(BaseService):
             person = unit.get(Party, command.party_id)
             if command.given_on > self._today(unit):
                 raise ValidationError({"given_on": UserError(N_("This date is in the future."))})
+
             if command.is_refused:
                 unit.label(N_("Refusal of {name} recorded"), name=person.name)
                 withdraw_party_consent(unit, person.id, command.purpose, command.given_on, command.wording)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from contextlib import suppress
 from dataclasses import replace
 from datetime import date, timedelta
+from typing import Any
 
 from secretariat.core.errors import UserError
 from secretariat.core.field_copying import copy_fields
@@ -47,8 +48,7 @@ class CustomFieldActions(BaseService):
 
             for saved in unit.session.query(SavedList):
                 saved.criteria = [
-                    [f"extra.{field.name}" if key == f"extra.{old_name}" else key, *rest]
-                    for key, *rest in saved.criteria
+                    _rename_criterion_field(criterion, old_name, field.name) for criterion in saved.criteria
                 ]
             return row.id
 
@@ -61,6 +61,12 @@ class CustomFieldActions(BaseService):
                 if row.name in party.extra:
                     party.extra = {name: value for name, value in party.extra.items() if name != row.name}
             unit.delete(row)
+
+
+def _rename_criterion_field(criterion: list[Any], old_name: str, new_name: str) -> list[Any]:
+    """Return a stored criterion of a saved list, pointing to a custom field's new name if it used the old one."""
+    key, operator, value = criterion
+    return [f"extra.{new_name}" if key == f"extra.{old_name}" else key, operator, value]
 
 
 def _choose_season_of_answers(unit: WriteUnit, name: str, today: date) -> MembershipPeriod:
@@ -85,18 +91,17 @@ def _choose_season_of_answers(unit: WriteUnit, name: str, today: date) -> Member
 
 def _convert_values(unit: WriteUnit, old_name: str, field: ExtraField, today: date) -> None:
     """Move a field's values to its new name and parse them as its new type, keeping unparsable ones as is."""
+    names = (normalize(old_name), normalize(field.name))
     for party in unit.session.query(Party).filter(Party.extra != {}):
-        stored_name = next(
-            (name for name in party.extra if normalize(name) in (normalize(old_name), normalize(field.name))), None
-        )
+        stored_name = next((name for name in party.extra if normalize(name) in names), None)
         if stored_name is None:
             continue
-        value = party.extra[stored_name]
+
+        values = dict(party.extra)
+        value = values.pop(stored_name)
         with suppress(UserError):
             value = field.parse(value if isinstance(value, str) else format_extra_value(value), today)
-        party.extra = {name: other_value for name, other_value in party.extra.items() if name != stored_name} | {
-            field.name: value
-        }
+        party.extra = values | {field.name: value}
 
 
 def _check_field_name_free(unit: WriteUnit, command: SaveCustomField) -> None:
@@ -104,9 +109,12 @@ def _check_field_name_free(unit: WriteUnit, command: SaveCustomField) -> None:
     taken = {normalize(row.name) for row in unit.session.query(CustomField) if row.id != command.id}
     taken |= {normalize(text) for field in PROGRAM_FIELDS for text in (field.name, field.title)}
     taken |= {normalize(field.label) for field in BY_KEY.values()}
+
     # An import may have created a field with the name of a built-in one; it can keep that name.
-    is_unchanged = command.id is not None and unit.get(CustomField, command.id).name == command.name
-    if normalize_header(command.name) in map(normalize_header, BY_KEY["accepts_image"].headers) and not is_unchanged:
+    if command.id is not None and unit.get(CustomField, command.id).name == command.name:
+        return
+
+    if normalize_header(command.name) in map(normalize_header, BY_KEY["accepts_image"].headers):
         raise NameTakenError(N_("Image rights are already on each record. Edit the record and go to “Consents”."))
-    if normalize(command.name) in taken and not is_unchanged:
+    if normalize(command.name) in taken:
         raise NameTakenError(N_("“{name}” exists already. Choose another name."), name=command.name)

@@ -93,20 +93,18 @@ from secretariat.features.members.service.contacts import ContactActions
 from secretariat.features.members.service.custom_fields import CustomFieldActions
 from secretariat.features.members.service.deletion import remove_parties
 from secretariat.features.members.service.households import HouseholdActions
-from secretariat.features.members.service.saved_lists import SavedListServiceMixin
+from secretariat.features.members.service.saved_lists import SavedListActions
 
-_ARCHIVED = (N_("Member {name} archived"), N_("{count} members archived"))
-_RESTORED = (N_("Member {name} unarchived"), N_("{count} members unarchived"))
-_PERSON = N_("“{name}” is now a person")
-_ORGANISATION = N_("“{name}” is now an organisation")
 Tasks = Sequence[tuple[str, date | None]]
 """Tasks as ``(text, due date or None)``."""
+
+# Journal messages, as (for one member, for several).
+_ARCHIVED = (N_("Member {name} archived"), N_("{count} members archived"))
+_RESTORED = (N_("Member {name} unarchived"), N_("{count} members unarchived"))
 _DELETED = (N_("Member {name} deleted"), N_("{count} members deleted"))
 
 
-class MembersService(
-    ContactActions, HouseholdActions, CategoryAndCollegeActions, SavedListServiceMixin, CustomFieldActions
-):
+class MembersService(ContactActions, HouseholdActions, CategoryAndCollegeActions, SavedListActions, CustomFieldActions):
     """Add, edit and end members, their contacts, categories, colleges and domains of competence."""
 
     current_memberships = query_method(load_current_memberships)
@@ -120,7 +118,7 @@ class MembersService(
     duplicates = query_method(find_duplicate_members)
 
     def member(self, party_id: int, on: date | None = None) -> MemberDetail:
-        """Return a member's full record, with contact roles as of ``on`` (default: today)."""
+        """Return a member's full record, with contact roles as of ``on`` (default: today). Raises ``NotFoundError``."""
         with self._store.read() as unit:
             return load_member_detail(unit.session, party_id, on or self._today(unit))
 
@@ -174,29 +172,28 @@ class MembersService(
     def add_member(self, command: NewMemberData, tasks: Tasks = ()) -> int:
         """Add a member with its contacts and return the party id.
 
-        Raises ``NumberTakenError`` or ``NoCategoryError``.
+        Raises ``NumberTakenError``, ``NoCategoryError``, ``NotAdmittedError`` or ``TwoRepresentativesError``.
         """
         name = format_party_name(command.kind, command.name, command.first_name, command.last_name)
         with self._store.write(PROSPECT_ADDED if command.state is State.PROSPECT else ADDED_BY_HAND, name=name) as unit:
             if command.state is State.ACTIVE:
-                self._check_admission_decided(unit, command.admitted_by and command.admitted_on)
+                self._check_admission_decided(unit, bool(command.admitted_by and command.admitted_on))
+
             party_id = _insert_member(unit, command, self._today(unit))
-            if isinstance(command, AddMember) and command.housemate_id is not None:
-                group_into_household(unit, (party_id, command.housemate_id))
-            if isinstance(command, AddMember) and command.guardian is not None:
-                set_guardian(unit, party_id, command.guardian)
-                if command.guardian_details is not None:
-                    set_guardian_details(unit, command.guardian_details)
-            if tasks:
-                for add_tasks in ADD_TASKS.all():
-                    add_tasks(unit, party_id, tasks)
+            if isinstance(command, AddMember):
+                _link_relatives(unit, party_id, command)
+            _add_tasks(unit, party_id, tasks)
+
             if isinstance(command, AddMember) and command.season_year is not None:
                 for enrol in ENROL_NEW_MEMBER.all():
                     enrol(unit, party_id, command.season_year, command.amount)
             return party_id
 
     def add_members_in_bulk(self, members: Sequence[NewMemberData]) -> list[int]:
-        """Add already validated members in one step, and return their party ids in the same order."""
+        """Add already validated members in one step, and return their party ids in the same order.
+
+        Raises ``NumberTakenError``, ``NoCategoryError`` or ``TwoRepresentativesError``.
+        """
         with self._store.write(N_("{count} members added"), count=len(members)) as unit:
             return insert_members(unit, members, self._today(unit))
 
@@ -208,6 +205,7 @@ class MembersService(
         with self._store.write(N_("Member {name} changed"), name="") as unit:
             old_address = get_home_address(unit.get(Party, command.party_id))
             party = edit_party(unit, command)
+
             if not isinstance(command.housemate_id, Unchanged):
                 _move_to_household(unit, party.id, command.housemate_id)
             if not isinstance(command.guardian, Unchanged):
@@ -216,11 +214,10 @@ class MembersService(
                 set_guardian_details(unit, command.guardian_details)
             if party.kind is PartyKind.PERSON:
                 move_household(unit, party, old_address, self._today(unit))
+
             if headcount is not None:
                 set_headcount(unit, party.id, headcount.count, headcount.counted_on)
-            if tasks:
-                for add_tasks in ADD_TASKS.all():
-                    add_tasks(unit, party.id, tasks)
+            _add_tasks(unit, party.id, tasks)
             unit.label(N_("Member {name} changed"), name=party.name)
 
     def toggle_member_kind(self, party_id: int, version: int | None = None) -> None:
@@ -231,8 +228,10 @@ class MembersService(
         with self._store.write(N_("Member {name} changed"), name="") as unit:
             party = unit.edit(Party, party_id, version)
             toggle_party_kind(unit, party)
-            is_person = party.kind is PartyKind.PERSON
-            unit.label(_PERSON if is_person else _ORGANISATION, name=party.name)
+            if party.kind is PartyKind.PERSON:
+                unit.label(N_("“{name}” is now a person"), name=party.name)
+            else:
+                unit.label(N_("“{name}” is now an organisation"), name=party.name)
 
     def set_headcount(self, command: SetHeadcount) -> None:
         """Record an organisation's number of jobs on a date."""
@@ -244,16 +243,18 @@ class MembersService(
     def change_state(self, command: ChangeState) -> None:
         """Move a party's current membership to another state.
 
-        Raises ``WrongStateError``, or ``UserError`` if the record changed meanwhile.
+        Raises ``WrongStateError``, ``NotAdmittedError``, or ``UserError`` if the record changed meanwhile.
         """
         with self._store.write(N_("State changed")) as unit:
             party = unit.get(Party, command.party_id)
             membership = load_latest_membership(unit, command.party_id)
             unit.load(Membership, membership.id, command.version)
             unit.label(N_("{name}: state “{state}”"), name=party.name, state=_(command.state.label))
+
             if command.state is State.ACTIVE and membership.state in (State.PROSPECT, State.CANDIDATE):
-                decided = command.decided_by or membership.admitted_by or membership.admitted_on
-                self._check_admission_decided(unit, decided)
+                is_decided = bool(command.decided_by or membership.admitted_by or membership.admitted_on)
+                self._check_admission_decided(unit, is_decided)
+
             today = self._today(unit)
             if command.since > today:
                 unit.label(
@@ -279,14 +280,18 @@ class MembersService(
             party = unit.get(Party, command.party_id)
             unit.label(N_("{name} readmitted"), name=party.name)
             if command.state is State.ACTIVE:
-                self._check_admission_decided(unit, command.admitted_by or command.admitted_on)
+                self._check_admission_decided(unit, bool(command.admitted_by or command.admitted_on))
+
             last = load_latest_membership(unit, command.party_id)
             if last.state not in ENDED:
                 raise WrongStateError(N_("“{name}” is still a member. Use “Change status” instead."), name=party.name)
             if last.left_on is not None and command.joined_on < last.left_on:
                 raise WrongStateError(N_("The return date must be after the leaving date."))
+
             party.is_archived = False
-            admitted_on = command.admitted_on or (command.joined_on if command.admitted_by else None)
+            admitted_on = command.admitted_on
+            if admitted_on is None and command.admitted_by:
+                admitted_on = command.joined_on
             membership = unit.save(
                 Membership, None, command, number=last.number, admitted_on=admitted_on, state_since=command.joined_on
             )
@@ -339,8 +344,9 @@ class MembersService(
         """
         with self._store.write(N_("{count} members changed"), count=len(command.party_ids)) as unit:
             if command.state is State.ACTIVE and bulk_change.has_pending_admission(unit, command.party_ids):
-                self._check_admission_decided(unit, command.decided_by)
+                self._check_admission_decided(unit, bool(command.decided_by))
             changed = bulk_change.apply_bulk_change(unit, command, self._today(unit))
+
             if len(command.party_ids) == 1:
                 is_departure = command.state is State.RESIGNED
                 label = N_("Departure of {name} recorded") if is_departure else N_("Member {name} changed")
@@ -366,10 +372,10 @@ class MembersService(
                 unit.label(N_("{count} members admitted"), count=changed)
             return changed
 
-    def _check_admission_decided(self, unit: ReadUnit, decision: object) -> None:
+    def _check_admission_decided(self, unit: ReadUnit, is_decided: bool) -> None:
         """Raise ``NotAdmittedError`` if the statutes require a board decision and there is none."""
         statutes = load_statutes_on(unit.session, MeetingKind.ORDINARY, self._today(unit))
-        if statutes.admissions_by_board and not decision:
+        if statutes.admissions_by_board and not is_decided:
             raise NotAdmittedError(
                 N_(
                     "Under your statutes, the board approves admissions. Fill in “Admitted by” and “Admitted on”,"
@@ -387,6 +393,22 @@ def _insert_member(unit: WriteUnit, member: NewMemberData, today: date) -> int:
     if isinstance(member, AddMember) and (guardian := find_joining_guardian(unit, member, today)):
         return make_person_member(unit, guardian, member, today)
     return insert_members(unit, [member], today)[0]
+
+
+def _link_relatives(unit: WriteUnit, party_id: int, command: AddMember) -> None:
+    """Give a new member the household and the guardian that the form names."""
+    if command.housemate_id is not None:
+        group_into_household(unit, (party_id, command.housemate_id))
+    if command.guardian is not None:
+        set_guardian(unit, party_id, command.guardian)
+        if command.guardian_details is not None:
+            set_guardian_details(unit, command.guardian_details)
+
+
+def _add_tasks(unit: WriteUnit, party_id: int, tasks: Tasks) -> None:
+    if tasks:
+        for add_tasks in ADD_TASKS.all():
+            add_tasks(unit, party_id, tasks)
 
 
 def _move_to_household(unit: WriteUnit, party_id: int, housemate_id: int | None) -> None:

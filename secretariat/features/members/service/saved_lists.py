@@ -16,23 +16,14 @@ from secretariat.features.members.rules.errors import NameTakenError
 from secretariat.features.members.rules.filter_criteria import Criterion, CriterionOperator
 
 
-class SavedListServiceMixin(BaseService):
+class SavedListActions(BaseService):
     """Store named member filters, shared by all workstations."""
 
     def saved_lists(self) -> tuple[SavedListRow, ...]:
         """Return all saved member lists, sorted by name."""
         with self._store.read() as unit:
             rows = sorted(unit.session.scalars(select(SavedList)), key=lambda row: normalize(row.name))
-            return tuple(
-                copy_fields(
-                    SavedListRow,
-                    row,
-                    criteria=tuple(
-                        Criterion(field, CriterionOperator(test), value) for field, test, value in row.criteria
-                    ),
-                )
-                for row in rows
-            )
+            return tuple(copy_fields(SavedListRow, row, criteria=_parse_criteria(row)) for row in rows)
 
     def save_list(self, command: SaveList) -> int:
         """Add or change a saved list and return its id.
@@ -44,9 +35,9 @@ class SavedListServiceMixin(BaseService):
             if any(normalize(row.name) == normalize(command.name) for row in others):
                 message = N_("“{name}” exists already. Choose another name.")
                 raise ValidationError({"name": NameTakenError(message, name=command.name)})
-            return unit.save(
-                SavedList, command.id, command, criteria=[[*criterion] for criterion in command.criteria]
-            ).id
+
+            criteria = [list(criterion) for criterion in command.criteria]
+            return unit.save(SavedList, command.id, command, criteria=criteria).id
 
     def remove_saved_list(self, list_id: int) -> None:
         """Delete a saved list without changing any member."""
@@ -54,3 +45,7 @@ class SavedListServiceMixin(BaseService):
             row = unit.load(SavedList, list_id)
             unit.label(N_("List “{name}” removed"), name=row.name)
             unit.delete(row)
+
+
+def _parse_criteria(row: SavedList) -> tuple[Criterion, ...]:
+    return tuple(Criterion(field, CriterionOperator(test), value) for field, test, value in row.criteria)

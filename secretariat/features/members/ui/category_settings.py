@@ -43,17 +43,20 @@ class CategoriesSection(SettingsSection):
             title = _("Categories and colleges")
             text = _("The category sets the rate and the right to vote. A college is a group of voters.")
         super().__init__(context, title, text)
-        self.categories, self.colleges = (
-            CardList(context.drafts, kind, partial(card_class, self), empty=_("None yet."), spacing=8)
-            for kind, card_class in (("category", MemberCategoryCard), ("college", CollegeCard))
+
+        self.categories = CardList(
+            context.drafts, "category", partial(MemberCategoryCard, self), empty=_("None yet."), spacing=8
         )
+        self.colleges = CardList(context.drafts, "college", partial(CollegeCard, self), empty=_("None yet."), spacing=8)
         self.add_category = button(_("Add a category"), icon="plus", on=self.categories.add)
         self.add_college = button(_("Add a college"), icon="plus", on=self.colleges.add)
+        restrict(Permission.SECRETARIAT, self.add_college, self.colleges)
+
         heading = wrap_layout(row(label(_("Categories"), "sub"), None, self.add_category))
         self.weights = label("", "muted", wrap=True)
         college_heading = row(label(_("Colleges"), "sub"), None, self.add_college)
         self._college_part = wrap_layout(column(8, college_heading, self.weights, self.colleges, spacing=12))
-        restrict(Permission.SECRETARIAT, self.add_college, self.colleges)
+
         self.body.add(heading, self.categories, self._college_part, None)
         if self.is_club:
             heading.hide()
@@ -104,10 +107,12 @@ class MemberCategoryCard(_GroupCard):
         votes = WholeNumberEdit(may_be_none=False)
         votes.set_value(record.votes if record else 1)
         self.form.add("votes", _("Number of votes"), votes, 4)
+
         self.is_voting = QCheckBox(_("can vote"))
         self.is_honorary = QCheckBox(_("honorary, pays no dues"))
         self.is_voting.setChecked(record is None or record.is_voting)
         self.is_honorary.setChecked(record is not None and record.is_honorary)
+
         remove = self.finish(draft, {"is_voting": self.is_voting, "is_honorary": self.is_honorary})
         if section.is_club and record is not None:
             remove.hide()

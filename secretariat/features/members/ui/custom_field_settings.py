@@ -63,9 +63,11 @@ class CustomFieldCard(RecordEditCard):
         self.kind = EnumField(ExtraKind, EXTRA_KIND_LABELS)
         self.kind.set_value(record.kind if record else ExtraKind.TEXT)
         self.form.add("kind", _("Field type"), self.kind, 5)
+
         choices = TagsEdit(name=_("Choices"))
         choices.set_value(record.choices if record else ())
         self.form.add("choices", _("Choices"), choices, 12, help=_("Press Enter after each choice"))
+
         self._has_persons = section.context.member_kind.has_persons
         self._add_paper_fields(record)
 

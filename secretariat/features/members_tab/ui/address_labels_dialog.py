@@ -12,7 +12,7 @@ from secretariat.application import Application
 from secretariat.core.i18n import N_, document_language, ngettext
 from secretariat.core.progress import Progress
 from secretariat.features.members.address_label_pdf import AddressLabel, write_labels
-from secretariat.features.members.rules.family_mail import FamilyMail, join_family_mail
+from secretariat.features.members.rules.family_mail import FamilyMail, HomeKey, join_family_mail
 from secretariat.features.members.ui.shared.label_printing_dialog_base import (
     MAX_PREVIEW_CELLS,
     LabelPlacement,
@@ -92,13 +92,13 @@ def load_address_labels(app: Application, party_ids: Sequence[int], progress: Pr
     addressees = app.members.addressees(party_ids)
     party_ids = [party_id for party_id in party_ids if party_id in addressees]
     families = {party_id: addressee.family for party_id, addressee in addressees.items() if addressee.family}
-    by_home: defaultdict[int, list[FamilyMail]] = defaultdict(list)
+    by_home: defaultdict[HomeKey, list[FamilyMail]] = defaultdict(list)
     for member_family in families.values():
         by_home[member_family.home_key].append(member_family)
-    labels: dict[tuple[str, int], AddressLabel] = {}
+    labels: dict[tuple[str, int | HomeKey], AddressLabel] = {}
     missing = []
     for done, party_id in enumerate(party_ids, start=1):
-        key = "party", party_id
+        key: tuple[str, int | HomeKey] = ("party", party_id)
         lines = addressees[party_id].address_lines
         if party_id in families:
             family = join_family_mail(by_home[families[party_id].home_key])

@@ -28,8 +28,12 @@ _OPT_OUT_PURPOSES = (Purpose.NEWSLETTER, Purpose.TENDERS)
 
 def list_unused_purposes(features: Collection[str], member_kind: MemberKind = MemberKind.BOTH) -> tuple[Purpose, ...]:
     """List the purposes that only concern a feature that is switched off, or organisations that are not there."""
-    switched_off = () if "newsletter" in features else _OPT_OUT_PURPOSES
-    return switched_off if member_kind.has_organisations else (*switched_off, Purpose.TENDERS, Purpose.PUBLICATION)
+    purposes: list[Purpose] = []
+    if "newsletter" not in features:
+        purposes += _OPT_OUT_PURPOSES
+    if not member_kind.has_organisations:
+        purposes += [Purpose.TENDERS, Purpose.PUBLICATION]
+    return tuple(purposes)
 
 
 class ConsentHistoryWidget(QWidget):
@@ -44,34 +48,46 @@ class ConsentHistoryWidget(QWidget):
         super().__init__()
         box = column(spacing=8)
         self.setLayout(box)
+
         offered = [purpose for purpose in PURPOSES if purpose not in unused]
+        latest_first = sorted(consents, key=lambda consent: consent.id, reverse=True)
         for purpose in dict.fromkeys((*offered, *(consent.purpose for consent in consents))):
-            history = sorted(
-                (consent for consent in consents if consent.purpose == purpose),
-                key=lambda consent: consent.id,
-                reverse=True,
-            )
-            name = _(PURPOSES.get(purpose, purpose))
-            history_labels = [label(text, "small", wrap=True) for text in map(_format_consent, history)] or [
-                label(_("Never asked"), "small")
-            ]
-            line = row((column(label(name, wrap=True), *history_labels, spacing=1), 1))
-            is_active = any(consent.withdrawn_on is None for consent in history)
-            actions = [(_("Withdraw…"), True)] if is_active else [(_("Agrees…"), False)]
-            if not history and purpose in (*_OPT_OUT_PURPOSES, Purpose.IMAGE):
-                actions.append((_("Refuses…"), True))
-            for text, is_refused in actions:
-                if on_record is not None:
-                    action_button = button(
-                        text, "link", compact=True, on=partial(on_record, purpose, is_refused), needs=Permission.COMMON
-                    )
-                    action_button.setAccessibleName(_("{title}: {state}", title=name, state=text))
-                    fill_layout(line, action_button)
-            fill_layout(box, wrap_layout(line))
+            history = [consent for consent in latest_first if consent.purpose == purpose]
+            fill_layout(box, _build_purpose_line(purpose, history, on_record))
+
+
+def _build_purpose_line(
+    purpose: str, history: Sequence[ConsentRow], on_record: Callable[[str, bool], Any] | None
+) -> QWidget:
+    name = _(PURPOSES.get(purpose, purpose))
+    if history:
+        history_labels = [label(_format_consent(consent), "small", wrap=True) for consent in history]
+    else:
+        history_labels = [label(_("Never asked"), "small")]
+    line = row((column(label(name, wrap=True), *history_labels, spacing=1), 1))
+
+    if on_record is not None:
+        for text, is_refused in _list_actions(purpose, history):
+            record = partial(on_record, purpose, is_refused)
+            action_button = button(text, "link", compact=True, on=record, needs=Permission.COMMON)
+            action_button.setAccessibleName(_("{title}: {state}", title=name, state=text))
+            fill_layout(line, action_button)
+    return wrap_layout(line)
+
+
+def _list_actions(purpose: str, history: Sequence[ConsentRow]) -> list[tuple[str, bool]]:
+    """List the buttons to offer, as (text, whether it records a refusal)."""
+    if any(consent.withdrawn_on is None for consent in history):
+        return [(_("Withdraw…"), True)]
+
+    actions = [(_("Agrees…"), False)]
+    if not history and purpose in (*_OPT_OUT_PURPOSES, Purpose.IMAGE):
+        actions.append((_("Refuses…"), True))
+    return actions
 
 
 def _format_consent(consent: ConsentRow) -> str:
-    quoted_text = consent.wording and _("“{text}”", text=consent.wording)
+    quoted_text = _("“{text}”", text=consent.wording) if consent.wording else ""
     dates_text = format_consent_answer(consent.given_on, consent.withdrawn_on, consent.is_undated)
     return join_details(dates_text, quoted_text)
 
@@ -91,6 +107,7 @@ def open_consent_dialog(
             required=True,
             help=_("Copy the sentence that the person ticked, signed or heard. It serves as proof."),
         )
+
     verb = _("Record the refusal") if is_refused else _("Record the consent")
     dialog = FormDialog(
         page,

@@ -56,12 +56,14 @@ class ActivitiesField(QWidget):
                 box.setCheckState(Qt.CheckState.Checked if id_ in activity_ids else Qt.CheckState.Unchecked)
 
     def get_raw_input(self) -> tuple[int, ...]:
-        """Return for a draft the ticked ids, then the mixed ones negated."""
+        """Return for a draft the ticked ids, then the mixed ones negated, which is how drafts store them."""
         return (*self.value(), *sorted(-id_ for id_ in self.get_mixed_ids()))
 
     def set_raw_input(self, raw_input: Sequence[int]) -> None:
         """Show again what :meth:`get_raw_input` returned."""
-        self.set_value(raw_input, [-id_ for id_ in raw_input])
+        ticked_ids = [id_ for id_ in raw_input if id_ > 0]
+        mixed_ids = [-id_ for id_ in raw_input if id_ < 0]
+        self.set_value(ticked_ids, mixed_ids)
 
     def show_prices(self, prices: Mapping[int, str]) -> None:
         """Write prices beside the activities, by id. One without a price is not offered: untick and hide it."""
@@ -88,17 +90,21 @@ class DiscountField(QWidget):
         super().__init__()
         self._season = season
         self._currency = currency
+
         self.number = with_accessible_name(QLineEdit(), _("Discount"), max_width=90)
         units = [(_PERCENT, "%"), (_AMOUNT, currency.symbol)]
         self.unit = with_accessible_name(ComboField(units), _("Percentage or amount"))
         self.unit.setMinimumContentsLength(len(currency.symbol))
+
         self.duration = with_accessible_name(ComboField(), _("Duration"))
         self.duration.setSizeAdjustPolicy(ComboField.SizeAdjustPolicy.AdjustToContents)
+
         self.reason = with_accessible_name(QLineEdit(), _("Reason"))
         self.reason.setPlaceholderText(_("Reason (optional)"))
         self.setLayout(row(self.number, self.unit, self.duration, (self.reason, 1)))
         self.setFocusProxy(self.number)
         self.set_value(None)
+
         self.number.textEdited.connect(self._follow_typed_unit)
         for signal in (self.number.textEdited, self.unit.activated, self.duration.activated, self.reason.textEdited):
             signal.connect(self._emit_value)
@@ -115,6 +121,7 @@ class DiscountField(QWidget):
         text = self.number.text().strip()
         if text in ("", "0"):
             return None
+
         reason = collapse_spaces(self.reason.text())
         year = self.duration.value()
         if self.unit.value() == _AMOUNT:
@@ -142,7 +149,7 @@ class DiscountField(QWidget):
         return format_discount(self.value(), self._currency, self._season)
 
     def get_raw_input(self) -> tuple[Any, ...]:
-        """Return what is typed and chosen, valid or not, for a draft."""
+        """Return (number, unit, season's starting year or None, reason) as typed, valid or not, for a draft."""
         return self.number.text(), self.unit.value(), self.duration.value(), self.reason.text()
 
     def set_raw_input(self, raw_input: Sequence[Any]) -> None:
@@ -150,6 +157,7 @@ class DiscountField(QWidget):
         number, unit, chosen_year, reason = raw_input
         self.number.setText(number)
         self.unit.set_value(unit)
+
         year = self._season.year
         self.duration.set_options([(None, _("Every season")), (year, format_only_season(year, self._season))])
         self.duration.set_value(None if chosen_year is None else year)
