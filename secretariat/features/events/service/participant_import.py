@@ -25,7 +25,7 @@ from secretariat.features.events.queries.participant_import import (
     load_directory_index,
     load_participant_import_context,
 )
-from secretariat.features.events.rows.events import EventRow
+from secretariat.features.events.rows.events import EventRow, PromotedParticipant
 from secretariat.features.events.rows.participant_import import ParticipantImportDetail, ParticipantImportResult
 from secretariat.features.events.rules.events import EventState, RegistrationState
 from secretariat.features.events.rules.participant_import.columns import (
@@ -71,7 +71,7 @@ class ParticipantImportActions(BaseService):
     def read_participant_file(self, source: Path, progress: Progress | None = None) -> ParticipantFile:
         """Read a table of participants in any supported format and detect the role of its columns.
 
-        Raises an error if the file is unreadable or the user cancels.
+        Raises ``UserError`` if the file is unreadable. Can be cancelled through ``progress``.
         """
         from secretariat.formats.sandboxed_readers import open_table
 
@@ -92,20 +92,23 @@ class ParticipantImportActions(BaseService):
             return self._rank_events(unit, extract_event_hints(file.name, file.table, file.roles))
 
     def _find_better_event(self, unit: ReadUnit, file: ParticipantFile, event: EventRow) -> EventRow | None:
+        """Return an event whose title the file mentions, and which it matches better than ``event``."""
         hints = extract_event_hints(file.name, file.table, file.roles)
         current_score = score_event_match(hints, event.title, event.starts_on)
-        named = (row for row in self._rank_events(unit, hints) if mentions_event_title(hints, row.title))
-        return next((row for row in named if score_event_match(hints, row.title, row.starts_on) > current_score), None)
+        for row in self._rank_events(unit, hints):
+            is_mentioned = mentions_event_title(hints, row.title)
+            if is_mentioned and score_event_match(hints, row.title, row.starts_on) > current_score:
+                return row
+        return None
 
     def _rank_events(self, unit: ReadUnit, hints: str) -> tuple[EventRow, ...]:
         today = self._today(unit)
         rows = load_event_rows(unit.session, today - _YEAR, today + _YEAR, now=self._store.clock.now())
 
         def rank(row: EventRow) -> tuple[int, int]:
-            ahead = (row.starts_on - today).days
-            return -score_event_match(
-                hints, row.title, row.starts_on
-            ), ahead if ahead >= 0 else -_PAST_DAY_WEIGHT * ahead
+            days_ahead = (row.starts_on - today).days
+            distance = days_ahead if days_ahead >= 0 else -days_ahead * _PAST_DAY_WEIGHT
+            return -score_event_match(hints, row.title, row.starts_on), distance
 
         return tuple(sorted((row for row in rows if row.state is not EventState.CANCELLED), key=rank))
 
@@ -118,18 +121,22 @@ class ParticipantImportActions(BaseService):
         with self._store.read() as unit:
             (match,) = match_participants([line], load_directory_index(unit.session))
         candidate = match.choices[0]
+
         if not match.is_sure:
             firm = candidate.organisation_name
-            is_about_firm = match.reason in FIRM_QUESTIONS or (firm and candidate.name == typed.name)
-            return typed, _("From {firm}?", firm=firm) if is_about_firm else _("Is this {name}?", name=candidate.name)
-        return replace(
+            if match.reason in FIRM_QUESTIONS or (firm and candidate.name == typed.name):
+                return typed, _("From {firm}?", firm=firm)
+            return typed, _("Is this {name}?", name=candidate.name)
+
+        linked = replace(
             typed,
             person_id=candidate.person_id,
             organisation_id=candidate.organisation_id,
             name=candidate.name,
             organisation_name=candidate.organisation_name or typed.organisation_name,
-            email=next(iter(candidate.emails), ""),
-        ), ""
+            email=candidate.emails[0] if candidate.emails else "",
+        )
+        return linked, ""
 
     @pause_gc()
     def preview_import(self, command: ImportParticipants) -> ParticipantImportDetail:
@@ -142,12 +149,11 @@ class ParticipantImportActions(BaseService):
             session = unit.session
             now = self._store.clock.now()
             row = load_event_row(session, command.event_id, now=now)
-            context = load_participant_import_context(
-                session, _check_not_cancelled(unit.get(Event, row.id)), command, now
-            )
+            event = _check_not_cancelled(unit.get(Event, row.id))
+            context = load_participant_import_context(session, event, command, now)
             return ParticipantImportDetail(
                 event=row,
-                currency=load_zone_and_currency(session)[1],
+                currency=load_zone_and_currency(session).currency,
                 context=context,
                 named_event=self._find_better_event(unit, command.file, row) if command.file else None,
                 elsewhere=find_event_with_same_tickets(session, row.id, context),
@@ -167,6 +173,7 @@ class ParticipantImportActions(BaseService):
             if unknown := [question for question in context.questions if question.key not in command.values]:
                 message = N_("Nothing was imported. First choose what “{value}” means in the column “{column}”.")
                 raise InvalidParticipantListError(message, value=unknown[0].value, column=unknown[0].header)
+
             planned = plan_participant_import(context, command.answers)
             paid_days = _find_first_paid_days(planned.ticked, context) if command.records_payments else {}
             ids = _write_registrations(unit, event, planned.ticked, context.today, paid_days)
@@ -176,21 +183,25 @@ class ParticipantImportActions(BaseService):
 
                 TicketListRecorder(unit, event.id, context, ids).record(planned.ticked)
             _set_journal_label(unit, event, planned)
-            waiting = (step.registration for step in planned.steps if step.line.is_waiting and step.registration)
-            waiting_ids = {ids.get(row.key) or row.id or 0 for row in waiting}
+
+            promoted: tuple[PromotedParticipant, ...] = ()
             if planned.count(ParticipantImportAction.WITHDRAW):
-                promoted = promote_waiting(unit, event, waiting_ids)
-            else:
-                promoted = ()
-            return ParticipantImportResult(
-                plan=planned,
-                added_ids=tuple(
-                    ids[step.registration.key]
-                    for step in planned.ticked
-                    if step.registration and step.action in ADDING_ACTIONS
-                ),
-                promoted=promoted,
-            )
+                promoted = promote_waiting(unit, event, _find_listed_waiting_ids(planned, ids))
+
+            added = [step.registration for step in planned.ticked if step.action in ADDING_ACTIONS]
+            added_ids = tuple(ids[registration.key] for registration in added if registration)
+            return ParticipantImportResult(plan=planned, added_ids=added_ids, promoted=promoted)
+
+
+def _find_listed_waiting_ids(plan: ParticipantImportPlan, ids: Mapping[object, int]) -> set[int]:
+    """Return the ids of the registrations that the list itself puts on the waiting list, and which stay there."""
+    waiting_ids = set()
+    for step in plan.steps:
+        if step.line.is_waiting and step.registration:
+            registration_id = ids.get(step.registration.key) or step.registration.id
+            if registration_id is not None:
+                waiting_ids.add(registration_id)
+    return waiting_ids
 
 
 def _check_not_cancelled(event: Event) -> Event:
@@ -216,25 +227,35 @@ def _write_registrations(
 ) -> dict[object, int]:
     """Store each registration as its last step leaves it; return the registration ids by key."""
     registrations = {step.registration.key: step.registration for step in steps if step.registration is not None}
-    people = _write_contacts(unit, [step for step in steps if step.action in ADDING_ACTIONS], today)
+    person_ids = _write_contacts(unit, [step for step in steps if step.action in ADDING_ACTIONS], today)
+
+    ids: dict[object, int] = {}
     new: dict[object, dict[str, Any]] = {}
     for key, registration in registrations.items():
-        values = _build_column_values(registration) | ({"person_id": people[key]} if key in people else {})
+        values = _build_column_values(registration)
+        if key in person_ids:
+            values["person_id"] = person_ids[key]
+
         if registration.id is None:
             new[key] = values | {"event_id": event.id, "registered_at": unit.now}
-            continue
-        row = unit.get(Registration, registration.id)
-        if row.state is RegistrationState.CANCELLED and registration.state is not row.state:
-            row.registered_at = unit.now
-            row.is_walk_in = False
-        if registration.state is not RegistrationState.PRESENT:
-            row.arrived_at = None
-        for name, value in values.items():
-            setattr(row, name, value)
-    inserted = TicketLedger(unit).insert_registrations(list(new.values()), [paid_days.get(key) for key in new])
-    return {key: registration.id for key, registration in registrations.items() if registration.id} | dict(
-        zip(new, inserted, strict=True)
-    )
+        else:
+            _update_registration(unit, unit.get(Registration, registration.id), values)
+            ids[key] = registration.id
+
+    inserted_ids = TicketLedger(unit).insert_registrations(list(new.values()), [paid_days.get(key) for key in new])
+    ids.update(zip(new, inserted_ids, strict=True))
+    return ids
+
+
+def _update_registration(unit: WriteUnit, row: Registration, values: Mapping[str, Any]) -> None:
+    """Give a stored registration new column values. A cancelled one that comes back counts as registered now."""
+    if row.state is RegistrationState.CANCELLED and values["state"] is not RegistrationState.CANCELLED:
+        row.registered_at = unit.now
+        row.is_walk_in = False
+    if values["state"] is not RegistrationState.PRESENT:
+        row.arrived_at = None
+    for name, value in values.items():
+        setattr(row, name, value)
 
 
 def _build_column_values(registration: PlannedRegistration) -> dict[str, Any]:
@@ -268,27 +289,33 @@ def _write_contacts(unit: WriteUnit, steps: Sequence[ParticipantImportStep], tod
     ]
     if not new:
         return {}
-    last = select(Contact.organisation_id, func.max(Contact.position)).group_by(Contact.organisation_id)
-    positions = dict(unit.session.execute(last).all())
-    ids = unit.allocate_ids(Party, len(new))
+
+    last_positions = select(Contact.organisation_id, func.max(Contact.position)).group_by(Contact.organisation_id)
+    positions = dict(unit.session.execute(last_positions).all())
+
+    person_ids = {}
     people = []
     contacts = []
-    for id_, (registration, line) in zip(ids, new, strict=True):
-        parts = split_full_name(line.name)
+    for person_id, (registration, line) in zip(unit.allocate_ids(Party, len(new)), new, strict=True):
         firm_id = registration.participant.organisation_id
         assert firm_id is not None  # a new contact is only proposed for a known organisation
-        first = parts.first_name
-        family = parts.last_name
-        if line.number:  # a file's columns identify the last name
-            first = line.name.removesuffix(line.last_name).strip()
-            family = line.last_name
-        contact = NewContact(first_name=first, last_name=family, email=line.own_email)
+        contact = _build_contact(line)
         positions[firm_id] = positions.get(firm_id, -1) + 1
-        people.append(build_person_values(id_, contact))
-        contacts.append(build_contact_values(firm_id, id_, contact, positions[firm_id], today))
+        person_ids[registration.key] = person_id
+        people.append(build_person_values(person_id, contact))
+        contacts.append(build_contact_values(firm_id, person_id, contact, positions[firm_id], today))
+
     unit.insert_rows(Party, people)
     unit.insert_rows(Contact, contacts)
-    return {registration.key: id_ for id_, (registration, _line) in zip(ids, new, strict=True)}
+    return person_ids
+
+
+def _build_contact(line: ParticipantLine) -> NewContact:
+    if line.number:  # a file's columns identify the last name
+        first_name = line.name.removesuffix(line.last_name).strip()
+        return NewContact(first_name=first_name, last_name=line.last_name, email=line.own_email)
+    name = split_full_name(line.name)
+    return NewContact(first_name=name.first_name, last_name=name.last_name, email=line.own_email)
 
 
 def _set_journal_label(unit: WriteUnit, event: Event, planned: ParticipantImportPlan) -> None:

@@ -7,6 +7,8 @@ from dataclasses import replace
 from datetime import date, datetime
 from zoneinfo import ZoneInfo
 
+from sqlalchemy import select
+
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _
@@ -58,6 +60,15 @@ from secretariat.features.events.rules.tickets import ZERO, ParticipantPriceCate
 from secretariat.features.events.ticket_ledger import TicketLedger
 from secretariat.features.members.models import Party
 
+_SETTABLE_STATES = frozenset(
+    {
+        RegistrationState.REGISTERED,
+        RegistrationState.CONFIRMED,
+        RegistrationState.EXCUSED,
+        RegistrationState.ABSENT,
+    }
+)
+
 
 class HalfDayCheckIn:
     """Mark attendance at the current half-day. Create it before changing any registration."""
@@ -79,10 +90,9 @@ class HalfDayCheckIn:
 
     def unmark_present(self, person: Registration) -> None:
         """Delete the participant's attendance record for this half-day."""
-        for presence in (
-            self._unit.session.query(HalfDayAttendance).filter_by(registration_id=person.id, half_day_id=self._id).all()
-        ):
-            self._unit.delete(presence)
+        query = select(HalfDayAttendance).filter_by(registration_id=person.id, half_day_id=self._id)
+        for attendance in self._unit.session.scalars(query).all():
+            self._unit.delete(attendance)
 
 
 def start_half_day_check_in(unit: WriteUnit, event: Event, at: datetime | None = None) -> HalfDayCheckIn | None:
@@ -103,29 +113,25 @@ def persist_half_days(unit: WriteUnit, event_id: int) -> tuple[HalfDaysDetail, d
     """
     unit.session.get(Event, event_id, with_for_update=True)
     detail = load_half_days_detail(unit.session, event_id, now=unit.now)
-    rows = load_half_days(unit.session, event_id) or {
-        hours: unit.add(HalfDay(event_id=event_id, days_after=hours.day, starts=hours.starts, ends=hours.ends))
-        for hours in detail.half_days
-    }
-    missing = {(person, rows[hours].id) for person, attended in detail.attended.items() for hours in attended}
-    for presence in load_half_day_attendances(unit.session, event_id):
-        if (key := (presence.registration_id, presence.half_day_id)) in missing:
+    rows = load_half_days(unit.session, event_id)
+    if not rows:
+        for hours in detail.half_days:
+            half_day = HalfDay(event_id=event_id, days_after=hours.day, starts=hours.starts, ends=hours.ends)
+            rows[hours] = unit.add(half_day)
+
+    missing: set[tuple[int, int]] = set()
+    for registration_id, attended in detail.attended.items():
+        missing.update((registration_id, rows[hours].id) for hours in attended)
+
+    for attendance in load_half_day_attendances(unit.session, event_id):
+        key = (attendance.registration_id, attendance.half_day_id)
+        if key in missing:
             missing.remove(key)
         else:
-            unit.delete(presence)
+            unit.delete(attendance)
     for registration_id, half_day_id in sorted(missing):
         unit.add(HalfDayAttendance(registration_id=registration_id, half_day_id=half_day_id))
     return detail, rows
-
-
-_SETTABLE_STATES = frozenset(
-    {
-        RegistrationState.REGISTERED,
-        RegistrationState.CONFIRMED,
-        RegistrationState.EXCUSED,
-        RegistrationState.ABSENT,
-    }
-)
 
 
 class AlreadyRegisteredError(UserError):
@@ -141,7 +147,7 @@ class ParticipantNotPresentError(UserError):
 
 
 class RegistrationsClosedError(UserError):
-    """The event takes no registrations."""
+    """Raised when the event takes no registrations."""
 
 
 class InvalidRegistrationStateError(UserError):
@@ -152,7 +158,10 @@ class RegistrationActions(BaseService):
     """Provide the registration and check-in methods of the events service."""
 
     def register(self, command: RegisterParticipant) -> RegistrationResult:
-        """Register a person for an event, on the waiting list if it is full."""
+        """Register a person for an event, on the waiting list if it is full.
+
+        Raises ``RegistrationsClosedError`` or ``AlreadyRegisteredError``.
+        """
         with self._store.write(N_("{name} registered")) as unit:
             event = lock_event(unit, command.event_id)
             _check_registrations_open(event)
@@ -161,17 +170,22 @@ class RegistrationActions(BaseService):
                 unit.label(N_("{name} put on the waiting list of “{title}”"), name=row.name, title=event.title)
             else:
                 unit.label(N_("{name} registered for “{title}”"), name=row.name, title=event.title)
+
             return replace(
                 _build_registration_result(unit, row, ()),
-                is_late=_get_pricing_status(unit, event, row) is ParticipantPriceCategory.LATE,
+                is_late=_load_price_category(unit, event, row) is ParticipantPriceCategory.LATE,
             )
 
     def add_walk_in(self, command: RegisterParticipant, at: datetime | None = None) -> EventCheckInResult:
-        """Register and check in a person who came unannounced, even if the event is full."""
+        """Register and check in a person who came unannounced, even if the event is full.
+
+        Raises ``RegistrationsClosedError`` if the event is cancelled, or ``AlreadyRegisteredError``.
+        """
         with self._store.write(N_("{name} added at the door")) as unit:
             event = lock_event(unit, command.event_id)
             _check_not_cancelled(event)
             row = _build_or_reuse_registration(unit, event, command)
+
             half_day = start_half_day_check_in(unit, event, at)
             row.is_walk_in = True
             row.state = RegistrationState.PRESENT
@@ -186,11 +200,13 @@ class RegistrationActions(BaseService):
         """Record a participant's arrival; a person on the waiting list gets a place.
 
         If the event has several half-days, only the current one is marked as attended and each needs its own check-in.
+        Raises ``RegistrationsClosedError`` if the event is cancelled, or ``ParticipantAlreadyPresentError``.
         """
         with self._store.write(N_("{name} checked in")) as unit:
             row, event = _load_registration_and_event(unit, registration_id)
             unit.label(N_("{name} checked in"), name=row.name)
             _check_not_cancelled(event)
+
             half_day = start_half_day_check_in(unit, event, at)
             is_here = half_day.has_attended(row) if half_day else row.state is RegistrationState.PRESENT
             if is_here and row.arrived_at is None:
@@ -201,6 +217,7 @@ class RegistrationActions(BaseService):
                     name=row.name,
                     time=format_time(row.arrived_at.astimezone(ZoneInfo(event.time_zone)).time()),
                 )
+
             had_waited = row.state is RegistrationState.WAITING
             row.state = RegistrationState.PRESENT
             row.arrived_at = _get_arrival_time(unit, event, at)
@@ -209,27 +226,30 @@ class RegistrationActions(BaseService):
             return replace(_build_check_in(unit, row, event), had_waited=had_waited)
 
     def undo_check_in(self, registration_id: int, version: int | None = None) -> RegistrationResult:
-        """Cancel a participant's check-in; a walk-in's registration is cancelled too."""
+        """Cancel a participant's check-in; a walk-in's registration is cancelled too.
+
+        Raises ``ParticipantNotPresentError`` if she is not checked in.
+        """
         with self._store.write(N_("Check-in of {name} cancelled")) as unit:
             row, event = _load_registration_and_event(unit, registration_id, version)
             unit.label(N_("Check-in of {name} cancelled"), name=row.name)
+
             half_day = start_half_day_check_in(unit, event)
             attended_other = half_day is not None and half_day.has_attended_another(row)
-            if row.state is not RegistrationState.PRESENT or (
-                half_day and attended_other and not half_day.has_attended(row)
-            ):
+            attended_only_other = attended_other and half_day is not None and not half_day.has_attended(row)
+            if row.state is not RegistrationState.PRESENT or attended_only_other:
                 raise ParticipantNotPresentError(N_("{name} was not checked in."), name=row.name)
+
             row.arrived_at = None
             if half_day:
                 half_day.unmark_present(row)
             if attended_other:
                 return _build_registration_result(unit, row, ())
+
+            # While she is on the waiting list, her own place is counted among the free ones.
             row.state = RegistrationState.CANCELLED if row.is_walk_in else RegistrationState.WAITING
             unit.session.flush()
-            if (
-                not row.is_walk_in
-                and count_free_places(event.capacity, load_registration_states(unit.session, event.id)) != 0
-            ):
+            if not row.is_walk_in and _has_free_place(unit, event):
                 row.state = RegistrationState.REGISTERED
             return _build_registration_result(unit, row, promote_waiting(unit, event))
 
@@ -250,21 +270,23 @@ class RegistrationActions(BaseService):
             event = lock_event(unit, event_id)
             unit.label(N_("Attendance at “{title}” recorded"), title=event.title)
             _check_not_cancelled(event)
-            zone = ZoneInfo(event.time_zone)
-            if event.starts_at.astimezone(zone).date() > unit.now.astimezone(zone).date():
+            if event.first_day > unit.now.astimezone(ZoneInfo(event.time_zone)).date():
                 raise UserError(N_("Attendance can be ticked from the day of the event."))
-            # Read again, and cancelled ones first: a colleague may have registered somebody since the list was opened.
+
+            # Read again, because a colleague may have registered somebody since the list was opened. Cancelled
+            # registrations come first, so that an active one replaces them in ``by_person``.
             registrations = sorted(
                 load_registration_rows(unit.session, event_id),
                 key=lambda row: row.state is not RegistrationState.CANCELLED,
             )
             by_id = {row.id: row for row in registrations}
-            by_person = {row.person_id or (row.organisation_id, name_key(row.name)): row for row in registrations}
+            by_person = {_build_person_key(row): row for row in registrations}
+
             half_day = start_half_day_check_in(unit, event)
             for line in changes:
                 known = None if line.registration_id is None else by_id.get(line.registration_id)
                 if known is None:
-                    known = by_person.get(line.person_id or (line.organisation_id, name_key(line.name)))
+                    known = by_person.get(_build_person_key(line))
                 was_present = known is not None and known.state is RegistrationState.PRESENT
                 if line.is_present != was_present:
                     row = _apply_tick(unit, event, line, known, charges_price=charges_price)
@@ -274,7 +296,10 @@ class RegistrationActions(BaseService):
     def cancel_registration(
         self, registration_id: int, version: int | None = None, *, changed_on: date | None = None
     ) -> RegistrationResult:
-        """Withdraw a registration, from ``changed_on`` if given; the first person waiting takes the place."""
+        """Withdraw a registration, from ``changed_on`` if given; the first person waiting takes the place.
+
+        Raises ``InvalidRegistrationStateError`` if it is already cancelled.
+        """
         with self._store.write(N_("Registration of {name} cancelled")) as unit:
             row, event = _load_registration_and_event(unit, registration_id, version)
             unit.label(N_("Registration of {name} cancelled"), name=row.name)
@@ -282,6 +307,7 @@ class RegistrationActions(BaseService):
                 raise InvalidRegistrationStateError(
                     N_("The registration of {name} is already cancelled."), name=row.name
                 )
+
             row.state = RegistrationState.CANCELLED
             row.arrived_at = None
             if row.price:
@@ -293,11 +319,13 @@ class RegistrationActions(BaseService):
     ) -> RegistrationResult:
         """Mark a registration as registered, confirmed, excused or absent.
 
-        A freed place goes to the first person waiting.
+        A freed place goes to the first person waiting. Raises ``InvalidRegistrationStateError`` for another state or
+        the current one, and for the absence of somebody who has no place or whose event has not begun.
         """
         with self._store.write(N_("Registration of {name} changed")) as unit:
             row, event = _load_registration_and_event(unit, registration_id, version)
             unit.label(N_("Registration of {name} changed"), name=row.name)
+
             if state not in _SETTABLE_STATES:
                 raise InvalidRegistrationStateError(
                     N_("Choose one of these statuses: registered, confirmed, excused or absent.")
@@ -312,20 +340,32 @@ class RegistrationActions(BaseService):
                         " excused”."
                     )
                 )
+
             needs_place = state in {RegistrationState.REGISTERED, RegistrationState.CONFIRMED}
             row.state = RegistrationState.WAITING if needs_place else state
             row.arrived_at = None
             unit.session.flush()
-            if needs_place and count_free_places(event.capacity, load_registration_states(unit.session, event.id)) != 0:
+            if needs_place and _has_free_place(unit, event):
                 row.state = state
+
             if row.price:
                 TicketLedger(unit).record_change(Registration.id == row.id)
             if state is RegistrationState.EXCUSED and row.price:
-                _tell_what_stays_owed(unit, row)
+                _announce_amount_still_owed(unit, row)
             return _build_registration_result(unit, row, promote_waiting(unit, event))
 
 
-def _tell_what_stays_owed(unit: WriteUnit, row: Registration) -> None:
+def _build_person_key(row: RegistrationRow | AttendanceListRow) -> object:
+    """Identify somebody by her id in the directory, or else by her organisation and name."""
+    return row.person_id or (row.organisation_id, name_key(row.name))
+
+
+def _has_free_place(unit: WriteUnit, event: Event) -> bool:
+    free_count = count_free_places(event.capacity, load_registration_states(unit.session, event.id))
+    return free_count is None or free_count > 0
+
+
+def _announce_amount_still_owed(unit: WriteUnit, row: Registration) -> None:
     left = load_amounts_left(unit.session, Registration.id == row.id).get(row.id, AmountLeft())
     if left.balance > 0:
         amount = format_money(left.balance, load_currency(unit.session))
@@ -342,21 +382,23 @@ def _apply_tick(
         row = _build_registration(unit, event, copy_fields(RegisterParticipant, line, event_id=event.id, note=""))
     else:
         row = unit.get(Registration, known.id)
+
     if not line.is_present:
         row.state = RegistrationState.CANCELLED if row.is_walk_in else RegistrationState.REGISTERED
         row.arrived_at = None
         return row
+
     if known is None or known.state is RegistrationState.CANCELLED:
         row.is_walk_in = True
     if known is None or not known.is_charged:
-        if not charges_price:
-            paid = known.paid if known else ZERO
-            if paid < row.price:
-                row.price = paid
-                row.price_source = PriceSource.HAND
-        elif known and not row.price:
+        paid = known.paid if known else ZERO
+        if not charges_price and paid < row.price:
+            row.price = paid  # so that nothing is owed
+            row.price_source = PriceSource.HAND
+        elif charges_price and known and not row.price:
             row.price_source = PriceSource.RATE
-            row.price = load_event_prices(unit.session, event).get_base_price(_get_pricing_status(unit, event, row))
+            row.price = load_event_prices(unit.session, event).get_base_price(_load_price_category(unit, event, row))
+
     row.state = RegistrationState.PRESENT
     return unit.add(row)
 
@@ -371,12 +413,14 @@ def promote_waiting(
     unit.session.flush()
     if not can_promote_waiting(event.state, event.starts_at, unit.now):
         return ()
+
     free = count_free_places(event.capacity, load_registration_states(unit.session, event.id))
     waiting_ids = [id_ for id_ in load_waiting_list_ids(unit.session, event.id) if id_ not in skipped_ids]
     registrations = [unit.get(Registration, registration_id) for registration_id in waiting_ids[:free]]
     for row in registrations:
         row.state = RegistrationState.REGISTERED
     unit.session.flush()
+
     return tuple(
         copy_fields(PromotedParticipant, row, registration_id=row.id, phone=find_participant_phone(unit.session, row))
         for row in registrations
@@ -384,7 +428,10 @@ def promote_waiting(
 
 
 def lock_event(unit: WriteUnit, event_id: int) -> Event:
-    """Load and lock an event until the unit ends, so that the last place is never given twice."""
+    """Load and lock an event until the unit ends, so that the last place is never given twice.
+
+    Raises ``NotFoundError`` if it was deleted.
+    """
     event = unit.session.get(Event, event_id, with_for_update=True)
     if event is None:
         raise NotFoundError(N_("This event has been deleted in the meantime."))
@@ -422,11 +469,13 @@ def _build_registration(unit: WriteUnit, event: Event, command: RegisterParticip
         registered_at=unit.now,
         state=RegistrationState.REGISTERED,
     )
+
     if command.person_id is not None:
         person = unit.get(Party, command.person_id)
         row.name = row.name or person.name
         row.email = row.email or person.email
     row.folded_name = name_key(row.name)
+
     if command.organisation_id is not None and not row.organisation_name:
         organisation = unit.get(Party, command.organisation_id)
         # An organisation without a contact registers under its own name: do not repeat that name.
@@ -434,17 +483,17 @@ def _build_registration(unit: WriteUnit, event: Event, command: RegisterParticip
     elif command.organisation_id is None and command.person_id is None:
         # A stand is often taken under the member's own name.
         row.organisation_id = find_member_organisation_id(unit.session, row.organisation_name or row.name)
-    row.price = load_event_prices(unit.session, event).get_base_price(_get_pricing_status(unit, event, row))
+
+    row.price = load_event_prices(unit.session, event).get_base_price(_load_price_category(unit, event, row))
     return row
 
 
-def _get_pricing_status(unit: WriteUnit, event: Event, row: Registration) -> ParticipantPriceCategory:
+def _load_price_category(unit: WriteUnit, event: Event, row: Registration) -> ParticipantPriceCategory:
     return load_registration_price_category(unit.session, row, event, load_event_prices(unit.session, event))
 
 
 def _put_on_list(unit: WriteUnit, event: Event, row: Registration) -> RegistrationState:
-    is_full = count_free_places(event.capacity, load_registration_states(unit.session, event.id)) == 0
-    row.state = RegistrationState.WAITING if is_full else RegistrationState.REGISTERED
+    row.state = RegistrationState.REGISTERED if _has_free_place(unit, event) else RegistrationState.WAITING
     return unit.add(row).state
 
 
@@ -459,9 +508,11 @@ def _build_or_reuse_registration(unit: WriteUnit, event: Event, command: Registe
         raise AlreadyRegisteredError(
             N_("{name} is already on the list of “{title}”."), name=row.name, title=event.title
         )
+
     former = next((unit.get(Registration, duplicate.id) for duplicate in duplicates if duplicate.paid), None)
     if former is None:
         return row
+
     former.registered_at = unit.now
     former.is_walk_in = False
     former.person_id = row.person_id or former.person_id
@@ -474,14 +525,10 @@ def _build_or_reuse_registration(unit: WriteUnit, event: Event, command: Registe
 
 def find_duplicate_registration(unit: WriteUnit, event: Event, row: Registration) -> RegistrationRow | None:
     """Return another active registration of the same person for the event, or None."""
-    return next(
-        (
-            duplicate
-            for duplicate in _iter_same_person(unit, event, row)
-            if duplicate.state is not RegistrationState.CANCELLED
-        ),
-        None,
-    )
+    for duplicate in _iter_same_person(unit, event, row):
+        if duplicate.state is not RegistrationState.CANCELLED:
+            return duplicate
+    return None
 
 
 def _iter_same_person(unit: WriteUnit, event: Event, row: Registration) -> Iterator[RegistrationRow]:

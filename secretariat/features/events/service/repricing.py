@@ -37,37 +37,26 @@ class _PriceChange(NamedTuple):
     is_fixed: bool  # offered, or priced by hand or by an order
 
 
+class _SortedChanges(NamedTuple):
+    following: list[_PriceChange]  # these take the new price
+    protected: list[_PriceChange]  # paid or invoiced: the user decides
+    fixed: list[_PriceChange]  # these keep their price
+
+
 def reprice_places(unit: WriteUnit, former_prices: Mapping[Event, EventPrices]) -> None:
     """Give the events' new prices to their unpaid places, and ask once about those that are paid or invoiced."""
     session = unit.session
     session.flush()
-    changes = [change for event, former in former_prices.items() for change in _iter_changes(session, event, former)]
+    changes: list[_PriceChange] = []
+    for event, former in former_prices.items():
+        changes += _iter_changes(session, event, former)
     if not changes:
         return
 
     event_ids = [event.id for event in former_prices]
     paid_ids, invoiced_ids = _load_protected_ids(session, event_ids)
     ledger = TicketLedger(unit)
-    following = []
-    protected = []
-    unchanged = []
-    for change in changes:
-        is_protected = change.place.receivable_id in paid_ids or change.place.receivable_id in invoiced_ids
-        if change.place.state is RegistrationState.CANCELLED and ledger.was_owed_at_closing(change.place):
-            # The accounts of an earlier year still show it, with the money that it had then.
-            is_protected = ledger.has_had_money(change.place)
-        elif change.place.state is RegistrationState.CANCELLED:
-            # It owes nothing, but a tick on the attendance list may bring it back.
-            if not (change.is_fixed or is_protected):
-                change.place.price = change.price
-            continue
-
-        if change.is_fixed:
-            unchanged.append(change)
-        elif is_protected:
-            protected.append(change)
-        else:
-            following.append(change)
+    following, protected, unchanged = _sort_changes(ledger, changes, paid_ids | invoiced_ids)
 
     if protected and chooses_alternative(_build_question(session, protected)):
         following += protected
@@ -88,8 +77,31 @@ def reprice_places(unit: WriteUnit, former_prices: Mapping[Event, EventPrices]) 
     complete_places(unit, receivable_ids)
 
 
+def _sort_changes(ledger: TicketLedger, changes: Sequence[_PriceChange], protected_ids: set[int]) -> _SortedChanges:
+    """Sort price changes by what is to be done with them. Cancelled places that owe nothing are repriced at once."""
+    result = _SortedChanges(following=[], protected=[], fixed=[])
+    for change in changes:
+        is_protected = change.place.receivable_id in protected_ids
+        if change.place.state is RegistrationState.CANCELLED and ledger.was_owed_at_closing(change.place):
+            # The accounts of an earlier year still show it, with the money that it had then.
+            is_protected = ledger.has_had_money(change.place)
+        elif change.place.state is RegistrationState.CANCELLED:
+            # It owes nothing, but a tick on the attendance list may bring it back.
+            if not (change.is_fixed or is_protected):
+                change.place.price = change.price
+            continue
+
+        if change.is_fixed:
+            result.fixed.append(change)
+        elif is_protected:
+            result.protected.append(change)
+        else:
+            result.following.append(change)
+    return result
+
+
 def _resplit_payments(unit: WriteUnit, receivable_ids: Sequence[int | None]) -> None:
-    """Let the payments that found their debts by themselves follow the new price of some places."""
+    """Allocate again the automatically allocated payments of those who owe these places."""
     debts = unit.session.scalars(select(TicketReceivable).where(TicketReceivable.id.in_(receivable_ids))).all()
     if party_ids := {debt.party_id for debt in debts if debt.party_id is not None}:
         resplit_payments(unit, party_ids, min(debt.called_on for debt in debts))

@@ -33,12 +33,14 @@ def choose_following_events(session: Session, event: Event, title: str, *, after
     following = list(session.scalars(query.order_by(Event.starts_at))) if event.series_uid else []
     if not following:
         return []
+
     text = ngettext(
         "{count} other session follows, on {last}.",
         "{count} other sessions follow, until {last}.",
         len(following),
         last=format_short_date(following[-1].starts_at.astimezone(ZoneInfo(event.time_zone)).date()),
     )
+
     question = ActionQuestion(
         title=title, text=text, proposed=_("This session only"), alternative=_("This session and the following")
     )
@@ -79,9 +81,12 @@ def _reschedule(later: Event, day: date, edited: Event, before: Mapping[str, Any
     starts = edited.starts_at.astimezone(zone)
     ends = edited.ends_at.astimezone(zone)
     former_start = before["starts_at"].astimezone(zone)
+
+    # If the edited event only changed days, the later one keeps its own hours.
     shift = starts.date() - former_start.date()
     if starts == former_start + shift and ends == before["ends_at"].astimezone(zone) + shift:
         starts = later.starts_at.astimezone(zone)
         ends = later.ends_at.astimezone(zone)
+
     later.starts_at = local_time_to_utc(day, starts.time(), edited.time_zone)
     later.ends_at = local_time_to_utc(day + (ends.date() - starts.date()), ends.time(), edited.time_zone)

@@ -35,6 +35,7 @@ class TicketListRecorder:
         self._payment_ids: dict[str, int] = {}  # by step id
 
     def record(self, steps: Sequence[ParticipantImportStep]) -> None:
+        """Record the money of the steps as payments, refunds and order items."""
         sold = [step for step in steps if step.sold_for and step.line.is_online and step.line.reference]
         paid_references: set[str] = set()
         if sold:

@@ -37,7 +37,9 @@ from secretariat.features.events.rows.events import RegistrationRow
 from secretariat.features.events.rules.events import get_registration_day, local_time_to_utc
 from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine
 from secretariat.features.events.rules.participant_import.person_matching import (
+    DirectoryIndex,
     KnownEmployers,
+    ParticipantCandidate,
     ParticipantCandidateKind,
     match_participants,
 )
@@ -92,11 +94,13 @@ class TicketsService(ParticipantImportActions):
             event = lock_event(unit, unit.get(Registration, command.registration_id).event_id)
             row = unit.edit(Registration, command.registration_id, command.version)
             check_past_date("registered_on", command.registered_on, self._today(unit))
+
             email = command.email
             if (name_key(command.name), command.organisation_name) != (row.folded_name, row.organisation_name):
                 email = _relink_registration(unit, row, command)
             elif command.name != row.name and row.person_id and command.renaming is RenameReason.MISSPELT:
                 _rename_person(unit, row.person_id, command.name)
+
             row.name = capitalize_name(command.name)
             row.folded_name = name_key(command.name)
             row.email = email
@@ -119,24 +123,28 @@ class TicketsService(ParticipantImportActions):
         with self._store.write() as unit:
             row = _lock_registration(unit, command.registration_id)
             amount = _validate_amount(unit, "amount", command.amount)
-            code = load_zone_and_currency(unit.session)[1]
+            currency_code = load_zone_and_currency(unit.session).currency
             if command.paid_on > self._today(unit):
                 raise ValidationError(
                     {"paid_on": UserError(N_("This date is in the future. Record the payment once it has been made."))}
                 )
             if amount > row.paid:
                 message = N_("The refund cannot exceed the amount paid ({amount}).")
-                raise ValidationError({"amount": UserError(message, amount=format_money(row.paid, code))})
+                raise ValidationError({"amount": UserError(message, amount=format_money(row.paid, currency_code))})
             if not command.is_another:
-                _check_not_refunded_yet(row, command, code)
+                _check_not_refunded_yet(row, command, currency_code)
+
             unit.label(
-                N_("Refund of {amount} to {name} recorded"), amount=format_money(amount, code), name=row.debtor_name
+                N_("Refund of {amount} to {name} recorded"),
+                amount=format_money(amount, currency_code),
+                name=row.debtor_name,
             )
             assert row.receivable_id is not None  # something was paid
             debt = unit.get(TicketReceivable, row.receivable_id)
             account_id = load_account_id_for(unit.session, command.method)
             if command.method is PaymentMethod.CARD and any(payment.is_online for payment in row.payments):
                 account_id = get_online_account_id(unit, "")
+
             refund = Transaction(
                 account_id=account_id,
                 paid_on=command.paid_on,
@@ -171,7 +179,8 @@ class TicketsService(ParticipantImportActions):
             row = _lock_registration(unit, registration_id)
             if row.left >= 0:
                 raise NoOverpaymentError(N_("There is nothing to refund to {name}."), name=row.name)
-            amount_text = format_money(-row.left, load_zone_and_currency(unit.session)[1])
+
+            amount_text = format_money(-row.left, load_zone_and_currency(unit.session).currency)
             unit.label(N_("{amount} of {name} kept by the association"), amount=amount_text, name=row.name)
             assert row.receivable_id is not None  # something was paid
             debt = unit.get(TicketReceivable, row.receivable_id)
@@ -206,8 +215,8 @@ class TicketsService(ParticipantImportActions):
             title = _("Change the following sessions too?")
             for later in choose_following_events(unit.session, event, title, after=event.starts_at):
                 former_prices[later] = load_event_prices(unit.session, later)
-                own = former_prices[later].ticket_types
-                _write_ticket_types(unit, later, carry_ticket_types(own, former.ticket_types, ticket_types))
+                later_types = former_prices[later].ticket_types
+                _write_ticket_types(unit, later, carry_ticket_types(later_types, former.ticket_types, ticket_types))
             reprice_places(unit, former_prices)
 
 
@@ -257,31 +266,32 @@ def _lock_registration(unit: WriteUnit, registration_id: int) -> RegistrationRow
     )
 
 
-def _check_not_refunded_yet(row: RegistrationRow, command: RefundTicket, code: str) -> None:
+def _check_not_refunded_yet(row: RegistrationRow, command: RefundTicket, currency_code: str) -> None:
     """Reject a repeated refund that has the same date or exceeds the balance.
 
     Also reject any amount if the total paid is no longer the one displayed.
     """
-    is_beyond = command.amount > -row.left
+    exceeds_balance = command.amount > -row.left
     for payment in row.payments:
-        if payment.amount == -command.amount and (payment.on == command.paid_on or is_beyond):
+        if payment.amount == -command.amount and (payment.on == command.paid_on or exceeds_balance):
             raise DuplicatePaymentError(
                 N_("A refund of {amount} to {name} is already recorded on {date}."),
-                amount=format_money(command.amount, code),
+                amount=format_money(command.amount, currency_code),
                 name=row.name,
                 date=format_short_date(payment.on),
             )
+
     if command.paid not in (None, row.paid):
         raise DuplicatePaymentError(
             N_("The amount paid by {name} has changed in the meantime. It is now {amount}."),
             name=row.name,
-            amount=format_money(row.paid, code),
+            amount=format_money(row.paid, currency_code),
         )
 
 
 def _validate_amount(unit: WriteUnit, field: str, amount: Decimal) -> Decimal:
     try:
-        return check_amount(amount, get_currency(load_zone_and_currency(unit.session)[1]))
+        return check_amount(amount, get_currency(load_zone_and_currency(unit.session).currency))
     except UserError as error:
         raise ValidationError({field: error}) from error
 
@@ -292,40 +302,55 @@ def _relink_registration(unit: WriteUnit, row: Registration, command: EditRegist
     Returns the e-mail address to use, which is never that of the replaced person.
     """
     is_renamed = name_key(command.name) != row.folded_name
-    email = command.email
     if row.person_id is not None and is_renamed and command.renaming is None:
         raise ValidationError(
             {"renaming": UserError(N_("Choose whether the name was misspelt or somebody else is coming instead."))}
         )
+
     index = load_directory_index(unit.session)
     person_id = row.person_id
-    firm = index.find_firm(command.organisation_name)
-    firm_id = row.organisation_id if command.organisation_name == row.organisation_name else firm and firm.id
+    email = command.email
+    organisation_name = command.organisation_name
+    firm_id = row.organisation_id
+    if organisation_name != row.organisation_name:
+        firm = index.find_firm(organisation_name)
+        firm_id = firm.id if firm else None
+
     if person_id is None or (is_renamed and command.renaming is RenameReason.REPLACED):
-        email = email if person_id is None or email != row.email else ""
-        line = ParticipantLine(id="", name=command.name, organisation=command.organisation_name, email=email)
-        (match,) = match_participants([line], index)
-        candidate = (
-            match.choices[0] if match.is_sure and match.choices[0].kind is ParticipantCandidateKind.KNOWN else None
-        )
-        person_id, firm_id = (candidate.person_id, candidate.organisation_id) if candidate else (None, firm_id)
-        email = email or next(iter(candidate.emails if candidate else ()), "")
-        organisation_name = (candidate and candidate.organisation_name) or command.organisation_name
-    else:
-        organisation_name = command.organisation_name
-        if is_renamed:
-            _rename_person(unit, person_id, command.name)
+        if person_id is not None and email == row.email:
+            email = ""
+        person_id = None
+        line = ParticipantLine(id="", name=command.name, organisation=organisation_name, email=email)
+        if candidate := _find_known_candidate(line, index):
+            person_id = candidate.person_id
+            firm_id = candidate.organisation_id
+            organisation_name = candidate.organisation_name or organisation_name
+            if not email and candidate.emails:
+                email = candidate.emails[0]
+    elif is_renamed:
+        _rename_person(unit, person_id, command.name)
+
     after = Registration(id=row.id, person_id=person_id, name=command.name, organisation_name=organisation_name)
-    event = unit.get(Event, row.event_id)
-    if find_duplicate_registration(unit, event, after) is not None:
-        message = N_("{name} is already on the list of “{title}”.")
-        raise ValidationError(
-            {"name": AlreadyRegisteredError(message, name=capitalize_name(command.name), title=event.title)}
-        )
+    _check_not_duplicate(unit, unit.get(Event, row.event_id), after)
+
     row.person_id = person_id
     row.organisation_id = firm_id
     row.organisation_name = organisation_name
     return email
+
+
+def _find_known_candidate(line: ParticipantLine, index: DirectoryIndex) -> ParticipantCandidate | None:
+    """Return whom a line certainly names in the directory, or None."""
+    (match,) = match_participants([line], index)
+    candidate = match.choices[0]
+    return candidate if match.is_sure and candidate.kind is ParticipantCandidateKind.KNOWN else None
+
+
+def _check_not_duplicate(unit: WriteUnit, event: Event, row: Registration) -> None:
+    if find_duplicate_registration(unit, event, row) is not None:
+        message = N_("{name} is already on the list of “{title}”.")
+        error = AlreadyRegisteredError(message, name=capitalize_name(row.name), title=event.title)
+        raise ValidationError({"name": error})
 
 
 def _rename_person(unit: WriteUnit, person_id: int, name: str) -> None:
