@@ -15,14 +15,24 @@ from secretariat.hookspecs.cli import Subparsers
 
 def add_commands(commands: Subparsers) -> None:
     """Register the commands that switch the optional features, and those that manage the users."""
+    _add_features_commands(commands)
+    _add_users_commands(commands)
+
+
+def _add_features_commands(commands: Subparsers) -> None:
     features = add_command_group(commands, "features", _("list the optional features, switch one on or off"))
     add_command(features, "list", list_features, _("list the optional features and their state"), has_json=True)
+
     names = [feature.switch_name for feature in list_optional_features()]
     for action, help_text in (("on", _("switch a feature on")), ("off", _("switch a feature off; its data is kept"))):
         parser = add_command(features, action, switch_feature, help_text)
         parser.add_argument("name", choices=names, metavar=_("NAME"), help=", ".join(names))
+
+
+def _add_users_commands(commands: Subparsers) -> None:
     users = add_command_group(commands, "users", _("manage users and their roles"))
     add_command(users, "list", list_users, _("list the users"), has_json=True)
+
     for action, run, help_text in (
         ("add", save_user, _("add a user; the first one adds you too, with the role full")),
         ("set", save_user, _("change a user’s role")),
@@ -43,6 +53,7 @@ def list_users(context: CommandContext, arguments: Namespace) -> None:
             [{"name": user.name, "role": user.role, "login": user.login, "is_you": user == current} for user in users]
         )
         return
+
     echo_table(
         (_("Name"), _("Role"), ""),
         [(user.name, _(user.role.label), _("you") if user == current else "") for user in users],
@@ -84,6 +95,7 @@ def list_features(context: CommandContext, arguments: Namespace) -> None:
             ]
         )
         return
+
     echo_table(
         (_("Name"), _("Feature"), _("Switched on")),
         [

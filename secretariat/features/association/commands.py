@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date
 from fractions import Fraction
@@ -90,6 +91,7 @@ class UpdateAssociation:
     reminder_every_days: int | Unchanged = UNCHANGED
     reminder_count: int | Unchanged = UNCHANGED
 
+    # The decorator adds fields that the type checker cannot see.
     if TYPE_CHECKING:
 
         def __init__(self, **values: Any) -> None: ...
@@ -101,8 +103,8 @@ class UpdateAssociation:
         _check_identity(check, self.territory)
         if self.window_side not in {UNCHANGED, "left", "right"}:
             check.add_error("window_side", N_("The window of an envelope is on the left or on the right."))
+
         check.check_range("reminder_after_days", 1, 365, is_required=True)
-        # minimum interval between reminders
         check.check_range("reminder_every_days", 15, 365, is_required=True)
         check.check_range("reminder_count", 1, 3, is_required=True)
         check.finish()
@@ -168,6 +170,7 @@ class SetStatute:
         check = FieldValidator(self)
         check.collapse_spaces("article")
         check.parse_choice("meeting_kind", MeetingKind)
+
         parameter = PARAMETERS_BY_NAME.get(self.name)
         if parameter is None or self.meeting_kind not in parameter.kinds:
             check.add_error("name", N_("The statutes have no such rule for this kind of meeting."))
@@ -176,6 +179,7 @@ class SetStatute:
                 object.__setattr__(self, "value", normalize_statute_value(parameter, self.value))
             except UserError as error:
                 check.add_error("value", error.message, **error.values)
+
         check.finish()
         object.__setattr__(self, "meeting_kind", get_storage_kind(self.meeting_kind, self.name))
 
@@ -194,23 +198,28 @@ class SetTemplate:
 
 
 def _check_identity(check: FieldValidator, territory: Territory) -> None:
-    request = check.request
     check.collapse_all_spaces("purpose")
     check.require("name", N_("Enter the association’s name."))
+
     check.parse("currency", lambda code: get_currency(code).code)
     check.require("currency")
     check.parse("time_zone", _parse_time_zone)
     check.require("time_zone")
+
     check.parse_choice("member_kind", MemberKind)
     check.parse_choice("year_kind", MembershipYearKind)
     check.check_range("year_start_month", 1, 12)
+
     check.parse("postcode", lambda text: check_postcode(text, territory.value))
     check.parse("rna", lambda text: check_rna(text)[0])
     check.parse("siret", check_siret)
     check.parse("ridet", check_ridet)
     check.parse("email", check_email)
-    postcode = getattr(request, "postcode", "")
-    check.parse("phone", lambda text: check_phone(text, territory.value, postcode if isinstance(postcode, str) else ""))
+
+    postcode = getattr(check.request, "postcode", "")
+    known_postcode = postcode if isinstance(postcode, str) else ""  # an update may leave it ``UNCHANGED``
+    check.parse("phone", lambda text: check_phone(text, territory.value, known_postcode))
+
     check.parse("iban", check_iban)
     check.parse("bic", check_bic)
     check.parse("enrolment_url", check_web_link)
@@ -230,22 +239,29 @@ def normalize_statute_value(parameter: StatuteParameterSpec, value: Any) -> Any:
         if not isinstance(value, bool):
             raise UserError(N_("Answer with yes or no."))
         return value
+
     if kind in (ParameterType.COUNT, ParameterType.LIMIT):
         if value is None and kind is ParameterType.LIMIT:
             return None
         if not isinstance(value, int) or isinstance(value, bool) or not 0 <= value <= parameter.most:
             raise UserError(N_("Type a number between {low} and {high}."), low=0, high=parameter.most)
         return value
+
     if kind is ParameterType.WORD and value not in list(parameter.words):
         raise UserError(N_("Choose one of the listed values."))
     if kind in (ParameterType.WORD, ParameterType.TEXT):
         return " ".join(str(value).split())
+    return _normalize_fraction(value)
+
+
+def _normalize_fraction(value: Any) -> str | None:
     if value is None or value == "":
         return None
-    try:
-        fraction = Fraction(value) if isinstance(value, (str, Fraction)) else None
-    except (ValueError, ZeroDivisionError):
-        fraction = None
+
+    fraction = None
+    if isinstance(value, str | Fraction):
+        with suppress(ValueError, ZeroDivisionError):
+            fraction = Fraction(value)
     if fraction is None or not 0 < fraction <= 1:
         raise UserError(N_("Type a fraction, for example 1/4."))
     return f"{fraction.numerator}/{fraction.denominator}"

@@ -13,7 +13,7 @@ _HEADCOUNT_CLAUSE = re.compile(r"\{% if headcount %\}.*?\{% endif %\}")
 
 
 def load_default_template(name: str, *, has_organisations: bool = True) -> str:
-    """Load the bundled body of a letter template. Raises ``UserError`` if the name is unknown."""
+    """Load the bundled body of a letter template. Raises ``NotFoundError`` if the name is unknown."""
     file = resource_path("templates", f"{name}.txt")
     # A custom template's name is typed by the user, and must not reach the file system.
     if not _BUNDLED_NAME.fullmatch(name) or not file.is_file():
@@ -24,19 +24,24 @@ def load_default_template(name: str, *, has_organisations: bool = True) -> str:
 
 def load_default_subject(name: str) -> str:
     """Load the bundled subject of a letter template; empty if it has none."""
-    lines = (line.partition(":") for line in load_default_template("subjects").splitlines())
-    return next((subject.strip() for kind, _colon, subject in lines if kind == name), "")
+    for line in load_default_template("subjects").splitlines():
+        template, _colon, subject = line.partition(":")
+        if template == name:
+            return subject.strip()
+    return ""
 
 
 def load_stock_paragraphs(name: str, *, has_organisations: bool = True) -> dict[str, str]:
     """Load the bundled paragraphs that can be inserted in a letter template, by title.
 
-    A heading lists the templates, then « organisations » if the paragraph is of no use to persons.
+    Each block of the file begins with « title : tags ». The tags are the templates' names, and « organisations » if the
+    paragraph is of no use to persons.
     """
-    blocks = (block.strip().partition("\n") for block in load_default_template("paragraphs").split("\n\n"))
-    heads = ((*head.partition(" : "), text) for head, _line, text in blocks)
-    return {
-        title: text
-        for title, _colon, kinds, text in heads
-        if name in kinds.split() and (has_organisations or "organisations" not in kinds.split())
-    }
+    paragraphs = {}
+    for block in load_default_template("paragraphs").split("\n\n"):
+        heading, _newline, text = block.strip().partition("\n")
+        title, _colon, tag_text = heading.partition(" : ")
+        tags = tag_text.split()
+        if name in tags and (has_organisations or "organisations" not in tags):
+            paragraphs[title] = text
+    return paragraphs

@@ -39,6 +39,7 @@ ArchivePath = tuple[str, ...]
 _MAX_FOLDER_LENGTH = 50
 _MAX_STEM_LENGTH = 70
 _EXTENSION = re.compile(r"\.\w{1,12}$")
+_FILE_ATTRIBUTES = (stat.S_IFREG | 0o644) << 16  # a ZIP entry keeps its Unix mode in the high 16 bits
 
 
 class ExportArchive:
@@ -74,7 +75,7 @@ class ExportArchive:
         """Add a file. A name that is taken, whatever its case, becomes « name (2) »."""
         self.report_progress(path[0])
         entry = ZipInfo(self._reserve_name(path), self.now.astimezone(self._zone).timetuple()[:6])
-        entry.external_attr = (stat.S_IFREG | 0o644) << 16
+        entry.external_attr = _FILE_ATTRIBUTES
         self._zip_file.writestr(entry, content, ZIP_DEFLATED)
 
     def add_attachment(self, path: ArchivePath, digest: str | None, *, adds_extension: bool = False) -> None:

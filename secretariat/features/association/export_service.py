@@ -69,13 +69,15 @@ class FullExportService(BaseService):
 
 def _build_read_me(archive: ExportArchive) -> bytes:
     association = load_association_detail(archive.session)
+    heading = _(
+        "Full export of {date}. Amounts are in {currency}.",
+        date=format_date(archive.today),
+        currency=association.currency,
+    )
+
     paragraphs = [
         association.name,
-        _(
-            "Full export of {date}. Amounts are in {currency}.",
-            date=format_date(archive.today),
-            currency=association.currency,
-        ),
+        heading,
         *archive.warnings,
         _(NOT_ENCRYPTED_WARNING),
         _(

@@ -13,8 +13,10 @@ from secretariat.pdf.letterhead import Letterhead
 def build_letterhead(detail: AssociationDetail, logo: bytes | None) -> Letterhead:
     """Build the header and footer of letters: name, address, legal form and identifiers (AG-6)."""
     town = f"{detail.postcode} {detail.city}".strip()
-    lines = (detail.street, detail.locality, town, format_phone(detail.phone) if detail.phone else "", detail.email)
-    numbers = (
+    phone = format_phone(detail.phone) if detail.phone else ""
+    lines = (detail.street, detail.locality, town, phone, detail.email)
+
+    legal_details = (
         detail.name,
         _("association under the law of 1901"),
         f"RNA{NO_BREAK}{detail.rna}" if detail.rna else "",
@@ -22,20 +24,13 @@ def build_letterhead(detail: AssociationDetail, logo: bytes | None) -> Letterhea
         f"RIDET{NO_BREAK}{format_ridet(detail.ridet)}" if detail.ridet else "",
     )
     website = detail.website.removeprefix("https://")
-    contact = (
-        format_registered_address(detail),
-        format_phone(detail.phone) if detail.phone else "",
-        detail.email,
-        website,
-    )
+    contact_details = (format_registered_address(detail), phone, detail.email, website)
+
     return copy_fields(
         Letterhead,
         detail,
         address_lines=tuple(line for line in lines if line),
-        footer_lines=(
-            join_details(*numbers),
-            join_details(*contact),
-        ),
+        footer_lines=(join_details(*legal_details), join_details(*contact_details)),
         logo=logo,
     )
 

@@ -6,7 +6,7 @@ from secretariat.core.routes import WindowRoute
 
 
 class IdentitySettingsRoute(WindowRoute):
-    """Edit the association's name, address and hours."""
+    """Edit the association's identity and settings."""
 
 
 class UsersRoute(WindowRoute):

@@ -14,6 +14,7 @@ from secretariat.features.association.rules.enums import MembershipYearKind
 _DAY = timedelta(days=1)
 _POSSIBLE_YEARS = range(1901, 2200)
 _ANY_YEAR = 2000
+_MONTH_KEY_BASE = 100  # a key with a month is written YYYYMM
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -81,6 +82,7 @@ class FinancialYears:
         if 0 < position < len(self.starts):
             return self.starts[position - 1]
 
+        # Outside the stored dates, years start in the month of the nearest one.
         month = self.starts[-1].month if position else self.starts[0].month
         return date(day.year if day.month >= month else day.year - 1, month, 1)
 
@@ -94,12 +96,15 @@ class FinancialYears:
 
         key = starts_on.year
         if any(other.year == starts_on.year and other < starts_on for other in self.starts):
-            key = starts_on.year * 100 + starts_on.month
+            key = starts_on.year * _MONTH_KEY_BASE + starts_on.month
         return FinancialYear(key=key, starts_on=starts_on, ends_on=next_start - _DAY)
 
     def get(self, key: int) -> FinancialYear:
-        """Return the year that has a key or, if none starts then, the one that runs. Raises ``UserError`` if absurd."""
-        year, month = divmod(key, 100)
+        """Return the financial year that has a key or, if none starts then, the one that is running.
+
+        Raises ``UserError`` if the key is not a plausible year.
+        """
+        year, month = divmod(key, _MONTH_KEY_BASE)
         if year in _POSSIBLE_YEARS and 1 <= month <= 12:
             return self.find(date(year, month, 1))
         if key not in _POSSIBLE_YEARS:

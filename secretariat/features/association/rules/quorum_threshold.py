@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from fractions import Fraction
 
 
@@ -10,10 +11,8 @@ def compute_quorum_threshold(base: int, fraction: Fraction, is_strict: bool) -> 
 
     See AG-21.
     """
-    product = base * fraction.numerator
-    if is_strict:
-        return product // fraction.denominator + 1
-    return -(-product // fraction.denominator)
+    share = base * fraction
+    return math.floor(share) + 1 if is_strict else math.ceil(share)
 
 
 def clamp_quorum(threshold: int, base: int, floor: int | None, cap: int | None, is_floor_halved: bool) -> int:
@@ -21,6 +20,8 @@ def clamp_quorum(threshold: int, base: int, floor: int | None, cap: int | None, 
 
     With ``is_floor_halved``, the floor is at most half of ``base``, rounded up.
     """
-    least = min(floor or 0, -(-base // 2)) if is_floor_halved else floor or 0
-    raised = max(threshold, least)
+    minimum = floor or 0
+    if is_floor_halved:
+        minimum = min(minimum, math.ceil(base / 2))
+    raised = max(threshold, minimum)
     return raised if cap is None else min(raised, cap)

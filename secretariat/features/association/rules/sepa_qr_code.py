@@ -19,8 +19,10 @@ def build_sepa_qr_payload(*, holder: str, iban: str, amount: Decimal, text: str)
     """
     holder = collapse_spaces(holder)
     text = collapse_spaces(text)
+
     lines = ("BCD", "002", "1", "SCT", "", holder, iban.replace(" ", ""), f"EUR{amount:.2f}", "", "", text)
     code = "\n".join(lines).rstrip("\n")
+
     is_allowed = (
         0 < len(holder) <= _MAX_NAME
         and bool(iban)

@@ -86,8 +86,7 @@ from secretariat.features.members.rules.members import (
     format_party_name,
 )
 from secretariat.features.members.rules.membership_history_completeness import MembershipHistoryCoverage
-from secretariat.features.members.service import bulk_changes as bulk_admission
-from secretariat.features.members.service import bulk_changes as bulk_change
+from secretariat.features.members.service import bulk_changes
 from secretariat.features.members.service.categories import CategoryAndCollegeActions
 from secretariat.features.members.service.contacts import ContactActions
 from secretariat.features.members.service.custom_fields import CustomFieldActions
@@ -335,7 +334,7 @@ class MembersService(ContactActions, HouseholdActions, CategoryAndCollegeActions
     def preview_bulk_change(self, command: BulkChange) -> BulkSummary:
         """Summarize, field by field, the effect of a bulk change without applying it."""
         with self._store.read() as unit:
-            return bulk_change.summarize_bulk_change(unit, command)
+            return bulk_changes.summarize_bulk_change(unit, command)
 
     def bulk_change(self, command: BulkChange) -> int:
         """Change many members in one step and return how many actually changed.
@@ -343,9 +342,9 @@ class MembersService(ContactActions, HouseholdActions, CategoryAndCollegeActions
         Raises ``WrongStateError`` or ``NotAdmittedError``.
         """
         with self._store.write(N_("{count} members changed"), count=len(command.party_ids)) as unit:
-            if command.state is State.ACTIVE and bulk_change.has_pending_admission(unit, command.party_ids):
+            if command.state is State.ACTIVE and bulk_changes.has_pending_admission(unit, command.party_ids):
                 self._check_admission_decided(unit, bool(command.decided_by))
-            changed = bulk_change.apply_bulk_change(unit, command, self._today(unit))
+            changed = bulk_changes.apply_bulk_change(unit, command, self._today(unit))
 
             if len(command.party_ids) == 1:
                 is_departure = command.state is State.RESIGNED
@@ -358,14 +357,14 @@ class MembersService(ContactActions, HouseholdActions, CategoryAndCollegeActions
     def preview_admission(self, command: AdmitMembers) -> AdmissionSummary:
         """Summarize the effect of admitting several members without applying it."""
         with self._store.read() as unit:
-            return bulk_admission.summarize_admission(unit, command)
+            return bulk_changes.summarize_admission(unit, command)
 
     def admit_members(self, command: AdmitMembers) -> int:
         """Admit several members by one decision and return how many changed. Raises ``WrongStateError``."""
         with self._store.write() as unit:
             assert command.admitted_on is not None
             self._check_not_future(unit, command.admitted_on)
-            changed = bulk_admission.apply_admission(unit, command, self._today(unit))
+            changed = bulk_changes.apply_admission(unit, command, self._today(unit))
             if len(command.party_ids) == 1:
                 unit.label(N_("{name} admitted"), name=unit.get(Party, command.party_ids[0]).name)
             else:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import math
 from abc import abstractmethod
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -40,6 +41,7 @@ MAX_PREVIEW_CELLS = 400
 # Later than this, the same labels are for another mailing, and go on the partly used sheet.
 _REPRINT_DELAY = timedelta(days=3)
 _FORM_WIDTH = 330
+_MAX_OFFSET_MM = 5
 _ALIGNMENT_KEYS = ("right", "down", "outlines")
 
 
@@ -54,12 +56,11 @@ class LabelPlacement:
 
 
 def _describe_sheet(sheet: LabelSheet) -> str:
-    width, height = (format_number(Decimal(f"{length:.1f}")) for length in (sheet.width, sheet.height))
     return _(
         "Avery {ref} – {width} × {height} mm ({count})",
         ref=sheet.reference,
-        width=width,
-        height=height,
+        width=format_number(Decimal(f"{sheet.width:.1f}")),
+        height=format_number(Decimal(f"{sheet.height:.1f}")),
         count=sheet.cell_count,
     )
 
@@ -88,8 +89,8 @@ class MillimetreEdit(QLineEdit):
         try:
             length = float(text or 0)
         except ValueError:
-            length = 99.0
-        if abs(length) > 5:
+            length = math.inf  # refused below
+        if abs(length) > _MAX_OFFSET_MM:
             raise UserError(N_("Enter an offset between −5 and 5 mm, for example 1.5."))
         return length
 
@@ -123,7 +124,23 @@ class LabelSheetDialog(ModalDialog):
         self._count = 0
         self._season = ""
         self._batch_key = ""
-        self._kind = self.settings_key or ("cards" if is_cards else "labels")
+        self._format_key = self.settings_key or ("cards" if is_cards else "labels")
+
+        self._build_form(is_cards)
+        self._restore_settings(default_format)
+        self._build_body()
+
+        self.print_button = self.add_button(_("Print…"), icon="printer")
+        self.save = self.add_form_buttons(_("Save as PDF…"), icon="download", is_default=True)
+        for action_button, call in ((self.save, self.save_pdf), (self.print_button, self.print_sheets)):
+            action_button.setEnabled(False)
+            action_button.clicked.connect(call)
+
+        self._preview_timer = make_debounce_timer(self, _DEBOUNCE_MS, self.show_preview)
+        self.form.changed.connect(self.on_option_changed)
+        self.form.submitted.connect(self.save.click)
+
+    def _build_form(self, is_cards: bool) -> None:
         self.form = FormWidget()
         format_options = [
             (ref, _describe_sheet(sheet)) for ref, sheet in LABEL_SHEETS.items() if sheet.is_cards == is_cards
@@ -140,6 +157,7 @@ class LabelSheetDialog(ModalDialog):
             help=_("Cell 1 is at the top left."),
         )
         self.add_options(self.form)
+
         self.align_button = button(_("Correct a shifted print"), "link", compact=True, on=self._start_alignment)
         self.form.add("right", _("Move right (mm)"), MillimetreEdit(), 6)
         self.form.add("down", _("Move down (mm)"), MillimetreEdit(), 6)
@@ -147,8 +165,10 @@ class LabelSheetDialog(ModalDialog):
             "outlines", _("Outlines"), text=_("Print the outlines"), span=12, help=_("For a test on plain paper.")
         )
         self.form.finish()
+
+    def _restore_settings(self, default_format: str) -> None:
         saved = self._saved_settings()
-        sheet = saved.get(self._kind, default_format)
+        sheet = saved.get(self._format_key, default_format)
         self.form.set_values(
             {
                 "sheet": sheet if sheet in LABEL_SHEETS else default_format,
@@ -157,33 +177,30 @@ class LabelSheetDialog(ModalDialog):
                 "down": float(saved.get("down", 0)),
             }
         )
+
         # An offset in force stays in sight: it would spoil the sheets of another printer.
         if saved.get("right") or saved.get("down"):
             self.align_button.hide()
         else:
             for field in self._list_alignment_fields():
                 field.hide()
+
+    def _build_body(self) -> None:
         self.page_count_label = label("", "strong", wrap=True)
         self.left_out = label("", "small", tone="warn", wrap=True)
         self.summary_label = label("", "small", wrap=True)
         self.preview = PdfPreview(context.runner)
+
         holder = Panel("surface", margins=(0, 0, 12, 0))
         holder.add(
             self.form, self.summary_label, self.page_count_label, self.left_out, row(self.align_button, None), None
         )
         scroller = ScrollColumn(holder)
         scroller.setFixedWidth(_FORM_WIDTH)
-        both = QHBoxLayout()
-        fill_layout(both, scroller, (self.preview, 1))
-        self.body.addLayout(both, 1)
-        self.print_button = self.add_button(_("Print…"), icon="printer")
-        self.save = self.add_form_buttons(_("Save as PDF…"), icon="download", is_default=True)
-        for action_button, call in ((self.save, self.save_pdf), (self.print_button, self.print_sheets)):
-            action_button.setEnabled(False)
-            action_button.clicked.connect(call)
-        self._preview_timer = make_debounce_timer(self, _DEBOUNCE_MS, self.show_preview)
-        self.form.changed.connect(self.on_option_changed)
-        self.form.submitted.connect(self.save.click)
+
+        columns = QHBoxLayout()
+        fill_layout(columns, scroller, (self.preview, 1))
+        self.body.addLayout(columns, 1)
 
     def _list_alignment_fields(self) -> list[QWidget]:
         return [self.form.fields[key] for key in _ALIGNMENT_KEYS]
@@ -279,7 +296,7 @@ class LabelSheetDialog(ModalDialog):
             return
 
         cells = LABEL_SHEETS[placement.sheet].cell_count
-        pages = -(-(placement.start_cell - 1 + self._count) // cells)
+        pages = math.ceil((placement.start_cell - 1 + self._count) / cells)
         count_text = ngettext("{count} sheet to put in the printer", "{count} sheets to put in the printer", pages)
         self.page_count_label.setText(count_text)
 
@@ -305,6 +322,7 @@ class LabelSheetDialog(ModalDialog):
         target = self.context.ask_save(self, _("Save as PDF…").rstrip("…"), name, get_pdf_file_types())
         if target is None:
             return
+
         act(
             self.context,
             lambda progress: self.write_sheets(target, placement, progress, is_preview=False),
@@ -331,7 +349,8 @@ class LabelSheetDialog(ModalDialog):
             return buffer.getvalue(), pages
 
         def send(rendered: tuple[bytes, int]) -> None:
-            send_to_printer(self.context, self, *rendered, title=self.windowTitle(), on_done=on_printed)
+            pdf, pages = rendered
+            send_to_printer(self.context, self, pdf, pages, title=self.windowTitle(), on_done=on_printed)
 
         def on_printed(result: PrintResult) -> None:
             self._save_settings(placement, is_complete=result.is_complete)
@@ -368,7 +387,7 @@ class LabelSheetDialog(ModalDialog):
         saved = self._saved_settings()
         sheet = placement.sheet
         right, down = placement.offset_mm
-        saved.update({self._kind: sheet, "right": right, "down": down})
+        saved.update({self._format_key: sheet, "right": right, "down": down})
         if placement.outlines:
             return
 
