@@ -56,6 +56,9 @@ from secretariat.features.ledger.rules.numbering import format_serial_number
 
 _SERIES = "BIL"
 
+_Place = Registration | SimpleNamespace
+"""A registration, or the column values of one that is about to be inserted in bulk."""
+
 
 class TicketMoney(NamedTuple):
     """Hold money received for a registration, or refunded if negative; ``reference`` is that of the online order."""
@@ -79,7 +82,7 @@ class TicketLedger:
         self.open_on = load_first_unlocked_date(unit.session)
         self._category_ids: dict[CategoryKey, int] = {}
         self._events: dict[int, Event] = {}
-        self._is_new_by_year: dict[date, bool] = {}
+        self._is_new_fact_by_year: dict[date, bool] = {}  # by the first day of the financial year
 
     def insert_registrations(self, rows: Sequence[dict[str, Any]], paid_days: Sequence[date | None] = ()) -> list[int]:
         """Bulk-insert registrations, given as column values, with the receivables of those that have a price.
@@ -88,11 +91,13 @@ class TicketLedger:
         """
         for row in rows:
             row["receivable_id"] = None
+
         priced = [row for row in rows if row["price"]]
         days = [day for row, day in zip(rows, paid_days, strict=False) if row["price"]]
         receivable_ids = self._insert_receivables([SimpleNamespace(**row) for row in priced], days)
         for row, id_ in zip(priced, receivable_ids, strict=True):
             row["receivable_id"] = id_
+
         return self._unit.insert_rows(Registration, rows)
 
     def create_receivables(self, rows: Iterable[Registration]) -> None:
@@ -103,9 +108,9 @@ class TicketLedger:
         self._session.flush()
 
     def record_change(self, condition: ColumnElement[bool], changed_on: date | None = None) -> None:
-        """Book what the user changed on the matching registrations as a new fact of a date.
+        """Book the user's change to the matching registrations, as having happened on ``changed_on``.
 
-        Without a date it corrects a mistake, and she is asked if the financial year would differ. Raises
+        Without a date the change corrects a mistake, and the user is asked if the financial year would differ. Raises
         ``ValidationError`` for a future date.
         """
         check_past_date("changed_on", changed_on, self._today)
@@ -117,11 +122,11 @@ class TicketLedger:
 
         Raises ``InvoiceImmutableError`` if that changes the price or the debtor of an invoiced place.
         """
-        changes = select(func.coalesce(func.sum(ReceivableAdjustment.amount), 0, type_=Cents)).where(
+        adjustments = select(func.coalesce(func.sum(ReceivableAdjustment.amount), 0, type_=Cents)).where(
             ReceivableAdjustment.receivable_id == TicketReceivable.id, ReceivableAdjustment.is_automatic
         )
         query = (
-            select(Registration, TicketReceivable, changes.scalar_subquery(), _has_history())
+            select(Registration, TicketReceivable, adjustments.scalar_subquery(), _has_history())
             .outerjoin(TicketReceivable, TicketReceivable.id == Registration.receivable_id)
             .where(condition, (Registration.price > ZERO) | Registration.receivable_id.is_not(None))
             .order_by(Registration.id)
@@ -129,11 +134,12 @@ class TicketLedger:
         )
         records = self._session.execute(query).all()
         self.create_receivables(row for row, *_others in records if self._compute_owed(row))
-        for row, receivable, change, has_history in records:
-            if receivable is None:
+
+        for row, receivable, adjusted_amount, has_history in records:
+            if receivable is None:  # it was just created, or nothing is owed
                 continue
             self._update_labels(row, receivable)
-            former = receivable.amount + change
+            former = receivable.amount + adjusted_amount
             owed = self._compute_owed(row, former)
             if owed == former:
                 continue
@@ -147,6 +153,7 @@ class TicketLedger:
             elif may_ask:
                 on = self._choose_date(on)
 
+            # The amount is rewritten only for an unlocked place without history, corrected from its first day.
             if has_history or on != receivable.called_on or on < self.open_on:
                 self._adjust_to_price(receivable, former, owed, on)
             else:
@@ -154,22 +161,27 @@ class TicketLedger:
         self._session.flush()
 
     def was_owed_at_closing(self, place: Registration) -> bool:
-        """Return whether a place, open and never invoiced, kept its price until a later financial year cancelled it."""
-        lines = self._load_lines(place)
-        if len(lines) != 1 or lines[0].amount != -place.price:
+        """Return whether a place was still owed at the end of a financial year, and cancelled in a later one.
+
+        False if the place is locked, was invoiced, or has any other adjustment than that cancellation.
+        """
+        adjustments = self._load_adjustments(place)
+        if len(adjustments) != 1 or adjustments[0].amount != -place.price:
             return False
 
-        receivable = self._unit.get(TicketReceivable, lines[0].receivable_id)
-        spans_years = receivable.called_on < self._financial_years.find(lines[0].noted_on).starts_on
+        (cancellation,) = adjustments
+        receivable = self._unit.get(TicketReceivable, cancellation.receivable_id)
+        spans_years = receivable.called_on < self._financial_years.find(cancellation.noted_on).starts_on
         invoiced = select(InvoiceItem.id).filter_by(receivable_id=receivable.id).limit(1)
         return spans_years and self._is_unlocked(receivable) and self._session.scalar(invoiced) is None
 
     def has_had_money(self, place: Registration) -> bool:
+        """Return whether any payment or refund was ever allocated to a place."""
         return self._session.scalar(select(Split.id).filter_by(receivable_id=place.receivable_id).limit(1)) is not None
 
     def correct_cancelled_price(self, place: Registration, price: Decimal) -> None:
         """Correct the debt of a place for which :meth:`was_owed_at_closing` holds, unless the price is a new fact."""
-        (cancellation,) = self._load_lines(place)
+        (cancellation,) = self._load_adjustments(place)
         receivable = self._unit.get(TicketReceivable, cancellation.receivable_id)
         if self._choose_date(receivable.called_on) != receivable.called_on:
             return
@@ -180,7 +192,7 @@ class TicketLedger:
         else:
             self._unit.delete(cancellation)
 
-    def _load_lines(self, place: Registration) -> Sequence[ReceivableAdjustment]:
+    def _load_adjustments(self, place: Registration) -> Sequence[ReceivableAdjustment]:
         return self._session.scalars(select(ReceivableAdjustment).filter_by(receivable_id=place.receivable_id)).all()
 
     def date_debts(self, receivable_ids: Collection[int]) -> None:
@@ -199,7 +211,7 @@ class TicketLedger:
         for row in self._session.execute(query).all():
             if row.id not in receivable_ids:
                 continue
-            event = self._get_event(row)
+            event = self._get_event(row.event_id)
             registered_on = get_registration_day(row.registered_at, event.first_day, event.time_zone)
             day = max(self.open_on, min(registered_on, row.paid_on or date.max))
             if day < row.called_on or (day > row.called_on and not row.has_history):
@@ -207,7 +219,10 @@ class TicketLedger:
         self._session.flush()
 
     def keep_overpayment(self, receivable: TicketReceivable, amount: Decimal, kept_on: date | None) -> None:
-        """Keep money that was to be refunded, by default from the day of the event, and never before it came."""
+        """Keep money that was to be refunded, by default from the day of the event, and never before it came.
+
+        Raises ``ValidationError`` for a future date.
+        """
         check_past_date("changed_on", kept_on, self._today)
         day = kept_on or min(self._today, receivable.starts_on)
         self.adjust(receivable, amount, max(day, self._load_last_money_date(receivable)), _("Kept by the association"))
@@ -217,7 +232,8 @@ class TicketLedger:
         for receivable_id in receivable_ids:
             kept = self._sum_manual_adjustments(receivable_id)
             amount, paid = load_amount_and_paid(self._session, receivable_id)
-            if (excess := min(kept, amount - paid)) > 0:
+            excess = min(kept, amount - paid)
+            if excess > 0:
                 receivable = self._unit.get(TicketReceivable, receivable_id)
                 self.adjust(receivable, -excess, self._load_last_money_date(receivable))
 
@@ -241,18 +257,31 @@ class TicketLedger:
         """Bulk-insert payments and refunds, and return their ids. A locked one counts from the first open date."""
         if not entries:
             return []
+
         ids = {entry.registration_id for entry in entries}
         span = Registration.id.between(min(ids), max(ids))
         unbooked = self._session.scalars(select(Registration).where(span, Registration.receivable_id.is_(None)))
         self.create_receivables([row for row in unbooked if row.id in ids])
-        columns = TicketReceivable.id, TicketReceivable.party_id, TicketReceivable.counterparty
-        query = select(Registration.id, *columns, TicketReceivable.description).where(span)
-        debts = {row[0]: row[1:] for row in self._session.execute(query.join_from(Registration, TicketReceivable))}
+
+        query = (
+            select(
+                Registration.id.label("registration_id"),
+                TicketReceivable.id,
+                TicketReceivable.party_id,
+                TicketReceivable.counterparty,
+                TicketReceivable.description,
+            )
+            .join_from(Registration, TicketReceivable)
+            .where(span)
+        )
+        debts = {row.registration_id: row for row in self._session.execute(query)}
+
         # The file may come from any ticket site, so a new account gets no name.
         online_id = get_online_account_id(self._unit, "") if any(entry.is_online for entry in entries) else None
+
         incoming = []
         for entry in entries:
-            receivable_id, party_id, counterparty, description = debts[entry.registration_id]
+            debt = debts[entry.registration_id]
             values = {
                 "kind": TransactionKind.PAYMENT if is_numbered and entry.amount > 0 else TransactionKind.OTHER,
                 "account_id": online_id if entry.is_online else None,
@@ -261,13 +290,13 @@ class TicketLedger:
                 "deposit_from": entry.paid_on if entry.method is PaymentMethod.CHEQUE else None,
                 "amount": entry.amount,
                 "method": entry.method,
-                "description": description,
-                "party_id": party_id,
-                "payer": counterparty,
+                "description": debt.description,
+                "party_id": debt.party_id,
+                "payer": debt.counterparty,
                 "reference": entry.reference,
                 "ticket": entry.ticket,
             }
-            incoming.append(IncomingMoney(values, [SplitDraft(entry.amount, receivable_id)]))
+            incoming.append(IncomingMoney(values, [SplitDraft(entry.amount, debt.id)]))
         return receive_money_in_bulk(self._unit, incoming)
 
     def _take_references(self, count: int) -> list[str]:
@@ -278,10 +307,10 @@ class TicketLedger:
         self._unit.reserve_numbers(series, first + count - 1)
         return [format_serial_number(series, number) for number in range(first, first + count)]
 
-    def _insert_receivables(self, rows: Sequence[Any], paid_days: Sequence[date | None] = ()) -> list[int]:
+    def _insert_receivables(self, rows: Sequence[_Place], paid_days: Sequence[date | None] = ()) -> list[int]:
         values = []
         for row, reference, paid_on in zip_longest(rows, self._take_references(len(rows)), paid_days):
-            event = self._get_event(row)
+            event = self._get_event(row.event_id)
             day = event.first_day
             called_on = self._find_open_date(get_registration_day(row.registered_at, day, event.time_zone))
             if paid_on is not None:
@@ -307,32 +336,39 @@ class TicketLedger:
 
     def _update_labels(self, row: Registration, receivable: TicketReceivable) -> None:
         """Update a receivable's text, debtor, dates and category, as far as the lock allows."""
-        event = self._get_event(row)
-        party_id = row.organisation_id or row.person_id
-        day = event.first_day
-        is_open = receivable.called_on >= self.open_on
+        event = self._get_event(row.event_id)
         receivable.description = _describe(event, row)
+
+        party_id = row.organisation_id or row.person_id
         if party_id != receivable.party_id:
-            invoiced_party = (
-                select(Invoice.party_id).join(InvoiceItem).where(InvoiceItem.receivable_id == receivable.id)
-            )
-            if self._session.scalar(invoiced_party.order_by(Invoice.id.desc()).limit(1)) != party_id:
-                check_not_invoiced(self._unit, receivable)
-            if self._is_unlocked(receivable):
-                receivable.party_id = party_id
-            elif receivable.party_id is not None:
-                receivable.booked_to = receivable.booked_to or receivable.party_id
-                receivable.party_id = party_id
+            self._change_debtor(receivable, party_id)
         if receivable.party_id == party_id:
             receivable.counterparty = _get_counterparty(row)
+
+        day = event.first_day
+        is_open = receivable.called_on >= self.open_on
         if is_open:
             receivable.called_on = max(self.open_on, min(day, receivable.called_on))
         if is_open or min(day, receivable.starts_on) >= self.open_on:
             receivable.starts_on = day
             receivable.ends_on = _get_last_day(event)
             receivable.due_on = max(day, receivable.called_on)
-        if receivable.finance_category_id != self._get_category_id(event) and self._is_unlocked(receivable):
-            receivable.finance_category_id = self._get_category_id(event)
+
+        category_id = self._get_category_id(event)
+        if receivable.finance_category_id != category_id and self._is_unlocked(receivable):
+            receivable.finance_category_id = category_id
+
+    def _change_debtor(self, receivable: TicketReceivable, party_id: int | None) -> None:
+        """Charge a place to another party. A locked one stays booked to its first party, or unchanged if it had none."""
+        invoiced_party = select(Invoice.party_id).join(InvoiceItem).where(InvoiceItem.receivable_id == receivable.id)
+        if self._session.scalar(invoiced_party.order_by(Invoice.id.desc()).limit(1)) != party_id:
+            check_not_invoiced(self._unit, receivable)
+
+        if self._is_unlocked(receivable):
+            receivable.party_id = party_id
+        elif receivable.party_id is not None:
+            receivable.booked_to = receivable.booked_to or receivable.party_id
+            receivable.party_id = party_id
 
     def _release_invoice(self, receivable: TicketReceivable, owed: Decimal) -> None:
         """Cancel the invoice of a place that is no longer owed, and refuse any other change to an invoiced one."""
@@ -346,17 +382,19 @@ class TicketLedger:
         # A place typed after its event may have been given up before it.
         receivable.called_on = min(receivable.called_on, max(on, self.open_on))
         self.adjust(receivable, owed - former, on, "" if owed else _("Place cancelled"), is_automatic=True)
-        if (manual := self._sum_manual_adjustments(receivable.id)) < 0:
-            self.adjust(receivable, -manual, on)
-        elif manual:
+
+        manual_total = self._sum_manual_adjustments(receivable.id)
+        if manual_total < 0:
+            self.adjust(receivable, -manual_total, on)
+        elif manual_total > 0:
             self.limit_kept_amounts([receivable.id])
 
     def _choose_date(self, fact_on: date) -> date:
         """Return ``fact_on`` for a mistake, or today. The answer serves all the places of a financial year."""
-        year = self._financial_years.find(max(fact_on, self.open_on)).starts_on
-        if year not in self._is_new_by_year:
-            self._is_new_by_year[year] = is_new_fact(self._unit, fact_on)
-        return self._today if self._is_new_by_year[year] else fact_on
+        year_start = self._financial_years.find(max(fact_on, self.open_on)).starts_on
+        if year_start not in self._is_new_fact_by_year:
+            self._is_new_fact_by_year[year_start] = is_new_fact(self._unit, fact_on)
+        return self._today if self._is_new_fact_by_year[year_start] else fact_on
 
     @cached_property
     def _financial_years(self) -> FinancialYears:
@@ -387,9 +425,9 @@ class TicketLedger:
         )
         return receivable.called_on >= self.open_on and self._session.scalar(locked.limit(1)) is None
 
-    def _compute_owed(self, row: Any, former: Decimal = ZERO) -> Decimal:
+    def _compute_owed(self, row: _Place, former: Decimal = ZERO) -> Decimal:
         """Return what a place owes, given what it owed so far."""
-        event = self._get_event(row)
+        event = self._get_event(row.event_id)
         if event.state is EventState.CANCELLED:
             return ZERO
 
@@ -400,10 +438,10 @@ class TicketLedger:
             is_charged = event.kind is EventKind.TRAINING or bool(self._session.scalar(select(is_invoiced)))
         return Decimal(row.price) if is_charged else ZERO
 
-    def _get_event(self, row: Any) -> Event:
-        if row.event_id not in self._events:
-            self._events[row.event_id] = self._session.get_one(Event, row.event_id, populate_existing=True)
-        return self._events[row.event_id]
+    def _get_event(self, event_id: int) -> Event:
+        if event_id not in self._events:
+            self._events[event_id] = self._session.get_one(Event, event_id, populate_existing=True)
+        return self._events[event_id]
 
     def _get_category_id(self, event: Event) -> int:
         key = CategoryKey.SERVICES if event.kind is EventKind.TRAINING else CategoryKey.EVENTS
@@ -430,9 +468,12 @@ def _get_last_day(event: Event) -> date:
     return event.ends_at.astimezone(ZoneInfo(event.time_zone)).date()
 
 
-def _get_counterparty(row: Any) -> str:
-    return "" if row.organisation_id or row.person_id else str(row.organisation_name or row.name)
+def _get_counterparty(row: _Place) -> str:
+    """Return the name under which a guest is charged; empty for a party of the directory."""
+    if row.organisation_id or row.person_id:
+        return ""
+    return row.organisation_name or row.name
 
 
-def _describe(event: Event, row: Any) -> str:
+def _describe(event: Event, row: _Place) -> str:
     return f"{event.title} – {row.name}"

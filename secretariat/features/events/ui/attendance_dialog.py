@@ -38,6 +38,7 @@ class EventAttendanceDialog(ModalDialog):
         self._event_id = detail.row.id
         self._people = list(people)
         self._ticked = {person.id for person in people if person.is_present}
+
         self.search = SearchField(_("Find a member, or type a guest’s name"))
         self.add_guest = button(_("Add as a guest"), icon="plus", on=self._add_guest)
         self.tick_all = button(_("Tick all"), on=lambda: self._tick(self.model.shown_rows(), True))
@@ -46,6 +47,7 @@ class EventAttendanceDialog(ModalDialog):
             _("Also show the members who do not take “{name}”", name=detail.activity.replace("&", "&&"))
         )
         self.count = label("", "strong")
+
         self.model = RowTableModel(
             (
                 checkbox_column(self._is_ticked),
@@ -55,8 +57,10 @@ class EventAttendanceDialog(ModalDialog):
         )
         self.table = CheckableTableView(self.model, self._is_ticked, row_height=30, name=_("Attendance"), lead=12)
         self.table.horizontalHeader().hide()
+
         self.charges_price = QCheckBox(_format_price_option(detail))
         self.problems = FormErrorSummary()
+
         self.body.setSpacing(8)
         self.body.addLayout(row(self.tick_all, self.untick_all, None, self.count))
         self.body.addLayout(row((self.search, 1), self.add_guest))
@@ -66,6 +70,7 @@ class EventAttendanceDialog(ModalDialog):
         self.body.addWidget(self.problems)
         self.charges_price.setVisible(bool(detail.member_price or detail.guest_price))
         self.save = self.add_form_buttons(_("Save"), on=self._save)
+
         self.shows_all.setVisible(not all(person.is_expected for person in people))
         self.shows_all.toggled.connect(self._show_people)
         self.table.ticked.connect(self._tick)
@@ -73,6 +78,7 @@ class EventAttendanceDialog(ModalDialog):
         self.search.textChanged.connect(self._show_people)
         self.search.entered.connect(self._tick_best_match)
         self.search.list_focus_requested.connect(self.table.setFocus)
+
         self._show_people()
         self.search.setFocus()
 
@@ -88,10 +94,12 @@ class EventAttendanceDialog(ModalDialog):
     def _show_people(self) -> None:
         text = self.search.text()
         people = self._people if text.strip() else self._list_group()
-        self.model.replace(
-            sorted(people, key=lambda person: not starts_name_words(text, person.name, person.organisation_name))
+        best_first = sorted(
+            people, key=lambda person: not starts_name_words(text, person.name, person.organisation_name)
         )
+        self.model.replace(best_first)
         self.model.set_search(text)
+
         is_listed = any(is_same_name(text, person.name) for person in self.model.shown_rows())
         self.add_guest.setEnabled(any(map(str.isalpha, text)) and not is_listed)
         self._show_count()
@@ -106,12 +114,16 @@ class EventAttendanceDialog(ModalDialog):
 
     def _tick(self, people: Sequence[AttendanceListRow], is_ticked: bool) -> None:
         ids = {person.id for person in people}
-        self._ticked = self._ticked | ids if is_ticked else self._ticked - ids
+        if is_ticked:
+            self._ticked |= ids
+        else:
+            self._ticked -= ids
         self._show_count()
 
     def _on_cell_clicked(self, index: QModelIndex) -> None:
         """Toggle a person on a click on the name; the table handles clicks on the box."""
-        if index.column() and (person := self.model.row_at(index.row())) is not None:
+        person = self.model.row_at(index.row())
+        if index.column() > 0 and person is not None:
             self._tick((person,), not self._is_ticked(person))
 
     def _tick_best_match(self) -> None:
@@ -119,6 +131,7 @@ class EventAttendanceDialog(ModalDialog):
         text = self.search.text().strip()
         if not text:
             return
+
         shown = self.model.shown_rows()
         matches = [person for person in shown if starts_name_words(text, person.name)] or shown
         if len(matches) > 1:
@@ -152,6 +165,7 @@ class EventAttendanceDialog(ModalDialog):
         if not changes:
             self.accept()
             return
+
         act(
             self._context,
             lambda _progress: events.save_attendance(self._event_id, changes, charges_price=charges),
@@ -173,7 +187,9 @@ class EventAttendanceDialog(ModalDialog):
 
 
 def _format_origin(person: AttendanceListRow) -> str:
-    return person.organisation_name or (person.groups if person.is_member else _("Guest"))
+    if person.organisation_name:
+        return person.organisation_name
+    return person.groups if person.is_member else _("Guest")
 
 
 def _format_price_option(detail: EventDetail) -> str:

@@ -77,7 +77,11 @@ class BadgesDialog(LabelSheetDialog):
         event = self._detail.row
         count = len(badges.badges)
         waiting = event.counts.waiting if self.form.value("only") is None else 0
-        summary = ngettext("{count} badge", "{count} badges", count)
+        if count:
+            summary = ngettext("{count} badge", "{count} badges", count)
+        else:
+            summary = _("Nobody is registered yet. Enter the number of blank badges to print.")
+
         left_out = ngettext(
             "{count} person on the waiting list gets no badge.",
             "{count} people on the waiting list get no badge.",
@@ -87,8 +91,8 @@ class BadgesDialog(LabelSheetDialog):
             badges.badges,
             today=f"{event.title} {event.starts_on.isoformat()}",
             left_out=left_out,
-            missing=("",) * waiting,
-            summary=summary if count else _("Nobody is registered yet. Enter the number of blank badges to print."),
+            missing=("",) * waiting,  # their number, without names
+            summary=summary,
         )
 
     def write_sheets(

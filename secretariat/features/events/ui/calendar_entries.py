@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+import enum
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
-from itertools import pairwise, takewhile
+from itertools import pairwise
 
 from secretariat.application import Application
 from secretariat.core import locale_formatting
@@ -38,43 +39,64 @@ def shorten_similar_titles(entries: Iterable[EventCalendarEntry]) -> dict[str, s
     """Map each title to a short form without the leading words that it shares with another title."""
     titles = sorted({entry.title for entry in entries}, key=normalize)
     short_titles = {title: title for title in titles}
-    for before, title in pairwise(titles):
-        first = before.split()
-        second = title.split()
-        pairs = zip(map(normalize, first), map(normalize, second), strict=False)
-        common = len(list(takewhile(lambda pair: pair[0] == pair[1], pairs)))
-        for title_words, name in ((first, before), (second, title)):
-            rest = " ".join(title_words[common:])
-            if common and rest and len(rest) < len(short_titles[name]):
+    for previous, title in pairwise(titles):
+        shared_count = _count_shared_leading_words(previous, title)
+        for name in (previous, title):
+            rest = " ".join(name.split()[shared_count:])
+            if shared_count and rest and len(rest) < len(short_titles[name]):
                 short_titles[name] = f"…\u00a0{rest}"
     return short_titles
+
+
+def _count_shared_leading_words(title: str, other_title: str) -> int:
+    count = 0
+    for word, other_word in zip(title.split(), other_title.split(), strict=False):
+        if normalize(word) != normalize(other_word):
+            break
+        count += 1
+    return count
+
+
+class _Section(enum.IntEnum):
+    """Order the sections of the event list."""
+
+    TODAY = 0
+    THIS_WEEK = 1
+    THIS_MONTH = 2
+    COMING_MONTHS = 3
+    EARLIER_THIS_MONTH = 4
+    PAST_MONTHS = 5
 
 
 def get_entry_heading(entry: EventCalendarEntry, today: date) -> tuple[object, str]:
     """Return (sort key, text) of the list heading for an entry, such as today, this week or a month."""
     day = entry.starts_at.date()
     if day <= today <= entry.last_on:
-        return (0, day), _("Today · {date}", date=locale_formatting.format_long_date(today).rsplit(" ", 1)[0])
-    monday = today - timedelta(days=today.weekday())
+        date_without_year, _space, _year = locale_formatting.format_long_date(today).rpartition(" ")
+        return (_Section.TODAY, day), _("Today · {date}", date=date_without_year)
+
+    month = day.replace(day=1)
+    is_this_month = month == today.replace(day=1)
     if day > today:
-        if day < monday + timedelta(days=7):
-            return (1, date.min), _("This week")
-        if (day.year, day.month) == (today.year, today.month):
-            return (2, date.min), _("This month")
-    elif (day.year, day.month) == (today.year, today.month):
-        return (4, date.min), _("Earlier this month")
-    first = day.replace(day=1)
-    # Months to come follow the present one, months gone by come last, the latest of them first.
-    order = (3, first.toordinal()) if day > today else (5, -first.toordinal())
-    return order, locale_formatting.format_month_year(day)
+        next_monday = today + timedelta(days=7 - today.weekday())
+        if day < next_monday:
+            return (_Section.THIS_WEEK, date.min), _("This week")
+        if is_this_month:
+            return (_Section.THIS_MONTH, date.min), _("This month")
+        return (_Section.COMING_MONTHS, month.toordinal()), locale_formatting.format_month_year(day)
+
+    if is_this_month:
+        return (_Section.EARLIER_THIS_MONTH, date.min), _("Earlier this month")
+    # The latest of the past months comes first.
+    return (_Section.PAST_MONTHS, -month.toordinal()), locale_formatting.format_month_year(day)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class YearCalendar:
-    """Hold a year's calendar entries in time order, its counts and the choices of the event form.
+    """Hold the entries of a calendar year in time order, its counts and the choices of the event form.
 
-    ``seasons`` are the association's years that hold its first and its last day; the entries cover them too.
-    ``counts`` are theirs, by the year in which they begin.
+    ``seasons`` are those of its first and of its last day; the entries cover them too. ``counts`` are keyed by the
+    starting year of these seasons.
     """
 
     year: int
@@ -95,7 +117,8 @@ class YearCalendar:
 
     def get_season(self, day: date) -> MembershipPeriod:
         """Return the season of a day of this year."""
-        return self.seasons[0] if day <= self.seasons[0].ends_on else self.seasons[1]
+        first_season, last_season = self.seasons
+        return first_season if day <= first_season.ends_on else last_season
 
     def get_entries_between(self, first: date, last: date) -> list[EventCalendarEntry]:
         """Return the entries that overlap these days, both included."""
@@ -103,30 +126,39 @@ class YearCalendar:
 
 
 def load_year_calendar(app: Application, year: int) -> YearCalendar:
-    """Load a year of events and meetings; runs outside the UI thread."""
-    seasons = app.association.period(date(year, 1, 1)), app.association.period(date(year, 12, 31))
+    """Load the events and meetings of a calendar year; runs outside the UI thread."""
+    first_season = app.association.period(date(year, 1, 1))
+    last_season = app.association.period(date(year, 12, 31))
+    seasons = (first_season, last_season)
+
     # The weeks at both ends of the year show days of its neighbours.
-    first = seasons[0].starts_on - timedelta(days=7)
-    last = seasons[1].ends_on + timedelta(days=7)
+    first = first_season.starts_on - timedelta(days=7)
+    last = last_season.ends_on + timedelta(days=7)
     defaults = app.events.defaults()
     features = app.enabled_features
-    loaders = EVENT_ORGANISERS.enabled(features)
-    events = [build_event_entry(row if loaders else replace(row, body="")) for row in app.events.rows(first, last)]
-    others = [entry for load in CALENDAR_ENTRIES.enabled(features) for entry in load(app, first, last)]
-    entries = tuple(sorted([*events, *others], key=lambda entry: (entry.starts_at, entry.id)))
+    organiser_loaders = EVENT_ORGANISERS.enabled(features)
+
+    # An event's organiser is hidden while no feature provides organisers.
+    entries = [
+        build_event_entry(row if organiser_loaders else replace(row, body="")) for row in app.events.rows(first, last)
+    ]
+    for load_entries in CALENDAR_ENTRIES.enabled(features):
+        entries += load_entries(app, first, last)
+    entries.sort(key=lambda entry: (entry.starts_at, entry.id))
+
     return YearCalendar(
         year=year,
         seasons=seasons,
         slots=app.events.load_slots(),
-        entries=entries,
-        counts={year: app.events.counts(year) for year in {season.year for season in seasons}},
+        entries=tuple(entries),
+        counts={season_year: app.events.counts(season_year) for season_year in {season.year for season in seasons}},
         defaults=defaults,
         kinds=app.events.kinds(),
         rooms=app.events.venues(),
         activities={
             activity.activity_id: activity.name for season in seasons for activity in app.events.activities(season.year)
         },
-        groups=tuple(group for load in loaders for group in load(app)),
+        groups=tuple(group for load in organiser_loaders for group in load(app)),
     )
 
 

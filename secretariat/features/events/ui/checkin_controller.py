@@ -85,15 +85,19 @@ class EventCheckInController(QObject):
         else:
             self._run(
                 lambda app: app.events.register(build_command()),
-                lambda placed: self._finish_with_message(checkin_messages.build_registered_message(placed)),
+                lambda result: self._finish_with_message(checkin_messages.build_registered_message(result)),
             )
 
     @needs(Permission.SECRETARIAT)
     def withdraw_check_in(self, registration_id: int) -> None:
         """Undo a check-in; offer to check in a person who only attended an earlier half-day."""
         self._result.hide()
-        instead = {"next_text": pgettext("door", "Check in"), "on_next": partial(self.check_in, registration_id)}
-        self._run(lambda app: app.events.undo_check_in(registration_id), self._on_registration_changed, **instead)
+        self._run(
+            lambda app: app.events.undo_check_in(registration_id),
+            self._on_registration_changed,
+            next_text=pgettext("door", "Check in"),
+            on_next=partial(self.check_in, registration_id),
+        )
 
     @needs(Permission.SECRETARIAT)
     def withdraw(self, registration: RegistrationRow) -> None:
@@ -117,13 +121,16 @@ class EventCheckInController(QObject):
 
     def show_promoted(self, promoted: Sequence[PromotedParticipant]) -> None:
         """Show the people promoted from the waiting list, with a link to e-mail them."""
-        if promoted and self.detail is not None:
-            registration_ids = tuple(person.registration_id for person in promoted if person.email)
-            write = partial(
-                self._context.go_to, WriteToParticipantsRoute(self.detail.row.id, REGISTRATION.name, registration_ids)
-            )
-            follow_up = {"next_text": pgettext("mail", "Write"), "on_next": write} if registration_ids else {}
-            self.show_message(checkin_messages.build_promotion_message(promoted), **follow_up)
+        if not promoted or self.detail is None:
+            return
+
+        message = checkin_messages.build_promotion_message(promoted)
+        registration_ids = tuple(person.registration_id for person in promoted if person.email)
+        if registration_ids:
+            route = WriteToParticipantsRoute(self.detail.row.id, REGISTRATION.name, registration_ids)
+            self.show_message(message, next_text=pgettext("mail", "Write"), on_next=partial(self._context.go_to, route))
+        else:
+            self.show_message(message)
 
     def _on_data_changed(self, changes: Changes) -> None:
         """Hide the last result after an undo or redo, because it may no longer be true."""
@@ -139,11 +146,11 @@ class EventCheckInController(QObject):
         if app is not None:
             act(self._context, lambda _progress: work(app), on_done=on_done, on_refused=on_error, owner=self)
 
-    def _on_identified(self, bearer: EventCardHolder | None) -> None:
-        if bearer is not None:
-            if bearer.note:
-                self._context.notify(bearer.note)
-            self.identified.emit(bearer)
+    def _on_identified(self, holder: EventCardHolder | None) -> None:
+        if holder is not None:
+            if holder.note:
+                self._context.notify(holder.note)
+            self.identified.emit(holder)
 
     def _on_checked_in(self, check_in: EventCheckInResult) -> None:
         self._last_checked_in_id = check_in.registration_id
@@ -168,12 +175,12 @@ class EventCheckInController(QObject):
         self.show_message(message)
         self.done.emit()
 
-    def _on_registration_changed(self, placed: RegistrationResult) -> None:
+    def _on_registration_changed(self, result: RegistrationResult) -> None:
         """Show any resulting promotion from the waiting list or move onto it."""
-        if placed.promoted:
-            self.show_promoted(placed.promoted)
-        elif placed.state is RegistrationState.WAITING:
-            self.show_message(checkin_messages.build_registered_message(placed))
+        if result.promoted:
+            self.show_promoted(result.promoted)
+        elif result.state is RegistrationState.WAITING:
+            self.show_message(checkin_messages.build_registered_message(result))
 
     def _show_error(self, error: UserError, **follow_up: Any) -> None:
         self.show_message(checkin_messages.CheckInMessage("warn", str(error)), **follow_up)

@@ -63,7 +63,9 @@ class EventCheckInPanel(QWidget):
         super().__init__(parent)
         self._context = context
         self._detail: EventDetail | None = None
-        self._typed = self._sent = ""
+        self._searched_text = ""  # the text of the search that is under way
+        self._consumed_text = ""  # the text that was cleared from the field, to put back after a refusal
+
         self.title = label("", "strong")
         self.status_label = label("", "small")
         self.field = ScanField()
@@ -75,26 +77,31 @@ class EventCheckInPanel(QWidget):
         )
         self.namesake_hint.hide()
         self.result = CheckInResultBanner()
+
         self.participant_actions = ParticipantActions(context, self)
         self.controller = EventCheckInController(context, self.result, self.participant_actions)
         self._suggestions = CheckInSuggestions(self, self.field)
         self.typing_suggestions = TypingSuggestions()
         self._directory_query = LiveQuery(self, context)
+
         box = Panel("surface", margins=(16, 10, 16, 12), spacing=8)
         self.tools = [build(context) for build in CHECK_IN_TOOLS.enabled(context.features)]
         self._heading = row((self.title, 1), self.status_label, spacing=0)
         box.add(
             row((self._heading, 1), *self.tools), self.field, self.typing_suggestions, self.namesake_hint, self.result
         )
+
         self.model = RowTableModel(build_participant_columns(self._is_over, self._format_second_line))
         self.people = RowTableView(self.model, row_height=_TWO_LINE_HEIGHT, lead=12, name=_("People"))
         self.people.setSelectionMode(RowTableView.SelectionMode.SingleSelection)
         self.people.horizontalHeader().hide()
         self.people.setMinimumHeight(44)
         self.people.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Ignored)  # it scrolls by itself
+
         self.empty = label("", "small", wrap=True)
         self.empty.setContentsMargins(16, 12, 16, 12)
         self.empty.setAlignment(Qt.AlignmentFlag.AlignTop)
+
         self.setLayout(column(box, divider_line(), (self.empty, 1), (self.people, 1), spacing=0))
         self._refocus_timer = make_debounce_timer(self, REFOCUS_DELAY_MS, self._take_focus_back)
         self._connect()
@@ -106,6 +113,7 @@ class EventCheckInPanel(QWidget):
         self.field.down_pressed.connect(self._go_to_people)
         self.field.installEventFilter(self)
         self.people.installEventFilter(self)
+
         self._suggestions.arrived.connect(self._check_in)
         self._suggestions.person_chosen.connect(self._add_person)
         self.typing_suggestions.chosen.connect(self._add_person)
@@ -113,9 +121,11 @@ class EventCheckInPanel(QWidget):
         for tool in self.tools:
             tool.returned.connect(self.field.setFocus)
             tool.scanned.connect(self.controller.identify)
+
         self.controller.done.connect(self._focus_for_next)
         self.controller.refused.connect(self._restore_input)
         self.controller.identified.connect(self._on_identified)
+
         self.people.activated_row.connect(self._on_row_activated)
         self.people.edit_requested.connect(self._edit)
         self.people.remove_requested.connect(self._withdraw)
@@ -140,28 +150,42 @@ class EventCheckInPanel(QWidget):
         if is_other:
             self.field.clear()
             self.result.hide()
-        is_check_in = self.is_check_in
-        self.title.setText(_("Check-in at the door") if is_check_in else _("Registrations"))
-        self.field.setPlaceholderText(
-            _("Scan the badge or type a name") if is_check_in else _("Type a name to register")
-        )
-        self.field.setAccessibleName(_("Badge or name to check in") if is_check_in else _("Name to register"))
-        if self._context.member_kind.has_organisations:
-            self.field.setToolTip(_("For a new person, type “Name, organisation” and press Enter."))
-        elif is_check_in:
-            self.title.setText(_("Attendance"))
-            self.field.setPlaceholderText(_("Type a name to add one person"))
+
+        self._show_prompts()
         self.field.setEnabled(detail.row.state is not EventState.CANCELLED)
         self.status_label.setText(self._format_status(detail))
         self.status_label.setVisible(bool(self.status_label.text()))
+
+        # Beside a tool's button, the status goes under the title.
         for tool in self.tools:
             tool.set_event(detail.row)
+        has_tool = not all(tool.isHidden() for tool in self.tools)
+        self.status_label.setWordWrap(has_tool)
         directions = QBoxLayout.Direction
-        is_alone = all(tool.isHidden() for tool in self.tools)
-        self.status_label.setWordWrap(not is_alone)
-        self._heading.setDirection(directions.LeftToRight if is_alone else directions.TopToBottom)
+        self._heading.setDirection(directions.TopToBottom if has_tool else directions.LeftToRight)
+
         self._rank_people()
         self._show_people()
+
+    def _show_prompts(self) -> None:
+        """Word the title and the field for registering or for checking in."""
+        has_organisations = self._context.member_kind.has_organisations
+        if has_organisations:
+            self.field.setToolTip(_("For a new person, type “Name, organisation” and press Enter."))
+
+        if not self.is_check_in:
+            self.title.setText(_("Registrations"))
+            self.field.setPlaceholderText(_("Type a name to register"))
+            self.field.setAccessibleName(_("Name to register"))
+            return
+
+        self.field.setAccessibleName(_("Badge or name to check in"))
+        if has_organisations:
+            self.title.setText(_("Check-in at the door"))
+            self.field.setPlaceholderText(_("Scan the badge or type a name"))
+        else:
+            self.title.setText(_("Attendance"))
+            self.field.setPlaceholderText(_("Type a name to add one person"))
 
     def _rank_people(self) -> None:
         """List the participants, starting with those who have a name that begins with the typed text."""
@@ -170,11 +194,15 @@ class EventCheckInPanel(QWidget):
             self.model.replace(sorted(people, key=lambda person: not self._is_best_match(person)))
 
     def _is_best_match(self, person: RegistrationRow | ParticipantSuggestion) -> bool:
-        return starts_name_words(self.field.text().split(",")[0], person.name, person.organisation_name)
+        return starts_name_words(_get_typed_name(self.field.text()), person.name, person.organisation_name)
 
     def _find_registration(self, choice: ParticipantSuggestion) -> RegistrationRow | None:
-        people = (person for person in self.model.rows if person.state is not RegistrationState.CANCELLED)
-        return next((person for person in people if choice.person_id and person.person_id == choice.person_id), None)
+        if choice.person_id is None:
+            return None
+        for registration in self.model.rows:
+            if registration.person_id == choice.person_id and registration.state is not RegistrationState.CANCELLED:
+                return registration
+        return None
 
     def _show_people(self) -> None:
         """Show the participants that match the typed text, or a message if there are none."""
@@ -184,16 +212,24 @@ class EventCheckInPanel(QWidget):
         self.namesake_hint.setVisible(
             has_any and not self.is_check_in and self.model.shown_count() < len(self.model.rows)
         )
-        message = _("Nobody has registered yet.")
-        if self.can_import:
-            hint = _("Type a name above. You can also paste a list, or drop a HelloAsso or Eventbrite file here.")
-            message = f"{message}\n{hint}"
-        if self.is_check_in and not self._context.member_kind.has_organisations:
-            message = _("Nobody is ticked as present yet.")
+
+        message = self._format_empty_message()
+        if not has_any and (near_names := find_similar_names(self.field.text(), (row.name for row in self.model.rows))):
+            heading = _("Nearby names:")
+            message += f"\n{heading} {', '.join(near_names)}"
+        self.empty.setText(message)
+
+    def _format_empty_message(self) -> str:
         if self.model.rows:
-            message = _("Nobody with this name is registered. Press Enter to add them.")
-        near = find_similar_names(self.field.text(), (row.name for row in self.model.rows)) if not has_any else ()
-        self.empty.setText("\n".join((message, " ".join((_("Nearby names:"), ", ".join(near))))) if near else message)
+            return _("Nobody with this name is registered. Press Enter to add them.")
+        if self.is_check_in and not self._context.member_kind.has_organisations:
+            return _("Nobody is ticked as present yet.")
+
+        message = _("Nobody has registered yet.")
+        if not self.can_import:
+            return message
+        hint = _("Type a name above. You can also paste a list, or drop a HelloAsso or Eventbrite file here.")
+        return f"{message}\n{hint}"
 
     @property
     def is_check_in(self) -> bool:
@@ -206,6 +242,7 @@ class EventCheckInPanel(QWidget):
             return _("running since {time}", time=locale_formatting.format_time(since.time()))
         if self._is_over() and detail.registrations and self._context.member_kind.has_organisations:
             return _("Tick the people who were present")
+
         free = detail.row.free_count
         if free is None or self.is_check_in:
             return ""
@@ -246,10 +283,11 @@ class EventCheckInPanel(QWidget):
 
     def _filter(self, text: str) -> None:
         is_name = not is_scanned_code(text) and not is_participant_list(text)
-        name = text.split(",")[0].strip() if is_name else ""
+        name = _get_typed_name(text).strip() if is_name else ""
         self._rank_people()
         self.model.set_search(name)
         self._show_people()
+
         if sum(map(str.isalpha, name)) >= _MIN_SUGGESTED_LETTERS:
             self._directory_query.set_query(lambda app: app.events.search_people(name), self._suggest_while_typing)
         else:
@@ -265,15 +303,17 @@ class EventCheckInPanel(QWidget):
         text = self.field.text().strip()
         if not text or self._detail is None:
             return
+
         if is_scanned_code(text) or is_card_number(text):
             self._consume_input()
-            self._sent = ""  # a rejected code is not restored: nobody corrects one by hand
+            self._consumed_text = ""  # a rejected code is not restored: nobody corrects one by hand
             self.controller.identify(text)
             return
         if is_participant_list(text):
             self._consume_input()
             self.open_import(text)
             return
+
         self.field.selectAll()  # the next name may come before the answer
         matches = list(filter(self._is_best_match, self.model.shown_rows()))
         if self.is_check_in and matches:
@@ -288,66 +328,67 @@ class EventCheckInPanel(QWidget):
         else:
             self._suggestions.choose_among(matches)
 
-    def _on_identified(self, bearer: EventCardHolder) -> None:
+    def _on_identified(self, holder: EventCardHolder) -> None:
         """Handle an identified card without a popup, because the next scan may have started."""
-        matches = [registration for registration in self.model.rows if registration.id in bearer.registration_ids]
+        matches = [registration for registration in self.model.rows if registration.id in holder.registration_ids]
         if self.is_check_in and len(matches) == 1:
             self.controller.check_in(matches[0].id)
             return
-        if len(bearer.people) == 1 and not matches:
-            (person,) = bearer.people
+
+        if len(holder.people) == 1 and not matches:
+            (person,) = holder.people
             self.controller.show_message(
-                checkin_messages.build_not_registered_message(bearer),
+                checkin_messages.build_not_registered_message(holder),
                 next_text=_("Add"),
                 on_next=lambda: self._add_person(person),
             )
         else:
             self.controller.show_message(
                 checkin_messages.build_ambiguous_card_message(
-                    bearer, [registration.name for registration in matches], are_here=self.is_check_in
+                    holder, [registration.name for registration in matches], are_here=self.is_check_in
                 )
             )
+
         # The name filters the list below, and is selected so that the next scan overwrites it.
-        self._sent = bearer.name
+        self._consumed_text = holder.name
         self._restore_input()
 
     def _search(self, text: str) -> None:
         app = self._context.app
         if app is None:
             return
-        self._typed = text
-        # there is no time for a dialog during check-in
-        should_parse = "," in text and not self.is_check_in and self.can_import
+        self._searched_text = text
+
+        # « Name, organisation » may be a new contact, which opens the import dialog; check-in leaves no time for it.
         command = None
-        if should_parse and self._detail is not None:
+        if "," in text and not self.is_check_in and self.can_import and self._detail is not None:
             command = ImportParticipants(event_id=self._detail.row.id, text=text)
 
         def find_choices(_progress: object) -> Sequence[ParticipantSuggestion] | None:
-            lines = app.tickets.preview_import(command).context.lines if command is not None else ()
-            is_new_contact = any(
-                candidate.kind is ParticipantCandidateKind.NEW_CONTACT
-                for match in lines
-                for candidate in match.choices[:1]
-            )
-            return None if is_new_contact else app.events.search_people(text.split(",")[0])
+            if command is not None:
+                matches = app.tickets.preview_import(command).context.lines
+                if any(match.choices[0].kind is ParticipantCandidateKind.NEW_CONTACT for match in matches):
+                    return None
+            return app.events.search_people(_get_typed_name(text))
 
         act(self._context, find_choices, on_done=self._on_search_done)
 
     def _on_search_done(self, choices: Sequence[ParticipantSuggestion] | None) -> None:
         """Show the suggestions; None means a new contact of a known firm, handled like pasted text."""
-        if self.field.text().strip() != self._typed:
+        if self.field.text().strip() != self._searched_text:
             return
         if choices is None:
             self._consume_input()
-            self.open_import(self._typed)
+            self.open_import(self._searched_text)
             return
+
         matches = self.model.shown_rows()
         if self.is_check_in and matches and not any(map(self._is_best_match, (*matches, *choices))):
             self._check_in_one_of(matches)  # no name begins so: the middle of a registered name will do
         elif person := self._find_single_match(choices):
             self._add_person(person)
         else:
-            self._suggestions.show_suggestions(self._typed, choices)
+            self._suggestions.show_suggestions(self._searched_text, choices)
 
     def _find_single_match(self, choices: Sequence[ParticipantSuggestion]) -> ParticipantSuggestion | None:
         """Return the only person whom the text names, unless a participant has that name already."""
@@ -359,7 +400,7 @@ class EventCheckInPanel(QWidget):
             )
             for person in choices
         ]
-        matches = match_names(self._typed, people)
+        matches = match_names(self._searched_text, people)
         best = matches.exact or matches.started
         return best[0].value if len(best) == 1 else None
 
@@ -399,20 +440,20 @@ class EventCheckInPanel(QWidget):
 
     def _consume_input(self) -> None:
         """Remember and clear the input at once, because the next scan may arrive before the result."""
-        self._sent = self.field.text()
+        self._consumed_text = self.field.text()
         self.field.clear()
 
     def _restore_input(self) -> None:
         """Restore and select the rejected input, unless the next name is being typed."""
-        if self._sent and not self.field.text():
-            self.field.setText(self._sent)
+        if self._consumed_text and not self.field.text():
+            self.field.setText(self._consumed_text)
             self.field.selectAll()
         self.field.setFocus()
 
     @needs(Permission.SECRETARIAT)
     def _check_in(self, registration: RegistrationRow) -> None:
         self._consume_input()
-        text = self._sent.strip() or registration.name
+        text = self._consumed_text.strip() or registration.name
         self.controller.check_in(
             registration.id, next_text=_("Another person"), on_next=lambda: self._search_again(text)
         )
@@ -455,8 +496,10 @@ class EventCheckInPanel(QWidget):
         """Select and focus a registration, or else focus the input field."""
         if registration_id is not None:
             self.field.clear()
-        is_selected = registration_id is not None and self.people.select_id(registration_id)
-        (self.people if is_selected else self.field).setFocus()
+            if self.people.select_id(registration_id):
+                self.people.setFocus()
+                return
+        self.field.setFocus()
 
     def _go_to_people(self) -> None:
         if self.model.shown_count():
@@ -469,24 +512,40 @@ class EventCheckInPanel(QWidget):
 
         While the event runs, the field also regains the focus after 5 s without typing.
         """
+        if watched is self.people:
+            return self._filter_list_event(event)
+        if watched is self.field and isinstance(event, QFocusEvent) and event.gotFocus():
+            self._refocus_timer.stop()
+        return False
+
+    def _filter_list_event(self, event: QEvent) -> bool:
+        """Handle an event of the participant list, and return whether it was consumed."""
         kind = event.type()
         typed = event.text() if isinstance(event, QKeyEvent) and kind == QEvent.Type.KeyPress else ""
-        if watched is self.people and typed.strip() and typed.isprintable() and self.field.isEnabled():
+        if typed.strip() and typed.isprintable() and self.field.isEnabled():
             self.field.setFocus()
             self.field.setText(typed)
             return True
-        if watched is self.people and typed == " " and self._is_over() and (registration := self.people.current_row()):
+
+        # After the event, Space ticks the current person and moves to the next.
+        registration = self.people.current_row() if typed == " " and self._is_over() else None
+        if registration is not None:
             if registration.state not in (RegistrationState.PRESENT, RegistrationState.CANCELLED):
                 self._check_in(registration)
             self.people.step(1)
             return True
-        if watched is self.people and kind in (QEvent.Type.FocusIn, QEvent.Type.KeyPress):
+
+        if kind in (QEvent.Type.FocusIn, QEvent.Type.KeyPress):
             self._refocus_timer.start()
-        elif watched is self.field and isinstance(event, QFocusEvent) and event.gotFocus():
-            self._refocus_timer.stop()
         return False
 
     def _take_focus_back(self) -> None:
         is_running = self._detail is not None and self._detail.row.status is EventStatus.RUNNING
         if is_running and self.people.hasFocus() and QApplication.activePopupWidget() is None:
             self.field.setFocus()
+
+
+def _get_typed_name(text: str) -> str:
+    """Return the name in a text of the form « Name, organisation »."""
+    name, _comma, _organisation = text.partition(",")
+    return name

@@ -43,12 +43,14 @@ class ScanField(QLineEdit):
         if event.key() == Qt.Key.Key_Escape and self.text():
             self.clear()
             return
-        if event.matches(QKeySequence.StandardKey.Paste) and is_participant_list(
-            pasted := QApplication.clipboard().text()
-        ):
-            if not event.isAutoRepeat():
-                self.list_pasted.emit(pasted)
-            return
+
+        if event.matches(QKeySequence.StandardKey.Paste):
+            pasted = QApplication.clipboard().text()
+            if is_participant_list(pasted):
+                if not event.isAutoRepeat():
+                    self.list_pasted.emit(pasted)
+                return
+
         if event.key() == Qt.Key.Key_Down:
             self.down_pressed.emit()
             return
@@ -93,11 +95,13 @@ class CheckInResultBanner(QFrame):
         set_prop(self.text, tone=tone)
         self.detail.setText(detail)
         self.detail.setVisible(bool(detail))
+
         self.undo.setVisible(can_undo)
         self.next.setText(next_text)
         self.next.setVisible(bool(next_text))
         self._next = on_next
         restrict(get_permission(on_next), self.next)
+
         self.setAccessibleName(f"{text}. {detail}" if detail else text)
         self.show()
         announce(self, text, detail)
@@ -132,22 +136,27 @@ def build_participant_menu(
     if toggle is not None:
         toggle_text = _("Cancel the check-in") if is_here else _("Check in")
         menu.addAction(toggle_text, lambda: toggle(registration), needs=Permission.SECRETARIAT)
+
     marks = (
         (RegistrationState.CONFIRMED, _("Confirm")),
         (RegistrationState.EXCUSED, _("Mark as excused")),
         (RegistrationState.ABSENT, _("Mark as absent")),
         (RegistrationState.REGISTERED, _("Mark as expected")),
     )
-    state_entries = (
-        (text, "usercheck", with_permission(Permission.SECRETARIAT, partial(mark, registration, state)))
-        for state, text in marks
-        if state is not registration.state and not (is_here and state is not RegistrationState.ABSENT)
-    )
+    state_entries = []
+    for state, text in marks:
+        # Somebody who is present can only be marked absent.
+        is_offered = state is RegistrationState.ABSENT if is_here else state is not registration.state
+        if is_offered:
+            run = with_permission(Permission.SECRETARIAT, partial(mark, registration, state))
+            state_entries.append((text, "usercheck", run))
     add_menu_entries(menu, state_entries, _("State"))
     menu.addSeparator()
+
     entries = list(extra_actions)
     add_menu_entries(menu, entries[:_DIRECT_ENTRIES])
     add_menu_entries(menu, entries[_DIRECT_ENTRIES:], _("More actions"))
+
     if registration.state is not RegistrationState.CANCELLED:
         menu.addSeparator()
         menu.addAction(_("Unregister"), lambda: withdraw(registration), needs=Permission.SECRETARIAT)
@@ -179,6 +188,7 @@ class CheckInSuggestions(QObject):
         if len(awaited) == 1:
             self.arrived.emit(awaited[0])
             return
+
         menu = create_checkin_menu(self._panel)
         for registration in awaited or matches:
             action = menu.addAction(_format_name(registration))
@@ -195,10 +205,12 @@ class CheckInSuggestions(QObject):
         self._add_people(menu, exact)
         if exact:
             menu.addSeparator()
+
         name, _comma, organisation = (part.strip() for part in typed.partition(","))
         guest = _("Add the guest “{name}”", name=name)
         action = menu.addAction(icon("plus"), guest)
         action.triggered.connect(lambda _checked=False: self.guest_named.emit(name, organisation))
+
         if len(exact) < len(choices):
             menu.addSeparator()
             menu.addAction(_("Nearby names:")).setEnabled(False)
