@@ -1,4 +1,4 @@
-"""Write association data on behalf of several features."""
+"""Save statute rules inside a unit of work, on behalf of several features."""
 
 from __future__ import annotations
 
@@ -16,6 +16,7 @@ def save_statute_rules(unit: WriteUnit, rules: Iterable[SetStatute]) -> None:
     """Save statute rules, overwriting any with the same meeting kind, name and effective date."""
     rows = unit.session.scalars(select(StatuteParameter))
     existing = {(row.meeting_kind, row.name, row.effective_on): row for row in rows}
+
     for rule in rules:
         key = rule.meeting_kind, rule.name, rule.effective_on
         if key in existing:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import secrets
 from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager, suppress
+from contextlib import ExitStack, contextmanager
 from dataclasses import fields
 from datetime import date
 from typing import TYPE_CHECKING, Any
@@ -59,6 +59,14 @@ class CurrencyInUseError(UserError):
     """Raised when changing the currency after amounts were recorded."""
 
 
+class TemplateConflictError(UserError):
+    """Raised when a template was changed by someone else while it was being edited."""
+
+
+class InvalidImageError(UserError):
+    """Raised when a logo or signature is not a valid PNG or JPEG image."""
+
+
 class AssociationService(BaseService):
     """Read and change the association's identity, statutes, signatories and letter templates."""
 
@@ -94,16 +102,14 @@ class AssociationService(BaseService):
             unit.is_undoable = False
             if unit.session.get(Association, 1) is not None:
                 raise AssociationExistsError(N_("This file holds an association already. Create another file."))
-            key = secrets.token_hex(32)
-            departements = list(command.departements)
-            has_all = command.member_kind.has_organisations
-            features = [
-                feature.switch_name
-                for feature in list_optional_features()
-                if feature.is_on_by_default or (has_all and not feature.is_off_by_default)
-            ]
+
             association = copy_fields(
-                Association, command, id=1, card_key=key, departements=departements, enabled_features=features
+                Association,
+                command,
+                id=1,
+                card_key=secrets.token_hex(32),
+                departements=list(command.departements),
+                enabled_features=_list_initial_features(command.member_kind),
             )
             if command.accounts_start_month is not None:
                 association.set_financial_years(FinancialYears.from_month(command.accounts_start_month))
@@ -118,8 +124,12 @@ class AssociationService(BaseService):
         message = N_("Feature “{title}” switched on") if is_enabled else N_("Feature “{title}” switched off")
         with self._store.write(message, title=_(feature.title)) as unit:
             association = queries.load_association(unit.session)
-            others = set(association.enabled_features) - {feature.switch_name}
-            association.enabled_features = sorted(others | {feature.switch_name} if is_enabled else others)
+            enabled = set(association.enabled_features)
+            if is_enabled:
+                enabled.add(feature.switch_name)
+            else:
+                enabled.discard(feature.switch_name)
+            association.enabled_features = sorted(enabled)
 
     def update_association(self, command: UpdateAssociation) -> None:
         """Change the association's identity or settings.
@@ -129,9 +139,8 @@ class AssociationService(BaseService):
         """
         with self._store.write(N_("Association settings changed")) as unit:
             row = unit.edit(Association, queries.load_association(unit.session).id, command.version)
-            if command.currency not in (UNCHANGED, row.currency) and any(
-                has_amounts(unit.session) for has_amounts in HAS_AMOUNTS.all()
-            ):
+            changes_currency = command.currency not in (UNCHANGED, row.currency)
+            if changes_currency and any(has_amounts(unit.session) for has_amounts in HAS_AMOUNTS.all()):
                 raise CurrencyInUseError(
                     N_("The currency can no longer change: amounts are recorded in {currency}. Create another file."),
                     currency=row.currency,
@@ -165,6 +174,7 @@ class AssociationService(BaseService):
             for name, value in Association.column_values(command).items():
                 if value and name != Association.territory.key:  # given only to check the postcode
                     setattr(association, name, value)
+
             if command.signatory:
                 query = select(AssociationSignatory).where(AssociationSignatory.name == command.signatory)
                 signatory = unit.session.scalar(query) or AssociationSignatory(name=command.signatory)
@@ -173,7 +183,7 @@ class AssociationService(BaseService):
                 unit.add(signatory)
 
     def set_logo(self, image: bytes | None) -> None:
-        """Store the logo image, or remove it if ``image`` is None."""
+        """Store the logo image, or remove it if ``image`` is None. Raises ``InvalidImageError``."""
         message = N_("Logo removed") if image is None else N_("Logo changed")
         attachment = build_image_attachment("logo", image)
         with self._store.write(message) as unit:
@@ -204,7 +214,7 @@ class AssociationService(BaseService):
             return unit.save(AssociationSignatory, command.id, command).id
 
     def set_signature(self, signatory_id: int, image: bytes | None) -> None:
-        """Store a signatory's signature image, or remove it if ``image`` is None."""
+        """Store a signatory's signature image, or remove it if ``image`` is None. Raises ``InvalidImageError``."""
         attachment = build_image_attachment("signature", image)
         with self._store.write(N_("Signature changed")) as unit:
             row = unit.load(AssociationSignatory, signatory_id)
@@ -219,25 +229,21 @@ class AssociationService(BaseService):
 
         Raises ``TemplateConflictError`` if the template changed since editing began.
         """
-        body, subject = (text if text.strip() else "" for text in (command.body, command.subject))
-        with self._store.read() as reading:
-            has_organisations = queries.load_member_kind(reading.session).has_organisations
-        with suppress(NotFoundError):  # a custom template has no default
-            default = load_default_template(command.name, has_organisations=has_organisations)
-            if body == default and subject in ("", load_default_subject(command.name)):
-                body = subject = ""
+        body = command.body if command.body.strip() else ""
+        subject = command.subject if command.subject.strip() else ""
+        if self._is_default_template(command.name, body, subject):
+            body = subject = ""
+
         with self._store.write(N_("Wording of the letters changed")) as unit:
             row = unit.session.scalar(select(CustomisedTemplate).where(CustomisedTemplate.name == command.name))
             if command.previous is not None and row is not None:
-                current = (
-                    queries.load_template_subject(unit.session, row.name),
-                    queries.load_template_body(unit.session, row.name),
-                )
-                if current not in (command.previous, (command.subject, command.body)):
-                    raise TemplateConflictError(N_("This template was changed in the meantime"))
-            if title := command.name.partition(":")[2]:  # a custom template
+                _check_template_unchanged(unit, command)
+
+            _prefix, _colon, custom_title = command.name.partition(":")  # only a custom template's name has a title
+            if custom_title:
                 message = N_("Template “{title}” saved") if body else N_("Template “{title}” deleted")
-                unit.label(message, title=title)
+                unit.label(message, title=custom_title)
+
             if not body and not subject:
                 if row is not None:
                     unit.delete(row)
@@ -246,6 +252,34 @@ class AssociationService(BaseService):
             else:
                 row.body = body
                 row.subject = subject
+
+    def _is_default_template(self, name: str, body: str, subject: str) -> bool:
+        with self._store.read() as unit:
+            has_organisations = queries.load_member_kind(unit.session).has_organisations
+
+        try:
+            default_body = load_default_template(name, has_organisations=has_organisations)
+        except NotFoundError:  # a custom template has no default
+            return False
+        return body == default_body and subject in ("", load_default_subject(name))
+
+
+def _check_template_unchanged(unit: WriteUnit, command: SetTemplate) -> None:
+    """Raise ``TemplateConflictError`` unless the stored template is the one that was edited, or the one being saved."""
+    current = (
+        queries.load_template_subject(unit.session, command.name),
+        queries.load_template_body(unit.session, command.name),
+    )
+    if current not in (command.previous, (command.subject, command.body)):
+        raise TemplateConflictError(N_("This template was changed in the meantime"))
+
+
+def _list_initial_features(member_kind: MemberKind) -> list[str]:
+    return [
+        feature.switch_name
+        for feature in list_optional_features()
+        if feature.is_on_by_default or (member_kind.has_organisations and not feature.is_off_by_default)
+    ]
 
 
 def _may_change_season(unit: WriteUnit, association: Association, command: UpdateAssociation) -> bool:
@@ -256,24 +290,21 @@ def _may_change_season(unit: WriteUnit, association: Association, command: Updat
     return all(check(unit, kind, month) for check in SEASON_CHANGE_CHECKS.all())
 
 
-class TemplateConflictError(UserError):
-    """Raised when a template was changed by someone else while it was being edited."""
-
-
-class InvalidImageError(UserError):
-    """Raised when a logo or signature is not a valid PNG or JPEG image."""
-
-
 def build_image_attachment(name: str, content: bytes | None) -> dict[str, Any] | None:
-    """Sanitise an image and return its content, file name and media type; None without content."""
+    """Sanitise an image and return its content, file name and media type; None without content.
+
+    Raises ``InvalidImageError`` if it cannot be read.
+    """
     if content is None:
         return None
     try:
         content = clean_picture(content)
     except WorkerDiedError:
         raise InvalidImageError(N_("The logo or the signature cannot be read. Choose a PNG or JPEG picture.")) from None
-    extension, kind = ("png", "image/png") if content.startswith(b"\x89PNG") else ("jpg", "image/jpeg")
-    return {"content": content, "file_name": f"{name}.{extension}", "media_type": kind}
+
+    if content.startswith(b"\x89PNG"):
+        return {"content": content, "file_name": f"{name}.png", "media_type": "image/png"}
+    return {"content": content, "file_name": f"{name}.jpg", "media_type": "image/jpeg"}
 
 
 @contextmanager

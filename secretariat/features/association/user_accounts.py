@@ -83,7 +83,9 @@ class UserAccountsService(BaseService):
         self._name = ""
         self._remember: Callable[[str], None] = lambda _name: None
         self._catch_up: Callable[[], None] | None = None
-        self._own_names = (store.actor, store.person)  # in force while no user is known
+        # The store's own actor and person, which are in force while no user is known.
+        self._default_actor = store.actor
+        self._default_person = store.person
         store.changes.subscribe(self._follow_changes)
 
     @property
@@ -109,7 +111,8 @@ class UserAccountsService(BaseService):
         """
 
         def remember(name: str) -> None:
-            if settings.users.get(key := self._load_association_key()) != name:
+            key = self._load_association_key()
+            if settings.users.get(key) != name:
                 settings.users[key] = name
                 settings.save()
 
@@ -128,6 +131,7 @@ class UserAccountsService(BaseService):
             raise UserError(
                 N_("On a server, the user depends on the login. To change user, connect again with another login.")
             )
+
         if not remember:
             self._remember = lambda _name: None
         self.current = user
@@ -135,7 +139,7 @@ class UserAccountsService(BaseService):
 
     def suggest_user(self) -> UserAccountRow | None:
         """Return the present user, or else the one who bears the name in this computer's settings."""
-        return self.current or _find_by_name(self.users, self._own_names[0])
+        return self.current or _find_by_name(self.users, self._default_actor)
 
     def find_administrator(self) -> str:
         """Return the name of a user with the full role, whom the others can ask."""
@@ -150,22 +154,26 @@ class UserAccountsService(BaseService):
                 unit.add(UserAccount(name=self._name, role=Role.FULL, login=self._load_login(unit.session)))
                 # Remembered first: a crash just after the commit must not leave her unknown in her own file.
                 self._remember(self._name)
+
             others = [user for user in _load_users(unit.session) if user.id != command.id]
             if _find_by_name(others, command.name):
                 raise ValidationError({"name": UserError(N_("Another user already has this name."))})
             if command.login and any(user.login == command.login for user in others):
                 raise ValidationError({"login": UserError(N_("Another user already has this login."))})
+
             user_id = unit.save(UserAccount, command.id, command).id
             rights = self._store.login_rights
             if self._store.is_server and command.login:
                 server_logins.save_login(unit.session.connection(), command.login, command.password)
                 if rights is not None and rights.is_owner:  # even without a change: a restored database has no grants
                     server_logins.grant_role(unit.session.connection(), command.login, command.role)
+
         if command.password and rights is not None and command.login == rights.login:
             save_password(self._store.target, command.password)
         return user_id
 
     def remove(self, user_id: int) -> None:
+        """Remove a user. Raises ``UserError`` if no user with the full role would be left."""
         with self._store.write() as unit:
             user = unit.get(UserAccount, user_id)
             if len(_load_users(unit.session)) == 1:
@@ -178,37 +186,49 @@ class UserAccountsService(BaseService):
             self._apply_role()
 
     def _apply_role(self) -> None:
+        """Reload the users, work out who is present, and give the store that user's name and role."""
         store = self._store
         with store.read() as unit:
             users = _load_users(unit.session)
             login = self._load_login(unit.session)
+
         user = next((user for user in users if login and user.login == login), None)
         # A file just copied to a server has no logins yet: its users go on choosing their name.
-        self.is_decided_by_login = user is not None or (
-            store.is_server and any(user.login and user.role is Role.FULL for user in users)
-        )
+        has_logins = store.is_server and any(other.login and other.role is Role.FULL for other in users)
+        self.is_decided_by_login = user is not None or has_logins
         if not self.is_decided_by_login:
-            known_id = self.current.id if self.current else None
-            user = next((user for user in users if user.id == known_id), None) or _find_by_name(users, self._name)
-            if user is not None:
-                self._name = user.name
-                self._remember(user.name)
+            user = self._recall_chosen_user(users)
+
         if self.current is None:
-            self._own_names = (store.actor, store.person)
+            self._default_actor = store.actor
+            self._default_person = store.person
         self.users = users
         self.current = user
-        store.user_roles = {user.name: user.role for user in users}
+
+        store.user_roles = {other.name: other.role for other in users}
         store.is_user_unknown = self.must_ask
-        store.actor, store.person = (user.name, user.name) if user else self._own_names
-        # Only the owner of the tables can give access, so leaving her out of the list must not lock everybody out.
-        is_owner = self.is_decided_by_login and store.login_rights is not None and store.login_rights.is_owner
-        if user:
-            store.role = user.role
-        elif users and not is_owner:
-            store.role = Role.READ_ONLY
-        else:
-            store.role = Role.FULL
+        store.actor = user.name if user else self._default_actor
+        store.person = user.name if user else self._default_person
+        store.role = self._choose_role()
         self._catch_up_if_allowed()
+
+    def _recall_chosen_user(self, users: Sequence[UserAccountRow]) -> UserAccountRow | None:
+        """Find the user chosen on this computer, by id or else by name, and remember her present name."""
+        known_id = self.current.id if self.current else None
+        user = next((user for user in users if user.id == known_id), None) or _find_by_name(users, self._name)
+        if user is not None:
+            self._name = user.name
+            self._remember(user.name)
+        return user
+
+    def _choose_role(self) -> Role:
+        if self.current is not None:
+            return self.current.role
+
+        # Only the owner of the tables can give access, so leaving her out of the list must not lock everybody out.
+        rights = self._store.login_rights
+        is_owner = self.is_decided_by_login and rights is not None and rights.is_owner
+        return Role.READ_ONLY if self.users and not is_owner else Role.FULL
 
     def _catch_up_if_allowed(self) -> None:
         if self._catch_up is not None and not self._store.is_read_only:
@@ -225,7 +245,7 @@ class UserAccountsService(BaseService):
 
 
 def load_association_key(session: Session) -> str:
-    """Return what all copies of this association share, wherever they lie: their first action."""
+    """Return a key that all copies of this association share: the workstation and time of their first action."""
     entry = journal_entry.c
     first = session.execute(select(entry.seat, entry.at).order_by(entry.id).limit(1)).first()
     return f"{first.seat}-{first.at:%Y%m%d%H%M%S}" if first else ""
@@ -248,6 +268,7 @@ def update_server_rights(unit: WriteUnit) -> None:
         with engine.connect() as connection:  # sees the users as they were before this action
             before = dict(connection.execute(query).all())
         after = dict(unit.session.execute(query).all())
+
         for login in before.keys() | after.keys():
             if before.get(login) != after.get(login):
                 server_logins.grant_role(unit.session.connection(), login, after.get(login))

@@ -6,7 +6,7 @@ import enum
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from fractions import Fraction
-from typing import Any
+from typing import Any, NamedTuple
 
 from secretariat.core.i18n import N_
 from secretariat.features.association.rules.enums import (
@@ -62,9 +62,9 @@ class StatuteParameterSpec:
     default: Any
     defaults: Mapping[MeetingKind, Any] = field(default_factory=dict)
     kinds: frozenset[MeetingKind] = ALL_KINDS
-    words: Mapping[Any, str] = field(default_factory=dict)
+    words: Mapping[Any, str] = field(default_factory=dict)  # the label of each choice, for the type ``WORD``
     goes_with: str = ""
-    most: int = 365
+    most: int = 365  # the largest value of a count or a limit
 
     def default_for(self, kind: MeetingKind) -> Any:
         return self.defaults.get(kind, self.default)
@@ -85,13 +85,22 @@ _BOARD = frozenset({MeetingKind.BOARD})
 _BOARD_AND_BUREAU = frozenset({MeetingKind.BOARD, MeetingKind.BUREAU})
 
 
-_Rule = tuple[ParameterType, str, str, Any, dict[str, Any]]
+class _Rule(NamedTuple):
+    """Hold a rule until its group is known. ``options`` are the other attributes of ``StatuteParameterSpec``."""
+
+    type: ParameterType
+    name: str
+    label: str
+    default: Any
+    options: dict[str, Any]
 
 
 def _build_group(group: StatuteRuleGroup, *rules: _Rule) -> tuple[StatuteParameterSpec, ...]:
     return tuple(
-        StatuteParameterSpec(name=name, label=label, type=type_, group=group, default=default, **options)
-        for type_, name, label, default, options in rules
+        StatuteParameterSpec(
+            name=rule.name, label=rule.label, type=rule.type, group=group, default=rule.default, **rule.options
+        )
+        for rule in rules
     )
 
 
@@ -101,23 +110,27 @@ def _small_meeting_defaults(value: Any) -> dict[MeetingKind, Any]:
 
 
 def _count(name: str, label: str, default: int, **options: Any) -> _Rule:
-    return ParameterType.COUNT, name, label, default, options
+    return _Rule(ParameterType.COUNT, name, label, default, options)
 
 
 def _limit(name: str, label: str, default: int | None, **options: Any) -> _Rule:
-    return ParameterType.LIMIT, name, label, default, options
+    return _Rule(ParameterType.LIMIT, name, label, default, options)
 
 
 def _yes_no(name: str, label: str, default: bool, **options: Any) -> _Rule:
-    return ParameterType.YES_NO, name, label, default, options
+    return _Rule(ParameterType.YES_NO, name, label, default, options)
 
 
 def _fraction(name: str, label: str, default: Fraction | None, **options: Any) -> _Rule:
-    return ParameterType.FRACTION, name, label, default, options
+    return _Rule(ParameterType.FRACTION, name, label, default, options)
 
 
 def _choice(name: str, label: str, default: enum.StrEnum, choices: Mapping[Any, str], **options: Any) -> _Rule:
-    return ParameterType.WORD, name, label, default, {"words": choices, **options}
+    return _Rule(ParameterType.WORD, name, label, default, {"words": choices, **options})
+
+
+def _text(name: str, label: str, default: str, **options: Any) -> _Rule:
+    return _Rule(ParameterType.TEXT, name, label, default, options)
 
 
 _PLUS_ONE = N_("Half of them plus one")
@@ -157,7 +170,7 @@ PARAMETERS: tuple[StatuteParameterSpec, ...] = (
             most=12,
         ),
         _count("proxies_days", N_("Days before the meeting when proxies must be returned"), 0),
-        (ParameterType.TEXT, "own_clause", N_("Text to add to the convocation"), "", {"kinds": ASSEMBLIES}),
+        _text("own_clause", N_("Text to add to the convocation"), "", kinds=ASSEMBLIES),
     ),
     *_build_group(
         StatuteRuleGroup.VOTERS,

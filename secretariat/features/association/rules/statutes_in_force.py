@@ -50,6 +50,7 @@ class Statutes:
     association did not record, which take their legal defaults (decision 046).
     """
 
+    # Convening
     notice_days: int = 15
     notice_months: int = 0
     notice_mode: NoticeMode = NoticeMode.CLEAR
@@ -69,6 +70,8 @@ class Statutes:
     candidacies_months: int = 0
     proxies_days: int = 0
     own_clause: str = ""
+
+    # Voting rights
     requires_up_to_date: bool = False
     reference_day: VotingRightsCutoff = VotingRightsCutoff.MEETING
     voting_seniority_months: int = 0
@@ -79,6 +82,8 @@ class Statutes:
     one_vote_each: bool = False
     votes_by_college: bool = False
     empty_college: EmptyCollegePolicy = EmptyCollegePolicy.LOST
+
+    # Quorum
     quorum: Fraction | None = None
     quorum_is_strict: bool = False
     quorum_plus_one: bool = False
@@ -96,6 +101,8 @@ class Statutes:
     statutes_quorum_plus_one: bool = False
     dissolution_quorum: Fraction | None = None
     dissolution_quorum_plus_one: bool = False
+
+    # Proxies
     proxies_allowed: bool = True
     max_proxies: int | None = None
     president_is_capped: bool = True
@@ -104,6 +111,8 @@ class Statutes:
     proxies_pass_on: bool = False
     blank_proxies: BlankProxyPolicy = BlankProxyPolicy.VOID
     holder_leaves: HolderDeparturePolicy = HolderDeparturePolicy.SUSPEND
+
+    # Votes and majorities
     majority_base: MajorityBase = MajorityBase.EXPRESSED
     majority: Fraction | None = Fraction(1, 2)
     majority_is_strict: bool = True
@@ -117,6 +126,8 @@ class Statutes:
     secret_if_asked_share: Fraction | None = None
     statutes_vote_secret: bool = False
     minutes_approved: bool = False
+
+    # Elections
     elections_are_secret: bool = False
     candidates_approved: bool = False
     first_round_is_absolute: bool = False
@@ -129,17 +140,22 @@ class Statutes:
     has_board: bool = True
     co_option_allowed: bool = False
     absences_limit: int | None = None
+
+    # Taking part at a distance
     remote_allowed: bool = False
     electronic_vote_allowed: bool = False
     postal_vote_allowed: bool = False
     advance_for_elections_only: bool = False
     advance_vote_prevails: bool = True
+
+    # Risk warnings
     admissions_by_board: bool = False
     seats_per_organisation: int | None = None
     seats_per_group: int | None = None
     days_to_pay: int = 30
     admissions_watch: Fraction | None = Fraction(1, 10)
     proxies_watch: Fraction | None = Fraction(1, 20)
+
     articles: Mapping[str, str] = field(default_factory=dict)
     unsaid: frozenset[str] = frozenset()
 
@@ -216,8 +232,9 @@ class Statutes:
         """Return the rules for a second meeting, with the quorum reduced or removed if so provided (AG-11)."""
         if not self.second_without_quorum and self.second_quorum is None:
             return self
+
         reduced = None if self.second_without_quorum else self.second_quorum
-        rules = self._with_quorum(reduced, False, "second_quorum")
+        rules = self._with_quorum(reduced, is_plus_one=False, source="second_quorum")
         return replace(
             rules,
             quorum_floor=self.second_quorum_floor,
@@ -237,6 +254,7 @@ class Statutes:
         rules = self
         if self.dissolution_quorum is not None:
             rules = self._with_quorum(self.dissolution_quorum, self.dissolution_quorum_plus_one, "dissolution_quorum")
+
         if self.dissolution_majority is None:
             return rules
         return replace(
@@ -332,20 +350,26 @@ def resolve_statutes(parameters: Iterable[DatedParameter], kind: MeetingKind, on
     one; all other unspecified rules take their legal defaults.
     """
     recorded = tuple(parameters)
+    layers = [kind]
+    if kind in ASSEMBLIES and kind != MeetingKind.ORDINARY:
+        layers.insert(0, MeetingKind.ORDINARY)
+
     rules: dict[str, DatedParameter] = {}
-    for layer in dict.fromkeys((MeetingKind.ORDINARY if kind in ASSEMBLIES else kind, kind)):
-        specified = {
-            name: rule for name, rule in select_rules_in_force(recorded, layer, on).items() if not rule.is_silent
-        }
+    for layer in layers:
+        in_force = select_rules_in_force(recorded, layer, on)
+        specified = {name: rule for name, rule in in_force.items() if not rule.is_silent}
+        # An inherited qualifier is dropped when this layer redefines its main rule.
         rules = {name: rule for name, rule in rules.items() if PARAMETERS_BY_NAME[name].goes_with not in specified}
         rules |= {name: rule for name, rule in specified.items() if name in PARAMETERS_BY_NAME}
+
     values = {
         spec.name: spec.deserialize(rules[spec.name].value) if spec.name in rules else spec.default_for(kind)
         for spec in PARAMETERS
     }
-    # attending by video counts as present
+    # Where the statutes allow video and say no more, those who attend by video count for the quorum.
     if "remote_allowed" in rules and "quorum_counts_remote" not in rules:
         values["quorum_counts_remote"] = values["remote_allowed"]
+
     articles = _format_articles({name: rule.article for name, rule in rules.items()})
     return Statutes(**values, articles=articles, unsaid=frozenset(values.keys() - rules.keys()))
 

@@ -22,16 +22,19 @@ class FeaturesSection(SettingsSection):
     def __init__(self, context: UiContext) -> None:
         super().__init__(context, _("Features"), _("A feature that you switch off is hidden. Its data is kept."))
         self.switches: dict[str, QCheckBox] = {}
+
         grid = QGridLayout()
         grid.setHorizontalSpacing(24)
         grid.setVerticalSpacing(12)
         grid.setColumnStretch(1, 1)
+
         for line, feature in enumerate(sorted(list_optional_features(), key=lambda feature: _(feature.title))):
             switch = self.switches[feature.name] = QCheckBox(_(feature.title))
             switch.setAccessibleDescription(_(feature.summary))
             switch.clicked.connect(partial(self._save_switch, feature.name))
             grid.addWidget(switch, line, 0)
             grid.addWidget(label(_(feature.summary), "muted", wrap=True), line, 1)
+
         self.body.add(grid, None)
         self._show_enabled(context.features)
 

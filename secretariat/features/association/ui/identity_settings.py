@@ -71,17 +71,20 @@ class IdentitySection(FormSection):
         self.kind = EnumField(MembershipYearKind, YEAR_KIND_LABELS)
         self.month = ComboField([(month, locale_formatting.format_month_number(month)) for month in range(1, 13)])
         self.member_kind = ComboField([(kind, _(kind.label)) for kind in MemberKind])
+
         self._add_identity_fields(self.form)
         self._add_address_fields(self.form)
         self._add_contact_fields(self.form)
         self._add_finance_fields(self.form)
         self._add_reminder_fields(self.form)
         self.form.finish()
+
         self.kind.activated.connect(lambda _index: self._update_month_field())
         self.territory.activated.connect(lambda _index: self._update_ridet_field())
         self.member_kind.activated.connect(lambda _index: self.form.validate("member_kind"))
         self._show_company_fields(None)
         self.record.setEnabled(False)
+
         self.delete_example = button(
             _("Delete the example data…"), "danger", icon="trash", on=lambda: context.go_to(DeleteDemonstrationRoute())
         )
@@ -99,6 +102,7 @@ class IdentitySection(FormSection):
         purpose = QPlainTextEdit()
         purpose.setFixedHeight(64)
         form.add("purpose", _("Purpose, as in the statutes"), purpose, 12)
+
         form.add_text(
             "rna", _("RNA number"), span=4, check=make_field_validator(check_rna), help=_("W and nine digits")
         )
@@ -182,6 +186,7 @@ class IdentitySection(FormSection):
         is_given_up = bool(self.form.build_draft()) and self.context.drafts.get(self.draft_name()) is None
         if detail == self._detail and not is_given_up:
             return
+
         self._detail = detail
         self.delete_example.setVisible(detail.is_demonstration and self.app.store.file is not None)
         self.fill(
@@ -192,6 +197,7 @@ class IdentitySection(FormSection):
                 "phone": locale_formatting.format_phone(detail.phone) if detail.phone else "",
             }
         )
+
         self.record.setEnabled(True)
         self._update_month_field()
         self._update_ridet_field()
@@ -199,13 +205,15 @@ class IdentitySection(FormSection):
 
     def _show_company_fields(self, detail: AssociationDetail | None) -> None:
         """Hide from a club the fields that it has not filled, unless its grants or invoices need its SIRET."""
-        is_club = not (detail or self.context).member_kind.has_organisations
+        member_kind = detail.member_kind if detail else self.context.member_kind
+        is_club = not member_kind.has_organisations
         needs_siret = not self.context.features.isdisjoint(("grants", "invoices"))
-        self.form.fields["siret"].setVisible(not is_club or needs_siret or bool(detail and detail.siret))
+        has_siret = detail is not None and bool(detail.siret)
+        self.form.fields["siret"].setVisible(not is_club or needs_siret or has_siret)
+
         has_provinces = detail is not None and detail.territory is Territory.CALEDONIE
-        self.form.fields["departements"].setVisible(
-            not (is_club or has_provinces) or bool(detail and detail.departements)
-        )
+        has_departements = detail is not None and bool(detail.departements)
+        self.form.fields["departements"].setVisible(has_departements or not (is_club or has_provinces))
 
     def _explain_member_kind(self, kind: MemberKind) -> tuple[str, str] | None:
         """Say how the chosen kind of members changes the dues, if it does."""
@@ -236,13 +244,15 @@ class IdentitySection(FormSection):
 
     def _check_postcode(self, text: Any) -> tuple[str, str] | None:
         territory = self.territory.value().value
-        return make_field_validator(
+        check = make_field_validator(
             lambda typed: find_departement(check_postcode(typed, territory)), departement_label
-        )(text)
+        )
+        return check(text)
 
     def _check_phone(self, text: Any) -> tuple[str, str] | None:
         territory = self.territory.value().value
         postcode = str(self.form.value("postcode"))
-        return make_field_validator(
+        check = make_field_validator(
             lambda typed: check_phone(typed, territory, postcode), locale_formatting.format_phone
-        )(text)
+        )
+        return check(text)

@@ -27,11 +27,13 @@ class ImageField(QWidget):
         super().__init__()
         self._context = context
         self._title = title
+
         self.preview = ImagePreview(title, size)
         self.choose_button = button(_("Choose…"), icon="upload", on=self._choose, compact=True)
         self.remove_button = button(_("Remove"), "quiet", icon="trash", on=lambda: self.chosen.emit(None), compact=True)
         for action_button in (self.choose_button, self.remove_button):
             action_button.setAccessibleName(f"{title} : {action_button.text()}")
+
         layout = row(self.preview, column(self.choose_button, self.remove_button, None, spacing=4), None, spacing=12)
         layout.setContentsMargins(0, 0, 0, 0)
         self.setLayout(layout)
@@ -45,6 +47,7 @@ class ImageField(QWidget):
         file = self._context.ask_open(self, self._title, [(_("Images"), "*.png *.jpg *.jpeg")])
         if file is None:
             return
+
         try:
             content = read_user_file(file, MAX_IMAGE_BYTES)
         except UserError as error:
@@ -53,6 +56,7 @@ class ImageField(QWidget):
         except OSError:
             self.refused.emit(_("“{name}” cannot be read. Check its rights or choose another one.", name=file.name))
             return
+
         if len(content) > MAX_IMAGE_BYTES:
             self.refused.emit(_("This image is larger than 2 MB: reduce it or choose another one."))
             return
@@ -87,6 +91,7 @@ class ImagePreview(QWidget):
         painter.setPen(look.color("border_strong"))
         painter.setBrush(Qt.GlobalColor.white if not self._pixmap.isNull() else look.color("window"))
         painter.drawRoundedRect(self.rect().toRectF().adjusted(0.5, 0.5, -0.5, -0.5), 6, 6)
+
         bounds = self.rect().adjusted(8, 8, -8, -8)
         if self._pixmap.isNull():
             mark = icon_pixmap("sign", "text3", 24, self.devicePixelRatioF())

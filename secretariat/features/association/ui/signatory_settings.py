@@ -38,6 +38,7 @@ class SignatoriesSection(SettingsSection):
         description = _("The logo and signatures appear on letters, cards and minutes.")
         super().__init__(context, _("Logo and signatures"), description)
         self.has_default = False  # if set, a new signatory does not become the default
+
         self.logo = ImageField(context, _("Logo"), QSize(220, 110))
         self.logo.chosen.connect(lambda image: self.run_change(lambda app: app.association.set_logo(image)))
         self.logo.refused.connect(lambda text: self.show_error(UserError(text)))
@@ -46,6 +47,7 @@ class SignatoriesSection(SettingsSection):
         self.body.add(
             label(_("A PNG or JPEG image of at least {count} pixels.", count=_MIN_LOGO_PIXELS), "small"), self.too_small
         )
+
         self.list = CardList(
             context.drafts,
             "signatory",
@@ -71,6 +73,7 @@ class SignatoriesSection(SettingsSection):
                 high=size.height(),
             )
         )
+
         self.has_default = any(signatory.is_default for signatory in rows)
         self.list.show_rows(rows)
 
@@ -84,6 +87,7 @@ class SignatoryCard(RecordEditCard):
         super().__init__(section, record, position, margins=(16, 12, 16, 12), spacing=10)
         self.form.add_text("name", _("Name"), span=5, required=True)
         self.form.add_text("title", _("Position (for example President)"), span=5, required=True)
+
         holder = QWidget()
         remove = icon_button("trash", _("Remove this signatory"), on=self.remove)
         save = button(_("Save"), "primary" if record is None else "secondary", on=self.save, compact=True)
@@ -91,9 +95,11 @@ class SignatoryCard(RecordEditCard):
         self.default.setChecked(record.is_default if record is not None else not section.has_default)
         if record is not None:
             self.form.set_values({"name": record.name, "title": record.title})
+
         self.draft = DraftAutosavePill(section.context.drafts, draft, self.form, {"is_default": self.default})
         holder.setLayout(row(None, self.draft, remove, save))
         self.add(self.form, row(self.default, None, holder))
+
         if record is not None:
             image = ImageField(section.context, _("Signature of {name}", name=record.name), QSize(180, 72))
             image.show_image(record.signature)

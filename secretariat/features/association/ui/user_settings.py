@@ -44,8 +44,10 @@ class UsersSection(SettingsSection):
             empty=_("No user is listed, so whoever opens this association may change everything."),
             spacing=12,
         )
+
         self.add_button = button(_("Add a person"), icon="plus", on=self.list.add)
         self.head.addWidget(self.add_button)
+
         self.body.add(column(*(label(_(text), "small", wrap=True) for text in _ROLE_SUMMARIES), spacing=2))
         if not self.app.store.is_server:
             warning = _(
@@ -72,6 +74,7 @@ class UserCard(RecordEditCard):
         roles = ComboField([(role, _(role.label)) for role in Role])
         self.form.add_text("name", _("Name"), span=7, required=True)
         self.form.add("role", _("Role"), roles, 5)
+
         if section.app.store.is_server:
             password = QLineEdit()
             password.setEchoMode(QLineEdit.EchoMode.Password)
@@ -79,11 +82,13 @@ class UserCard(RecordEditCard):
             self.form.add_text("login", _("Login"), span=7, help=hint)
             hint = _("Only for a new login, or to replace a forgotten password.")
             self.form.add("password", _("Password"), password, 5, help=hint)
+
         self.form.set_values(asdict(record) if record else {"role": Role.READ_ONLY})
         if record is None and not section.has_users:
             hint = _("You will be added too, with the role “Everything”.")
             self.form.add_text("own_name", _("Your name"), span=7, help=hint)
             self.form.set_values({"own_name": section.app.store.actor})
+
         current = section.app.users.current
         self._is_present = record is not None and current is not None and record.id == current.id
         self.add_footer(draft, _("you") if self._is_present else "", {})

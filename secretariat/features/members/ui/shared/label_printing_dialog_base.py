@@ -189,7 +189,7 @@ class LabelSheetDialog(ModalDialog):
         self.page_count_label = label("", "strong", wrap=True)
         self.left_out = label("", "small", tone="warn", wrap=True)
         self.summary_label = label("", "small", wrap=True)
-        self.preview = PdfPreview(context.runner)
+        self.preview = PdfPreview(self.context.runner)
 
         holder = Panel("surface", margins=(0, 0, 12, 0))
         holder.add(
