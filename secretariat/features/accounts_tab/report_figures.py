@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
+from decimal import Decimal
 
 from secretariat.core.i18n import N_
 from secretariat.features.accounts_tab import FEATURE
 from secretariat.features.association.queries import load_association_detail
 from secretariat.features.ledger.queries.financial_report import load_category_totals
 from secretariat.features.ledger.routes import FinancialReportRoute
+from secretariat.features.ledger.rows.book import FinanceCategoryRow
 from secretariat.features.ledger.rules.kinds import CategoryKey, CategoryKind
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
@@ -31,17 +33,22 @@ def count_income_and_expenses(context: ReportContext, span: AccountingPeriod) ->
         return
 
     year = load_association_detail(context.session).financial_years.find(span.first_on)
-    income, expenses = (
-        sort_by_amount(
-            FigureSourceLine(category.name, _LINK, year.key, amount=to_hundredths(amount))
-            for category, amount in totals.items()
-            if category.kind is kind
-        )
-        for kind in (CategoryKind.INCOME, CategoryKind.EXPENSE)
-    )
+    income = _list_source_lines(totals, CategoryKind.INCOME, year.key)
+    expenses = _list_source_lines(totals, CategoryKind.EXPENSE, year.key)
+    deducted = [line._replace(amount=-(line.amount or 0)) for line in expenses]
     yield build_sum_figure("income", income)
     yield build_sum_figure("expenses", expenses)
-    yield build_sum_figure("result", [*income, *(line._replace(amount=-(line.amount or 0)) for line in expenses)])
+    yield build_sum_figure("result", [*income, *deducted])
+
+
+def _list_source_lines(
+    totals: Mapping[FinanceCategoryRow, Decimal], kind: CategoryKind, year_key: int
+) -> Sequence[FigureSourceLine]:
+    return sort_by_amount(
+        FigureSourceLine(category.name, _LINK, year_key, amount=to_hundredths(amount))
+        for category, amount in totals.items()
+        if category.kind is kind
+    )
 
 
 REPORT_CONTRIBUTION = ReportContribution(

@@ -54,36 +54,30 @@ class FinancialReportDetail:
 
 class FinancialReportService(BaseService):
     def choose_year(self) -> int:
-        """Return the year to show first: the coming assembly's, or else last year while it awaits its closing."""
+        """Return the key of the financial year to show first.
+
+        It is the one that the coming assembly approves, or else last year while it awaits its closing.
+        """
         with self._store.read() as unit:
             session = unit.session
             today = self._today(unit)
             years = load_book_years(session, today)
             assembly = find_next_report_assembly(session, today)
-            if assembly is not None and (approved := _find_approved_year(session, assembly)) in years:
-                return approved.key
+            if assembly is not None:
+                approved = _find_approved_year(session, assembly)
+                if approved in years:
+                    return approved.key
 
             keys = {AccountingPeriod.from_year(year): year.key for year in years}
             return keys[choose_default_year(today, list(keys), load_locked_until(session))]
 
     def detail(self, year: int) -> FinancialReportDetail:
-        """Load a year's report with the years to choose from and the assembly to which it can be attached."""
+        """Load the report of the financial year whose key is ``year``, with the years to offer and the assembly."""
         with self._store.read() as unit:
             session = unit.session
             today = self._today(unit)
             report = load_financial_report(session, year, today)
-            assembly = None
-            meeting = find_next_report_assembly(session, today)
-            if meeting and (approved := _find_approved_year(session, meeting)).starts_on <= report.period.first_on:
-                document = _find_document(session, meeting.id, report)
-                digest = document and document.digest
-                assembly = AccountsAssembly(
-                    id=meeting.id,
-                    held_on=meeting.held_on,
-                    year=approved,
-                    file_name=document.file_name if document and digest else "",
-                    is_up_to_date=bool(digest) and digest == hashlib.sha256(_render(session, report)).hexdigest(),
-                )
+            assembly = _load_assembly(session, report, today)
             years = {report.financial_year, *load_book_years(session, today)}
             return FinancialReportDetail(
                 report=report,
@@ -94,7 +88,10 @@ class FinancialReportService(BaseService):
 
     @document_language()
     def attach_to_assembly(self, year: int, meeting_id: int) -> None:
-        """Put a year's report among a meeting's documents, in the place of the one expected or attached earlier."""
+        """Put the report of the financial year whose key is ``year`` among a meeting's documents.
+
+        It takes the place of the one expected or attached earlier.
+        """
         with self._store.read() as unit:
             report = load_financial_report(unit.session, year, self._today(unit))
             document = _find_document(unit.session, meeting_id, report)
@@ -110,6 +107,26 @@ class FinancialReportService(BaseService):
         MeetingsService(self._store).save_document(command)
 
 
+def _load_assembly(session: Session, report: FinancialReport, today: date) -> AccountsAssembly | None:
+    """Load the coming assembly, unless it approves a later year than that of the report."""
+    meeting = find_next_report_assembly(session, today)
+    if meeting is None:
+        return None
+    approved = _find_approved_year(session, meeting)
+    if approved.starts_on > report.period.first_on:
+        return None
+
+    file_name = ""
+    is_up_to_date = False
+    document = _find_document(session, meeting.id, report)
+    if document is not None and document.digest:
+        file_name = document.file_name
+        is_up_to_date = document.digest == hashlib.sha256(_render(session, report)).hexdigest()
+    return AccountsAssembly(
+        id=meeting.id, held_on=meeting.held_on, year=approved, file_name=file_name, is_up_to_date=is_up_to_date
+    )
+
+
 def _find_approved_year(session: Session, assembly: ReportAssembly) -> FinancialYear:
     """Find the financial year on which an assembly votes: that of its activity report if years are the seasons."""
     association = load_association_detail(session)
@@ -123,7 +140,8 @@ def _find_approved_year(session: Session, assembly: ReportAssembly) -> Financial
 
 def _render(session: Session, report: FinancialReport) -> bytes:
     """Render the PDF so that the same figures always give the same bytes."""
-    render_financial_report(session, report, pdf := BytesIO(), invariant=True)
+    pdf = BytesIO()
+    render_financial_report(session, report, pdf, invariant=True)
     return pdf.getvalue()
 
 
@@ -132,10 +150,12 @@ def _find_document(session: Session, meeting_id: int, report: FinancialReport) -
     """Find the meeting's copy of the report, or else the accounts that it still expects."""
     query = select(MeetingDocument).where(MeetingDocument.meeting_id == meeting_id).order_by(MeetingDocument.position)
     documents = session.scalars(query).all()
+
     title = format_report_title(report)
     for document in documents:
         if document.file_name == f"{title}.pdf" or name_key(document.title) == name_key(title):
             return document
+
     for document in documents:
         is_about_accounts = guess_subject(document.title) is AgendaSubject.ACCOUNTS
         if is_about_accounts and not document.digest and not _AUDITOR.search(normalize(document.title)):

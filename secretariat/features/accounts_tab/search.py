@@ -35,12 +35,14 @@ def iter_labelled_transaction_entries(session: Session, _now: datetime, _today: 
     of_tickets = select(Split.transaction_id).join(Receivable).where(Receivable.kind == ReceivableKind.TICKET)
     query = select(Transaction, Party.name).outerjoin(Party, Party.id == Transaction.party_id)
     query = query.where(is_booked(), Transaction.description != "", Transaction.id.not_in(of_tickets))
+
     currency = load_currency(session)
     context_words = _("transaction invoice paid cost amount")
     for transaction, party_name in session.execute(query):
         label = transaction.description
         name = party_name or transaction.payer
         detail = join_details(format_money(abs(transaction.amount), currency), name)
+        side = _("Expense") if transaction.amount < 0 else pgettext("transaction", "Income")
         yield SearchEntry(
             SearchGroup.TRANSACTIONS,
             TransactionsRoute(TransactionFilter(ids=(transaction.id,)), label),
@@ -48,7 +50,5 @@ def iter_labelled_transaction_entries(session: Session, _now: datetime, _today: 
             label,
             detail=detail,
             day=transaction.booked_on,
-            about=" ".join(
-                (name, _("Expense") if transaction.amount < 0 else pgettext("transaction", "Income"), context_words)
-            ),
+            about=f"{name} {side} {context_words}",
         )

@@ -86,7 +86,9 @@ def load_book_listing(session: Session, chosen: TransactionFilter, today: date) 
         BookLine(row.id, row.search_key, row, *_divide_share(row, chosen, sides))
         for row in load_transaction_rows(session, chosen)
     )
-    if chosen == TransactionFilter(first_on=chosen.first_on, last_on=chosen.last_on, basis=chosen.basis):
+
+    has_only_dates = chosen == TransactionFilter(first_on=chosen.first_on, last_on=chosen.last_on, basis=chosen.basis)
+    if has_only_dates:
         # Like the report, stop today: an advance is no income until its season has really started.
         return BookListing(
             lines=lines,
@@ -94,23 +96,25 @@ def load_book_listing(session: Session, chosen: TransactionFilter, today: date) 
             held_at_start=load_money_held(session, min(chosen.first_on - DAY, today)) if chosen.first_on else ZERO,
             held_at_end=load_money_held(session, min(chosen.last_on or today, today)),
         )
+
+    cleared_balance = None
     account = None if chosen.account_id is None else session.get(Account, chosen.account_id)
-    cleared_balance = (
-        _load_cleared_balance(session, account.id) if account and account.kind is not AccountKind.CHEQUES else None
-    )
+    if account is not None and account.kind is not AccountKind.CHEQUES:
+        cleared_balance = _load_cleared_balance(session, account.id)
     return BookListing(lines=lines, cleared_balance=cleared_balance)
 
 
 def _divide_share(row: TransactionRow, chosen: TransactionFilter, sides: _Sides) -> tuple[Decimal, Decimal]:
     """Return a row's share as (income, expense): by direction on one account, otherwise by the side of its category."""
+    if chosen.account_id is not None or chosen.figure not in (None, BookFigure.RESULT):
+        return max(row.share, ZERO), max(ZERO - row.share, ZERO)
+
     splits = [split for split in row.splits if _is_chosen(split, chosen, sides)]
     expenses = [
         split
         for split in splits
         if sides.get(split.category_id) is CategoryKind.EXPENSE or split.receivable_kind is ReceivableKind.VAT
     ]
-    if chosen.account_id is not None or chosen.figure not in (None, BookFigure.RESULT):
-        return max(row.share, ZERO), max(ZERO - row.share, ZERO)
     if expenses and len(expenses) == len(splits):
         return ZERO, ZERO - row.share
     expense = ZERO - sum((split.amount for split in expenses), ZERO)
@@ -131,14 +135,14 @@ def _is_chosen(split: SplitRow, chosen: TransactionFilter, sides: _Sides) -> boo
 def _load_cleared_balance(session: Session, account_id: int) -> Decimal:
     """Load an account's balance without the lines that are not ticked; its opening balance counts as ticked."""
     opened_on = session.scalar(select(Account.opened_on).where(Account.id == account_id))
-    counts = (is_booked(), Transaction.booked_on >= (opened_on or date.min))
-    own = select(func.sum(Transaction.amount, type_=Cents)).where(Transaction.account_id == account_id)
-    other = select_splits(func.sum(Split.amount, type_=Cents)).where(Split.account_id == account_id)
-    return (
-        load_account_balances(session).get(account_id, ZERO)
-        - (session.scalar(own.where(*counts, ~Transaction.is_cleared)) or ZERO)
-        + (session.scalar(other.where(*counts, ~Split.is_cleared)) or ZERO)
-    )
+    since_opening = (is_booked(), Transaction.booked_on >= (opened_on or date.min))
+    direct = select(func.sum(Transaction.amount, type_=Cents)).where(Transaction.account_id == account_id)
+    transfers = select_splits(func.sum(Split.amount, type_=Cents)).where(Split.account_id == account_id)
+
+    balance = load_account_balances(session).get(account_id, ZERO)
+    unticked_in = session.scalar(direct.where(*since_opening, ~Transaction.is_cleared)) or ZERO
+    unticked_out = session.scalar(transfers.where(*since_opening, ~Split.is_cleared)) or ZERO
+    return balance - unticked_in + unticked_out
 
 
 def _iter_vat_rows(session: Session, today: date) -> Iterator[ReceivableRow]:
@@ -149,8 +153,10 @@ def _iter_vat_rows(session: Session, today: date) -> Iterator[ReceivableRow]:
     )
     if not any(session.scalar(source.limit(1)) for source in sources):
         return
+
     entries = load_entries(session, load_accounting_basis(session), today)
-    if (balance := sum((entry.sum_postings(TargetKind.VAT) for entry in entries), ZERO)) < 0:
+    balance = sum((entry.sum_postings(TargetKind.VAT) for entry in entries), ZERO)
+    if balance < 0:
         yield ReceivableRow(
             id=VAT_ROW_ID,
             version=0,
@@ -169,6 +175,17 @@ def _iter_vat_rows(session: Session, today: date) -> Iterator[ReceivableRow]:
             amount=balance,
             paid=ZERO,
         )
+
+
+def _load_event_choices(session: Session, today: date) -> tuple[tuple[int, str], ...]:
+    """Load the events as (id, text), nearest to today first."""
+    days = {}
+    texts = {}
+    for event in session.execute(select(Event.id, Event.title, Event.starts_at, Event.time_zone)):
+        days[event.id] = event.starts_at.astimezone(ZoneInfo(event.time_zone)).date()
+        texts[event.id] = join_details(event.title, format_short_date(days[event.id]))
+    nearest_first = sorted(days, key=lambda event_id: abs(days[event_id] - today))
+    return tuple((event_id, texts[event_id]) for event_id in nearest_first)
 
 
 def read_receipt_file(path: Path) -> ReceiptFile:
@@ -212,24 +229,15 @@ class TransactionListService(BaseService):
 
     def choices(self) -> BookChoices:
         with self._store.read() as unit:
-            today = self._today(unit)
-            query = select(Event.id, Event.title, Event.starts_at, Event.time_zone)
-            events = [
-                (event_id, title, starts_at.astimezone(ZoneInfo(zone)).date())
-                for event_id, title, starts_at, zone in unit.session.execute(query)
-            ]
-            events.sort(key=lambda event: abs(event[2] - today))
+            events = _load_event_choices(unit.session, self._today(unit))
             payers = load_payer_rows(unit.session, self._today(unit))
-            contacts = load_card_contacts(unit.session)
-            return BookChoices(
-                payers=payers,
-                contacts=tuple(
-                    NameChoice(contact.person_id, contact.name, aliases=(payer.name,))
-                    for payer in payers
-                    for contact in contacts.get(payer.party_id, ())
-                ),
-                events=tuple((id_, join_details(title, format_short_date(day))) for id_, title, day in events),
-            )
+
+            contacts_by_payer = load_card_contacts(unit.session)
+            contacts = []
+            for payer in payers:
+                for contact in contacts_by_payer.get(payer.party_id, ()):
+                    contacts.append(NameChoice(contact.person_id, contact.name, aliases=(payer.name,)))
+            return BookChoices(payers=payers, contacts=tuple(contacts), events=events)
 
     def save(self, command: SaveTransaction, receipt: Path | None = None) -> int:
         """Save a transaction with a receipt and return its id; a split on ``VAT_ROW_ID`` pays the VAT held."""
@@ -237,6 +245,7 @@ class TransactionListService(BaseService):
             command = replace(command, receipt=read_receipt_file(receipt))
         if all(split.receivable_id != VAT_ROW_ID for split in command.splits):
             return LedgerService(self._store).save_transaction(command)
+
         with self._store.write(N_("Payment of VAT recorded")) as unit:
             vat_id = unit.session.scalar(select(VatLiability.id).limit(1))
             vat_id = vat_id or add_receivable(unit, VatLiability(amount=ZERO, called_on=load_today(unit)), "TVA").id

@@ -25,6 +25,10 @@ class SplitDraft(NamedTuple):
     account_id: int | None = None
     event_id: int | None = None
 
+    @property
+    def has_destination(self) -> bool:
+        return any((self.receivable_id, self.category_id, self.account_id, self.event_id))
+
     @classmethod
     def from_allocation(cls, allocation: Allocation, amount: Decimal) -> SplitDraft:
         """Build a split of an amount with the same destination as an allocation."""

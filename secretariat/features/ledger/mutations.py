@@ -96,7 +96,7 @@ def replace_splits(unit: WriteUnit, transaction: Transaction, splits: Iterable[S
     amounts: dict[SplitDraft, Decimal] = {}
     for draft in splits:
         destination = draft._replace(amount=ZERO)
-        if draft.amount and not any(destination):  # a split without a destination is kept as credit
+        if draft.amount and not draft.has_destination:  # it is kept as credit
             destination = SplitDraft(ZERO, get_credit_id(unit, transaction.payment_id or transaction.id))
         amounts[destination] = amounts.get(destination, ZERO) + draft.amount
     if sum(amounts.values(), ZERO) != transaction.amount:

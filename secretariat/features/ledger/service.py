@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from itertools import count
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -91,7 +91,7 @@ from secretariat.features.ledger.queries.receivables import load_receivable_rows
 from secretariat.features.ledger.queries.transactions import count_unbalanced_transactions, load_transaction_rows
 from secretariat.features.ledger.receiving import name_payer, receive_money
 from secretariat.features.ledger.refunds import check_expense_refund, refund_income
-from secretariat.features.ledger.rows.book import TransactionFilter
+from secretariat.features.ledger.rows.book import SplitRow, TransactionFilter, TransactionRow
 from secretariat.features.ledger.rows.financial_report import FinancialReport
 from secretariat.features.ledger.rules.kinds import (
     EDITABLE_KINDS,
@@ -118,6 +118,17 @@ _REQUIRED_KINDS = (AccountKind.BANK, AccountKind.CASH, AccountKind.CHEQUES)
 
 class NotEditableError(UserError):
     """Raised when a record of the book must be changed elsewhere, or cannot be changed any more."""
+
+
+class _Placement(NamedTuple):
+    """Hold where a transaction goes and from when it counts; ``booked_on`` is None for a cheque that stays held.
+
+    ``is_same_cheque`` means that a cheque is corrected where it is, without being received anew.
+    """
+
+    account_id: int
+    booked_on: date | None
+    is_same_cheque: bool
 
 
 class LedgerService(BaseService):
@@ -157,26 +168,21 @@ class LedgerService(BaseService):
             if command.id is not None:
                 others = others.where(FinanceCategory.id != command.id)
             _check_name_is_free(command.name, unit.session.scalars(others))
-            category = (
-                FinanceCategory() if command.id is None else unit.edit(FinanceCategory, command.id, command.version)
-            )
+
+            if command.id is None:
+                category = FinanceCategory()
+            else:
+                category = unit.edit(FinanceCategory, command.id, command.version)
             if category.key is not None and category.kind is not command.kind:
-                raise ValidationError(
-                    {
-                        "kind": UserError(
-                            N_(
-                                "An income category cannot become an expense category, or the reverse. "
-                                "Add another category."
-                            )
-                        )
-                    }
+                message = N_(
+                    "An income category cannot become an expense category, or the reverse. Add another category."
                 )
-            taken = set(unit.session.scalars(select(FinanceCategory.ledger_number)))
-            free_number = next(
-                number for number in map(str, count(_SUNDRY_NUMBERS[command.kind])) if number not in taken
-            )
+                raise ValidationError({"kind": UserError(message)})
+
+            free_number = _find_free_category_number(unit.session, command.kind)
             usual_number = category.ledger_number if category.kind is command.kind else free_number
-            # A default category that keeps its label stores no name, so that it is still translated.
+
+            # A built-in category that keeps its label stores no name, so that it is still translated.
             keeps_label = category.key is not None and for_screen(_(category.key.label)) == command.name
             category.name = "" if keeps_label else command.name
             category.kind = command.kind
@@ -192,6 +198,7 @@ class LedgerService(BaseService):
             refusal = NotEditableError(N_("This category cannot be deleted. Hide it instead."))
             if category.key is not None:
                 raise refusal
+
             for budget in unit.session.scalars(select(Budget).where(Budget.category_id == category_id)).all():
                 unit.delete(budget)
             unit.delete(category, while_used=refusal)
@@ -200,15 +207,17 @@ class LedgerService(BaseService):
         """Record or correct a transaction and return its id. Raises like :func:`record_transaction`."""
         with self._store.write() as unit:
             transaction = record_typed_transaction(unit, command)
+
             if command.id is not None:
                 message = N_("Transaction of {amount} corrected")
             elif all(split.account_id for split in command.splits):
                 message = N_("Transfer of {amount} recorded")
+            elif command.amount > 0:
+                message = N_("Income of {amount} recorded")
             else:
-                message = (
-                    N_("Income of {amount} recorded") if command.amount > 0 else N_("Expense of {amount} recorded")
-                )
+                message = N_("Expense of {amount} recorded")
             unit.label(message, amount=format_money(abs(command.amount), load_currency(unit.session)))
+
             if command.id is None and transaction.number:
                 unit.set_undo_handler(UNDO_PAYMENT, id=transaction.id)
             return transaction.id
@@ -247,9 +256,12 @@ class LedgerService(BaseService):
                 if transaction.slip_id is not None:
                     transaction = unit.get(Transaction, transaction.slip_id)
                     side_ids = at_bank
-                other = select(Split).where(Split.transaction_id == transaction.id, Split.account_id.in_(side_ids))
-                splits = () if transaction.account_id in side_ids else unit.session.scalars(other).all()
-                for side in splits or (transaction,):
+
+                transfers: Sequence[Split] = ()
+                if transaction.account_id not in side_ids:
+                    query = select(Split).where(Split.transaction_id == transaction.id, Split.account_id.in_(side_ids))
+                    transfers = unit.session.scalars(query).all()
+                for side in transfers or (transaction,):
                     side.is_cleared = is_cleared
 
     def attach_receipt(self, record_id: int, receipt: ReceiptFile, *, is_receivable: bool = False) -> None:
@@ -274,12 +286,14 @@ class LedgerService(BaseService):
             amount = check_field_amount(unit, "amount", command.amount)
             _check_date(command.called_on, self._today(unit), "called_on")
             receivable = Receivable() if command.id is None else _load_own_receivable(unit, command.id, command.version)
+
             current, paid = (ZERO, ZERO) if command.id is None else load_amount_and_paid(unit.session, command.id)
             # A ratio also suits bills, whose amounts are negative, and refuses a change of sign.
             if paid and not 0 < paid / amount <= 1:
                 message = N_("{paid} are paid already: the amount cannot be lower.")
                 paid_text = format_money(abs(paid), load_currency(unit.session))
                 raise ValidationError({"amount": UserError(message, paid=paid_text)})
+
             # The user typed the adjusted total, whereas the column holds the amount before adjustments.
             receivable.amount = (receivable.amount or ZERO) + amount - current
             receivable.finance_category_id = unit.get(FinanceCategory, command.category_id).id
@@ -287,10 +301,14 @@ class LedgerService(BaseService):
             receivable.event_id = command.event_id
             receivable.party_id = command.party_id
             receivable.counterparty = "" if command.party_id else command.counterparty
-            receivable.called_on = receivable.starts_on = receivable.ends_on = command.called_on
+            receivable.called_on = command.called_on
+            receivable.starts_on = command.called_on
+            receivable.ends_on = command.called_on
             receivable.due_on = command.due_on or command.called_on
+
             if command.receipt is not None:
                 set_receipt(unit, receivable, command.receipt)
+
             return receivable.id or add_receivable(unit, receivable, "REC" if amount > 0 else "DEP").id
 
     def waive_claim(self, command: WaiveClaim) -> int:
@@ -303,6 +321,7 @@ class LedgerService(BaseService):
             if claim.cancelled_on or amount >= 0 or given <= 0:
                 raise NotEditableError(N_("Nothing is left to pay on {reference}."), reference=claim.reference)
             _check_date(command.paid_on, self._today(unit), "paid_on", earliest=claim.called_on)
+
             unit.label(N_("Expenses waived: {subject}"), subject=claim.description)
             waiver = ClaimWaiver(
                 paid_on=command.paid_on,
@@ -327,16 +346,16 @@ class LedgerService(BaseService):
 
             unit.label(N_("No longer owed: {name}"), name=receivable.description)
             amount, paid = load_amount_and_paid(unit.session, receivable_id)
+
             if not paid:
                 if receivable.cancelled_on is None:
                     receivable.cancelled_on = on
                     receivable.is_corrected = given_up_on is None
             elif paid != amount:
-                kind = AdjustmentKind.REDUCTION
                 unit.add(
                     ReceivableAdjustment(
                         receivable_id=receivable_id,
-                        kind=kind,
+                        kind=AdjustmentKind.REDUCTION,
                         amount=paid - amount,
                         noted_on=on,
                         is_waiver=given_up_on is not None,
@@ -345,10 +364,12 @@ class LedgerService(BaseService):
                 unit.touch(receivable)
 
     def report(self, year: int | None = None, basis: AccountingBasis | None = None) -> FinancialReport:
-        """Load the financial report of the year whose key is ``year``, by default the current one."""
+        """Load the report of the financial year whose key is ``year``, by default the current one."""
         with self._store.read() as unit:
             today = self._today(unit)
-            year = load_book_years(unit.session, today)[0].key if year is None else year
+            if year is None:
+                current_year, *_earlier = load_book_years(unit.session, today)
+                year = current_year.key
             return load_financial_report(unit.session, year, today, basis)
 
     @document_language()
@@ -364,16 +385,21 @@ class LedgerService(BaseService):
         write_financial_report_workbook(target, for_document(report))
 
     def set_budget(self, category_id: int, year: int, amount: Decimal | None) -> None:
-        """Set or, with None, remove a category's budget for the year whose key is ``year``. Raises ``UserError``."""
+        """Set or, with None, remove a category's budget for the financial year whose key is ``year``.
+
+        Raises ``UserError`` if the amount is negative or does not suit the currency.
+        """
         with self._store.write() as unit:
             category = unit.get(FinanceCategory, category_id)
             label = load_financial_years(unit.session).get(year).label
             unit.label(N_("Budget {year} saved: {name}"), year=label, name=category.display_name)
+
             budget = unit.session.scalar(select(Budget).filter_by(category_id=category_id, year=year))
             if amount is None:
                 if budget is not None:
                     unit.delete(budget)
                 return
+
             if amount < 0:
                 raise UserError(N_("Enter the budget without a minus sign, even for an expense."))
             budget = budget or Budget(category_id=category_id, year=year)
@@ -381,7 +407,7 @@ class LedgerService(BaseService):
             unit.add(budget)
 
     def save_report_comment(self, command: SaveTreasurerComment) -> None:
-        """Save a year's comment, even if that year is locked. Raises ``StaleRecordError``."""
+        """Save a financial year's comment, even if that year is locked. Raises ``StaleRecordError``."""
         with self._store.write(N_("Comment on the financial report saved")) as unit:
             comment = unit.session.scalar(select(TreasurerComment).filter_by(year=command.year))
             check_value_unchanged(command.over, comment.text if comment else "")
@@ -430,55 +456,75 @@ def record_transaction(unit: WriteUnit, command: SaveTransaction) -> Transaction
     Raises ``ValidationError`` (impossible date, fraction of a franc, more than is owed), ``NotEditableError``, or like
     :func:`receive_money`.
     """
-    today = load_today(unit)
-    _check_date(command.paid_on, today, "paid_on")
+    _check_date(command.paid_on, load_today(unit), "paid_on")
     for split in command.splits:
         check_field_amount(unit, "amount", split.amount)
     _check_not_overpaid(unit, command)
-    if command.id is not None:
-        transaction = _load_editable_transaction(unit, command.id, command.version)
-        if transaction.refunded_expense_id is not None:
-            for split in command.splits:
-                check_expense_refund(unit.session, transaction.refunded_expense_id, split, transaction.id)
-    elif _needs_number(command):
-        transaction = Payment()
-    else:
-        transaction = Transaction()
+
+    is_correction = command.id is not None
+    transaction = _load_or_create_transaction(unit, command)
     is_cheque_received = command.method is PaymentMethod.CHEQUE and command.amount > 0
     _check_fits_numbering(transaction, command, is_cheque_received=is_cheque_received)
-    account_id = command.account_id or load_account_id_for(unit.session, command.method)
-    booked_on = command.paid_on
-    is_same_cheque = is_cheque_received and command.id is not None and transaction.method is PaymentMethod.CHEQUE
-    if is_same_cheque and transaction.number:  # correcting its label must not bring it back from the bank
-        account_id = transaction.account_id or account_id
-        is_redated = transaction.paid_on != command.paid_on
-        is_same_cheque = transaction.deposit_from is None or not is_redated
-        if not is_redated:
-            booked_on = transaction.booked_on or booked_on
-    if (transaction.amount, transaction.account_id) != (command.amount, account_id):
+    placement = _choose_placement(unit, transaction, command, is_cheque_received=is_cheque_received)
+
+    if (transaction.amount, transaction.account_id) != (command.amount, placement.account_id):
         # The tick confirmed the former amount on the former account.
         transaction.is_cleared = False
-    if is_same_cheque and (transaction.cheque_number, transaction.bank) != (command.cheque_number, command.bank):
+    has_other_number = (transaction.cheque_number, transaction.bank) != (command.cheque_number, command.bank)
+    if placement.is_same_cheque and has_other_number:
         command = replace(command, cheque_number=clean_cheque_number(command.cheque_number))
         check_new_cheques(unit, [(command.cheque_number, command.bank)], command.id)
-    is_held = is_same_cheque and transaction.booked_on is None
-    has_other_party = command.id is not None and transaction.party_id != command.party_id
+
+    has_other_party = is_correction and transaction.party_id != command.party_id
     _set_typed_fields(transaction, command)
     if has_other_party and command.amount > 0:
         name_payer(unit, transaction)
-    transaction.account_id = account_id
-    transaction.booked_on = None if is_held else booked_on
-    if command.id is not None:  # an amount that this window changed meanwhile is kept, and would not match the splits
+    transaction.account_id = placement.account_id
+    transaction.booked_on = placement.booked_on
+    if is_correction:  # an amount that this window changed meanwhile is kept, and would not match the splits
         check_value_unchanged(command.amount, unit.add(transaction).amount)
+
     is_received = command.amount > 0 and not all(split.account_id for split in command.splits)
-    if (is_received or isinstance(transaction, Payment)) and not is_same_cheque:
+    if (is_received or isinstance(transaction, Payment)) and not placement.is_same_cheque:
         transaction.deposit_from = None
-        receive_money(unit, transaction, command.splits, is_another=command.is_another or command.id is not None)
+        receive_money(unit, transaction, command.splits, is_another=command.is_another or is_correction)
     else:
         replace_splits(unit, unit.add(transaction), command.splits)
+
     if command.receipt is not None:
         set_receipt(unit, transaction, command.receipt)
     return transaction
+
+
+def _load_or_create_transaction(unit: WriteUnit, command: SaveTransaction) -> Transaction:
+    """Load the transaction to correct and check it as a refund if it is one, or else create an unsaved one."""
+    if command.id is None:
+        return Payment() if _needs_number(command) else Transaction()
+
+    transaction = _load_editable_transaction(unit, command.id, command.version)
+    if transaction.refunded_expense_id is not None:
+        for split in command.splits:
+            check_expense_refund(unit.session, transaction.refunded_expense_id, split, transaction.id)
+    return transaction
+
+
+def _choose_placement(
+    unit: WriteUnit, transaction: Transaction, command: SaveTransaction, *, is_cheque_received: bool
+) -> _Placement:
+    account_id = command.account_id or load_account_id_for(unit.session, command.method)
+    booked_on = command.paid_on
+    is_same_cheque = is_cheque_received and command.id is not None and transaction.method is PaymentMethod.CHEQUE
+
+    # Correcting a cheque's label must not bring it back from the bank.
+    if is_same_cheque and transaction.number:
+        account_id = transaction.account_id or account_id
+        if transaction.paid_on == command.paid_on:
+            booked_on = transaction.booked_on or booked_on
+        elif transaction.deposit_from is not None:  # a cheque in hand with another date is received anew
+            is_same_cheque = False
+
+    is_held = is_same_cheque and transaction.booked_on is None
+    return _Placement(account_id, None if is_held else booked_on, is_same_cheque)
 
 
 def _check_fits_numbering(transaction: Transaction, command: SaveTransaction, *, is_cheque_received: bool) -> None:
@@ -492,19 +538,14 @@ def _check_fits_numbering(transaction: Transaction, command: SaveTransaction, *,
 
 
 def _record_refund(unit: WriteUnit, command: RecordRefund) -> Transaction:
-    rows = load_transaction_rows(unit.session, TransactionFilter(ids=(command.transaction_id,)))
-    parts = [part for row in rows for part in row.refundable_splits if command.category_id in (None, part.category_id)]
-    if not parts:
-        raise NotEditableError(N_("This transaction has no expense or gift to refund."))
-    if len({part.category_id for part in parts}) > 1:
-        raise ValidationError({"category_id": UserError(N_("Choose a category."))})
-    original = rows[0]
+    original, part = _load_refunded_part(unit, command)
     _check_date(command.refunded_on, load_today(unit), "refunded_on", earliest=original.booked_on)
     amount = check_field_amount(unit, "amount", command.amount)
-    split = SplitDraft(amount, category_id=parts[0].category_id, event_id=parts[0].event_id)
+    split = SplitDraft(amount, category_id=part.category_id, event_id=part.event_id)
     account = unit.get(Account, command.account_id)
     method = _REFUND_METHODS.get(account.kind, PaymentMethod.TRANSFER)
-    if parts[0].amount > 0:
+
+    if part.amount > 0:  # an income goes back
         lacks_vouchers = (
             account.kind is AccountKind.VOUCHERS and load_account_balances(unit.session)[account.id] < amount
         )
@@ -518,9 +559,10 @@ def _record_refund(unit: WriteUnit, command: RecordRefund) -> Transaction:
             account_id=command.account_id,
             method=method,
         )
+
     # What a supplier pays back is money received like any other: its cheque goes on a slip, and may bounce.
     check_expense_refund(unit.session, original.id, split)
-    label = original.description if original.description != original.name else parts[0].destination
+    label = original.description if original.description != original.name else part.destination
     payer = original.name or (label if method is PaymentMethod.CHEQUE else "")
     received = SaveTransaction(
         paid_on=command.refunded_on,
@@ -538,6 +580,18 @@ def _record_refund(unit: WriteUnit, command: RecordRefund) -> Transaction:
     return transaction
 
 
+def _load_refunded_part(unit: WriteUnit, command: RecordRefund) -> tuple[TransactionRow, SplitRow]:
+    """Load the transaction to refund, with its first refundable split in the chosen category."""
+    rows = load_transaction_rows(unit.session, TransactionFilter(ids=(command.transaction_id,)))
+    refundable = rows[0].refundable_splits if rows else []
+    parts = [part for part in refundable if command.category_id in (None, part.category_id)]
+    if not parts:
+        raise NotEditableError(N_("This transaction has no expense or gift to refund."))
+    if len({part.category_id for part in parts}) > 1:
+        raise ValidationError({"category_id": UserError(N_("Choose a category."))})
+    return rows[0], parts[0]
+
+
 def withdraw_transaction(unit: WriteUnit, values: Mapping[str, Any]) -> None:
     """Delete the transaction ``values["id"]``, or cancel it if it is numbered. Raises ``NotEditableError``."""
     transaction = unit.get(Transaction, values["id"])
@@ -549,6 +603,7 @@ def withdraw_transaction(unit: WriteUnit, values: Mapping[str, Any]) -> None:
         unit.touch(payment)
     elif not isinstance(transaction, ClaimWaiver):
         transaction = _load_editable_transaction(unit, transaction.id)
+
     if isinstance(transaction, Payment):
         reverse_payment(unit, transaction, _("Entered by mistake"), load_today(unit))
     else:
@@ -569,9 +624,11 @@ def _save_account(unit: WriteUnit, command: SaveAccount) -> int:
     else:
         unnamed = (other for other in accounts if other.kind is command.kind and not other.name)
         account = next(unnamed, None) or add_account(unit, command.kind)
+
     _check_name_is_free(command.name, (other for other in accounts if other is not account and other.name))
     if account.kind is not command.kind:
         _check_kind_remains(account, accounts, "kind")
+
     opening = (check_field_amount(unit, "opening_balance", command.opening_balance), command.opened_on)
     if opening != (account.opening_balance, account.opened_on):
         open_on = load_first_unlocked_date(unit.session)
@@ -579,6 +636,7 @@ def _save_account(unit: WriteUnit, command: SaveAccount) -> int:
             # Earlier balances are computed backwards from this one, and locked ones must not move (decision 045).
             account.opening_counts_from = open_on
         account.opening_balance, account.opened_on = opening
+
     account.name = command.name
     account.kind = command.kind
     account.is_closed = command.is_closed
@@ -586,9 +644,14 @@ def _save_account(unit: WriteUnit, command: SaveAccount) -> int:
     return account.id
 
 
+def _find_free_category_number(session: Session, kind: CategoryKind) -> str:
+    taken = set(session.scalars(select(FinanceCategory.ledger_number)))
+    return next(str(number) for number in count(_SUNDRY_NUMBERS[kind]) if str(number) not in taken)
+
+
 def _needs_number(command: SaveTransaction) -> bool:
     is_settlement = any(split.category_id is None and split.account_id is None for split in command.splits)
-    is_credit = any(not any(split[1:]) for split in command.splits)
+    is_credit = any(not split.has_destination for split in command.splits)
     is_from_debtor = is_credit or (is_settlement and command.party_id is not None)
     return command.amount > 0 and (command.method is PaymentMethod.CHEQUE or is_from_debtor)
 
@@ -596,14 +659,17 @@ def _needs_number(command: SaveTransaction) -> bool:
 def _load_editable_transaction(unit: WriteUnit, transaction_id: int, version: int | None = None) -> Transaction:
     unit.session.execute(select(Transaction.id).where(Transaction.id == transaction_id).with_for_update())
     transaction = unit.edit(Transaction, transaction_id, version)
+
     if transaction.slip_id is not None:
         raise NotEditableError(
             N_("This cheque is on the deposit slip {number}. First undo that slip."),
             number=unit.get(Transaction, transaction.slip_id).number,
         )
+
     if refunded_on := unit.session.scalar(select(Refund.paid_on).filter_by(payment_id=transaction_id).limit(1)):
         message = N_("This transaction was refunded on {date}. Delete that refund first.")
         raise NotEditableError(message, date=format_short_date(refunded_on))
+
     is_followed = unit.session.scalar(select(Transaction.id).where(Transaction.payment_id == transaction_id).limit(1))
     if is_followed or transaction.cancelled_on or transaction.kind not in EDITABLE_KINDS:
         raise NotEditableError(N_("This transaction belongs to a payment. Change it in Dues › Payments."))
@@ -627,18 +693,23 @@ def _load_own_receivable(unit: WriteUnit, receivable_id: int, version: int | Non
 def _check_not_overpaid(unit: WriteUnit, command: SaveTransaction) -> None:
     """Raise ``ValidationError`` unless what is paid on each receivable stays between nothing and its amount."""
     session = unit.session
-    for split in (split for split in command.splits if split.receivable_id is not None):
+    for split in command.splits:
+        if split.receivable_id is None:
+            continue
         receivable = session.scalars(select(Receivable).filter_by(id=split.receivable_id).with_for_update()).one()
         if receivable.kind in (ReceivableKind.CREDIT, ReceivableKind.VAT):
             continue
+
         amount, paid = load_amount_and_paid(session, receivable.id)
         if command.id is not None:
             replaced = select(Split.amount).filter_by(transaction_id=command.id, receivable_id=receivable.id)
             paid -= sum(session.scalars(replaced), ZERO)
+
         # The bounds are unordered because a bill is negative. With ``paid``, an existing excess can still be lowered.
-        limits = (ZERO, paid, ZERO if receivable.cancelled_on else amount)
+        owed = ZERO if receivable.cancelled_on else amount
+        limits = (ZERO, paid, owed)
         if not min(limits) <= paid + split.amount <= max(limits):
-            left = format_money(abs(limits[-1] - paid), load_currency(session))
+            left = format_money(abs(owed - paid), load_currency(session))
             message = N_("Only {amount} is left to pay on {reference}. Lower the amount.")
             raise ValidationError({"amount": UserError(message, amount=left, reference=receivable.reference)})
 
@@ -678,9 +749,8 @@ def _check_name_is_free(name: str, others: Iterable[Account | FinanceCategory]) 
 
 
 def _check_kind_remains(account: Account, accounts: Iterable[Account], field: str) -> None:
-    if account.kind in _REQUIRED_KINDS and not any(
-        other.kind is account.kind for other in accounts if other is not account
-    ):
+    has_another = any(other.kind is account.kind for other in accounts if other is not account)
+    if account.kind in _REQUIRED_KINDS and not has_another:
         raise ValidationError({field: UserError(N_("This account is used for payments. It can only be renamed."))})
 
 

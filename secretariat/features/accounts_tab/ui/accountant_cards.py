@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from functools import partial
+from typing import NamedTuple
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QCheckBox, QLabel, QWidget
@@ -48,26 +49,34 @@ _MARGINS = (16, 12, 16, 12)
 _RIGHT = Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter
 
 
-def _get_remedy(lack: ClosingIssueKind) -> tuple[str, str, Route]:
-    """Return ``(icon, button text, route)`` for an issue."""
+class _Remedy(NamedTuple):
+    """Hold the icon of a closing issue, and the text and target of the button that resolves it."""
+
+    icon: str
+    verb: str
+    route: Route
+
+
+def _get_remedy(kind: ClosingIssueKind) -> _Remedy:
     see = pgettext("books", "See")
-    return {
-        ClosingIssueKind.NO_OPENING: ("euro", pgettext("books", "Enter"), AccountListRoute()),
-        ClosingIssueKind.NO_STATEMENT: ("bank", pgettext("books", "Import"), BankLinesRoute()),
-        ClosingIssueKind.STATEMENT: ("bank", pgettext("books", "Import"), BankLinesRoute()),
-        ClosingIssueKind.DISAGREEING: ("alert", _("Resolve"), BankLinesRoute()),
-        ClosingIssueKind.LINES: ("link", _("Reconcile"), BankLinesRoute()),
-        ClosingIssueKind.BANK_DIFFERENCE: ("alert", see, BankLinesRoute()),
-        ClosingIssueKind.UNSEEN: ("alert", see, BankLinesRoute()),
-        ClosingIssueKind.UNSEEN_CHEQUES: ("alert", see, BankLinesRoute()),
-        ClosingIssueKind.NEGATIVE_CASH: ("alert", see, TransactionsRoute()),
-        ClosingIssueKind.NEGATIVE_ONLINE: ("alert", see, TransactionsRoute()),
-        ClosingIssueKind.UNINVOICED: ("file", see, DuesRoute()),
-        ClosingIssueKind.CHEQUES: ("cheque", _("Deposit"), NewDepositSlipRoute()),
-        ClosingIssueKind.KEPT: ("clock", see, NewPaymentRoute()),
-        ClosingIssueKind.CREDITS: ("euro", see, PaymentsRoute()),
-        ClosingIssueKind.LEFT: ("door", see, LateDuesRoute()),
-    }[lack]
+    remedies = {
+        ClosingIssueKind.NO_OPENING: _Remedy("euro", pgettext("books", "Enter"), AccountListRoute()),
+        ClosingIssueKind.NO_STATEMENT: _Remedy("bank", pgettext("books", "Import"), BankLinesRoute()),
+        ClosingIssueKind.STATEMENT: _Remedy("bank", pgettext("books", "Import"), BankLinesRoute()),
+        ClosingIssueKind.DISAGREEING: _Remedy("alert", _("Resolve"), BankLinesRoute()),
+        ClosingIssueKind.LINES: _Remedy("link", _("Reconcile"), BankLinesRoute()),
+        ClosingIssueKind.BANK_DIFFERENCE: _Remedy("alert", see, BankLinesRoute()),
+        ClosingIssueKind.UNSEEN: _Remedy("alert", see, BankLinesRoute()),
+        ClosingIssueKind.UNSEEN_CHEQUES: _Remedy("alert", see, BankLinesRoute()),
+        ClosingIssueKind.NEGATIVE_CASH: _Remedy("alert", see, TransactionsRoute()),
+        ClosingIssueKind.NEGATIVE_ONLINE: _Remedy("alert", see, TransactionsRoute()),
+        ClosingIssueKind.UNINVOICED: _Remedy("file", see, DuesRoute()),
+        ClosingIssueKind.CHEQUES: _Remedy("cheque", _("Deposit"), NewDepositSlipRoute()),
+        ClosingIssueKind.KEPT: _Remedy("clock", see, NewPaymentRoute()),
+        ClosingIssueKind.CREDITS: _Remedy("euro", see, PaymentsRoute()),
+        ClosingIssueKind.LEFT: _Remedy("door", see, LateDuesRoute()),
+    }
+    return remedies[kind]
 
 
 def _build_amount_label() -> QLabel:
@@ -98,14 +107,14 @@ class ClosingIssuesCard(CardPanel):
 
     def show_accounts(self, accounts: PeriodAccounts) -> None:
         """Show a period's issues with their action buttons."""
-        gaps = accounts.gaps
-        missing = ngettext("{count} item is missing", "{count} items are missing", len(gaps))
-        self.title.setText(missing if gaps else _("Nothing is missing"))
-        if gaps:
+        issues = accounts.gaps
+        if issues:
+            self.title.setText(ngettext("{count} item is missing", "{count} items are missing", len(issues)))
             self.note.setText(_("You can still create the file. These items will be reported to the accountant."))
         else:
+            self.title.setText(_("Nothing is missing"))
             self.note.setText(_("According to what is recorded in the program."))
-        self._show_issues(gaps, accounts.association.currency)
+        self._show_issues(issues, accounts.association.currency)
 
     def show_warnings(self, warnings: tuple[ClosingIssue, ...], currency: str) -> None:
         """Show the issues that may make the financial report wrong, or hide the card if there is none."""
@@ -114,20 +123,20 @@ class ClosingIssuesCard(CardPanel):
         self._show_issues(warnings, currency)
         set_shown(self, bool(warnings))
 
-    def _show_issues(self, gaps: tuple[ClosingIssue, ...], currency: str) -> None:
-        if self._displayed_state != gaps:  # rebuild only on change, to keep the focus
-            self._displayed_state = gaps
+    def _show_issues(self, issues: tuple[ClosingIssue, ...], currency: str) -> None:
+        if self._displayed_state != issues:  # rebuild only on change, to keep the focus
+            self._displayed_state = issues
             clear_layout(self._lines)
-            for gap in gaps:
-                self._lines.addWidget(self._build_issue_row(gap, currency))
+            for issue in issues:
+                self._lines.addWidget(self._build_issue_row(issue, currency))
             show_added_widgets(self._lines)
 
-    def _build_issue_row(self, gap: ClosingIssue, currency: str) -> QWidget:
-        icon, verb, target = _get_remedy(gap.lack)
-        if gap.transactions is not None:
-            target = TransactionsRoute(gap.transactions)
+    def _build_issue_row(self, issue: ClosingIssue, currency: str) -> QWidget:
+        icon, verb, target = _get_remedy(issue.lack)
+        if issue.transactions is not None:
+            target = TransactionsRoute(issue.transactions)
 
-        title, detail = format_closing_issue(gap, currency)
+        title, detail = format_closing_issue(issue, currency)
         text_column = column(_build_wrapped_label(title, "medium"), _build_wrapped_label(detail, "small"), spacing=0)
         row_layout = row(IconTile(icon, "bad" if icon == "bank" else "warn", 32), (text_column, 1), spacing=10)
         remedy = button(verb, compact=True, on=partial(self.remedy_requested.emit, target))
@@ -153,18 +162,20 @@ class ExportDocumentRow(QWidget):
         self.kind = Pill(small=True)
         self.amount = with_accessible_name(_build_amount_label(), "", min_width=104)
         self.preview_button = icon_button("file", _("Look at it"), compact=True, on=self.preview_requested.emit)
+
         text_column = column(self.title, self.detail, spacing=0)
         self.setLayout(row(self.tick, (text_column, 1), self.complete, self.kind, self.amount, self.preview_button))
 
-    def show_table(self, accounts: PeriodAccounts, piece: AccountingDocumentKind, table: AccountingTable) -> None:
+    def show_table(self, accounts: PeriodAccounts, document: AccountingDocumentKind, table: AccountingTable) -> None:
         """Show a document's summary, noting when a missing SIREN turns the FEC into a workbook."""
-        kind = {".txt": "FEC", ".pdf": "PDF"}.get(get_export_extension(accounts, piece, table), "Excel")
+        kind = {".txt": "FEC", ".pdf": "PDF"}.get(get_export_extension(accounts, document, table), "Excel")
         detail = table.detail
-        lacks_siren = piece is AccountingDocumentKind.JOURNAL and accounts.wants_fec and not accounts.has_fec
+        lacks_siren = document is AccountingDocumentKind.JOURNAL and accounts.wants_fec and not accounts.has_fec
         if lacks_siren:
             detail = _("Enter the SIRET to get the FEC file") + f" · {detail}"
         elif kind == "FEC":
-            detail = f"{get_export_file_name(accounts, piece, table)} · {detail}"
+            detail = f"{get_export_file_name(accounts, document, table)} · {detail}"
+
         set_shown(self.complete, lacks_siren)
         self.title.setText(table.title)
         self.detail.setText(detail)
@@ -184,8 +195,9 @@ class ExportDocumentsCard(CardPanel):
         tip = shortcut_hint(_("Create the file"), "Ctrl+E")
         self.export_button = button(_("Create the file"), "primary", icon="download", on=on_export, tip=tip)
         self.choose = button(_("See the documents"), "link", compact=True, on=self.show_documents)
-        self.lines = {piece: ExportDocumentRow() for piece in AccountingDocumentKind}
+        self.lines = {document: ExportDocumentRow() for document in AccountingDocumentKind}
         self._list = wrap_layout(column(*self.lines.values(), spacing=4))
+
         self.add(
             row(label(_("In the file"), "sub"), None, self.pill),
             self.text,
@@ -202,18 +214,22 @@ class ExportDocumentsCard(CardPanel):
 
     def show_tables(self, accounts: PeriodAccounts, tables: Mapping[AccountingDocumentKind, AccountingTable]) -> None:
         """Describe the documents in ``tables`` and the last export, and hide the rows of the other documents."""
-        for piece, document_row in self.lines.items():
-            set_shown(document_row, piece in tables)
-            if piece in tables:
-                document_row.show_table(accounts, piece, tables[piece])
+        for document, document_row in self.lines.items():
+            set_shown(document_row, document in tables)
+            if document in tables:
+                document_row.show_table(accounts, document, tables[document])
+
         titles = ", ".join(table.title for table in tables.values())
         self.text.setText(_("One .zip file: {documents}.", documents=titles) + "\n" + format_basis(accounts))
-        if (export := accounts.last_export) is None:
+
+        export = accounts.last_export
+        if export is None:
             self.pill.set_state("")
         elif export.is_outdated:
             self.pill.set_state(_("To be sent again"), "warn", "act")
         else:
             self.pill.set_state(_("Made on {date}", date=format_short_date(export.made_on)), "ok", "done")
+
         self.export_button.setText(_("Create the file again") if export else _("Create the file"))
         if accounts.wants_fec and not accounts.has_fec and self._list.isHidden():  # its row asks for the SIRET
             self._list.show()
@@ -222,8 +238,8 @@ class ExportDocumentsCard(CardPanel):
     def selected_documents(self) -> list[AccountingDocumentKind]:
         """Return the documents that are visible and ticked."""
         return [
-            piece
-            for piece, document_row in self.lines.items()
+            document
+            for document, document_row in self.lines.items()
             if not document_row.isHidden() and document_row.tick.isChecked()
         ]
 
@@ -247,19 +263,23 @@ class PeriodLockCard(CardPanel):
         last_on = accounts.span.last_on
         locking = accounts.locking
         until = accounts.locked_until
-        first = format_lock_status(accounts) if locking else ""
-        if not locking and until is not None and until >= accounts.span.first_on:
-            first = _("The accounts are already locked until {date}.", date=format_short_date(until))
+
+        status = ""
         if locking:
+            status = format_lock_status(accounts)
             effect = _("Transactions up to {date} can no longer be changed.", date=format_short_date(locking.until))
         else:
+            if until is not None and until >= accounts.span.first_on:
+                status = _("The accounts are already locked until {date}.", date=format_short_date(until))
             effect = _("Transactions up to {date} will no longer be editable.", date=format_short_date(last_on))
         later = _("A bounced cheque or a mistake found later is recorded after that date.")
-        self.text.setText(f"{first} {effect} {later}".strip())
+        self.text.setText(f"{status} {effect} {later}".strip())
+
         if locking:
             self.pill.set_state(pgettext("books", "Locked"), "ok", "done")
         else:
             self.pill.set_state(pgettext("books", "Open"), "info", "wait")
+
         if accounts.is_over:
             self.lock.setText(_("Lock until {date}", date=format_short_date(last_on)))
         else:

@@ -35,6 +35,7 @@ class PaymentMeansPicker(QWidget):
         super().__init__()
         self._context = context
         self._account_id: int | None = None
+
         self.methods = SegmentedControl(
             [
                 (PaymentMethod.TRANSFER, pgettext("means", "Transfer")),
@@ -48,15 +49,18 @@ class PaymentMeansPicker(QWidget):
             stretch=stretch,
         )
         self.methods.setProperty("tight", True)
+
         self.named = ComboField()
         self.named.setSizeAdjustPolicy(ComboField.SizeAdjustPolicy.AdjustToContents)
         self.named.setAccessibleName(_("Other means of payment"))
         self.add_button = button(_("Add a means of payment…"), "link", on=self.ask_new_means)
+
         self._named_row = QWidget()
         self._named_row.setLayout(row((self.named, 1), self.add_button))
         self.setLayout(column(self.methods, self._named_row, spacing=4))
         self.named.hide()
         self._named_row.hide()
+
         self._query = LiveQuery(self._named_row, context, lambda app: app.ledger.accounts(), self._show_accounts)
         self.methods.chosen.connect(self._on_method_chosen)
         self.named.activated.connect(self._on_named_chosen)
@@ -90,7 +94,7 @@ class PaymentMeansPicker(QWidget):
             if account.kind is AccountKind.VOUCHERS and (not account.is_closed or account.id == self._account_id)
         ]
         if len(options) == 1:
-            self._account_id = options[0][0]
+            self._account_id, _name = options[0]
         elif options:
             options.insert(0, (None, _("To choose")))
         self.named.set_options(options)

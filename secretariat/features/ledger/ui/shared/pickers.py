@@ -44,6 +44,8 @@ class _AccentInsensitiveModel(QIdentityProxyModel):
     ) -> list[QModelIndex]:
         if flags != _TYPED_SEARCH:
             return super().match(start, role, value, hits, flags)
+
+        # Search from the start row to the end, then from the top.
         rows = (*range(start.row(), self.rowCount()), *range(start.row()))
         indexes = (self.index(row, 0) for row in rows)
         return [index for index in indexes if normalize(index.data(role) or "").startswith(normalize(value))][:hits]
