@@ -16,7 +16,10 @@ def add_map_option(parser: ArgumentParser, fields: str) -> None:
 
 
 def parse_map_option(pairs: Iterable[str]) -> dict[str, str]:
-    """Return the field of each column named by ``--map``; an empty field skips the column."""
+    """Return the field of each column named by ``--map``; an empty field skips the column.
+
+    Raises ``UserError`` for a value that is not of the form ``HEADER=field``.
+    """
     fields = {}
     for pair in pairs:
         header, separator, field = pair.rpartition("=")

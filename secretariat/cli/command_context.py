@@ -55,29 +55,39 @@ class CommandContext:
     def app(self) -> Application:
         """Return the application for ``--db`` or ``SECRETARIAT_DB``, opening it on first use.
 
-        On a terminal, prompts once if the server rejects the password.
+        On a terminal, prompts once if the server rejects the password. Raises ``NoDatabaseGivenError`` if neither names
+        an association.
         """
         if not self._opened:
-            if not self.target:
-                raise NoDatabaseGivenError(N_("Specify the association: secretariat --db FILE.secretariat …"))
-            from secretariat.db.errors import WrongPasswordError
-
-            try:
-                with answering(_ask_on_terminal):
-                    self._opened.append(self.opener(self.target, self.settings))
-            except WrongPasswordError:
-                if not sys.stdin.isatty():
-                    raise
-                save_password(self.target, getpass.getpass(_("Password of the database server: ")))
-                self._opened.append(self.opener(self.target, self.settings))
-            self._follow_new_key()
-            _warn_of_missing_actions(self._opened[0])
-            self._opened[0].store.changes.subscribe(_print_notices)
-            if self.user:
-                self._opened[0].users.identify(self.user, remember=False)
-            for sentence in self._opened[0].take_upgrade_notice():
-                echo_error(sentence)  # standard output may be JSON
+            self._opened.append(self._open_target())
+            self._prepare_opened(self._opened[0])
         return self._opened[0]
+
+    def _open_target(self) -> Application:
+        if not self.target:
+            raise NoDatabaseGivenError(N_("Specify the association: secretariat --db FILE.secretariat …"))
+
+        from secretariat.db.errors import WrongPasswordError
+
+        try:
+            with answering(_ask_on_terminal):
+                return self.opener(self.target, self.settings)
+        except WrongPasswordError:
+            if not sys.stdin.isatty():
+                raise
+            save_password(self.target, getpass.getpass(_("Password of the database server: ")))
+            return self.opener(self.target, self.settings)
+
+    def _prepare_opened(self, app: Application) -> None:
+        """Identify the user of an association that was just opened, and print what she has to know."""
+        self._follow_new_key()
+        _warn_of_missing_actions(app)
+        app.store.changes.subscribe(_print_notices)
+
+        if self.user:
+            app.users.identify(self.user, remember=False)
+        for sentence in app.take_upgrade_notice():
+            echo_error(sentence)  # standard output may be JSON
 
     def _follow_new_key(self) -> None:
         """Convert this computer's older copies at the first opening under a key that a colleague made."""
@@ -100,6 +110,7 @@ class CommandContext:
         forget_signers(self.settings)
         if not keeps_backups:
             echo_error(_("Older backups converted: {count}", count=len(reencrypt_copies(file))))
+
         for copy in list_outdated_copies(file):
             echo_error(_("Backup not changed: {file}", file=copy))
         if self.app.store.key is not None and self.app.backup_manager.has_been_online():
@@ -107,7 +118,7 @@ class CommandContext:
         echo_error(_("Copies that you made yourself elsewhere are not changed."))
 
     def check_administration(self, file: Path) -> None:
-        """Raise ``RoleError`` unless the user may replace a whole file. One that cannot be opened tells no role."""
+        """Raise ``RoleError`` unless the user may replace a whole file. A file that cannot be opened is not checked."""
         from secretariat.core.roles import Permission
         from secretariat.db.errors import RoleError
 
@@ -115,6 +126,7 @@ class CommandContext:
             app = self.opener(str(file), self.settings, read_only=True)
         except SecretariatError:
             return
+
         with closing(app.store):
             if self.user:
                 app.users.identify(self.user, remember=False)
@@ -191,6 +203,7 @@ def _warn_of_missing_actions(app: Application) -> None:
     reports = app.store.list_missing_actions()
     if not reports:
         return
+
     from secretariat.application import missing_actions_text as text
     from secretariat.application.collisions import select_reports
 
@@ -227,18 +240,26 @@ def add_command(
 
 
 def parse_year_argument(text: str) -> int:
-    """Parse a year from 1900 to 2999, or raise ``ArgumentTypeError``; « 2026-2027 » gives 2026."""
-    if (season := re.fullmatch(r"(\d{4})[-/](\d{4})", text)) and int(season[2]) == int(season[1]) + 1:
-        text = season[1]
+    """Parse a calendar year from 1900 to 2999, or a season such as « 2026-2027 », which gives its starting year.
+
+    Raises ``ArgumentTypeError`` for anything else.
+    """
+    season = re.fullmatch(r"(?P<start>\d{4})[-/](?P<end>\d{4})", text)
+    if season and int(season["end"]) == int(season["start"]) + 1:
+        text = season["start"]
+
     if not (text.isascii() and text.isdigit() and 1900 <= int(text) <= 2999):
         raise argparse.ArgumentTypeError(_("a year of four digits is expected"))
     return int(text)
 
 
 def parse_financial_year_argument(text: str) -> int:
-    """Parse the year in which a financial year starts, with its month if needed: « 2027-09 » gives 202709."""
-    if match := re.fullmatch(r"(\d{4})-(0[1-9]|1[0-2])", text):
-        return parse_year_argument(match[1]) * 100 + int(match[2])
+    """Parse the key of a financial year: its starting year, with its month if needed (« 2027-09 » gives 202709).
+
+    Raises ``ArgumentTypeError`` for anything else.
+    """
+    if match := re.fullmatch(r"(?P<year>\d{4})-(?P<month>0[1-9]|1[0-2])", text):
+        return parse_year_argument(match["year"]) * 100 + int(match["month"])
     return parse_year_argument(text)
 
 
@@ -254,12 +275,14 @@ def parse_positive_int(text: str) -> int:
 def check_output_path(target: str, *, ending: str = "") -> Path:
     """Validate the name of an output file and return its path.
 
-    Rejects a URL, a folder, a missing parent folder, and an extension other than ``ending`` if given.
+    Raises ``InfrastructureError`` for a URL, a folder or a missing parent folder, and ``UserError`` for an extension
+    other than ``ending``, if that is given.
     """
     if "://" in target:
         raise InfrastructureError(
             N_("“{name}” is an address. Give the name of a file."), name=target.rpartition("@")[2]
         )
+
     path = Path(target)
     if path.is_dir():
         raise InfrastructureError(N_("“{name}” is a folder. Give the name of a file."), name=path.name)
@@ -271,7 +294,7 @@ def check_output_path(target: str, *, ending: str = "") -> Path:
 
 
 def check_document_path(target: str, *, ending: str = "") -> Path:
-    """Validate a document's output file and return its path, refusing to overwrite a database."""
+    """Validate a document's output file as :func:`check_output_path` does, and refuse to overwrite a database."""
     path = check_output_path(target, ending=ending)
     check_not_database(path)
     return path

@@ -56,8 +56,12 @@ def echo_json_rows(rows: Iterable[object], keys: str) -> None:
     Args:
         keys: Space-separated attribute names. ``late=is_late`` prints attribute ``is_late`` under the key ``late``.
     """
-    fields = [(key, attrgetter(field or key)) for key, _sign, field in (spec.partition("=") for spec in keys.split())]
-    echo_json([{key: field(row) for key, field in fields} for row in rows])
+    getters = {}
+    for spec in keys.split():
+        key, _sign, attribute = spec.partition("=")
+        getters[key] = attrgetter(attribute or key)
+
+    echo_json([{key: get(row) for key, get in getters.items()} for row in rows])
 
 
 def _to_json_value(value: Any) -> Any:
@@ -75,12 +79,15 @@ def _to_json_value(value: Any) -> Any:
 def echo_table(headers: Sequence[str], rows: Iterable[Sequence[object]]) -> None:
     """Print a space-aligned table, with numeric columns aligned right."""
     body = [[_format_cell(value) for value in row] for row in rows]
-    numeric = [bool(body) and all(_is_number(row[index]) for row in body) for index in range(len(headers))]
-    widths = [max(len(row[index]) for row in [list(headers), *body]) for index in range(len(headers))]
-    for line in [list(headers), *body]:
+    lines = [list(headers), *body]
+    columns = range(len(headers))
+    are_numeric = [bool(body) and all(_is_number(row[index]) for row in body) for index in columns]
+    widths = [max(len(line[index]) for line in lines) for index in columns]
+
+    for line in lines:
         cells = (
-            cell.rjust(width) if right else cell.ljust(width)
-            for cell, width, right in zip(line, widths, numeric, strict=True)
+            cell.rjust(width) if is_numeric else cell.ljust(width)
+            for cell, width, is_numeric in zip(line, widths, are_numeric, strict=True)
         )
         echo("  ".join(cells).rstrip())
 

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 
 class SearchGroup(TextChoices):
-    """Category of search results, in default order."""
+    """List the categories of search results, in default order."""
 
     PHONES = "phones", N_("This number")
     ACTIONS = "actions", N_("Actions")
@@ -33,11 +33,11 @@ class SearchGroup(TextChoices):
 
 
 class SearchRank(enum.IntEnum):
-    """Order of results with the same match quality."""
+    """Order the results that have the same match quality."""
 
     PRESENT = 0
     FORMER = 1  # a former member or contact, or a guest
-    PUT_AWAY = 2  # archived: always last, and greyed out
+    ARCHIVED = 2  # always last, and greyed out
 
 
 class SearchEntrySource(NamedTuple):
@@ -98,9 +98,8 @@ def build_note_entry(
     route: Route, owner: str, category: str, text: str, day: date | None = None, author: str = ""
 ) -> SearchEntry:
     """Build the entry of a free text written about ``owner``."""
-    source = SearchEntrySource(
-        owner or category, join_details(category if owner else "", format_long_date(day) if day else "", author)
-    )
+    subtitle = join_details(category if owner else "", format_long_date(day) if day else "", author)
+    source = SearchEntrySource(owner or category, subtitle)
     detail = join_details(owner, author or category)
     return SearchEntry(
         SearchGroup.NOTES,
@@ -122,9 +121,9 @@ def build_work_entry(
         SearchGroup.WORKS,
         route,
         SearchEntrySource(title, detail),
-        title,
-        text,
-        detail,
+        title=title,
+        text=text,
+        detail=detail,
         facts=facts,
         about=detail,
         kind=f"{category} {kind}",

@@ -189,6 +189,9 @@ class GlobalSearch(Protocol):
 GLOBAL_SEARCH: Hook[Callable[[UiContext, SearchHost], GlobalSearch]] = Hook()
 """Build the global search. The window uses the first one."""
 
+TICKET_FILE_DIALOGS: Hook[Callable[[QWidget, UiContext, Path], None]] = Hook()
+"""Open, over a window, the import of a file of tickets that was given as a list of members."""
+
 
 def find_page(route: Route, features: Collection[str]) -> PageSpec | None:
     """Return the page that shows a route, or None if there is none or its feature is switched off."""
@@ -197,9 +200,9 @@ def find_page(route: Route, features: Collection[str]) -> PageSpec | None:
 
 
 def _find_closest(route: Route, pages: Iterable[PageSpec]) -> PageSpec | None:
+    """Return the page that names the route's class, or else its nearest base class."""
     by_route = {route_type: spec for spec in pages for route_type in spec.routes}
-    return next((by_route[route_type] for route_type in type(route).__mro__ if route_type in by_route), None)
-
-
-TICKET_FILE_DIALOGS: Hook[Callable[[QWidget, UiContext, Path], None]] = Hook()
-"""Open, over a window, the import of a file of tickets that was given as a list of members."""
+    for route_type in type(route).__mro__:
+        if route_type in by_route:
+            return by_route[route_type]
+    return None

@@ -210,7 +210,7 @@ class _PartyEntryBuilder:
 def _get_rank_and_status(is_archived: bool, state: State) -> tuple[SearchRank, str]:
     """Return a member's rank in the results, and the status to show, which is empty for an active member."""
     if is_archived:
-        return SearchRank.PUT_AWAY, _("Archived record")
+        return SearchRank.ARCHIVED, _("Archived record")
     if state is State.ACTIVE:
         return SearchRank.PRESENT, ""
     rank = SearchRank.FORMER if state in ENDED else SearchRank.PRESENT

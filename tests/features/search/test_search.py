@@ -137,7 +137,7 @@ def test_whole_words_come_before_parts_and_records_put_away_last(app: Applicatio
         add(app, name)
     app.members.archive_members([gone])
     assert lines(app, "tech") == ["Val Tech", "Technopole", "Biotech", "Tech"]
-    assert app.search.find("tech").results[-1].entry.rank is SearchRank.PUT_AWAY
+    assert app.search.find("tech").results[-1].entry.rank is SearchRank.ARCHIVED
     (section,) = app.search.find("tech", limit=2).sections
     assert len(section.results) == 2 < section.count
 

@@ -85,7 +85,7 @@ class PaletteItem:
 
     @property
     def is_greyed(self) -> bool:
-        return self.result is not None and self.result.entry.rank is SearchRank.PUT_AWAY
+        return self.result is not None and self.result.entry.rank is SearchRank.ARCHIVED
 
     def format_side_note(self, today: date) -> str:
         """Return the text at the right of the row: kind of phone, synonym note or date."""
