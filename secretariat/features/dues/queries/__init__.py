@@ -16,4 +16,4 @@ from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
 from secretariat.features.dues.queries.payments import load_open_charges, load_payment_draft, load_payment_rows
 from secretariat.features.dues.queries.scales import load_scale_detail, load_scale_rows
 from secretariat.features.ledger.queries.invoices import load_invoice_rows
-from secretariat.features.members.queries.addressees import load_payer_rows
+from secretariat.features.members.queries.payers import load_payer_rows

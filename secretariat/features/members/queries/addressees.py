@@ -10,7 +10,7 @@ from functools import cached_property
 from operator import attrgetter
 from typing import Any, NamedTuple
 
-from sqlalchemy import Select, and_, case, func, or_, select
+from sqlalchemy import Select, and_, or_, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.date_parsing import add_months
@@ -22,7 +22,6 @@ from secretariat.core.postal_addresses import (
     format_address_lines,
     get_address_country,
 )
-from secretariat.core.text_normalization import search_key
 from secretariat.db.statement_cache import Query, cache_statement
 from secretariat.features.association.queries import NoAssociationError, load_association_detail
 from secretariat.features.members.models import (
@@ -36,8 +35,7 @@ from secretariat.features.members.models import (
 )
 from secretariat.features.members.queries.households import load_guardian_ids, load_household_ids, select_deceased_ids
 from secretariat.features.members.queries.members import select_current_memberships
-from secretariat.features.members.queries.search_details import load_search_details
-from secretariat.features.members.rows import MemberAddressee, PayerRow
+from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules.age import AGE_OF_MAJORITY, is_adult, is_minor
 from secretariat.features.members.rules.extra_fields import SECOND_EMAIL
 from secretariat.features.members.rules.family_mail import (
@@ -49,7 +47,7 @@ from secretariat.features.members.rules.family_mail import (
     sort_persons,
 )
 from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS, TEMPLATE_FACTS
-from secretariat.features.members.rules.members import ENDED, AddressKind, Channel, ContactRoleKind, PartyKind, State
+from secretariat.features.members.rules.members import AddressKind, Channel, ContactRoleKind, PartyKind
 from secretariat.features.members.rules.name_parsing import is_general_email
 
 LETTER_RECIPIENT_ROLES = (ContactRoleKind.CONVOCATIONS, ContactRoleKind.REPRESENTATIVE, ContactRoleKind.ALTERNATE)
@@ -737,43 +735,3 @@ def _select_role_holders(on: date) -> Query:
         )
         .order_by(Contact.organisation_id, Contact.position, Contact.id)
     )
-
-
-def load_payer_rows(session: Session, on: date) -> tuple[PayerRow, ...]:
-    """Load the unarchived current and former members, sorted by name with former members last."""
-    has_left = func.min(case((Membership.state.in_(ENDED), 1), else_=0))
-    search_columns = (Party.short_name, Party.siret, Party.ridet)
-    query = (
-        select(Party.id, func.max(Membership.number), Party.name, Party.sort_key, has_left, *search_columns)
-        .join(Membership, Membership.party_id == Party.id)
-        .where(Party.is_archived.is_(False))
-        .group_by(Party.id, Party.name, Party.sort_key, *search_columns)
-        .order_by(has_left, Party.sort_key, Party.id)
-    )
-
-    people: defaultdict[int, list[str]] = defaultdict(list)
-    contacts = select(Contact.organisation_id, Party.name).join(Party, Party.id == Contact.person_id)
-    for organisation_id, name in session.execute(contacts.where(Contact.until.is_(None)).order_by(Contact.position)):
-        people[organisation_id].append(name)
-
-    details = load_search_details(session, on)
-    return tuple(
-        PayerRow(
-            party_id=id_,
-            number=number,
-            name=name,
-            sort_key=sort_key,
-            search_key=search_key(name, number, *people[id_], *others),
-            people=tuple(people[id_]),
-            has_left=bool(is_gone),
-            details=details.get(id_, ""),
-        )
-        for id_, number, name, sort_key, is_gone, *others in session.execute(query)
-    )
-
-
-def load_active_member_ids(session: Session) -> tuple[int, ...]:
-    """Load the party ids of the active, unarchived members, sorted by name."""
-    active = select(Membership.party_id).where(Membership.state == State.ACTIVE)
-    query = select(Party.id).where(Party.id.in_(active), Party.is_archived.is_(False))
-    return tuple(session.scalars(query.order_by(Party.sort_key, Party.id)))

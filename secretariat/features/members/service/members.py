@@ -47,7 +47,7 @@ from secretariat.features.members.mutations.households import (
     set_guardian,
     set_guardian_details,
 )
-from secretariat.features.members.queries.addressees import load_active_member_ids, load_addressees, load_payer_rows
+from secretariat.features.members.queries.addressees import load_addressees
 from secretariat.features.members.queries.company_groups import (
     load_group_names,
     load_outside_groups,
@@ -65,6 +65,7 @@ from secretariat.features.members.queries.households import load_household_ids
 from secretariat.features.members.queries.members import (
     compute_next_member_number,
     find_similar_members,
+    load_active_member_ids,
     load_categories,
     load_colleges,
     load_current_memberships,
@@ -73,6 +74,7 @@ from secretariat.features.members.queries.members import (
     load_member_detail,
 )
 from secretariat.features.members.queries.membership_history_completeness import load_member_coverage
+from secretariat.features.members.queries.payers import load_payer_rows
 from secretariat.features.members.queries.season_members import load_members_on
 from secretariat.features.members.rows import AdmissionSummary, BulkSummary, MemberAddressee, MemberDetail, SimilarRow
 from secretariat.features.members.rules.company_groups import GroupNameIndex
