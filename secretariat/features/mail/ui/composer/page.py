@@ -15,6 +15,7 @@ from PySide6.QtGui import QGuiApplication, QResizeEvent
 from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
+from secretariat.core.draft_storage import Draft
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.progress import Progress
@@ -86,12 +87,17 @@ class MailComposerPage(BaseComposerPage):
         super().__init__(context, parent)
         self.setProperty("panel", "window")
         self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
+
         self.route: ComposerRoute | None = None
         self._loader: CorrespondenceLoader = load_correspondence
-        # member id -> name of the contact by which the member was found; negative key -> an ``ExtraRecipient``
+        # Recipients added by hand: {member id: name of the contact by which the member was found}. A negative key
+        # holds the text of an ``ExtraRecipient``.
         self.added: Mapping[int, str] = {}
         self._is_list_requested = False
-        self._test_sent_at = self._previous_page = self._quick_signer = ""
+        self._test_sent_at = ""
+        self._previous_page = ""
+        self._quick_signer = ""
+
         self.header = ComposerHeader()
         self.list = RecipientsPanel(self.recipients)
         self.options = ComposerOptionsPanel()
@@ -99,6 +105,7 @@ class MailComposerPage(BaseComposerPage):
         self.middle = row(self.list, self._edge, (self.message, 1), self.options, spacing=0)
         self.below = column(self.foot, spacing=0)
         self.setLayout(column(self.header, (self.middle, 1), self.below, spacing=0))
+
         self.query = LiveQuery(self, context)
         self.editing = ComposerEditMode(self)
         self.files: dict[str, str] = {}  # paths of the attached files, by name
@@ -116,9 +123,11 @@ class MailComposerPage(BaseComposerPage):
         self.options.enclosures_changed.connect(self.refresh_summary)
         self.options.parent_copies.clicked.connect(self.refresh_summary)
         self.options.proof_requested.connect(self.sending.preview_proof)
+
         self.list.added.connect(self._add_recipient)
         self.list.member_picker.address_chosen.connect(self._add_address)
         self.header.add_recipient.clicked.connect(self._offer_more_recipients)
+
         self.options.kind_chosen.connect(self._choose_kind)
         self.options.sender_chosen.connect(self._choose_sender)
         self.options.signer_chosen.connect(self._choose_signer)
@@ -186,6 +195,7 @@ class MailComposerPage(BaseComposerPage):
         if self.editing.is_open:
             self.editing.leave()
             return
+
         self.keep_draft()
         if can_add_recipients(self.route) and self.correspondence is not None and not self.sending.is_running:
             notify_draft_saved(self.context, self.draft_name())
@@ -199,6 +209,7 @@ class MailComposerPage(BaseComposerPage):
         """Show the correspondence of a route with its draft, and reload it whenever its data changes."""
         self.keep_draft()
         self.editing.reset()
+
         self._loader = loader
         self.files = {}
         self._is_list_requested = False
@@ -207,6 +218,7 @@ class MailComposerPage(BaseComposerPage):
         self.correspondence = None
         self.added = {}
         self._test_sent_at = ""
+
         self.list.reset_filters()
         self.recipients.reset()
         self.update_layout()
@@ -219,6 +231,7 @@ class MailComposerPage(BaseComposerPage):
         loader = self._loader
         if route is None:
             return
+
         self.validator.stop()
         self.validation = None
         self.refresh_summary()
@@ -235,20 +248,39 @@ class MailComposerPage(BaseComposerPage):
             self.leave()
 
     def _on_loaded(self, loaded: ComposerData) -> None:
-        text = loaded.text
         drafts = self.context.drafts
-        before = self.correspondence
+        is_first_load = self.correspondence is None
         restore_withdrawn_drafts(drafts, loaded.withdrawn_ids)
-        draft = drafts.get(build_draft_key(self.route, text)) or {}
-        if before is None and draft.get("added") and not self.added:
+        draft = drafts.get(build_draft_key(self.route, loaded.text)) or {}
+
+        # The recipients that a draft added by hand are only known now, and need a second load.
+        if is_first_load and draft.get("added") and not self.added:
             self.added = {party_id: draft.get("people", {}).get(str(party_id), "") for party_id in draft["added"]}
             self.reload()
             return
+
+        text = self._set_correspondence(loaded, draft)
+        self._show_options(text, loaded, draft.get("ticks", {}) if is_first_load else None)
+
+        self.list.member_picker.set_choices(map(describe_payer, loaded.members))
+        self.list.show_recipients(text.detail_title)
+        if is_first_load:  # do not keep the row selected for the previous correspondence
+            self.list.table.selectRow(0)
+
+        self.update_layout()
+        self.start_validation()
+        if is_first_load:
+            self._start_first_step(text)
+
+    def _set_correspondence(self, loaded: ComposerData, draft: Draft) -> Correspondence:
+        """Make the loaded text and recipients current, with the user's changes so far or those of the draft."""
+        before = self.correspondence
         if before is None:
             self._quick_signer = draft.get("signer", "")
-        self.correspondence = text = self.apply_saved_signer(text)
+        self.correspondence = text = self.apply_saved_signer(loaded.text)
         if before is None or before.kind != text.kind:
             self.editing.restore(text, draft.get("text", ()))
+
         if before is None:
             if isinstance(self.route, WriteToMembersRoute) and self.route.by_email:
                 draft["ways"] = {party_id: [Channel.EMAIL] for party_id in self.route.party_ids}
@@ -257,30 +289,34 @@ class MailComposerPage(BaseComposerPage):
                 self.attach_file(Path(path))
         else:
             text = replace(text, attached_files=before.attached_files)
+
         self.correspondence = text = self.editing.apply_edits(text, loaded.changed)
         self.recipients.set_recipients(loaded.readers)
+        return text
+
+    def _show_options(self, text: Correspondence, loaded: ComposerData, ticks: Mapping[str, bool] | None) -> None:
+        """Show the senders, enclosures and templates; without ``ticks``, the enclosures stay ticked as they are."""
         self.senders.set_association(loaded.association, loaded.accounts_without_password)
         self.show_senders()
-        self.show_enclosures(text, draft.get("ticks", {}) if before is None else self.options.enclosure_states())
+        self.show_enclosures(text, self.options.enclosure_states() if ticks is None else ticks)
         self.options.show_templates(
             [(template_type.name, _(template_type.label)) for template_type in text.kinds or (text.template,)],
             text.kind,
         )
-        self.list.member_picker.set_choices(map(describe_payer, loaded.members))
-        self.list.show_recipients(text.detail_title)
-        if before is None:  # do not keep the row selected for the previous correspondence
-            self.list.table.selectRow(0)
-        self.update_layout()
-        self.start_validation()
+
+    def _start_first_step(self, text: Correspondence) -> None:
+        """Lead the user to what a newly opened letter needs first: recipients, a text or the sender's details."""
         starts_with_text = self._is_blank_message(text) and not self.context.opened.store.is_read_only
-        if before is None and self.lacks_recipients and not starts_with_text:
+        if self.lacks_recipients and not starts_with_text:
             self.list.open_member_picker()
-        elif before is None:
+        else:
             self.list.table.setFocus()
-        has_typed_text = can_add_recipients(self.route) and drafts.get(build_typed_text_key(self.draft_name()))
-        if before is None and (starts_with_text or has_typed_text or self.is_template_mode):
+
+        typed_text_key = build_typed_text_key(self.draft_name())
+        has_typed_text = can_add_recipients(self.route) and self.context.drafts.get(typed_text_key)
+        if starts_with_text or has_typed_text or self.is_template_mode:
             self.editing.open()
-        elif before is None and text.remedy is ObstacleSource.SENDER:
+        elif text.remedy is ObstacleSource.SENDER:
             self.ask_sender_details()  # other letters ask when they are sent, but these cannot be
 
     def _is_blank_message(self, text: Correspondence) -> bool:
@@ -308,9 +344,11 @@ class MailComposerPage(BaseComposerPage):
         ticks = self.options.enclosure_states()
         if text is None or self.route is None or self.is_template_mode:
             return
+
         files = [path for name, path in self.files.items() if ticks.get(name)]
         draft = {**self.recipients.to_draft(), "ticks": ticks, "files": files, "text": self.editing.to_draft()}
-        draft |= {"signer": self._quick_signer} if self._quick_signer else {}
+        if self._quick_signer:
+            draft["signer"] = self._quick_signer
         if isinstance(self.route, WriteToMembersRoute):
             draft |= {
                 "members": sorted(self.route.party_ids),
@@ -333,6 +371,7 @@ class MailComposerPage(BaseComposerPage):
         name = self.draft_name()
         loader = self._loader
         draft = drafts.get(name) or {}
+
         archive_sent_draft(drafts, name, mailing_id)
         route = self.route
         self.route = None
@@ -352,10 +391,10 @@ class MailComposerPage(BaseComposerPage):
         super()._on_validated(checked)
         self.list.refilter()
 
-    def show_test_sent(self, position: str) -> None:
-        """Note in the pre-send checklist that a test e-mail was sent."""
-        self._test_sent_at = position
-        self.options.show_validation(self.validation, len(self.recipients.selected()), position)
+    def show_test_sent(self, sent_at: str) -> None:
+        """Show in the checklist the time of the last test e-mail; an empty string means that there is none."""
+        self._test_sent_at = sent_at
+        self.options.show_validation(self.validation, len(self.recipients.selected()), sent_at)
 
     def enclosure_keys(self) -> Collection[str]:
         return self.options.enclosure_keys()
@@ -378,19 +417,9 @@ class MailComposerPage(BaseComposerPage):
         chosen = self.recipients.selected()
         if text is None:
             return
+
         self.list.update_counts()
-        sole_recipient = self.current_recipient() if self._has_single_recipient() else None
-        if sole_recipient:
-            self.options.show_channels(
-                self.recipients.list_channel_options(sole_recipient), self.recipients.get_channels(sole_recipient)
-            )
-        else:
-            self.options.show_channels((), ())
-        by_default = (recipient.addressee.channel is Channel.EMAIL for recipient in chosen)
-        self.options.all_on_paper.setVisible(sole_recipient is None and any(by_default))
-        emailed = [recipient.addressee for recipient in chosen if self.recipients.gets_email(recipient)]
-        self.options.parent_copies.setVisible(bool(text.list_parent_copies(emailed)))
-        self.options.all_on_paper.setChecked(not any(map(self.recipients.gets_email, chosen)))
+        self._update_channel_options(text, chosen)
         if not self.editing.is_open:
             self.header.show_status(*text.format_status([recipient.addressee for recipient in chosen]))
         self.options.show_deliveries(*self.group_deliveries(), text.format_shared_contents(self.enclosure_keys()))
@@ -398,14 +427,31 @@ class MailComposerPage(BaseComposerPage):
         self._update_test_controls()
         super().refresh_summary()
 
+    def _update_channel_options(self, text: Correspondence, chosen: Sequence[ComposerRecipient]) -> None:
+        sole_recipient = self.current_recipient() if self._has_single_recipient() else None
+        if sole_recipient:
+            self.options.show_channels(
+                self.recipients.list_channel_options(sole_recipient), self.recipients.get_channels(sole_recipient)
+            )
+        else:
+            self.options.show_channels((), ())
+
+        has_email_by_default = any(recipient.addressee.channel is Channel.EMAIL for recipient in chosen)
+        self.options.all_on_paper.setVisible(sole_recipient is None and has_email_by_default)
+        emailed = [recipient.addressee for recipient in chosen if self.recipients.gets_email(recipient)]
+        self.options.parent_copies.setVisible(bool(text.list_parent_copies(emailed)))
+        self.options.all_on_paper.setChecked(not emailed)
+
     def _update_footer(self) -> None:
         super()._update_footer()
         if self.editing.is_open:  # a check that ends late must not ask the user to open the editor
             self.message.show_obstacle("")
+
         printed = [recipient for recipient in self.recipients.selected() if self.recipients.gets_letter(recipient)]
         bounced_names = [recipient.addressee.name for recipient in printed if recipient.addressee.has_bounced]
+        _emails, envelopes = self.recipients.group_deliveries()
         # The envelopes of families are expected to be thicker.
-        letter_count = len(printed) if len(printed) == len(self.recipients.group_deliveries()[1]) else 0
+        letter_count = len(printed) if len(printed) == len(envelopes) else 0
         self.options.show_letter_warnings(
             bounced_names, letter_count, self.page_counter.pages, self.page_counter.longer
         )
@@ -413,7 +459,9 @@ class MailComposerPage(BaseComposerPage):
     def current_recipient(self) -> ComposerRecipient | None:
         """Return the recipient selected in the list, or the sole recipient, or None."""
         current: ComposerRecipient | None = self.list.table.current_row()
-        return current or (next(iter(self.recipients.all.values())) if self._has_single_recipient() else None)
+        if current is None and self._has_single_recipient():
+            return next(iter(self.recipients.all.values()))
+        return current
 
     def _has_single_recipient(self) -> bool:
         return len(self.recipients.all) == 1 and is_single_recipient_route(self.route) and not self._is_list_requested
@@ -441,8 +489,9 @@ class MailComposerPage(BaseComposerPage):
         """Return the visible paper recipients for a proof, or else the visible e-mail recipients."""
         visible_ids = {recipient.id for recipient in self.list.table.shown_rows()}
         readers = [recipient for recipient in self.recipients.selected() if recipient.id in visible_ids]
-        printed = [] if self.list.chips.current() == "email" else list(filter(self.recipients.gets_letter, readers))
-        return printed or readers
+        if self.list.chips.current() == "email":
+            return readers
+        return [recipient for recipient in readers if self.recipients.gets_letter(recipient)] or readers
 
     def _open_member_record(self, exclusion: RecipientExclusion) -> None:
         """Save the draft and open the record of an excluded recipient."""
@@ -481,14 +530,16 @@ class MailComposerPage(BaseComposerPage):
         return text.with_sole_signer(name)
 
     def _choose_signer(self, name: str) -> None:
-        settings = self.context.settings
-        if self.correspondence is not None and self.correspondence.is_quick_message:
+        text = self.correspondence
+        if text is None:
+            return
+
+        if text.is_quick_message:
             self._quick_signer = name
-            self.reload()
-        elif self.correspondence is not None:
-            self._signer_state.setdefault(_SIGNERS, {})[self.correspondence.kind] = name
-            settings.save()
-            self.reload()
+        else:
+            self._signer_state.setdefault(_SIGNERS, {})[text.kind] = name
+            self.context.settings.save()
+        self.reload()
 
     def _choose_kind(self, kind: str) -> None:
         """Switch to another template for the same recipients."""
@@ -532,7 +583,8 @@ class MailComposerPage(BaseComposerPage):
 
     def _add_extra_recipient(self, recipient: ExtraRecipient) -> None:
         text = recipient.to_text()
-        key = next((key for key, added in self.added.items() if added == text), min([0, *self.added]) - 1)
+        unused_key = min([0, *self.added]) - 1  # negative, so that it is no party's id
+        key = next((key for key, added in self.added.items() if added == text), unused_key)
         if key in self.recipients.all:
             self.list.include(self.recipients.all[key])
         else:
@@ -563,15 +615,14 @@ class MailComposerPage(BaseComposerPage):
         recipients = list(self.recipients.all.values())
         exclusion = self.recipients.find_exclusion(recipients[0]) if len(recipients) == 1 else None
         if not self.recipients.all:
-            find = button(_("Add"), icon="plus", on=self.list.open_member_picker)
-            everyone = button(_("All active members"), icon="people", on=self.add_all_members)
+            buttons = [button(_("Add"), icon="plus", on=self.list.open_member_picker)]
+            if can_add_recipients(self.route):
+                buttons.append(button(_("All active members"), icon="people", on=self.add_all_members))
             message = _(
                 "Add a recipient by searching for their name. To write to a group, tick the people in the "
                 "“Members” tab, then click “Write”."
             )
-            self.message.set_empty_state(
-                _("No recipients"), message, find, *([everyone] if can_add_recipients(self.route) else [])
-            )
+            self.message.set_empty_state(_("No recipients"), message, *buttons)
         elif exclusion is None:
             self.message.set_empty_state(_("No recipients"), _("Tick at least one person in the list."))
         else:
@@ -613,15 +664,18 @@ class MailComposerPage(BaseComposerPage):
 
     def _on_file_read(self, files: dict[str, str], path: Path, file: MailAttachment) -> None:
         text = self.correspondence
-        if text is not None and files is self.files:  # otherwise another letter was started meanwhile
-            files[file.name] = str(path)
-            others = tuple(attachment for attachment in text.attached_files if attachment.name != file.name)
-            self.correspondence = replace(text, attached_files=(*others, file))
-            self.show_enclosures(self.correspondence, self.options.enclosure_states() | {file.name: True})
-            if not file.is_pdf and any(map(self.recipients.gets_letter, self.recipients.selected())):
-                message = _("“{name}” will not be printed with the letters. Attach a PDF instead.", name=file.name)
-                self.context.notify(message, kind="warning")
-            self.refresh_summary()
+        if text is None or files is not self.files:  # another letter was started meanwhile
+            return
+
+        files[file.name] = str(path)
+        others = tuple(attachment for attachment in text.attached_files if attachment.name != file.name)
+        self.correspondence = replace(text, attached_files=(*others, file))
+        self.show_enclosures(self.correspondence, self.options.enclosure_states() | {file.name: True})
+
+        if not file.is_pdf and any(map(self.recipients.gets_letter, self.recipients.selected())):
+            message = _("“{name}” will not be printed with the letters. Attach a PDF instead.", name=file.name)
+            self.context.notify(message, kind="warning")
+        self.refresh_summary()
 
     # Layout
 
@@ -638,6 +692,7 @@ class MailComposerPage(BaseComposerPage):
         is_writing = self.editing.is_open
         if not is_narrow or is_writing:
             self.message.options.setChecked(False)
+
         is_read_only = self.context.opened.store.is_read_only
         has_options = not is_writing and (not is_narrow or self.message.options.isChecked())
         has_message = self.editing.update_visibility(is_narrow=is_narrow)
@@ -658,6 +713,7 @@ class MailComposerPage(BaseComposerPage):
             (self.message.change, can_edit),
         ):
             part.setVisible(is_shown)
+
         self._position_options(is_narrow)
         self.message.setMaximumWidth(PREVIEW_WIDTH if is_writing and not is_narrow else _NO_LIMIT)
         self.message.set_compact(is_narrow or is_writing)
@@ -670,6 +726,7 @@ class MailComposerPage(BaseComposerPage):
         self.header.back.setText(_("Mailing") if is_writing and not self.is_template_mode else self._previous_page)
         if self.correspondence is None:
             return
+
         if is_writing:
             subtitle = self.correspondence.remark or _("The same for the e-mail and the letter")
             if self.lacks_recipients:
@@ -685,13 +742,15 @@ class MailComposerPage(BaseComposerPage):
 
     def _toggle_options(self, is_shown: bool) -> None:
         self.update_layout()
-        (self.options.kinds if is_shown else self.message.options).setFocus()
+        focused = self.options.kinds if is_shown else self.message.options
+        focused.setFocus()
 
     def _position_options(self, is_narrow: bool) -> None:
         """Overlay the options on the preview in a narrow window, or else put them beside it."""
         if not is_narrow:
             self.middle.addWidget(self.options)
             return
+
         self.middle.removeWidget(self.options)
         self.middle.activate()
         page = self.message.geometry()
@@ -729,14 +788,16 @@ class ComposerEditMode(QObject):
         editor.latest_requested.connect(self._load_latest_template)
         editor.preview_requested.connect(self._composer.update_layout)
         editor.body_editor.origin_requested.connect(self._go_to_origin)
+
         self._composer.middle.insertWidget(0, editor, 1)
         self._composer.below.addWidget(editor.foot)
         return editor
 
     def update_visibility(self, *, is_narrow: bool) -> bool:
         """Show or hide the editor and its buttons; return whether the preview should be visible."""
-        if "editor" not in vars(self):
+        if "editor" not in vars(self):  # not built yet
             return True
+
         editor = self.editor
         has_preview = not self._composer.lacks_recipients
         is_previewed = has_preview and is_narrow and editor.preview.isChecked()
@@ -778,6 +839,7 @@ class ComposerEditMode(QObject):
             self._warn_if_conflict()
         else:
             self._base_template = self._latest_template
+
         if text.kind in self._overrides:
             text = _with_texts(text, *self._overrides[text.kind])
         if self._before_edit is None or self._before_edit.kind != text.kind:
@@ -795,67 +857,75 @@ class ComposerEditMode(QObject):
     def _load_merge_values(self) -> None:
         composer = self._composer
         text = self._composer.correspondence
-        if text is not None and not self.is_open:
-            people = [
-                (recipient.addressee, composer.recipients.gets_email(recipient))
-                for recipient in composer.recipients.selected()
-            ]
+        if text is None or self.is_open:
+            return
 
-            def build_values(_progress: Progress) -> list[dict[str, Any]]:
-                get_letter_template(text.kind)  # import the declarations here rather than at the first keystroke
-                return [{**text.build_merge_values(addressee), "by_email": by_email} for addressee, by_email in people]
+        people = [
+            (recipient.addressee, composer.recipients.gets_email(recipient))
+            for recipient in composer.recipients.selected()
+        ]
 
-            act(
-                self._context,
-                build_values,
-                lane="files",
-                owner=composer,
-                on_done=partial(self._open, text),
-            )
+        def build_values(_progress: Progress) -> list[dict[str, Any]]:
+            get_letter_template(text.kind)  # import the declarations here rather than at the first keystroke
+            return [{**text.build_merge_values(addressee), "by_email": by_email} for addressee, by_email in people]
+
+        act(self._context, build_values, lane="files", owner=composer, on_done=partial(self._open, text))
 
     def _open(self, text: Correspondence, people: Sequence[Mapping[str, Any]]) -> None:
         composer = self._composer
-        reader = self._composer.current_recipient()
         if self.is_open or composer.route is None:  # requested twice, or left meanwhile
             return
         if text is not composer.correspondence:  # reloaded meanwhile
             self.open()
             return
+
         draft = self._context.drafts.get(self._draft_name()) or {}
-        is_printed = (
-            composer.options.enclosure_states().get(text.letter_key)
-            or reader is None
-            or composer.recipients.gets_letter(reader)
-        )
+        self._fill_editor(text, people, draft)
+        self._before_edit = text
+
+        composer.refresh_preview()
+        composer.update_layout()
+        composer.header.show_status("", "")
+        composer.message.show_obstacle("")  # no warning while the text is being edited
+
+        # The focus can only be set once the editor is shown.
+        if text.kind == CUSTOM_TEMPLATE_PREFIX:
+            QTimer.singleShot(0, self.editor.body_editor, self.editor.subject.setFocus)
+        else:
+            QTimer.singleShot(0, self.editor.body_editor, self.editor.body_editor.focus_text)
+
+        if draft:
+            subject, body = draft.get("over", self._base_template)
+            self._base_template = subject, body  # a colleague may have changed it since
+            self._warn_if_conflict()
+            self._on_typed()
+
+    def _fill_editor(self, text: Correspondence, people: Sequence[Mapping[str, Any]], draft: Draft) -> None:
+        """Give the editor the typed draft or else the text, with the merge values of the previewed recipient."""
+        composer = self._composer
+        reader = composer.current_recipient()
+        has_letter_attached = composer.options.enclosure_states().get(text.letter_key)
+        is_printed = has_letter_attached or reader is None or composer.recipients.gets_letter(reader)
         self.is_email_only = not (is_printed or text.remark)
+
+        values: dict[str, Any] = {}
+        if reader is not None:
+            values = {**text.build_merge_values(reader.addressee), "by_email": self.is_email_only}
         self.editor.open_text(
             text.template,
             str(draft.get("subject", text.subject)),
             str(draft.get("text", text.body)),
-            {**text.build_merge_values(reader.addressee), "by_email": self.is_email_only} if reader is not None else {},
+            values,
             people,
             has_organisations=self._context.member_kind.has_organisations,
         )
+
         self.editor.is_plain_message = text.kind == LETTER.name and not composer.is_template_mode
         self.editor.configure_save_option(
             as_new_template=text.kind == LETTER.name, is_optional=not composer.is_template_mode
         )
         self.editor.set_read_only(self._context.opened.store.is_read_only)
         self._update_default_button()
-        self._before_edit = text
-        composer.refresh_preview()
-        composer.update_layout()
-        composer.header.show_status("", "")
-        composer.message.show_obstacle("")  # no warning while the text is being edited
-        set_focus = (
-            self.editor.subject.setFocus if text.kind == CUSTOM_TEMPLATE_PREFIX else self.editor.body_editor.focus_text
-        )
-        QTimer.singleShot(0, self.editor.body_editor, set_focus)  # once it is shown
-        if draft:
-            subject, body = draft.get("over", self._base_template)
-            self._base_template = subject, body  # a colleague may have changed it since
-            self._warn_if_conflict()
-            self._on_typed()
 
     def _warn_if_conflict(self) -> None:
         if self._latest_template not in (self._base_template, self.editor.texts()):
@@ -867,12 +937,14 @@ class ComposerEditMode(QObject):
         current = self._composer.correspondence
         if before is None or current is None:
             return
+
         subject, body = self.editor.texts()
         self._update_default_button()
         self._context.drafts.save(
             self._draft_name(), {"subject": subject, "text": body, "over": list(self._base_template)}
         )
         self._composer.header.show_status(_("Draft kept"), "neutral")
+
         try:
             check_template_content(before.template, subject, body)
             self._composer.correspondence = replace(
@@ -883,6 +955,7 @@ class ComposerEditMode(QObject):
         else:
             self.editor.show_error("")
             self._composer.refresh_preview()
+
         if can_add_recipients(self._composer.route):
             self._composer.keep_draft()  # save the recipients too, for recovery after a crash
 
@@ -893,6 +966,7 @@ class ComposerEditMode(QObject):
         """
         if self._context.opened.store.is_read_only:
             return
+
         self._on_typed()
         text = self._composer.correspondence
         if text is None or not self.editor.fault.isHidden():
@@ -900,35 +974,35 @@ class ComposerEditMode(QObject):
         if not text.body.strip():
             self.editor.show_error(_("Write the text first."))
             return
-        if self._before_edit is not None and (text.subject, text.body) != (
-            self._before_edit.subject,
-            self._before_edit.body,
-        ):
+
+        before = self._before_edit
+        if before is not None and (text.subject, text.body) != (before.subject, before.body):
             self._composer.show_test_sent("")  # the test e-mail had the old text
+
         saves_template = self.editor.save_template_box.isChecked()
-        is_new_template = text.kind == CUSTOM_TEMPLATE_PREFIX or (
-            text.kind == LETTER.name and not self._composer.is_template_mode
-        )
+        is_free_letter = text.kind == LETTER.name and not self._composer.is_template_mode
+        is_new_template = text.kind == CUSTOM_TEMPLATE_PREFIX or is_free_letter
         if saves_template and is_new_template and collapse_spaces(text.mailing_title) in ("", text.title):
             self.editor.show_error(_("Enter a subject first. It will be the template’s name."))
             self.editor.subject.setFocus()
             self.editor.subject.selectAll()
             return
+
         if is_new_template or not saves_template:
             self._overrides[text.kind] = text.subject, text.body
             self._composer.keep_draft()
         if not saves_template:
             self.close()
             return
+
         if is_new_template:
             name = f"{CUSTOM_TEMPLATE_PREFIX}{collapse_spaces(text.mailing_title)}"
-            over = ("", "")
+            previous = ("", "")
         else:
             name = text.kind
-            over = self._base_template
-        self._save_template(
-            SetTemplate(name=name, body=text.body, subject=text.subject, previous=over), is_new_template=is_new_template
-        )
+            previous = self._base_template
+        command = SetTemplate(name=name, body=text.body, subject=text.subject, previous=previous)
+        self._save_template(command, is_new_template=is_new_template)
 
     def _save_template(self, command: SetTemplate, *, is_new_template: bool) -> None:
         def on_error(error: UserError) -> None:
@@ -941,18 +1015,19 @@ class ComposerEditMode(QObject):
             elif confirm_template_overwrite(self._context, self.editor, error):
                 self._save_template(replace(command, previous=None), is_new_template=False)
 
+        def on_saved(_result: object) -> None:
+            if not is_new_template:
+                self._overrides.clear()
+            self.close()
+
         app = self._context.opened
         act(
             self._context,
             lambda _progress: app.association.set_template(command),
-            on_done=lambda _none: self.close() if is_new_template else self._on_template_saved(),
+            on_done=on_saved,
             on_refused=on_error,
             owner=self.editor,
         )
-
-    def _on_template_saved(self) -> None:
-        self._overrides.clear()
-        self.close()
 
     def _cancel(self) -> None:
         """Discard the typed text, with a notice that can restore it."""
@@ -1011,8 +1086,10 @@ class ComposerEditMode(QObject):
         composer = self._composer
         self._before_edit = None
         composer.update_layout()
-        # otherwise the notice takes the focus
-        (composer if composer.list.isHidden() else composer.list.table).setFocus()
+
+        # Without this, the notice takes the focus.
+        focused = composer if composer.list.isHidden() else composer.list.table
+        focused.setFocus()
         composer.start_validation()
 
     def _restore_default(self) -> None:
@@ -1033,14 +1110,12 @@ class ComposerEditMode(QObject):
 
     def _get_default_texts(self) -> tuple[str, str]:
         """Return the built-in (subject, body); both are empty for a custom template."""
-        kind = (
-            self._composer.correspondence.kind if self._composer.correspondence is not None else CUSTOM_TEMPLATE_PREFIX
-        )
-        if kind.startswith(CUSTOM_TEMPLATE_PREFIX):
+        text = self._composer.correspondence
+        if text is None or text.kind.startswith(CUSTOM_TEMPLATE_PREFIX):
             return "", ""
         return (
-            load_default_subject(kind),
-            load_default_template(kind, has_organisations=self._context.member_kind.has_organisations),
+            load_default_subject(text.kind),
+            load_default_template(text.kind, has_organisations=self._context.member_kind.has_organisations),
         )
 
     def _go_to_origin(self, name: str) -> None:

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from math import ceil
-from typing import Any
+from typing import Any, NamedTuple
 
 from PySide6.QtCore import QMimeData, QPointF, QRect, QRectF, QSizeF, Qt, Signal
 from PySide6.QtGui import (
     QFocusEvent,
+    QFont,
     QFontMetricsF,
     QKeyEvent,
     QMouseEvent,
@@ -22,7 +23,7 @@ from PySide6.QtGui import (
     QTextDocument,
     QTextFormat,
 )
-from PySide6.QtWidgets import QCheckBox, QFrame, QSizePolicy, QTextEdit, QWidget
+from PySide6.QtWidgets import QCheckBox, QFrame, QLayout, QSizePolicy, QTextEdit, QWidget
 
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import capitalise_first
@@ -48,7 +49,9 @@ from secretariat.ui.widgets.layout_containers import Panel
 OBJECT_CHAR = "\ufffc"
 TILE = int(QTextFormat.ObjectTypes.UserObject.value) + 1
 _PROPERTY = int(QTextFormat.Property.UserProperty.value)
-PASSAGE_PATH, RAW, CHOICE, NAME, TONE, STRONG = range(_PROPERTY + 1, _PROPERTY + 7)
+# Properties of a character: the path of its passage and its boldness; for a tile also its template source, the index
+# of the empty conditional passage that it stands for, its label and its tone.
+PASSAGE_PATH, STRONG, RAW, CHOICE, NAME, TONE = range(_PROPERTY + 1, _PROPERTY + 7)
 _PADDING = 5
 _ROOT = "0"
 _LINE_HEIGHT = 130  # per cent
@@ -59,6 +62,36 @@ _SYNTAX_TOKENS = ("{{", "{%", "{#", "**")
 _MARGIN = 28
 
 
+class PassageStep(NamedTuple):
+    """Locate one case of a conditional passage among the nodes of its parent."""
+
+    node_index: int
+    case_index: int
+
+
+def parse_passage_path(path: str) -> list[PassageStep]:
+    """Return the steps from the paragraph down to a passage. Paths are text so that a Qt format can hold them."""
+    _root, *steps = path.split("/")
+    return [PassageStep(*map(int, step.split("."))) for step in steps]
+
+
+def _extend_path(path: str, step: PassageStep) -> str:
+    return f"{path}/{step.node_index}.{step.case_index}"
+
+
+def _get_path(char_format: QTextCharFormat) -> str:
+    return str(char_format.property(PASSAGE_PATH) or _ROOT)
+
+
+def _is_strong(char_format: QTextFormat) -> bool:
+    return bool(char_format.property(STRONG))
+
+
+def _get_source(char_format: QTextCharFormat) -> str:
+    """Return the template source of a tile; empty for ordinary text."""
+    return str(char_format.property(RAW) or "")
+
+
 def describe_tile(part: TemplateFieldNode | TemplateRawNode, values: Mapping[str, Any]) -> tuple[str, Tone]:
     """Return the (label, tone) of a merge field's tile; a field common to all recipients shows its value."""
     field = find_merge_field(part.name) if isinstance(part, TemplateFieldNode) else None
@@ -66,10 +99,13 @@ def describe_tile(part: TemplateFieldNode | TemplateRawNode, values: Mapping[str
         return _("Read-only passage"), "warn"
     if field.is_personal:
         return field.sign or _(field.label), "accent"
+
     value = str(values.get(part.name, "")) or _(field.label)
     if "|lower" in part.raw:
         return value.lower(), "neutral"
-    return value[:1].upper() + value[1:] if "|capitalize" in part.raw else value, "neutral"
+    if "|capitalize" in part.raw:
+        return value[:1].upper() + value[1:], "neutral"
+    return value, "neutral"
 
 
 def draw_tile(painter: QPainter, rect: QRectF, text: str, tone: Tone, *, strong: bool = False) -> None:
@@ -80,6 +116,7 @@ def draw_tile(painter: QPainter, rect: QRectF, text: str, tone: Tone, *, strong:
     painter.setPen(Qt.PenStyle.NoPen)
     painter.setBrush(look.color(f"{tone}_soft"))
     painter.drawRoundedRect(rect, 4, 4)
+
     font = tile_font(tone, strong=strong)
     metrics = QFontMetricsF(font)
     painter.setFont(font)
@@ -89,7 +126,7 @@ def draw_tile(painter: QPainter, rect: QRectF, text: str, tone: Tone, *, strong:
     painter.restore()
 
 
-def tile_font(tone: Tone, *, strong: bool = False) -> Any:
+def tile_font(tone: Tone, *, strong: bool = False) -> QFont:
     """Return the font of a tile's text."""
     if strong:
         return theme.current().font("bodyb")
@@ -108,7 +145,7 @@ class MergeFieldTileRenderer(QPyTextObject):
         if not name:
             return QSizeF(0, 1)
         tone = text_format.property(TONE)
-        strong = bool(text_format.property(STRONG))
+        strong = _is_strong(text_format)
         height = QFontMetricsF(tile_font(tone, strong=strong)).height()
         return QSizeF(tile_width(name, tone, strong=strong), height)
 
@@ -122,22 +159,20 @@ class MergeFieldTileRenderer(QPyTextObject):
     ) -> None:
         name = str(text_format.property(NAME) or "")
         if name:
-            draw_tile(
-                painter, QRectF(rect), name, text_format.property(TONE), strong=bool(text_format.property(STRONG))
-            )
+            draw_tile(painter, QRectF(rect), name, text_format.property(TONE), strong=_is_strong(text_format))
 
 
 def build_tile_format(
-    plain: QTextCharFormat, raw: str, name: str, tone: OptionalTone, choice: int = -1
+    plain: QTextCharFormat, raw: str, name: str, tone: OptionalTone, node_index: int = -1
 ) -> QTextCharFormat:
     """Build the character format of a merge field's tile.
 
-    ``raw`` is its template source; ``choice`` is the node index of a currently empty conditional passage.
+    ``raw`` is its template source; ``node_index`` locates the conditional passage, currently empty, that it stands for.
     """
     char_format = QTextCharFormat(plain)
     char_format.setObjectType(TILE)
     char_format.setVerticalAlignment(QTextCharFormat.VerticalAlignment.AlignBottom)
-    for key, value in ((RAW, raw), (NAME, name), (TONE, tone), (CHOICE, choice)):
+    for key, value in ((RAW, raw), (NAME, name), (TONE, tone), (CHOICE, node_index)):
         char_format.setProperty(key, value)
     return char_format
 
@@ -170,7 +205,9 @@ class ParagraphEditor(QTextEdit):
         self._trailing_spaces: dict[str, str] = {}
         self._values: Mapping[str, Any] = {}
         self._is_faint = False
-        self._initial_signature = self._hint = ""
+        self._initial_signature = ""
+        self._hint = ""
+
         self._tiles = MergeFieldTileRenderer(self)
         self.document().documentLayout().registerHandler(TILE, self._tiles)
         self.document().setDocumentMargin(0)
@@ -182,6 +219,7 @@ class ParagraphEditor(QTextEdit):
         self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
+
         self.document().documentLayout().documentSizeChanged.connect(self._fit_height)
         self.textChanged.connect(self._on_text_changed)
         theme.current().changed.connect(self._restyle)
@@ -196,6 +234,7 @@ class ParagraphEditor(QTextEdit):
         self._values = values
         self._is_faint = faint or is_hint
         self._trailing_spaces.clear()
+
         self.blockSignals(True)
         self.clear()
         cursor = QTextCursor(self.document())
@@ -205,6 +244,7 @@ class ParagraphEditor(QTextEdit):
         self._insert_nodes(cursor, self._nodes, _ROOT, strong=False)
         self.setTextCursor(QTextCursor(self.document()))
         self.blockSignals(False)
+
         self._initial_signature = self._compute_signature()
         self._hint = self.toPlainText() if is_hint else ""
         self._fit_height()
@@ -216,14 +256,14 @@ class ParagraphEditor(QTextEdit):
     def source(self) -> str:
         """Return the paragraph's template source, which is exactly the original if nothing was edited."""
         if self._compute_signature() == self._initial_signature:
-            return "".join(map(_serialize_node, self._nodes))
+            return unparse_template(self._nodes)
         return _SourceSerializer(list(self._iter_chars()), self._trailing_spaces).serialize(_ROOT, self._nodes)
 
     def path_at(self, position: int) -> str:
         """Return the path of the conditional passage at a position, such as ``0/2.1``; ``0`` is the root."""
         cursor = QTextCursor(self.document())
         cursor.setPosition(min(position + 1, self.document().characterCount() - 1))
-        return str(cursor.charFormat().property(PASSAGE_PATH) or _ROOT)
+        return _get_path(cursor.charFormat())
 
     def is_conditional_at(self, position: int) -> bool:
         """Return whether the character after a position is in a conditional passage."""
@@ -232,25 +272,23 @@ class ParagraphEditor(QTextEdit):
     def field_name_at(self, position: int) -> str:
         """Return the name of the merge field after a position, or an empty string."""
         chars = list(self._iter_chars())
-        raw = str(chars[position][1].property(RAW) or "") if 0 <= position < len(chars) else ""
+        if not 0 <= position < len(chars):
+            return ""
+        _char, char_format = chars[position]
+        raw = _get_source(char_format)
         return TemplateFieldNode(raw).name if raw.startswith("{{") else ""
 
     def insert_field(self, name: str) -> None:
         """Insert a merge field at the cursor."""
         cursor = self.textCursor()
         cursor.removeSelectedText()
-        char_format = cursor.charFormat()
-        plain = self._build_format(
-            str(char_format.property(PASSAGE_PATH) or _ROOT), strong=bool(char_format.property(STRONG))
-        )
+        plain = self._rebuild_format(cursor.charFormat())
         part = TemplateFieldNode("{{ " + name + " }}")
         cursor.insertText(OBJECT_CHAR, build_tile_format(plain, part.raw, *describe_tile(part, self._values)))
         self.setTextCursor(cursor)
 
     def _compute_signature(self) -> str:
-        return "\x00".join(
-            f"{char}{int(bool(char_format.property(STRONG)))}" for char, char_format in self._iter_chars()
-        )
+        return "\x00".join(f"{char}{int(_is_strong(char_format))}" for char, char_format in self._iter_chars())
 
     def _iter_chars(self) -> Iterator[tuple[str, QTextCharFormat]]:
         iterator = self.document().begin().begin()
@@ -273,6 +311,10 @@ class ParagraphEditor(QTextEdit):
             char_format.setUnderlineColor(look.color("border_strong"))
         return char_format
 
+    def _rebuild_format(self, char_format: QTextCharFormat) -> QTextCharFormat:
+        """Build the format of ordinary text in the same passage as ``char_format``, and as bold."""
+        return self._build_format(_get_path(char_format), strong=_is_strong(char_format))
+
     def _restyle(self) -> None:
         """Apply the colours and fonts of the current theme to the text."""
         parts = []
@@ -281,16 +323,13 @@ class ParagraphEditor(QTextEdit):
             fragment = iterator.fragment()
             parts.append((fragment.position(), fragment.length(), fragment.charFormat()))
             iterator += 1
+
         self.blockSignals(True)
         cursor = QTextCursor(self.document())
         for start, length, char_format in parts:
             cursor.setPosition(start)
             cursor.setPosition(start + length, QTextCursor.MoveMode.KeepAnchor)
-            cursor.mergeCharFormat(
-                self._build_format(
-                    str(char_format.property(PASSAGE_PATH) or _ROOT), strong=bool(char_format.property(STRONG))
-                )
-            )
+            cursor.mergeCharFormat(self._rebuild_format(char_format))
         self.blockSignals(False)
         self._fit_height()
 
@@ -303,24 +342,36 @@ class ParagraphEditor(QTextEdit):
                     stripped = text.rstrip()
                     self._trailing_spaces[path] = text[len(stripped) :]
                     text = stripped
-                for index, piece in enumerate(text.split("**")):
-                    strong = strong if not index else not strong
-                    if piece:
-                        cursor.insertText(piece.replace("\n", "\u2028"), self._build_format(path, strong=strong))
+                strong = self._insert_text(cursor, text, path, strong=strong)
             elif isinstance(node, TemplateConditionalNode):
-                shown_case = next(
-                    (n for n, case in enumerate(node.cases) if evaluate_condition(case.condition, self._values)), -1
-                )
-                if shown_case < 0 or not node.cases[shown_case].body:
-                    cursor.insertText(
-                        OBJECT_CHAR, build_tile_format(self._build_format(path, strong=strong), "", "", "", rank)
-                    )
-                else:
-                    inner = f"{path}/{rank}.{shown_case}"
-                    strong = self._insert_nodes(cursor, node.cases[shown_case].body, inner, strong=strong)
+                strong = self._insert_conditional(cursor, node, rank, path, strong=strong)
             else:
                 plain = self._build_format(path, strong=strong)
                 cursor.insertText(OBJECT_CHAR, build_tile_format(plain, node.raw, *describe_tile(node, self._values)))
+        return strong
+
+    def _insert_text(self, cursor: QTextCursor, text: str, path: str, *, strong: bool) -> bool:
+        """Insert literal text, in which each ``**`` toggles bold; return whether it ends in bold."""
+        for index, piece in enumerate(text.split("**")):
+            if index > 0:
+                strong = not strong
+            if piece:
+                cursor.insertText(piece.replace("\n", "\u2028"), self._build_format(path, strong=strong))
+        return strong
+
+    def _insert_conditional(
+        self, cursor: QTextCursor, node: TemplateConditionalNode, rank: int, path: str, *, strong: bool
+    ) -> bool:
+        """Insert the first case that applies; return whether it ends in bold."""
+        for index, case in enumerate(node.cases):
+            if evaluate_condition(case.condition, self._values):
+                if not case.body:
+                    break
+                inner_path = _extend_path(path, PassageStep(rank, index))
+                return self._insert_nodes(cursor, case.body, inner_path, strong=strong)
+
+        # An invisible tile keeps the place of a passage that shows nothing.
+        cursor.insertText(OBJECT_CHAR, build_tile_format(self._build_format(path, strong=strong), "", "", "", rank))
         return strong
 
     # Typing
@@ -332,6 +383,7 @@ class ParagraphEditor(QTextEdit):
         """
         key = event.key()
         cursor = self.textCursor()
+
         if key in (Qt.Key.Key_Return, Qt.Key.Key_Enter) and not event.modifiers() & Qt.KeyboardModifier.ControlModifier:
             self._split_at_cursor()
         elif key == Qt.Key.Key_Backspace and cursor.atStart() and not cursor.hasSelection():
@@ -352,29 +404,28 @@ class ParagraphEditor(QTextEdit):
 
     def createMimeDataFromSelection(self) -> QMimeData:
         """Copy the selection as plain text, and as template source for pasting within the editor."""
-        data = QMimeData()
         cursor = self.textCursor()
-        selection = list(self._iter_chars())[cursor.selectionStart() : cursor.selectionEnd()]
-        raws = [
-            char if char != OBJECT_CHAR else str(char_format.property(RAW) or "") for char, char_format in selection
-        ]
-        labels = [
-            char if char != OBJECT_CHAR else str(char_format.property(NAME) or "") for char, char_format in selection
-        ]
-        data.setText("".join(labels))
-        data.setData(_TEMPLATE_MIME_TYPE, "".join(raws).encode())
+        source = ""
+        plain_text = ""
+        for char, char_format in list(self._iter_chars())[cursor.selectionStart() : cursor.selectionEnd()]:
+            is_tile = char == OBJECT_CHAR
+            source += _get_source(char_format) if is_tile else char
+            plain_text += str(char_format.property(NAME) or "") if is_tile else char
+
+        data = QMimeData()
+        data.setText(plain_text)
+        data.setData(_TEMPLATE_MIME_TYPE, source.encode())
         return data
 
     def insertFromMimeData(self, data: QMimeData) -> None:
         """Paste text on one line without template syntax; fields copied from the editor stay fields."""
         is_ours = data.hasFormat(_TEMPLATE_MIME_TYPE)
         text = bytes(data.data(_TEMPLATE_MIME_TYPE).data()).decode() if is_ours else data.text()
+
         cursor = self.textCursor()
         cursor.removeSelectedText()
-        char_format = cursor.charFormat()
-        plain = self._build_format(
-            str(char_format.property(PASSAGE_PATH) or _ROOT), strong=bool(char_format.property(STRONG))
-        )
+        plain = self._rebuild_format(cursor.charFormat())
+
         parts = parse_template(text) if is_ours else (TemplateTextNode(text),)
         for part in parts:
             if isinstance(part, TemplateFieldNode):
@@ -415,32 +466,34 @@ class ParagraphEditor(QTextEdit):
         cursor = self.textCursor()
         position = cursor.selectionStart()
         content = self.toPlainText()
-        return any(
-            code in content[max(0, position - 1) : position] + text + content[position : position + 1]
-            for code in _SYNTAX_TOKENS
-        )
+        with_neighbours = content[max(0, position - 1) : position] + text + content[position : position + 1]
+        return any(token in with_neighbours for token in _SYNTAX_TOKENS)
 
     def _split_at_cursor(self) -> None:
         """Request a split at the cursor, unless the paragraph is empty or the cursor is inside a condition."""
         if self.is_hint() or not self.toPlainText().strip():
             return
+
         cursor = self.textCursor()
         cursor.removeSelectedText()
-        path = str(cursor.charFormat().property(PASSAGE_PATH) or _ROOT)
+        path = _get_path(cursor.charFormat())
         if path != _ROOT and not cursor.atEnd() and not cursor.atStart():
             return
+
+        # A temporary mark shows where the cursor falls in the template source.
         self.blockSignals(True)
         cursor.insertText(_SPLIT_MARK, self._build_format(_ROOT, strong=False))
         marked_source = self.source()
         cursor.deletePreviousChar()
         self.blockSignals(False)
+
         before, _mark, after = marked_source.partition(_SPLIT_MARK)
         self.split_requested.emit(before.rstrip(), after.lstrip())
 
     def toggle_bold(self) -> None:
         """Toggle bold for the selection, or for the text typed next."""
         cursor = self.textCursor()
-        strong = not bool(cursor.charFormat().property(STRONG))
+        strong = not _is_strong(cursor.charFormat())
         change = QTextCharFormat()
         change.setFont(theme.current().font("bodyb" if strong else "body"))
         change.setProperty(STRONG, strong)
@@ -461,70 +514,76 @@ class ParagraphEditor(QTextEdit):
 
 def _sanitize(text: str) -> str:
     """Return external text on one line, with template syntax removed."""
-    cleaned = " ".join(text.split())
-    cleaned = f"{text[:1] if text[:1].isspace() else ''}{cleaned}{text[-1:] if cleaned and text[-1:].isspace() else ''}"
-    for code in _SYNTAX_TOKENS:
-        while code in cleaned:
-            cleaned = cleaned.replace(code, code[0])
+    words = " ".join(text.split())
+    leading_space = text[0] if text[:1].isspace() else ""
+    trailing_space = text[-1] if words and text[-1].isspace() else ""
+    cleaned = leading_space + words + trailing_space
+
+    for token in _SYNTAX_TOKENS:
+        while token in cleaned:
+            cleaned = cleaned.replace(token, token[0])
     return cleaned.replace("\n", " ")
-
-
-def _serialize_node(node: TemplateNode) -> str:
-    return unparse_template((node,))
 
 
 class _SourceSerializer:
     """Convert edited characters to template source, putting conditional text into the displayed case."""
 
-    def __init__(self, chars: list[tuple[str, QTextCharFormat]], tails: Mapping[str, str]) -> None:
+    def __init__(self, chars: list[tuple[str, QTextCharFormat]], trailing_spaces: Mapping[str, str]) -> None:
         self._chars = chars
-        self._trailing_spaces = tails
+        self._trailing_spaces = trailing_spaces
         self._position = 0
+        self._is_bold = False
 
     def serialize(self, path: str, nodes: Sequence[TemplateNode]) -> str:
-        return self._walk(path, nodes, strong=False)[0]
-
-    def _walk(self, path: str, nodes: Sequence[TemplateNode], *, strong: bool) -> tuple[str, bool]:
-        out = ""
+        """Consume the characters of the passage at ``path``, whose original content is ``nodes``; return its source."""
+        source = ""
         while self._position < len(self._chars):
             char, char_format = self._chars[self._position]
-            char_path = str(char_format.property(PASSAGE_PATH) or _ROOT)
-            is_strong = bool(char_format.property(STRONG))
+            char_path = _get_path(char_format)
             if char_path == path:
-                choice = char_format.property(CHOICE) if char == OBJECT_CHAR else None
-                if choice is not None and choice >= 0:
-                    if strong and not is_strong:
-                        out = out + "**"
-                        strong = False
-                    out += _serialize_node(nodes[choice])
-                else:
-                    if is_strong != strong:
-                        out = out + "**"
-                        strong = is_strong
-                    out += str(char_format.property(RAW) or "") if char == OBJECT_CHAR else _normalize_newline(char)
+                source += self._serialize_char(char, char_format, nodes)
                 self._position += 1
             elif char_path.startswith(path + "/"):
-                if strong and not is_strong:
-                    out = out + "**"
-                    strong = False
-                rank, active_index = map(int, char_path[len(path) + 1 :].split("/")[0].split("."))
-                passage = nodes[rank]
-                assert isinstance(passage, TemplateConditionalNode)
-                inner, strong = self._walk(
-                    f"{path}/{rank}.{active_index}", passage.cases[active_index].body, strong=strong
-                )
-                out += "".join(
-                    case.opening + (inner if index == active_index else "".join(map(_serialize_node, case.body)))
-                    for index, case in enumerate(passage.cases)
-                )
-                out += passage.closing
+                source += self._close_bold_if_ended()
+                depth = len(parse_passage_path(path))
+                source += self._serialize_conditional(path, nodes, parse_passage_path(char_path)[depth])
             else:
                 break
-        is_next_strong = self._position < len(self._chars) and bool(self._chars[self._position][1].property(STRONG))
-        if strong and not is_next_strong:
-            out = out + "**"
-            strong = False
-        return out + self._trailing_spaces.get(path, ""), strong
+
+        return source + self._close_bold_if_ended() + self._trailing_spaces.get(path, "")
+
+    def _serialize_char(self, char: str, char_format: QTextCharFormat, nodes: Sequence[TemplateNode]) -> str:
+        empty_passage_index = char_format.property(CHOICE) if char == OBJECT_CHAR else None
+        if empty_passage_index is not None and empty_passage_index >= 0:
+            return self._close_bold_if_ended() + unparse_template((nodes[empty_passage_index],))
+
+        bold_mark = "**" if _is_strong(char_format) != self._is_bold else ""
+        self._is_bold = _is_strong(char_format)
+        return bold_mark + (_get_source(char_format) if char == OBJECT_CHAR else _normalize_newline(char))
+
+    def _serialize_conditional(self, path: str, nodes: Sequence[TemplateNode], step: PassageStep) -> str:
+        """Return a conditional passage with its displayed case as edited, and its other cases as they were."""
+        passage = nodes[step.node_index]
+        assert isinstance(passage, TemplateConditionalNode)
+
+        source = ""
+        for index, case in enumerate(passage.cases):
+            if index == step.case_index:
+                source += case.opening + self.serialize(_extend_path(path, step), case.body)
+            else:
+                source += case.opening + unparse_template(case.body)
+        return source + passage.closing
+
+    def _close_bold_if_ended(self) -> str:
+        """Return the mark that ends bold if it is on and the next character is not bold, else an empty string."""
+        if not self._is_bold:
+            return ""
+        if self._position < len(self._chars):
+            _char, char_format = self._chars[self._position]
+            if _is_strong(char_format):
+                return ""
+        self._is_bold = False
+        return "**"
 
 
 def _normalize_newline(char: str) -> str:
@@ -536,7 +595,6 @@ class BoxedTextBar(QWidget):
 
     def __init__(self, *, is_shown: bool) -> None:
         super().__init__()
-        self._is_shown = is_shown
         self.setFixedWidth(3 if is_shown else 0)
 
     def paintEvent(self, _event: QPaintEvent) -> None:
@@ -565,9 +623,11 @@ class ParagraphRow(QFrame):
         self.paragraph = paragraph
         self.text: ParagraphEditor | None = None
         self.box: QCheckBox | None = None
+
         margin = 0 if is_small else _MARGIN
         layout = column(spacing=2, margins=() if is_small else (0, 2, 0, 2))
         self.setLayout(layout)
+
         if (placeholder := paragraph.placeholder) is not None:
             if not placeholder.label:  # the start and end of a box are shown only by the bar
                 self.setFixedHeight(0)
@@ -576,6 +636,7 @@ class ParagraphRow(QFrame):
             card.add(row(label(_(placeholder.label), "strong"), label(_(placeholder.origin), "muted"), None))
             layout.addLayout(row(card, margins=(margin, 0, 0, 0)))
             return
+
         body = column(spacing=2)
         if paragraph.condition or paragraph.is_off:
             body.addLayout(self._build_header(people))
@@ -586,6 +647,7 @@ class ParagraphRow(QFrame):
         self.text.show_nodes(self.nodes(), values, faint=not applies, is_hint=is_hint)
         self.text.setReadOnly(paragraph.is_off)
         body.addWidget(self.text)
+
         edge = BoxedTextBar(is_shown=is_boxed)
         side = QWidget()
         side.setFixedWidth(margin)
@@ -593,28 +655,36 @@ class ParagraphRow(QFrame):
             side.setLayout(column(self.box, None, spacing=0))
         layout.addLayout(row(side, edge, 9 if is_boxed else 0, body, spacing=0))
 
-    def _build_header(self, people: Sequence[Mapping[str, Any]]) -> Any:
+    def _build_header(self, people: Sequence[Mapping[str, Any]]) -> QLayout:
         condition = describe_condition(self.paragraph.condition)
         when = _("When {condition}", condition=condition) if condition else _("In some cases")
         if not self.paragraph.condition:
             when = _("Left out")
+
         self.box = QCheckBox()
         self.box.setChecked(not self.paragraph.is_off)
         self.box.setAccessibleName(when)
         self.box.setEnabled(self.paragraph.may_be_off)
         self.box.toggled.connect(self.switched)
+
         count = sum(evaluate_condition(self.paragraph.condition, values) for values in people)
-        shares = {0: _("no recipient concerned"), len(people): _("all")}
-        share = shares.get(count, _("{count} of {total}", count=count, total=len(people))) if people else ""
+        if not people:
+            share = ""
+        elif count == len(people):
+            share = _("all")
+        elif count == 0:
+            share = _("no recipient concerned")
+        else:
+            share = _("{count} of {total}", count=count, total=len(people))
         return row((label(capitalise_first(when), "muted", wrap=True), 1), label(share, "muted"), spacing=12)
 
-    def nodes(self) -> tuple[Any, ...]:
+    def nodes(self) -> tuple[TemplateNode, ...]:
         """Return the paragraph's editable nodes, without the enclosing condition."""
         nodes = self.paragraph.nodes
         if self.paragraph.condition:
-            (choice,) = nodes
-            assert isinstance(choice, TemplateConditionalNode)
-            return choice.cases[0].body
+            (conditional,) = nodes
+            assert isinstance(conditional, TemplateConditionalNode)
+            return conditional.cases[0].body
         return nodes
 
     def body_source(self) -> str:
@@ -625,10 +695,10 @@ class ParagraphRow(QFrame):
         """Wrap template source in the paragraph's condition, if it has one."""
         if not self.paragraph.condition:
             return inner
-        (choice,) = self.paragraph.nodes
-        assert isinstance(choice, TemplateConditionalNode)
-        case: TemplateBranch = choice.cases[0]
-        return case.opening + inner + choice.closing
+        (conditional,) = self.paragraph.nodes
+        assert isinstance(conditional, TemplateConditionalNode)
+        case: TemplateBranch = conditional.cases[0]
+        return case.opening + inner + conditional.closing
 
     def source(self) -> str:
         """Return the paragraph's template source as stored, with the blank lines that follow it."""

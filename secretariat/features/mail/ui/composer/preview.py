@@ -7,8 +7,8 @@ import re
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial
-from itertools import takewhile
 from math import ceil
+from os.path import commonprefix
 
 from PySide6.QtCore import QCoreApplication, QEvent, QSignalBlocker, QSize, Qt, QTimer, Signal
 from PySide6.QtGui import (
@@ -90,7 +90,8 @@ PAUSE_MS = 150
 PREVIEW_HEADER_HEIGHT = 49  # pixels
 _MAX_SEGMENTS = 3
 _NAVIGATION_WIDTH = 330  # pixels of the header used by the arrows, name and position
-_EMPTY, _MAIL, _PAGES = range(3)
+_MIN_NAME_CHARS = 14
+_EMPTY, _MAIL, _PAGES = range(3)  # the views of the preview pane
 _REMEDY_LABELS = {
     ObstacleSource.TEXT: N_("Edit the text"),
     ObstacleSource.SUBJECT: N_("Go back and complete it"),
@@ -172,31 +173,39 @@ def build_attachment_previews(request: MailPreviewRequest) -> tuple[AttachmentPr
     previews = []
     for enclosure in list_enclosures(request.text):
         if enclosure.key in request.keys:
-            is_letter = enclosure.key == request.text.letter_key
-            group = request.text.join_addressees(request.group) if is_letter else request.group
-            files = {
-                file.content: (file, addressee.name if enclosure.is_personal and addressee.family else "")
-                for addressee in group
-                for file in request.text.build_attachments(addressee, (enclosure.key,))
-            }
-            for file, owner in files.values():
-                if not file.is_pdf:
-                    pages = b""
-                elif enclosure.is_personal:
-                    pages = file.content
-                else:
-                    pages = sanitize_pdf(file.content)
-                previews.append(
-                    AttachmentPreview(
-                        label=enclosure.label,
-                        owner=owner,
-                        is_personal=enclosure.is_personal,
-                        name=file.name,
-                        pages=pages,
-                        page_count=count_pdf_pages(pages) if pages else 0,
-                    )
-                )
+            previews += _build_enclosure_previews(request, enclosure)
     return tuple(previews)
+
+
+def _build_enclosure_previews(request: MailPreviewRequest, enclosure: Enclosure) -> list[AttachmentPreview]:
+    """Build the previews of one enclosure; a file that is the same for several members comes once."""
+    is_letter = enclosure.key == request.text.letter_key
+    group = request.text.join_addressees(request.group) if is_letter else request.group
+    files_by_content = {}
+    for addressee in group:
+        owner = addressee.name if enclosure.is_personal and addressee.family else ""
+        for file in request.text.build_attachments(addressee, (enclosure.key,)):
+            files_by_content[file.content] = file, owner
+
+    previews = []
+    for file, owner in files_by_content.values():
+        if not file.is_pdf:
+            pages = b""
+        elif enclosure.is_personal:
+            pages = file.content
+        else:
+            pages = sanitize_pdf(file.content)
+        previews.append(
+            AttachmentPreview(
+                label=enclosure.label,
+                owner=owner,
+                is_personal=enclosure.is_personal,
+                name=file.name,
+                pages=pages,
+                page_count=count_pdf_pages(pages) if pages else 0,
+            )
+        )
+    return previews
 
 
 def list_enclosures(text: Correspondence) -> tuple[Enclosure, ...]:
@@ -261,6 +270,7 @@ class EmailBodyView(QTextBrowser):
     def _render(self) -> None:
         if self._letter is None:
             return
+
         self.clear()
         cursor = QTextCursor(self.document())
         above, coupons = self._letter.split_coupons()
@@ -280,14 +290,11 @@ class EmailBodyView(QTextBrowser):
                 self._insert_paragraph(cursor, paragraph)
         elif isinstance(part, LetterList):
             self._insert_list(cursor, part)
-        # too narrow for a table
-        elif isinstance(part, LetterTable) and self._is_narrow and len(part.titles) > _MAX_NARROW_COLUMNS:
-            for cells in (*part.rows, *filter(None, [part.total])):
-                lines = tuple(filter(all, zip(part.titles[1:], cells[1:], strict=True)))
-                self._insert_part(cursor, PaymentInstructions(title=cells[0], lines=lines))
         elif isinstance(part, LetterTable):
-            rows = [part.titles, *part.rows, *((part.total,) if part.total else ())]
-            self._insert_table(cursor, rows, part.figures, has_total=bool(part.total))
+            if self._is_narrow and len(part.titles) > _MAX_NARROW_COLUMNS:
+                self._insert_table_as_lines(cursor, part)
+            else:
+                self._insert_table(cursor, part)
         elif isinstance(part, PaymentInstructions):
             if part.link is not None:
                 self._insert_part(cursor, part.link)
@@ -326,8 +333,10 @@ class EmailBodyView(QTextBrowser):
         for rank, item in enumerate(part.items, start=1):
             continues = item.detail or (item.day and rank < len(part.items))
             _start_paragraph(cursor, gap=0 if continues else _GAP, indent=_DATE_WIDTH if item.day and item.text else 0)
+
             if item.day:
                 cursor.insertText(item.day + ("\t" if item.text else " "), _build_char_format(token="text2"))
+
             for index, (text, address) in enumerate(item.pieces):
                 if address:
                     token = "accent_text"
@@ -337,6 +346,7 @@ class EmailBodyView(QTextBrowser):
                     token = "text"
                 cursor.insertText(" · " if index else "", _build_char_format(token="text2"))
                 cursor.insertText(text, _build_char_format(token=token, strong=bool(item.detail)))
+
             if item.detail:
                 _start_paragraph(cursor, gap=_GAP)
                 cursor.insertText(item.detail, _build_char_format(token="text2"))
@@ -348,11 +358,17 @@ class EmailBodyView(QTextBrowser):
         _start_paragraph(cursor, gap=gap, indent=indent)
         for rank, piece in enumerate(_BOLD.split(text)):
             if piece:
-                cursor.insertText(piece, _build_char_format(strong=strong or bool(rank % 2)))
+                is_bold = rank % 2 == 1  # the pattern's group gives every second piece
+                cursor.insertText(piece, _build_char_format(strong=strong or is_bold))
 
-    def _insert_table(
-        self, cursor: QTextCursor, rows: list[tuple[str, ...]], figures: frozenset[int], *, has_total: bool
-    ) -> None:
+    def _insert_table_as_lines(self, cursor: QTextCursor, part: LetterTable) -> None:
+        """Insert each row as a title above one labelled line per cell, where a table would not fit."""
+        for title, *cells in _list_body_rows(part):
+            labelled_cells = zip(part.titles[1:], cells, strict=True)
+            lines = tuple((name, value) for name, value in labelled_cells if name and value)
+            self._insert_part(cursor, PaymentInstructions(title=title, lines=lines))
+
+    def _insert_table(self, cursor: QTextCursor, part: LetterTable) -> None:
         table_format = QTextTableFormat()
         table_format.setWidth(QTextLength(QTextLength.Type.PercentageLength, 100))
         table_format.setBorder(0)
@@ -360,16 +376,24 @@ class EmailBodyView(QTextBrowser):
         table_format.setCellPadding(3)
         table_format.setCellSpacing(0)
         table_format.setBottomMargin(_GAP)
-        table = cursor.insertTable(len(rows), len(rows[0]), table_format)
+
+        rows = [part.titles, *_list_body_rows(part)]
+        table = cursor.insertTable(len(rows), len(part.titles), table_format)
         for line, texts in enumerate(rows):
             for index, text in enumerate(texts):
                 cell = table.cellAt(line, index).firstCursorPosition()
                 block = QTextBlockFormat()
-                block.setAlignment(Qt.AlignmentFlag.AlignRight if index in figures else Qt.AlignmentFlag.AlignLeft)
+                is_figure = index in part.figures
+                block.setAlignment(Qt.AlignmentFlag.AlignRight if is_figure else Qt.AlignmentFlag.AlignLeft)
                 cell.setBlockFormat(block)
-                is_total = has_total and line == len(rows) - 1
+                is_total = bool(part.total) and line == len(rows) - 1
                 cell.insertText(text, _build_char_format(strong=is_total, token="text" if line else "text2"))
         cursor.movePosition(QTextCursor.MoveOperation.End)
+
+
+def _list_body_rows(table: LetterTable) -> list[tuple[str, ...]]:
+    """Return a table's rows, followed by its total if it has one."""
+    return [*table.rows, table.total] if table.total else list(table.rows)
 
 
 def _start_paragraph(cursor: QTextCursor, *, gap: int, indent: int = 0) -> None:
@@ -381,6 +405,7 @@ def _start_paragraph(cursor: QTextCursor, *, gap: int, indent: int = 0) -> None:
         block.setLeftMargin(indent)
         block.setTextIndent(-indent)
         block.setTabPositions([QTextOption.Tab(indent, QTextOption.TabType.LeftTab)])
+
     if cursor.position():
         cursor.insertBlock(block)
     else:
@@ -403,11 +428,13 @@ class MailAttachmentTile(QPushButton):
         self.setProperty("kind", "card")
         self.setAutoDefault(False)
         self.setSizePolicy(QSizePolicy.Policy.Maximum, QSizePolicy.Policy.Fixed)
+
         pages = ngettext("{count} page", "{count} pages", attachment.page_count) if attachment.page_count else ""
         if attachment.owner:
             pages = ", ".join(filter(None, (attachment.owner, pages)))
         elif attachment.page_count and attachment.is_personal:
             pages = _("{pages}, personalised", pages=pages)
+
         labels = column(
             ElidedLabel(attachment.label, "medium"), ElidedLabel(pages or attachment.name, "small"), spacing=0
         )
@@ -436,6 +463,7 @@ class EmailPreview(ScrollColumn):
     def __init__(self) -> None:
         holder = Panel("sunken", margins=(0,), spacing=0)
         super().__init__(holder)
+
         self.subject = label("", "sub", wrap=True)
         self.edit = icon_button("edit", _("Edit the text"), on=self.edit_requested.emit)
         self._avatar = Avatar("", 36)
@@ -446,6 +474,7 @@ class EmailPreview(ScrollColumn):
         self._files = FlowLayout(spacing=8)
         self._files_box = wrap_layout(self._files)
         self.text = EmailBodyView()
+
         addresses = column(
             row(self._sender, (self._from, 1)), row(label(_("to"), "small"), self._reader, (self._to, 1)), spacing=1
         )
@@ -464,7 +493,8 @@ class EmailPreview(ScrollColumn):
 
     def set_compact(self, is_compact: bool) -> None:
         """Use smaller margins around the e-mail when space is limited."""
-        set_layout_spacing(self._margin_layout, *((12, 10) if is_compact else (24, 20)), spacing=0)
+        horizontal, vertical = (12, 10) if is_compact else (24, 20)
+        set_layout_spacing(self._margin_layout, horizontal, vertical, spacing=0)
 
     def show_sender(self, name: str, address: str) -> None:
         """Show the sender's name, avatar and address."""
@@ -476,15 +506,16 @@ class EmailPreview(ScrollColumn):
         """Show a recipient's e-mail from the top, or scroll to the first change if only the body changed."""
         previous_header = (self._to.whole_text(), self.subject.text())
         before = self.text.toPlainText()
+
         self.subject.setText(letter.subject)
         self._reader.setText(addressee.addressed_to or addressee.person or addressee.name)
         self._to.setText(addressee.email)
         self.text.show_letter(letter)
+
         if previous_header != (addressee.email, letter.subject):
             self.verticalScrollBar().setValue(0)
         elif (after := self.text.toPlainText()) != before:
-            common_prefix = takewhile(lambda pair: pair[0] == pair[1], zip(before, after, strict=False))
-            self._scroll_to(sum(1 for _pair in common_prefix))
+            self._scroll_to(len(commonprefix([before, after])))
 
     def _scroll_to(self, position: int) -> None:
         """Scroll to a character position, after processing pending layout requests."""
@@ -534,10 +565,12 @@ class TextVariantSelector(QWidget):
         )
         if counts == self._counts:
             return
+
         self._counts = dict(counts)
         clear_layout(self._choice)
         self._combo.set_options([(name, f"{count} · {name}") for name, count in counts.items()])
         self._combo.setCurrentIndex(0)
+
         self._segment = None
         if 0 < len(counts) <= _MAX_SEGMENTS:
             options = [(name, _("{name}: {value}", name=name, value=count)) for name, count in counts.items()]
@@ -581,6 +614,33 @@ class MailPreviewPane(QFrame):
         self._context = context
         self._request: MailPreviewRequest | None = None
         self._pdf_party_id = 0  # recipient whose letter is in the PDF view
+        self._obstacle = ""
+        self._remedy = ObstacleSource.TEXT
+        header = self._build_header()
+
+        self.fault = ResultStrip("bad", "")
+        self.change = button(_("Edit the text"), "link", icon="edit", on=self._on_fix_clicked)
+        self.fault.add_action(self.change)
+
+        self.mail = EmailPreview()
+        self.pages = PdfPreview(context.runner, has_bar=False)
+        self._bar = self._build_page_bar()
+        self.empty_state = EmptyState("people", "", has_help=False)
+        self._stack = make_stack(make_centred_panel(self.empty_state, "sunken"), self.mail, self.pages)
+        self.setLayout(
+            column(header, self._second_row, divider_line(), self.fault, self._bar, (self._stack, 1), spacing=0)
+        )
+        self._bar.hide()
+
+        self.pages.page_changed.connect(self._on_page_changed)
+        self._render_timer = make_debounce_timer(self, PAUSE_MS, self._start_rendering)
+        self._resize_timer = make_debounce_timer(self, PAUSE_MS, self._size_pages)
+        self.mail.file_requested.connect(self._show_file)
+        self.mail.edit_requested.connect(self.edit_requested)
+        self.mail.text.clicked.connect(self._on_body_clicked)
+
+    def _build_header(self) -> QWidget:
+        """Build the bar that names the recipient, and the second row for text variants that do not fit in it."""
         self.name = ElidedLabel("", "strong")
         self.position_label = label("", "small")
         self.versions = TextVariantSelector()
@@ -592,38 +652,25 @@ class MailPreviewPane(QFrame):
         following = icon_button(
             "right", _("Next recipient"), on=lambda: self.stepped.emit(1), repeatable=True, key="Alt+→"
         )
+
         self._inline_layout = row(self.versions)
         self._second_row_layout = row(None, margins=(12, 0, 16, 8))
         self._second_row = wrap_layout(self._second_row_layout)
         self._second_row.setProperty("panel", "surface")
         self._second_row.hide()
         self.versions.changed.connect(self._position_variants)
-        bar = wrap_layout(
-            row(
-                previous,
-                following,
-                4,
-                self.name,
-                self.position_label,
-                None,
-                self._inline_layout,
-                self.options,
-                margins=(12, 0, 16, 0),
-            )
-        )
-        bar.setProperty("panel", "surface")
-        bar.setFixedHeight(PREVIEW_HEADER_HEIGHT - 1)
-        self.fault = ResultStrip("bad", "")
-        self.change = button(_("Edit the text"), "link", icon="edit", on=self._on_fix_clicked)
-        self.fault.add_action(self.change)
-        self._obstacle = ""
-        self._remedy = ObstacleSource.TEXT
-        self.mail = EmailPreview()
-        self.pages = PdfPreview(context.runner, has_bar=False)
+
+        navigation = (previous, following, 4, self.name, self.position_label)
+        header = wrap_layout(row(*navigation, None, self._inline_layout, self.options, margins=(12, 0, 16, 0)))
+        header.setProperty("panel", "surface")
+        header.setFixedHeight(PREVIEW_HEADER_HEIGHT - 1)
+        return header
+
+    def _build_page_bar(self) -> QWidget:
         self._attached = ElidedLabel("", "strong")
         self._page = label("", "small")
         self._back = button(_("Back to the message"), "link", icon="back", on=self.close_attachment)
-        self._bar = wrap_layout(
+        return wrap_layout(
             row(
                 self._back,
                 (self._attached, 1),
@@ -633,18 +680,6 @@ class MailPreviewPane(QFrame):
                 margins=(12, 4, 12, 4),
             )
         )
-        self.empty_state = EmptyState("people", "", has_help=False)
-        self._stack = make_stack(make_centred_panel(self.empty_state, "sunken"), self.mail, self.pages)
-        self.setLayout(
-            column(bar, self._second_row, divider_line(), self.fault, self._bar, (self._stack, 1), spacing=0)
-        )
-        self._bar.hide()
-        self.pages.page_changed.connect(self._on_page_changed)
-        self._render_timer = make_debounce_timer(self, PAUSE_MS, self._start_rendering)
-        self._resize_timer = make_debounce_timer(self, PAUSE_MS, self._size_pages)
-        self.mail.file_requested.connect(self._show_file)
-        self.mail.edit_requested.connect(self.edit_requested)
-        self.mail.text.clicked.connect(self._on_body_clicked)
 
     def _on_body_clicked(self) -> None:
         """Open the editor on a click in a message that is still incomplete."""
@@ -657,7 +692,8 @@ class MailPreviewPane(QFrame):
         is_below = not versions.fit(self.width() - theme.current().px(_NAVIGATION_WIDTH)) and not versions.isHidden()
         if is_below == self._second_row.isHidden():
             was_hidden = versions.isHidden()
-            (self._second_row_layout if is_below else self._inline_layout).addWidget(versions)
+            layout = self._second_row_layout if is_below else self._inline_layout
+            layout.addWidget(versions)
             versions.setHidden(was_hidden)
             self._second_row.setVisible(is_below)
 
@@ -690,8 +726,8 @@ class MailPreviewPane(QFrame):
     def show_position(self, name: str, position: int, count: int) -> None:
         """Show the previewed recipient's name and position, such as « 12 sur 182 »; 0 hides the position."""
         self.name.setText(name)
-        # the name has priority
-        self.name.setMinimumWidth(self.name.fontMetrics().horizontalAdvance(name[:14]))
+        # In a narrow header, the start of the name stays visible.
+        self.name.setMinimumWidth(self.name.fontMetrics().horizontalAdvance(name[:_MIN_NAME_CHARS]))
         self.position_label.setText(_("{at} of {count}", at=position, count=count) if position else "")
 
     def set_empty_state(self, title: str, text: str, *actions: QPushButton) -> None:
@@ -722,6 +758,7 @@ class MailPreviewPane(QFrame):
     def _on_rendered(self, preview: RenderedMailPreview) -> None:
         if preview.request is not self._request:
             return
+
         self.fault.set_result("bad" if preview.fault else "warn", preview.fault or self._obstacle)
         if preview.letter is not None:
             self.mail.show_letter(preview.letter, address_together(preview.request.group)[0])
@@ -735,8 +772,8 @@ class MailPreviewPane(QFrame):
             ).hide_progress()
         elif preview.pages:
             party_id = preview.request.addressee.party_id
-            before = self._pdf_party_id
-            self._show_pages(preview.pages, self.pages.page if party_id == before else preview.request.text.page)
+            is_same_recipient = party_id == self._pdf_party_id
+            self._show_pages(preview.pages, self.pages.page if is_same_recipient else preview.request.text.page)
             self._pdf_party_id = party_id
 
     def _on_attachments_built(self, request: MailPreviewRequest, files: Sequence[AttachmentPreview]) -> None:

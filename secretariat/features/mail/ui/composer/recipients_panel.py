@@ -51,9 +51,8 @@ _WIDTHS = (300, 392)
 _WIDTHS_WITH_DETAIL = (392, 408)
 _MIN_DETAIL_WIDTH = 92
 _MAX_DETAIL_WIDTH = 136
-_SEARCH = 1
-_ADD_MEMBER = 2
-_EXCLUDED = 3
+# The pages of the bar above the table.
+_CHANNEL_FILTER, _SEARCH, _ADD_MEMBER, _EXCLUDED = range(4)
 
 
 def format_channels(channels: DeliveryChannels) -> str:
@@ -105,7 +104,11 @@ def build_recipient_columns(
         width=132,
         sign=lambda row: next((CHANNEL_ICONS[channel] for channel in recipients.get_channels(row)), ""),
     )
-    return (checkbox_column(recipients.is_selected), name, *((detail,) if detail_title else ()), channel_column)
+
+    columns = [checkbox_column(recipients.is_selected), name]
+    if detail_title:
+        columns.append(detail)
+    return (*columns, channel_column)
 
 
 class _RecipientPicker(NamePicker[int]):
@@ -193,6 +196,7 @@ class RecipientsPanel(QFrame):
         self._detail_title = ""
         self._detail_width = _MIN_DETAIL_WIDTH
         self._is_narrow = False
+
         self.add = button(_("Add"), "link", icon="plus", on=self.open_member_picker)
         self._head = wrap_layout(row(label(_("Recipients"), "sub"), None, self.add, margins=(16, 10, 12, 0)))
         self.chips = ChipBar()
@@ -202,6 +206,7 @@ class RecipientsPanel(QFrame):
         self.member_picker = _RecipientPicker()
         self.table = RecipientsTable(recipients)
         self.excluded_panel = ExcludedRecipientsPanel()
+
         self._reason = ElidedLabel("", "strong")
         self._search_button = icon_button("search", _("Find a recipient"), on=self.open_search, key="Ctrl+F")
         self._filters = make_stack(
@@ -211,6 +216,7 @@ class RecipientsPanel(QFrame):
             wrap_layout(row(icon_button("back", _("Show all recipients"), on=self.show_all), (self._reason, 1))),
         )
         self._filters.setFixedHeight(34)
+
         self.setLayout(
             column(
                 self._head,
@@ -222,6 +228,7 @@ class RecipientsPanel(QFrame):
             )
         )
         self.setFocusProxy(self.table)
+
         self.chips.chosen.connect(lambda _key: self._filter())
         self.search.connect_table(self.table)
         self.search.searched.connect(lambda _text: self._ensure_selection())
@@ -319,15 +326,15 @@ class RecipientsPanel(QFrame):
 
     def show_all(self) -> bool:
         """Close the search, member picker or exclusion list; return whether one was open."""
-        was_open = self._filters.currentIndex() > 0
+        was_open = self._filters.currentIndex() != _CHANNEL_FILTER
         self.search.clear()
-        self._filters.setCurrentIndex(0)
+        self._filters.setCurrentIndex(_CHANNEL_FILTER)
         self._filter()
         return was_open
 
     def refilter(self) -> None:
         """Reapply the channel filter, unless a search or the exclusions are shown."""
-        if not self._filters.currentIndex():
+        if self._filters.currentIndex() == _CHANNEL_FILTER:
             self._filter()
 
     def _filter(self) -> None:

@@ -27,6 +27,7 @@ def ask_missing_sender(
     """Open a form for the missing details. With ``send_anyway``, the user may decline, which is an answer too."""
     association = senders.association
     assert association is not None
+
     form = FormWidget()
     if SenderDetail.ADDRESS in missing:
         form.add_text("street", _("Address of the association"), association.street)
@@ -37,6 +38,7 @@ def ask_missing_sender(
     if SenderDetail.SIGNER in missing:
         form.add_text("signatory", _("Signed by (first name and surname)"), span=8, required=True)
         form.add_text("title", pgettext("mandate", "Position"), span=4, required=True)
+
     dialog = FormDialog(
         page,
         form,
@@ -49,6 +51,7 @@ def ask_missing_sender(
         size=QSize(640, 500),
         draft_name="letters:sender",
     )
+
     if send_anyway is not None:
 
         def decline() -> None:

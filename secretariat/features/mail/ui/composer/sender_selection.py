@@ -62,7 +62,7 @@ class SenderSettings:
         return Path(path) if path and Path(path).is_dir() else None
 
     def set_folder(self, folder: Path) -> None:
-        """Create and remember the drafts folder. Raises an error if it cannot be created."""
+        """Create and remember the drafts folder. Raises ``SecretariatError`` if it cannot be created."""
         self._settings.ui[_FOLDER] = str(ensure_folder(folder))
 
     @property
@@ -72,9 +72,10 @@ class SenderSettings:
 
     def options(self) -> list[tuple[str, str]]:
         """Return the available senders as (key, label) pairs."""
-        accounts = [(saved.address, saved.name or saved.address) for saved in self._storage.list_confirmed()]
-        drafts = [(DRAFTS, _("Drafts to send myself"))] if self.is_ready else []
-        return [*accounts, *drafts] or [("", self.association.name if self.association else "")]
+        options = [(saved.address, saved.name or saved.address) for saved in self._storage.list_confirmed()]
+        if self.is_ready:
+            options.append((DRAFTS, _("Drafts to send myself")))
+        return options or [("", self.association.name if self.association else "")]
 
     def choose(self, key: str) -> None:
         """Save the sender to use from now on for this association."""
@@ -92,12 +93,14 @@ class SenderSettings:
 
     def sender(self) -> SenderIdentity:
         """Return the chosen account's identity, or else the association's name and address."""
-        key = self.current_key()
-        account = next((saved for saved in self._storage.list_confirmed() if saved.address == key), None)
-        if account is not None:
-            return SenderIdentity(key, account.name or account.address, account.address)
+        if (account := self._find_current_account()) is not None:
+            return SenderIdentity(account.address, account.name or account.address, account.address)
         association = self.association
         return SenderIdentity("", association.name, association.email) if association else SenderIdentity("", "", "")
+
+    def _find_current_account(self) -> MailAccount | None:
+        key = self.current_key()
+        return next((saved for saved in self._storage.list_confirmed() if saved.address == key), None)
 
     def check_email_size(self, size: int) -> str:
         """Return why the chosen account cannot send an e-mail of this many bytes, or an empty string."""
@@ -110,7 +113,7 @@ class SenderSettings:
         """Describe how long sending this many e-mails takes with the chosen account; empty for drafts."""
         if self.prefers_drafts:
             return ""
-        account = next((saved for saved in self._storage.list_confirmed() if saved.address == self.current_key()), None)
+        account = self._find_current_account()
         provider = find_provider_by_smtp_server(account.server) if account is not None else None
         if provider is None:
             return format_sending_duration(emails, now)

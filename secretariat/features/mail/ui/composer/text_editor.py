@@ -51,13 +51,12 @@ class TemplateConflictStrip(ResultStrip):
 
     def show_conflict(self, context: UiContext, changed: tuple[str, datetime] | None) -> None:
         """Show the warning; ``changed`` is the (author, time) of the colleague's change, if known."""
-        message = _("This template was changed in the meantime")
-        if changed is not None and changed[0]:
-            message = _(
-                "{name} changed this text at {time}",
-                name=changed[0],
-                time=format_time(context.to_local_time(changed[1]).time()),
-            )
+        author, changed_at = changed or ("", None)
+        if author and changed_at is not None:
+            time = format_time(context.to_local_time(changed_at).time())
+            message = _("{name} changed this text at {time}", name=author, time=time)
+        else:
+            message = _("This template was changed in the meantime")
         self.set_result("warn", message)
 
     def clear_conflict(self) -> None:
@@ -110,9 +109,26 @@ class ComposerTextEditor(QFrame):
         self.fields = MergeFieldList()
         self.body_editor = LetterTemplateEditor()
         self.subject = with_accessible_name(ParagraphEditor(), _("Subject"))
+        self._build_fields_panel()
+        self._build_warnings()
+        self._build_foot()
+        letter = self._build_letter()
+
+        panes = row(self.fields_panel, divider_line(vertical=True), (letter, 1), divider_line(vertical=True), spacing=0)
+        self.setLayout(column(self.fault, self.conflict_strip, (panes, 1), self.channel_warning, spacing=0))
+
+        self._values: Mapping[str, Any] = {}
+        self.is_plain_message = False  # it rarely needs merge fields, so they wait behind « Insérer »
+        self._debounce = make_debounce_timer(self, _DEBOUNCE_MS, self.typed)
+        self.body_editor.changed.connect(self._debounce.start)
+        self.subject.typed.connect(self._debounce.start)
+        self.subject.installEventFilter(self)
+
+    def _build_fields_panel(self) -> None:
         self.field_search = SearchField(_("Insert…"), key="/")
         self.field_search.searched.connect(self.fields.apply_filter)
         self.field_search.list_focus_requested.connect(self._insert_first_match)
+
         caption = label(_("Conditional text"), "small", wrap=True)
         self._legend = wrap_layout(row(ConditionalTextLegend(), (caption, 1), KeyCap("F2"), margins=(16, 10, 12, 10)))
         search = row(self.field_search, margins=(12, 12, 12, 0))
@@ -120,8 +136,11 @@ class ComposerTextEditor(QFrame):
             column(search, (row(self.fields, margins=(12, 0, 0, 0)), 1), divider_line(), self._legend, spacing=6)
         )
         self.fields_panel.setFixedWidth(_FIELDS_WIDTH)
+
         self.body_editor.connect_field_list(self.fields)
         self.body_editor.shows_origins = True
+
+    def _build_warnings(self) -> None:
         self.fault = ResultStrip("bad", "")
         self.channel_warning = ResultStrip("warn", "")
         self.channel_warning.add_action(button(_("See both"), "link", on=self.body_editor.open_channel_cases))
@@ -130,6 +149,8 @@ class ComposerTextEditor(QFrame):
             lambda is_shown: self.channel_warning.set_result("warn", warning if is_shown else "")
         )
         self.conflict_strip = TemplateConflictStrip(self.latest_requested.emit)
+
+    def _build_foot(self) -> None:
         self.original = button(_("Restore the original text"), "quiet", icon="undo", on=self.default_requested.emit)
         self.cancel = button(_("Discard the draft"), on=self.cancelled.emit)
         self.accept_button = button(_("Apply the text"), "primary", icon="check", on=self.accept)
@@ -139,32 +160,27 @@ class ComposerTextEditor(QFrame):
         self.key = KeyCap("Ctrl+Return")
         for toggle in (self.insert, self.preview):
             toggle.setCheckable(True)
+
         buttons = (self.insert, self.preview, self.save_template_box, self.cancel, self.accept_button, self.key)
         foot = wrap_layout(row(self.original, None, *buttons, margins=(16, 0, 16, 0)))
         foot.setFixedHeight(FOOT_HEIGHT)
         self.foot = Panel("surface", margins=(0,), spacing=0)  # also extends below the preview
         self.foot.add(divider_line(), foot)
+
+    def _build_letter(self) -> QWidget:
+        """Build the card with the subject above the body, on its background."""
         self.bold = button(_("Bold"), "quiet", compact=True, on=self.body_editor.toggle_bold, tip=_("Bold (Ctrl+B)"))
         self.bold.setFocusPolicy(Qt.FocusPolicy.NoFocus)  # keeps the text selection
         title = label(_("Subject"), "small")
-        # align with the subject, whose line spacing is below its text
-        title.setContentsMargins(0, 0, 0, 8)
+        title.setContentsMargins(0, 0, 0, 8)  # aligns with the subject, whose line spacing is below its text
         head = row(title, (self.subject, 1), self.bold, spacing=12, margins=(44, 10, 16, 8))
         self._head = wrap_layout(column(head, row(divider_line(), margins=(20, 0)), spacing=0))
+
         letter = CardPanel(margins=(1, 1, 1, 0), spacing=0)
         letter.add(self._head, (self.body_editor, 1))
         background = Panel("window", margins=(24, 16, 24, 0), spacing=0)
         background.add((letter, 1))
-        panes = row(
-            self.fields_panel, divider_line(vertical=True), (background, 1), divider_line(vertical=True), spacing=0
-        )
-        self.setLayout(column(self.fault, self.conflict_strip, (panes, 1), self.channel_warning, spacing=0))
-        self._values: Mapping[str, Any] = {}
-        self.is_plain_message = False  # it rarely needs merge fields, so they wait behind « Insérer »
-        self._debounce = make_debounce_timer(self, _DEBOUNCE_MS, self.typed)
-        self.body_editor.changed.connect(self._debounce.start)
-        self.subject.typed.connect(self._debounce.start)
-        self.subject.installEventFilter(self)
+        return background
 
     def eventFilter(self, _watched: QObject, event: QEvent) -> bool:
         """Move the focus from the subject to the body on Tab."""
@@ -189,14 +205,16 @@ class ComposerTextEditor(QFrame):
         self.channel_warning.hide()
         self._head.setVisible(kind.has_subject)
         self._legend.setVisible("{%" in body)
+
+        hints = {}
+        for name, field in kind.fields.items():
+            if field.is_personal and not field.sign:
+                count = sum(person.get(name) == "" for person in people)
+                if count:
+                    hints[name] = ngettext("missing for {count}", "missing for {count}", count)
         self.fields.set_template_type(kind, has_organisations=has_organisations)
-        self.fields.set_hints(
-            {
-                name: ngettext("missing for {count}", "missing for {count}", count)
-                for name, field in kind.fields.items()
-                if field.is_personal and not field.sign and (count := sum(person.get(name) == "" for person in people))
-            }
-        )
+        self.fields.set_hints(hints)
+
         self.body_editor.set_template_type(kind, has_organisations=has_organisations)
         self.body_editor.set_merge_values(values, people)
         self.body_editor.set_template(body)
