@@ -359,7 +359,7 @@ class TicketLedger:
             receivable.finance_category_id = category_id
 
     def _change_debtor(self, receivable: TicketReceivable, party_id: int | None) -> None:
-        """Charge a place to another party. A locked one stays booked to its first party, or unchanged if it had none."""
+        """Charge a place to another party. A locked one stays booked to its first, and unchanged if it had none."""
         invoiced_party = select(Invoice.party_id).join(InvoiceItem).where(InvoiceItem.receivable_id == receivable.id)
         if self._session.scalar(invoiced_party.order_by(Invoice.id.desc()).limit(1)) != party_id:
             check_not_invoiced(self._unit, receivable)

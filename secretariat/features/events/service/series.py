@@ -15,7 +15,7 @@ from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.features.events.commands.events import EventFields
 from secretariat.features.events.models import Event
-from secretariat.features.events.rules.events import EventState, local_time_to_utc
+from secretariat.features.events.rules.events import CALLED_OFF_STATES, local_time_to_utc
 from secretariat.features.events.rules.repetition import move_series
 
 
@@ -28,7 +28,7 @@ def choose_following_events(session: Session, event: Event, title: str, *, after
         Event.series_uid == event.series_uid,
         Event.id != event.id,
         Event.starts_at > after,
-        Event.state.not_in((EventState.CANCELLED, EventState.POSTPONED)),
+        Event.state.not_in(sorted(CALLED_OFF_STATES)),
     )
     following = list(session.scalars(query.order_by(Event.starts_at))) if event.series_uid else []
     if not following:

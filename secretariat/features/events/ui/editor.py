@@ -47,6 +47,10 @@ from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, Enum
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from secretariat.ui.widgets.value_edits import CountEdit, MoneyEdit
 
+WIDTH = 640
+_DEFAULT_START = time(9)
+_DEFAULT_DURATION = timedelta(minutes=90)
+
 
 class VenueAutofill(QObject):
     """Fill the venue fields that are empty or were filled automatically, never typed ones."""
@@ -79,7 +83,8 @@ class VenueAutofill(QObject):
         """Return the venue with this name, preferring the one in the form's town."""
         town = name_key(self._field("city").text())
         named = [venue for venue in self._venues if name_key(venue.name) == name_key(name)]
-        return next((venue for venue in named if name_key(venue.city) == town), next(iter(named), None))
+        in_town = [venue for venue in named if name_key(venue.city) == town]
+        return next(iter(in_town or named), None)
 
     def _on_venue_changed(self, name: str) -> None:
         venue = self._find_venue(name)
@@ -103,11 +108,6 @@ def _get_field_values(venue: VenueRow | None) -> dict[str, str]:
         "city": venue.city,
         "capacity": str(venue.capacity or ""),
     }
-
-
-WIDTH = 640
-_DEFAULT_START = time(9)
-_DEFAULT_DURATION = timedelta(minutes=90)
 
 
 class DatesSummary(QWidget):
@@ -138,10 +138,19 @@ class EventForm(FormWidget):
         self.saved_start_date: date | None = None
         self._others: list[EventCalendarEntry] = []
         self._other_slots: set[EventSlot] = set()
-        description = QPlainTextEdit()
-        description.setMaximumHeight(80)
-        self.is_draft = QCheckBox(_("Draft (not announced, left out of statistics)"))
+
+        self._add_identity_fields(has_groups=has_groups)
+        self._add_date_fields()
+        self._add_venue_fields()
+        self._add_practical_fields()
+
+        self.rooms = VenueAutofill(self)
+        self.show_series()
+        self.changed.connect(self.show_series)
+
+    def _add_identity_fields(self, *, has_groups: bool) -> None:
         self.add_text("title", _("Title"), required=True)
+
         required_message = _("This field is required: fill it in.")
         self.kind = ComboField()
         self.group = ComboField(parent=self)
@@ -150,13 +159,19 @@ class EventForm(FormWidget):
         if has_groups:
             self.add("body_id", _("Club or commission"), self.group, 4)
         self.add("mode", _("Attendance mode"), EnumField(EventMode, event_text.MODES), 4 if has_groups else 6)
+
         self.activity = ComboField()
         self.add("activity_id", _("For whom"), self.activity)
-        first, last = (DateEdit(DateTense.COMING, today=self._today) for _field in range(2))
+
+    def _add_date_fields(self) -> None:
+        required_message = _("This field is required: fill it in.")
+        first = DateEdit(DateTense.COMING, today=self._today)
+        last = DateEdit(DateTense.COMING, today=self._today)
         self.add("starts_on", _("Start"), first, 4, required=True, check=self._check_first_day)
         self.add_time("starts", _("Start time"), span=2, missing=required_message)
         self.add("ends_on", _("End"), last, 4, required=True, check=self._check_last_day)
         self.add_time("ends", _("End time"), span=2, check=self._check_end, missing=required_message)
+
         self.frequency = ComboField()
         self.series = DatesSummary()
         self.add("frequency", _("Repeat"), self.frequency, 6)
@@ -169,40 +184,49 @@ class EventForm(FormWidget):
             check=self._check_series,
         )
         self.add_widget(self.series)
+
+    def _add_venue_fields(self) -> None:
         self.add_section(_("Where"))
         self.add_text("place", _("Place"), span=6, check=self._check_venue_conflict)
         self.add_text("address", _("Address"), span=6)
         self.add_text("postcode", _("Postcode"), span=3)
         self.add_text("city", _("Town"), span=4)
         self.add_text("link", _("Video link"), span=5)
+
+    def _add_practical_fields(self) -> None:
         self.add_section(_("Practical details"))
         self.add_text("host", _("Led by"), span=6)
         capacity_field = CountEdit(N_("Type at least one place, or leave the field empty for no limit."), max_digits=6)
         self.add("capacity", _("Places"), capacity_field, 6, help=_("Leave empty for no limit"))
         self.add("member_price", _("Price for members"), MoneyEdit(), 6, check=_check_price)
         self.add("guest_price", _("Price for guests"), MoneyEdit(), 6, check=_check_price)
+
+        description = QPlainTextEdit()
+        description.setMaximumHeight(80)
         self.add("description", _("Description"), description)
+        self.is_draft = QCheckBox(_("Draft (not announced, left out of statistics)"))
         self.add_widget(self.is_draft)
-        self.rooms = VenueAutofill(self)
-        self.show_series()
-        self.changed.connect(self.show_series)
 
     def show_series(self) -> None:
         """Name the frequencies after the start date, and show the end and size of the series if there is one."""
         first = self.value("starts_on")
-        dates = []
         names = [(frequency, repetition.format_frequency(frequency, first or self._today())) for frequency in Frequency]
         # A saved event may belong to a series already, so "never" would be untrue.
         no_repetition = pgettext("repeat", "Never") if self.saved_start_date is None else _("Add no dates")
         self.frequency.set_options([(None, no_repetition), *names])
+
         frequency = self.frequency.value()
         self.set_required("repeat_until", frequency is not None, _("Choose the date on which the repetition ends."))
         self.fields["repeat_until"].setVisible(frequency is not None)
+
+        dates = []
         if frequency is None:
             self._set_field_value("repeat_until", None)
         elif first:
             with suppress(ValidationError):  # the field shows the error once it is left
                 dates = repetition.list_series_dates(first, frequency, self.value("repeat_until"))
+
+        # The first date counts as new only if the event itself is.
         new_dates = [day for day in dates[1:] if not self._is_already_planned(day)]
         if self.saved_start_date is None:
             new_dates = dates[:1] + new_dates
@@ -232,10 +256,12 @@ class EventForm(FormWidget):
         keys_in_use = (event_kind_key, self.kind.value() if self.isVisible() else None)
         offered = [kind for kind in agenda.kinds if kind.is_offered or kind.id in keys_in_use] or agenda.kinds
         self.kind.set_options([(kind.id, kind.name) for kind in offered])
+
         groups = {group.id: group.name for group in agenda.groups}
         if event is not None and event.body_id is not None:
             groups[event.body_id] = event.body
         self.group.set_options([(None, pgettext("body", "None")), *groups.items()])
+
         self._others = [entry for entry in agenda.entries if event is None or entry.id != f"event:{event.id}"]
         self._other_slots = {slot for event_id, slot in agenda.slots.items() if event is None or event_id != event.id}
 
@@ -249,7 +275,7 @@ class EventForm(FormWidget):
 
     def remember_start(self) -> None:
         """Remember the current start, so that changing it shifts the end by as much."""
-        self._start = self._get_datetime("starts")
+        self._start = self._get_start()
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         """On leaving a date or time field, make the end follow the start and recheck the venue."""
@@ -257,13 +283,13 @@ class EventForm(FormWidget):
             key = self._keys.get(watched)
             if key in ("starts_on", "starts"):
                 self._move_end()
-            if key and key.removesuffix("_on") in ("starts", "ends"):
+            if key in ("starts_on", "starts", "ends_on", "ends"):
                 self.validate("place")
         return super().eventFilter(watched, event)
 
     def _move_end(self) -> None:
-        start = self._get_datetime("starts")
-        end = self._get_datetime("ends")
+        start = self._get_start()
+        end = self._get_end()
         before = self._start
         if start is not None and end is not None and before is not None and start != before:
             moved = end + (start - before)
@@ -278,10 +304,11 @@ class EventForm(FormWidget):
         assert isinstance(control, (DateEdit, TimeEdit))
         control.set_value(value)
 
-    def _get_datetime(self, name: str) -> datetime | None:
-        on = self.value(f"{name}_on")
-        local_time = self.value(name)
-        return None if on is None or local_time is None else datetime.combine(on, local_time)
+    def _get_start(self) -> datetime | None:
+        return _combine(self.value("starts_on"), self.value("starts"))
+
+    def _get_end(self) -> datetime | None:
+        return _combine(self.value("ends_on"), self.value("ends"))
 
     def _today(self) -> date:
         return self.defaults.today
@@ -292,10 +319,11 @@ class EventForm(FormWidget):
         return check_upcoming_date(day, self.defaults.today, self.defaults.territory)
 
     def _check_venue_conflict(self, place: str) -> tuple[str, str] | None:
-        start = self._get_datetime("starts")
-        end = self._get_datetime("ends")
+        start = self._get_start()
+        end = self._get_end()
         if start is None or end is None:
             return None
+
         for other in self._others:
             first, last = (moment.replace(tzinfo=None) for moment in (other.starts_at, other.ends_at))
             if first < end and start < last and not other.is_cancelled and name_key(other.place) == name_key(place):
@@ -308,11 +336,13 @@ class EventForm(FormWidget):
     def _check_last_day(self, _value: object) -> tuple[str, str] | None:
         first = self.value("starts_on")
         last = self.value("ends_on")
-        return _build_end_before_start_error() if first is not None and last is not None and last < first else None
+        if first is not None and last is not None and last < first:
+            return _build_end_before_start_error()
+        return None
 
     def _check_end(self, _value: object) -> tuple[str, str] | None:
-        start = self._get_datetime("starts")
-        end = self._get_datetime("ends")
+        start = self._get_start()
+        end = self._get_end()
         is_wrong = start is not None and end is not None and start.date() == end.date() and end <= start
         return _build_end_before_start_error() if is_wrong else None
 
@@ -325,12 +355,14 @@ class EventEditor(FormPanel):
         self._kinds: dict[str, EventKindRow] = {}
         self._is_club = not context.member_kind.has_organisations
         self._form = EventForm(has_groups=bool(EVENT_ORGANISERS.enabled(context.features)))
+
         kinds = button(_("Edit types"), "link", compact=True, on=lambda: context.go_to(EventSettingsRoute()))
         # keyboard users reach the same page through the settings
         kinds.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
         self._form.fields["kind"].add_link(kinds)
         for key in self._form.fields.keys() & {"body_id", "mode"}:  # align the fields of this row
             self._form.fields[key].title.setMinimumHeight(kinds.sizeHint().height())
+
         super().__init__(
             self._form,
             self._build_command,
@@ -345,6 +377,7 @@ class EventEditor(FormPanel):
         """Refresh the kinds, clubs and other events, even while the form is being edited."""
         self._kinds = {kind.id: kind for kind in agenda.kinds}
         self._form.set_choices(agenda, self._detail.row if self._detail else None)
+
         activities = dict(agenda.activities)
         if self._detail is not None and self._detail.activity_id is not None:
             activities[self._detail.activity_id] = self._detail.activity
@@ -357,17 +390,22 @@ class EventEditor(FormPanel):
         group = next((candidate for candidate in agenda.groups if candidate.id == body_id), None)
         default_kind = group.kind if group else EventKind.OTHER
         offered = [kind.id for kind in agenda.kinds if kind.is_offered]
+        kind_key = default_kind.value
+        if offered and kind_key not in offered:
+            kind_key = offered[0]
+
         start = datetime.combine(day, _DEFAULT_START)
         end = start + _DEFAULT_DURATION
+
         values = dict.fromkeys(self._form.fields) | {
             "starts_on": start.date(),
             "starts": start.time(),
             "ends_on": end.date(),
             "ends": end.time(),
-            "kind": default_kind.value if default_kind in offered or not offered else offered[0],
+            "kind": kind_key,
             "mode": EventMode.ON_SITE,
-            "body_id": group and group.id,
-            "title": group and group.name,
+            "body_id": group.id if group else None,
+            "title": group.name if group else None,
         }
         self._open(agenda, values, _("New event"), "event:new" if group is None else f"event:new:{group.id}")
 
@@ -375,31 +413,46 @@ class EventEditor(FormPanel):
         """Open the form of an existing event; a saved draft is restored."""
         self._detail = detail
         event = detail.row
-        computed = {
+        values = {
+            "title": event.title,
+            "kind": build_kind_key(event.kind, event.kind_id),
+            "mode": event.mode,
+            "activity_id": detail.activity_id,
+            "starts_on": event.starts_on,
             "starts": event.starts_at.time(),
+            "ends_on": event.ends_on,
             "ends": event.ends_at.time(),
             "frequency": None,
             "repeat_until": None,
+            "place": event.place,
+            "address": detail.address,
+            "postcode": detail.postcode,
+            "city": event.city,
+            "link": detail.link,
+            "host": event.host,
+            "capacity": event.capacity,
+            # A zero price is shown as an empty field.
+            "member_price": detail.member_price or None,
+            "guest_price": detail.guest_price or None,
+            "description": detail.description,
         }
-        values = {
-            key: getattr(detail if hasattr(detail, key) else event, key) for key in self._form.fields.keys() - computed
-        }
-        # A zero price is shown as an empty field.
-        values |= {"member_price": detail.member_price or None, "guest_price": detail.guest_price or None}
-        values["kind"] = build_kind_key(event.kind, event.kind_id)
-        self._open(agenda, values | computed, _("Edit the event"), f"event:{event.id}")
+        if "body_id" in self._form.fields:
+            values["body_id"] = event.body_id
+        self._open(agenda, values, _("Edit the event"), f"event:{event.id}")
 
     def _open(self, agenda: YearCalendar, values: dict[str, Any], title: str, draft_name: str) -> None:
         is_new = self._detail is None
         self._form.saved_start_date = None if self._detail is None else self._detail.row.starts_on
         self._form.set_defaults(agenda.defaults)
         self.set_choices(agenda)
+
         is_online = values["mode"] is not EventMode.ON_SITE or bool(values["link"])
         for key in ("mode", "link"):
             self._form.fields[key].setVisible(is_online or not self._is_club)
         self._form.is_draft.setVisible(is_new and not self._is_club)
         self._form.is_draft.setChecked(False)
         self.record.setText(_("Create the event") if is_new else _("Save"))
+
         self.begin(values, title=title, draft_name=draft_name)
         self._form.remember_start()
         self._form.show_series()
@@ -417,6 +470,10 @@ class EventEditor(FormPanel):
         return EditEvent(**arguments, event_id=self._detail.row.id, version=self._detail.row.version)
 
 
+def _combine(day: date | None, local_time: time | None) -> datetime | None:
+    return None if day is None or local_time is None else datetime.combine(day, local_time)
+
+
 def _build_end_before_start_error() -> tuple[str, str]:
     return "error", _("The end comes before the start: check the dates and the hours.")
 
@@ -429,58 +486,77 @@ def open_duplicate_dialog(
     page: Page, entries: Sequence[EventCalendarEntry], agenda: YearCalendar, on_created: Callable[[int], None]
 ) -> FormDialog:
     """Ask when to copy events, given in time order; ``on_created`` receives the id of the first copy."""
-    form = FormWidget()
-    summary = DatesSummary()
+    form = _DuplicateForm(entries, agenda)
     events = page.context.opened.events
-    days = [entry.starts_at.date() for entry in entries]
-    is_single = len(entries) == 1
     created_ids: list[int] = []
-    defaults = agenda.defaults
-    taken_slots = set(agenda.slots.values())
-    if is_single:
-        form.add_text("title", _("Title"), required=True)
-    choices = [("date", _("On another date")), ("season", _("In the next season"))]
-    form.add("when", _("Copy the events"), ComboField(choices), 7)
-    day_title = _("Date") if is_single else _("Date of the first copy")
-    day_field = form.add("day", day_title, DateEdit(DateTense.COMING, today=lambda: defaults.today), 5)
-    form.add_widget(summary)
-
-    def list_dates() -> list[date]:
-        if form.value("when") == "season":
-            return move_to_next_season([(entry.title, entry.starts_at.date()) for entry in entries])
-        return move_to_date(days, form.value("day")) if form.value("day") else []
-
-    def is_already_planned(entry: EventCalendarEntry, day: date) -> bool:
-        original = agenda.slots[entry.record_id]
-        title = (form.value("title") or "").strip() if is_single else original.title
-        return EventSlot(title, original.place, datetime.combine(day, original.starts_at.time())) in taken_slots
-
-    def show_dates() -> None:
-        day_field.setVisible(form.value("when") == "date")
-        dates = list_dates()
-        new_dates = [day for entry, day in zip(entries, dates, strict=False) if not is_already_planned(entry, day)]
-        summary.show_dates(new_dates, defaults, len(dates) - len(new_dates))
-
-    def build_command(values: dict[str, Any]) -> DuplicateEvents:
-        if not (dates := list_dates()):
-            raise ValidationError({"day": UserError(N_("This field is required: fill it in."))})
-        copies = zip((entry.record_id for entry in entries), dates, strict=True)
-        return DuplicateEvents(copies=tuple(copies), title=values.get("title", ""))
-
     dialog = FormDialog(
         page,
         form,
-        title=_("Duplicate the event") if is_single else _("Duplicate {count} events", count=len(entries)),
+        title=_("Duplicate the event") if len(entries) == 1 else _("Duplicate {count} events", count=len(entries)),
         subtitle=_("Registrations and the video link are not copied."),
         verb=_("Duplicate"),
-        make=build_command,
+        make=form.build_command,
         send=lambda command: created_ids.extend(events.duplicate_events(command)),
         then=lambda: on_created(created_ids[0]),
         size=QSize(600, 360),
         draft_name=f"event:duplicate:{entries[0].record_id}:{len(entries)}",
     )
-    next_same_weekday = days[0] + WEEK * (max(days[-1] - days[0], defaults.today - days[0]) // WEEK + 1)
-    dialog.begin({"title": entries[0].title, "when": "date" if is_single else "season", "day": next_same_weekday})
-    form.changed.connect(show_dates)
-    show_dates()
+
+    dialog.begin(form.build_initial_values())
+    form.changed.connect(form.show_dates)
+    form.show_dates()
     return dialog
+
+
+class _DuplicateForm(FormWidget):
+    """Ask for the date of the copies and, for a single event, for its title."""
+
+    def __init__(self, entries: Sequence[EventCalendarEntry], agenda: YearCalendar) -> None:
+        super().__init__()
+        self._entries = entries
+        self._agenda = agenda
+        self._days = [entry.starts_at.date() for entry in entries]
+        self._is_single = len(entries) == 1
+        self._taken_slots = set(agenda.slots.values())
+        self._dates_summary = DatesSummary()
+
+        if self._is_single:
+            self.add_text("title", _("Title"), required=True)
+        choices = [("date", _("On another date")), ("season", _("In the next season"))]
+        self.add("when", _("Copy the events"), ComboField(choices), 7)
+        day_title = _("Date") if self._is_single else _("Date of the first copy")
+        self.add("day", day_title, DateEdit(DateTense.COMING, today=lambda: agenda.defaults.today), 5)
+        self.add_widget(self._dates_summary)
+
+    def build_initial_values(self) -> dict[str, Any]:
+        """Propose the weekday of the first event, on the first date that follows both today and the last event."""
+        first_day = self._days[0]
+        week_count = (max(self._days[-1], self._agenda.defaults.today) - first_day) // WEEK + 1
+        when = "date" if self._is_single else "season"
+        return {"title": self._entries[0].title, "when": when, "day": first_day + week_count * WEEK}
+
+    def show_dates(self) -> None:
+        """Say how many copies would be created, and how many exist already."""
+        self.fields["day"].setVisible(self.value("when") == "date")
+        dates = self._list_dates()
+        copies = zip(self._entries, dates, strict=False)
+        new_dates = [day for entry, day in copies if not self._is_already_planned(entry, day)]
+        self._dates_summary.show_dates(new_dates, self._agenda.defaults, len(dates) - len(new_dates))
+
+    def build_command(self, values: dict[str, Any]) -> DuplicateEvents:
+        """Build the command. Raises ``ValidationError`` if the date is missing."""
+        dates = self._list_dates()
+        if not dates:
+            raise ValidationError({"day": UserError(N_("This field is required: fill it in."))})
+        copies = zip((entry.record_id for entry in self._entries), dates, strict=True)
+        return DuplicateEvents(copies=tuple(copies), title=values.get("title", ""))
+
+    def _list_dates(self) -> list[date]:
+        if self.value("when") == "season":
+            return move_to_next_season([(entry.title, entry.starts_at.date()) for entry in self._entries])
+        return move_to_date(self._days, self.value("day")) if self.value("day") else []
+
+    def _is_already_planned(self, entry: EventCalendarEntry, day: date) -> bool:
+        original = self._agenda.slots[entry.record_id]
+        title = (self.value("title") or "").strip() if self._is_single else original.title
+        return EventSlot(title, original.place, datetime.combine(day, original.starts_at.time())) in self._taken_slots

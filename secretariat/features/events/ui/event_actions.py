@@ -16,6 +16,7 @@ from secretariat.core.roles import Permission
 from secretariat.features.events.commands.events import PostponeEvent
 from secretariat.features.events.rows.events import EventDetail
 from secretariat.features.events.rules.events import (
+    CALLED_OFF_STATES,
     CLUB_KINDS,
     EventGroup,
     EventKind,
@@ -69,14 +70,16 @@ class EventActions(QObject):
         event = detail.row
         menu = PlainMenu(self._page)
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+
         menu.addAction(icon("edit"), _("Edit"), edit, needs=Permission.SECRETARIAT)
         menu.addAction(
             icon("copy"), _("Duplicate…"), lambda: self.repeat_requested.emit([event.id]), needs=Permission.SECRETARIAT
         )
-        for group in (group for group in groups if group.id == event.body_id):
-            menu.addAction(
-                icon("people"), _("Page of “{name}”", name=group.name), partial(self._context.go_to, group.route)
-            )
+        for group in groups:
+            if group.id == event.body_id:
+                title = _("Page of “{name}”", name=group.name)
+                menu.addAction(icon("people"), title, partial(self._context.go_to, group.route))
+
         menu.addSeparator()
         if can_tick_attendance(self._context, event):
             menu.addAction(
@@ -85,8 +88,9 @@ class EventActions(QObject):
         add_menu_entries(menu, self._iter_registration_entries(detail), _("Registrations"))
         add_menu_entries(menu, self._iter_day_entries(detail), _("Day of the event"))
         add_menu_entries(menu, self.participant_actions.iter_money_actions(detail), _("Income and expenses"))
+
         menu.addSeparator()
-        if event.state in (EventState.CANCELLED, EventState.POSTPONED):
+        if event.state in CALLED_OFF_STATES:
             menu.addAction(
                 icon("refresh"),
                 _("Restore the event"),
@@ -145,28 +149,33 @@ class EventActions(QObject):
 
         if not ids:
             return
+
         menu.addAction(
             icon("copy"), _("Duplicate…"), lambda: self.repeat_requested.emit(ids), needs=Permission.SECRETARIAT
         )
         add_action(menu, _("Open registrations"), partial(events.open_events, ids))
+
         if groups:
             choice = PlainMenu(_("Club or commission"), menu)
             restrict(Permission.SECRETARIAT, menu.addMenu(choice))
-            for body_id, name in (*((group.id, group.name) for group in groups), (None, pgettext("body", "None"))):
-                add_action(choice, name, partial(events.assign_events_to_committee, ids, body_id))
+            for group in groups:
+                add_action(choice, group.name, partial(events.assign_events_to_committee, ids, group.id))
+            add_action(choice, pgettext("body", "None"), partial(events.assign_events_to_committee, ids, None))
+
         menu.addSeparator()
-        for text, call in (
-            (ngettext("Cancel {count} event", "Cancel {count} events", len(ids)), events.cancel_events),
-            (ngettext("Delete {count} event", "Delete {count} events", len(ids)), events.delete_events),
-        ):
-            add_action(menu, text, partial(call, ids))
+        cancel_text = ngettext("Cancel {count} event", "Cancel {count} events", len(ids))
+        add_action(menu, cancel_text, partial(events.cancel_events, ids))
+        delete_text = ngettext("Delete {count} event", "Delete {count} events", len(ids))
+        add_action(menu, delete_text, partial(events.delete_events, ids))
 
     @needs(Permission.SECRETARIAT)
     def cancel(self, event_ids: Sequence[int]) -> None:
         """Cancel events; they keep their registrations."""
         events = self._app.events
-        first, *others = event_ids
-        act(self._context, lambda _progress: events.cancel_events(event_ids) if others else events.cancel_event(first))
+        if len(event_ids) == 1:
+            act(self._context, lambda _progress: events.cancel_event(event_ids[0]))
+        else:
+            act(self._context, lambda _progress: events.cancel_events(event_ids))
 
     @needs(Permission.SECRETARIAT)
     def _run_on_event(self, call: Callable[[int, int | None], None], detail: EventDetail) -> None:
@@ -179,19 +188,19 @@ class EventActions(QObject):
         act(self._context, lambda _progress: app.events.postpone(command))
 
     def export(self, shown: ExportableList, day: date) -> None:
-        """Export the displayed list as a table, or the year as a calendar, by the chosen file extension."""
+        """Export the displayed list as a table, or the season of ``day`` as a calendar, by the file's extension."""
         app = self._app
 
         def write_calendar(target: Path) -> int:
             period = app.association.period(day)
             return app.events.export_calendar(target, period.starts_on, period.ends_on)
 
-        year = ExtraExportFormat(
+        calendar_format = ExtraExportFormat(
             name=_("Calendar of the year"),
             pattern="*.ics",
             write=write_calendar,
         )
-        export_list_to_file(self._context, self._page, shown, year)
+        export_list_to_file(self._context, self._page, shown, calendar_format)
 
     def print_attendance(self, detail: EventDetail) -> None:
         """Open the print preview of an event's attendance sheet."""

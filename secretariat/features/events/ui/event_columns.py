@@ -4,19 +4,7 @@ from __future__ import annotations
 
 from secretariat.core.i18n import _, pgettext
 from secretariat.features.events.ui.shared import event_text
-from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry
 from secretariat.ui.widgets.table_column import TableColumn
-
-
-def _parse_registered_count(row: EventCalendarEntry) -> int | None:
-    count = row.registered.partition(" / ")[0]
-    return int(count) if count.isdigit() else None
-
-
-def _parse_capacity(row: EventCalendarEntry) -> int | None:
-    capacity = row.registered.partition(" / ")[2]
-    return int(capacity) if capacity else None
-
 
 # Export columns: some cells of the screen are split in two for a spreadsheet.
 _DATE = (
@@ -29,9 +17,9 @@ _REGISTERED = (
         key="registered",
         title=lambda: pgettext("events", "Registered"),
         text=lambda row: "",
-        value=_parse_registered_count,
+        value=lambda row: row.registered_count,
     ),
-    TableColumn(key="places", title=lambda: _("Places"), text=lambda row: "", value=_parse_capacity),
+    TableColumn(key="places", title=lambda: _("Places"), text=lambda row: "", value=lambda row: row.capacity),
 )
 
 
@@ -76,7 +64,7 @@ def build_event_columns(*, has_families: bool = True) -> tuple[TableColumn, ...]
         TableColumn(
             key="registered",
             title=lambda: pgettext("events", "Registered"),
-            value=_parse_registered_count,
+            value=lambda row: row.registered_count,
             written=_REGISTERED,
             is_hidden=not has_families,
             kind="number",

@@ -35,8 +35,10 @@ class EventsSection(SettingsSection):
             context.drafts, "event_kind", partial(EventKindCard, self), empty=_("None yet."), spacing=8
         )
         self.add_kind = button(_("Add a type"), icon="plus", on=self.kinds.add)
-        hint = _("You can rename event types. Their family sets the colour and the filter in the calendar.")
-        if not context.member_kind.has_organisations:
+
+        if context.member_kind.has_organisations:
+            hint = _("You can rename event types. Their family sets the colour and the filter in the calendar.")
+        else:
             hint = _("Rename the event types, or untick those you do not use.")
         self.body.add(
             row(label(_("Event types"), "sub"), None, self.add_kind),
@@ -62,19 +64,21 @@ class EventKindCard(RecordEditCard):
         super().__init__(section, record, position, margins=(8, 8, 8, 10), spacing=6)
         is_custom = record is None or record.kind_id is not None
         self.form.add_text("name", _("Name"), record.name if record else "", span=8, required=True)
+
         family = ComboField([(key, text) for key, text in event_text.list_legend_items() if key != event_text.ASSEMBLY])
         family.set_value(record.family if record else EventGroup.GATHERING)
         family.setEnabled(is_custom)
         family_field = self.form.add("family", _("Family"), family, 4)
         if not section.context.member_kind.has_organisations:
             family_field.hide()
+
         self.is_offered = QCheckBox(_("offered"))
         self.is_offered.setChecked(record is None or record.is_offered)
-        used = record.used_count if record else 0
+        used_count = record.used_count if record else 0
         remove = self.add_footer(
-            draft, ngettext("{count} event", "{count} events", used), {"is_offered": self.is_offered}
+            draft, ngettext("{count} event", "{count} events", used_count), {"is_offered": self.is_offered}
         )
-        remove.setEnabled(is_custom and not used)
+        remove.setEnabled(is_custom and not used_count)
 
     def build_command(self, row_id: str | None, version: int | None) -> SaveEventKind:
         return SaveEventKind(key=row_id, version=version, is_offered=self.is_offered.isChecked(), **self.form.values())

@@ -45,6 +45,15 @@ _NAME_WIDTH = 190
 _TOTAL_WIDTH = 72
 _HALF_DAY_WIDTH = 112
 _ROW_HEIGHT = 34
+_HEADER_HEIGHT = 44
+_TICK_AREA_WIDTH = 34  # the part of a name cell in which a click toggles its check box
+_FUTURE_TICK_OPACITY = 0.35
+
+_EVERYBODY_ROW = 0
+_NAME_COLUMN = 0
+_TOTAL_COLUMN = 1
+_FIRST_HALF_DAY_COLUMN = 2
+_USUAL_HALF_DAYS = ((time(9), time(12, 30)), (time(13, 30), time(17)))
 
 
 class PresenceModel(QAbstractTableModel):
@@ -68,53 +77,57 @@ class PresenceModel(QAbstractTableModel):
 
     def get_person(self, index: Index) -> RegistrationRow | None:
         """Return the registration in a cell's row, or None for the first row."""
-        return self.people[index.row() - 1] if index.row() > 0 else None
+        return self.people[index.row() - 1] if index.row() > _EVERYBODY_ROW else None
 
     def get_half_day(self, index: Index) -> HalfDayHours | None:
         """Return the half-day in a cell's column, or None for the first two columns."""
-        return self.detail.half_days[index.column() - 2] if self.detail and index.column() > 1 else None
+        if self.detail is None or index.column() < _FIRST_HALF_DAY_COLUMN:
+            return None
+        return self.detail.half_days[index.column() - _FIRST_HALF_DAY_COLUMN]
 
     def get_cell_scope(self, index: Index) -> tuple[list[int], tuple[HalfDayHours, ...]]:
         """Return the registration ids and the half-days that a cell represents."""
         assert self.detail is not None
         person = self.get_person(index)
         hours = self.get_half_day(index)
+        half_days = (hours,) if hours else self.detail.begun
         if person:
-            people = [person]
-        else:
-            people = [
-                registration for registration in self.people if registration.state is not RegistrationState.ABSENT
-            ]
-        return [registration.id for registration in people], (hours,) if hours else self.detail.begun
+            return [person.id], half_days
+        return [row.id for row in self.people if row.state is not RegistrationState.ABSENT], half_days
 
     def is_ticked(self, index: Index) -> bool:
         """Return whether all the people of a cell attended all its half-days."""
         assert self.detail is not None
-        people, half_days = self.get_cell_scope(index)
+        registration_ids, half_days = self.get_cell_scope(index)
+        if not registration_ids or not half_days:
+            return False
         attended = self.detail.attended
-        return bool(people and half_days) and all(
-            hours in attended[registration_id] for registration_id in people for hours in half_days
-        )
+        return all(set(half_days).issubset(attended[registration_id]) for registration_id in registration_ids)
 
     def _format_everybody_label(self) -> str:
-        is_whole = all(registration.state is not RegistrationState.ABSENT for registration in self.people)
-        return _("Everybody") if is_whole else _("All but the absent")
+        has_absent = any(registration.state is RegistrationState.ABSENT for registration in self.people)
+        return _("All but the absent") if has_absent else _("Everybody")
 
     def rowCount(self, parent: Index = QModelIndex()) -> int:
         return 0 if parent.isValid() or self.detail is None else len(self.people) + 1
 
     def columnCount(self, parent: Index = QModelIndex()) -> int:
-        return 0 if parent.isValid() or self.detail is None else len(self.detail.half_days) + 2
+        if parent.isValid() or self.detail is None:
+            return 0
+        return _FIRST_HALF_DAY_COLUMN + len(self.detail.half_days)
 
     def headerData(self, section: int, orientation: Qt.Orientation, role: int = _ROLE.DisplayRole) -> Any:
         """Return a column's title: name, duration, or the date and hours of a half-day."""
-        if role == _ROLE.TextAlignmentRole and not section:
+        if role == _ROLE.TextAlignmentRole and section == _NAME_COLUMN:
             return Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter
         if role != _ROLE.DisplayRole or orientation != Qt.Orientation.Horizontal or self.detail is None:
             return None
-        if section < 2:
-            return pgettext("half-day", "Length") if section else _("Name")
-        hours = self.detail.half_days[section - 2]
+        if section == _NAME_COLUMN:
+            return _("Name")
+        if section == _TOTAL_COLUMN:
+            return pgettext("half-day", "Length")
+
+        hours = self.detail.half_days[section - _FIRST_HALF_DAY_COLUMN]
         day = hours.compute_date(self.detail.event.starts_on)
         return f"{format_weekday(day)} {format_short_day_month(day)}\n{format_time_range(hours.starts, hours.ends)}"
 
@@ -123,20 +136,28 @@ class PresenceModel(QAbstractTableModel):
         if self.detail is None or not index.isValid():
             return None
         person = self.get_person(index)
-        name = person.name if person else self._format_everybody_label()
-        if index.column() == 1:
-            attended = self.detail.attended[person.id] if person else self.detail.half_days
-            text = format_total_duration(attended) if attended else ""
-            if person and person.state is RegistrationState.ABSENT:
-                text = event_text.format_registration_state(person, True)
-            return text if role == _ROLE.DisplayRole else None
+        if index.column() == _TOTAL_COLUMN:
+            return _format_time_attended(self.detail, person) if role == _ROLE.DisplayRole else None
         if role == _ROLE.CheckStateRole:
             return Qt.CheckState.Checked if self.is_ticked(index) else Qt.CheckState.Unchecked
-        if role == _ROLE.AccessibleTextRole:
-            return f"{name}, {self.headerData(index.column(), Qt.Orientation.Horizontal)}" if index.column() else name
-        if role == _ROLE.ToolTipRole and person and not index.column():
-            return join_details(name, person.organisation_name)
-        return name if role == _ROLE.DisplayRole and not index.column() else None
+
+        name = person.name if person else self._format_everybody_label()
+        if index.column() == _NAME_COLUMN:
+            if role in (_ROLE.DisplayRole, _ROLE.AccessibleTextRole):
+                return name
+            if role == _ROLE.ToolTipRole and person:
+                return join_details(name, person.organisation_name)
+        elif role == _ROLE.AccessibleTextRole:
+            return f"{name}, {self.headerData(index.column(), Qt.Orientation.Horizontal)}"
+        return None
+
+
+def _format_time_attended(detail: HalfDaysDetail, person: RegistrationRow | None) -> str:
+    """Format the time that a person attended, or her absence; without a person, the length of the whole event."""
+    if person and person.state is RegistrationState.ABSENT:
+        return event_text.format_registration_state(person, is_over=True)
+    attended = detail.attended[person.id] if person else detail.half_days
+    return format_total_duration(attended) if attended else ""
 
 
 class _PresenceDelegate(QStyledItemDelegate):
@@ -147,44 +168,67 @@ class _PresenceDelegate(QStyledItemDelegate):
         self._grid = grid
 
     def paint(self, painter: QPainter, option: QStyleOptionViewItem, index: Index) -> None:
-        grid = self._grid
         look = theme.current()
         cell = QRect(option.rect)
-        model = grid.presences
-        current = grid.currentIndex()
+        current = self._grid.currentIndex()
         painter.save()
+
         if index.row() == current.row():
             background = "selected"
-        elif index.row():
-            background = "surface"
-        else:
+        elif index.row() == _EVERYBODY_ROW:
             background = "window"
+        else:
+            background = "surface"
         painter.fillRect(cell, look.color(background))
         painter.fillRect(cell.left(), cell.bottom(), cell.width(), 1, look.color("border"))
-        if index.column() != 1 and model.detail is not None:
-            tick = indicator_painting.checkbox_pixmap(model.is_ticked(index), grid.devicePixelRatioF())
-            half = round(tick.deviceIndependentSize().width() / 2)
-            painter.setOpacity(1.0 if set(model.get_cell_scope(index)[1]) & set(model.detail.begun) else 0.35)
-            middle = cell.center() if index.column() else QPoint(cell.left() + 18, cell.center().y())
-            painter.drawPixmap(middle - QPoint(half, half), tick)
-            painter.setOpacity(1.0)
-        text_rect = cell.adjusted(4 if index.column() else 36, 0, -4, 0)
-        painter.setFont(look.font("body" if index.row() else "bodyb"))
-        painter.setPen(look.color("text2" if index.column() else "text"))
-        text = painter.fontMetrics().elidedText(index.data() or "", _ELIDE, text_rect.width())
-        side = Qt.AlignmentFlag.AlignHCenter if index.column() else Qt.AlignmentFlag.AlignLeft
-        painter.drawText(text_rect, side | Qt.AlignmentFlag.AlignVCenter, text)
-        if not index.column() and (person := model.get_person(index)):
-            text_rect.setLeft(text_rect.left() + painter.fontMetrics().horizontalAdvance(text) + 10)
-            if text_rect.width() > _MIN_ORGANISATION_WIDTH:
-                painter.setPen(look.color("text2"))
-                text = painter.fontMetrics().elidedText(person.organisation_name, _ELIDE, text_rect.width())
-                painter.drawText(text_rect, Qt.AlignmentFlag.AlignVCenter, text)
+
+        if index.column() != _TOTAL_COLUMN:
+            self._paint_tick(painter, cell, index)
+
+        painter.setFont(look.font("bodyb" if index.row() == _EVERYBODY_ROW else "body"))
+        if index.column() == _NAME_COLUMN:
+            self._paint_name(painter, cell.adjusted(36, 0, -4, 0), index)
+        else:
+            text_rect = cell.adjusted(4, 0, -4, 0)
+            _draw_elided_text(painter, text_rect, index.data() or "", "text2", Qt.AlignmentFlag.AlignHCenter)
+
         if index == current:
             painter.setRenderHint(QPainter.RenderHint.Antialiasing)
-            painter.setPen(QPen(look.color("focus" if grid.hasFocus() else "border_strong"), 2))
+            painter.setPen(QPen(look.color("focus" if self._grid.hasFocus() else "border_strong"), 2))
             painter.drawRoundedRect(cell.adjusted(1, 1, -1, -2), 4, 4)
         painter.restore()
+
+    def _paint_tick(self, painter: QPainter, cell: QRect, index: Index) -> None:
+        """Draw a cell's check box, faded if none of its half-days has begun."""
+        model = self._grid.presences
+        if model.detail is None:
+            return
+
+        _registration_ids, half_days = model.get_cell_scope(index)
+        has_begun = any(hours in model.detail.begun for hours in half_days)
+        tick = indicator_painting.checkbox_pixmap(model.is_ticked(index), self._grid.devicePixelRatioF())
+        half_width = round(tick.deviceIndependentSize().width() / 2)
+        middle = QPoint(cell.left() + 18, cell.center().y()) if index.column() == _NAME_COLUMN else cell.center()
+
+        painter.setOpacity(1.0 if has_begun else _FUTURE_TICK_OPACITY)
+        painter.drawPixmap(middle - QPoint(half_width, half_width), tick)
+        painter.setOpacity(1.0)
+
+    def _paint_name(self, painter: QPainter, rect: QRect, index: Index) -> None:
+        """Draw a name, followed by the person's organisation if there is room."""
+        name = _draw_elided_text(painter, rect, index.data() or "", "text", Qt.AlignmentFlag.AlignLeft)
+        person = self._grid.presences.get_person(index)
+        rest = rect.adjusted(painter.fontMetrics().horizontalAdvance(name) + 10, 0, 0, 0)
+        if person and rest.width() > _MIN_ORGANISATION_WIDTH:
+            _draw_elided_text(painter, rest, person.organisation_name, "text2", Qt.AlignmentFlag.AlignLeft)
+
+
+def _draw_elided_text(painter: QPainter, rect: QRect, text: str, colour_token: str, side: Qt.AlignmentFlag) -> str:
+    """Draw a text, shortened to fit, and return what was drawn."""
+    elided = painter.fontMetrics().elidedText(text, _ELIDE, rect.width())
+    painter.setPen(theme.current().color(colour_token))
+    painter.drawText(rect, side | Qt.AlignmentFlag.AlignVCenter, elided)
+    return elided
 
 
 class PresenceGrid(QTableView):
@@ -200,6 +244,7 @@ class PresenceGrid(QTableView):
         super().__init__()
         self.presences = PresenceModel()
         self._last_click_x = 0.0
+
         self.setModel(self.presences)
         self.setItemDelegate(_PresenceDelegate(self))
         self.setAccessibleName(_("Attendance by half-day"))
@@ -207,12 +252,13 @@ class PresenceGrid(QTableView):
         self.setHorizontalScrollMode(QTableView.ScrollMode.ScrollPerPixel)
         self.setTabKeyNavigation(False)
         self.setShowGrid(False)
+
         self.verticalHeader().hide()
         self.verticalHeader().setDefaultSectionSize(theme.current().px(_ROW_HEIGHT))
         self.horizontalHeader().setSectionResizeMode(QHeaderView.ResizeMode.Fixed)
-        self.horizontalHeader().setFixedHeight(theme.current().px(44))
+        self.horizontalHeader().setFixedHeight(theme.current().px(_HEADER_HEIGHT))
         self.horizontalHeader().sectionPressed.connect(
-            lambda section: self.setCurrentIndex(self.presences.index(0, section))
+            lambda section: self.setCurrentIndex(self.presences.index(_EVERYBODY_ROW, section))
         )
         self.clicked.connect(self._on_clicked)
 
@@ -220,8 +266,10 @@ class PresenceGrid(QTableView):
         """Show new attendance data, keeping the current cell and the scroll position."""
         model = self.presences
         current = self.currentIndex()
-        row, column = (current.row(), current.column()) if current.isValid() else (0, 2)
+        row = current.row() if current.isValid() else _EVERYBODY_ROW
+        column = current.column() if current.isValid() else _FIRST_HALF_DAY_COLUMN
         scrolled = [(bar, bar.value()) for bar in (self.verticalScrollBar(), self.horizontalScrollBar())]
+
         model.set_detail(detail)
         self.setCurrentIndex(model.index(min(row, model.rowCount() - 1), min(column, model.columnCount() - 1)))
         self.updateGeometries()
@@ -232,9 +280,11 @@ class PresenceGrid(QTableView):
         """Give the name column the width that the other columns leave."""
         px = theme.current().px
         count = self.horizontalHeader().count()
-        others = [px(_TOTAL_WIDTH), *[px(_HALF_DAY_WIDTH)] * (count - 2)]
-        for section, width in enumerate((max(px(_NAME_WIDTH), self.viewport().width() - sum(others)), *others)[:count]):
-            self.setColumnWidth(section, width)
+        if count:
+            other_widths = [px(_TOTAL_WIDTH)] + [px(_HALF_DAY_WIDTH)] * (count - _FIRST_HALF_DAY_COLUMN)
+            name_width = max(px(_NAME_WIDTH), self.viewport().width() - sum(other_widths))
+            for section, width in enumerate([name_width, *other_widths]):
+                self.setColumnWidth(section, width)
         super().updateGeometries()
 
     def currentChanged(self, current: Index, previous: Index) -> None:
@@ -257,7 +307,8 @@ class PresenceGrid(QTableView):
 
     def _on_clicked(self, index: QModelIndex) -> None:
         """Toggle a clicked check box; a click on a name or duration only selects the person."""
-        if index.column() > 1 or (not index.column() and self._last_click_x < self.columnViewportPosition(0) + 34):
+        is_in_tick_area = self._last_click_x < self.columnViewportPosition(_NAME_COLUMN) + _TICK_AREA_WIDTH
+        if index.column() >= _FIRST_HALF_DAY_COLUMN or (index.column() == _NAME_COLUMN and is_in_tick_area):
             self.toggled.emit(index)
 
 
@@ -270,6 +321,7 @@ class HalfDaysDialog(ModalDialog):
         self.context = page.context
         self._event_id = event_id
         self._service = self.context.opened.attendance
+
         self.grid = PresenceGrid()
         self.problems = FormErrorSummary()
         self.add = button(
@@ -278,6 +330,7 @@ class HalfDaysDialog(ModalDialog):
         self.change = button(_("Change the times…"), icon="edit", on=self._change, compact=True)
         self.remove = button(_("Delete"), icon="trash", on=self._remove, compact=True)
         self.hint = label(_("Tick the people who signed."), "small")
+
         self.body.setContentsMargins(26, 0, 26, 10)
         self.body.setSpacing(8)
         self.body.addLayout(row(self.add, self.change, self.remove, None, self.hint))
@@ -286,6 +339,7 @@ class HalfDaysDialog(ModalDialog):
         self.certify = self.add_form_buttons(
             _("Certificates of completion…"), icon="printer", on=self._choose_certificates
         )
+
         self.grid.toggled.connect(self._toggle)
         self.grid.moved.connect(self._update_buttons)
         self.live = LiveQuery(self, self.context)
@@ -353,6 +407,7 @@ class HalfDaysDialog(ModalDialog):
         if detail is None or person is None or not detail.attended[person.id] or count < 2:
             self.print_certificates(None)
             return
+
         menu = PlainMenu(self)
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         first = menu.addAction(_("For all {count} trainees", count=count), lambda: self.print_certificates(None))
@@ -366,6 +421,7 @@ class HalfDaysDialog(ModalDialog):
         only = person.id if person else None
         if detail is None:
             return
+
         title = _("Certificate of completion")
         name = " ".join(filter(None, (title, person.name if person else "", detail.event.title)))
         self.problems.hide()
@@ -391,9 +447,11 @@ def open_half_day_form(
     def build_command(values: dict[str, Any]) -> SaveHalfDay:
         return SaveHalfDay(event_id=event.id, replaces=hours, **values)
 
-    days = range(count_event_days(event.starts_at, event.ends_at))
-    usual = [HalfDayHours(day, *times) for day in days for times in ((time(9), time(12, 30)), (time(13, 30), time(17)))]
-    initial = hours or next((slot for slot in usual if not any(map(slot.overlaps, detail.half_days))), None)
+    initial = hours or _find_free_half_day(detail)
+    draft_name = f"half-day-{event.id}"
+    if hours:
+        draft_name += f"-{hours.day}-{hours.starts:%H%M}"
+
     dialog = FormDialog(
         page,
         form,
@@ -403,7 +461,7 @@ def open_half_day_form(
         make=build_command,
         send=page.context.opened.attendance.save_half_day,
         size=QSize(600, 260),
-        draft_name=f"half-day-{event.id}" + (f"-{hours.day}-{hours.starts:%H%M}" if hours else ""),
+        draft_name=draft_name,
         over=over,
     )
     if initial is None:
@@ -412,3 +470,13 @@ def open_half_day_form(
         dialog.begin(
             {"starts_on": initial.compute_date(event.starts_on), "starts": initial.starts, "ends": initial.ends}
         )
+
+
+def _find_free_half_day(detail: HalfDaysDetail) -> HalfDayHours | None:
+    """Return the event's first usual morning or afternoon that overlaps none of its half-days."""
+    for day in range(count_event_days(detail.event.starts_at, detail.event.ends_at)):
+        for starts, ends in _USUAL_HALF_DAYS:
+            hours = HalfDayHours(day, starts, ends)
+            if not any(hours.overlaps(existing) for existing in detail.half_days):
+                return hours
+    return None

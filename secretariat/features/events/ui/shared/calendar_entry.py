@@ -35,10 +35,13 @@ class EventCalendarEntry:
     search_key: str
     is_cancelled: bool = False
     is_draft: bool = False
+    # The numbers that ``registered`` shows, or None for those that it leaves out.
+    registered_count: int | None = None
+    capacity: int | None = None
 
     @property
     def is_event(self) -> bool:
-        return self.id.startswith("event:")
+        return isinstance(self.route, EventRoute)
 
     @property
     def tone(self) -> Tone:
@@ -65,6 +68,7 @@ class EventCalendarEntry:
 
 def build_event_entry(row: EventRow) -> EventCalendarEntry:
     """Convert an event to an entry of the month view and the list."""
+    registered = event_text.format_registered_count(row)
     return EventCalendarEntry(
         id=f"event:{row.id}",
         record_id=row.id,
@@ -76,7 +80,9 @@ def build_event_entry(row: EventRow) -> EventCalendarEntry:
         kind=row.kind_name,
         starts_at=row.starts_at,
         ends_at=row.ends_at,
-        registered=event_text.format_registered_count(row),
+        registered=registered,
+        registered_count=row.counts.registered if registered else None,
+        capacity=row.capacity,
         present=str(row.counts.present) if row.counts.present else "",
         state=event_text.build_event_status_pill(row.status),
         search_key=row.search_key,
