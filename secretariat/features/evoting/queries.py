@@ -37,6 +37,7 @@ from secretariat.features.meetings.rules.vote_enums import ElectionKind, Resolut
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.imported_ballots import (
     RULING_KEY_PREFIX,
+    build_import_summary,
     get_box_poll_key,
     load_round_ballot_boxes,
     map_givers_to_holders,
@@ -174,7 +175,8 @@ def _iter_resolution_polls(session: Session, meeting: Meeting, live_meeting: Liv
 
 def _iter_election_polls(session: Session, meeting: Meeting, live_meeting: LiveMeetingDetail) -> Iterator[Poll]:
     statutes = load_meeting_statutes(session, meeting)
-    for election in load_records_by(session, Election.meeting_id, meeting.id, Election.id):
+    elections: list[Election] = load_records_by(session, Election.meeting_id, meeting.id, Election.id)
+    for election in elections:
         if election.kind is ElectionKind.TOGETHER:
             continue
         candidates = election_queries.load_candidates(session, election.id)
@@ -202,11 +204,12 @@ def _iter_election_polls(session: Session, meeting: Meeting, live_meeting: LiveM
             id=election.id,
             title=election.title,
             round=number,
-            seats=copy_fields(
-                ElectionRoundSetup,
-                election,
+            seats=ElectionRoundSetup(
+                kind=election.kind,
                 seats=count_vacant_seats(election.seats, candidates),
+                rounds=election.rounds,
                 is_first_absolute=statutes.first_round_is_absolute,
+                tie_break=election.tie_break,
                 contenders=contenders,
                 organisations={candidate.id: candidate.organisation for candidate in candidates},
             ),
@@ -222,4 +225,4 @@ def _load_import_summary(session: Session, file: OnlineVote, polls: Sequence[Pol
     rounds = {poll.key: poll.round for poll in polls if poll.is_open}
     boxes = [box for box in load_imported_boxes(session, file.id) if rounds.get(get_box_poll_key(box)) == box.number]
     waiting = {party_id: by for box in boxes if not box.counts for party_id, _votes, by in box.voters}
-    return copy_fields(VoteImportSummary, file, polls=frozenset(map(get_box_poll_key, boxes)), waiting=waiting)
+    return build_import_summary(file, polls=frozenset(map(get_box_poll_key, boxes)), waiting=waiting)

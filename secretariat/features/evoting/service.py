@@ -12,7 +12,6 @@ from zoneinfo import ZoneInfo
 
 from secretariat.core.atomic_write import write_atomically
 from secretariat.core.errors import NotFoundError, UserError
-from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _, document_language, for_screen
 from secretariat.db import attachments
 from secretariat.db.unit_of_work import WriteUnit
@@ -57,6 +56,7 @@ from secretariat.features.meetings.voting.queries import elections as election_q
 from secretariat.features.meetings.voting.queries import imported_ballots as vote_import_queries
 from secretariat.features.meetings.voting.queries.imported_ballots import build_ruling_key, compute_text_digest
 from secretariat.features.meetings.voting.queries.resolutions import (
+    build_tally,
     load_ballot_marks,
     load_count_records,
     load_named_votes,
@@ -229,7 +229,14 @@ def _save_import_record(
     summary = preview.build_summary(channel, unit.now)
     return unit.add(
         OnlineVote(
-            **{**OnlineVote.column_values(summary), "file_name": name},
+            taken_at=summary.taken_at,
+            counted_as=summary.counted_as,
+            file_name=name,
+            first_at=summary.first_at,
+            last_at=summary.last_at,
+            voter_count=summary.voter_count,
+            votes=summary.votes,
+            aside_count=summary.aside_count,
             meeting_id=context.live_meeting.meeting.id,
             digest=digest,
             layout=preview.layout,
@@ -269,7 +276,7 @@ def _save_ballot_box(unit: WriteUnit, file: OnlineVote, box: BallotBox, context:
         before = next(
             (record for record in existing if (record.college, record.counted_as) == (college, channel)), None
         )
-        tally = VoteTally.from_json(college_counts) + (copy_fields(VoteTally, before) if before else VoteTally())
+        tally = VoteTally.from_json(college_counts) + (build_tally(before) if before else VoteTally())
         row = before or VoteCount(resolution_id=poll.id, college=college, counted_as=channel)
         set_tally(row, tally)
         unit.add(row)

@@ -118,8 +118,11 @@ def load_debts(session: Session, *conditions: ColumnElement[bool]) -> list[Invoi
         Receivable, Party.name, balances.amount, balances.paid, balances.balance, balances.held, balances.last_paid_on
     )
     query = query.outerjoin(Party, Party.id == Receivable.party_id).order_by(Receivable.reference)
-    return [
-        InvoicedDebt(
+
+    debts = []
+    row: Receivable
+    for row, name, amount, paid, balance, held, last_paid_on in session.execute(query).all():
+        debt = InvoicedDebt(
             id=row.id,
             is_due=row.kind is ReceivableKind.DUE,
             event_id=row.event_id if row.kind is ReceivableKind.TICKET else None,
@@ -138,8 +141,8 @@ def load_debts(session: Session, *conditions: ColumnElement[bool]) -> list[Invoi
             is_invoiceable=amount > 0 and row.cancelled_on is None and row.kind is not ReceivableKind.GRANT,
             non_member=None,
         )
-        for row, name, amount, paid, balance, held, last_paid_on in session.execute(query).all()
-    ]
+        debts.append(debt)
+    return debts
 
 
 def _match_with_other_places(receivable_ids: Collection[int]) -> ColumnElement[bool]:

@@ -10,7 +10,6 @@ from datetime import date, timedelta
 from sqlalchemy import and_, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import Reason
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.queries.composition import MEETING_KIND_BY_COMMITTEE, load_committee_statutes
@@ -43,13 +42,18 @@ def load_attendance_rows(
     rows = [_build_roll_row(entry, recorded.pop(entry.party_id, None), is_assembly) for entry in roll.entries]
     for attendance in sorted((*recorded.values(), *guests), key=lambda row: build_name_sort_key(row.name)):
         rows.append(
-            copy_fields(
-                MeetingAttendanceRow,
-                attendance,
+            MeetingAttendanceRow(
                 key=f"a{attendance.id}",
                 attendance_id=attendance.id,
+                party_id=attendance.party_id,
                 number="",
+                name=attendance.name,
+                organisation=attendance.organisation,
+                title=attendance.title,
                 sort_key=build_name_sort_key(attendance.name),
+                presence=attendance.presence,
+                represented_by=attendance.represented_by,
+                votes=attendance.votes,
             )
         )
     return tuple(_add_proxies(session, meeting, rows, today))
@@ -93,17 +97,19 @@ def _build_roll_row(entry: RollEntry, attendance: Attendance | None, is_assembly
     if (note := find_guardian_note(entry.reasons)) is not None:
         name = entry.name
         detail = format_reasons((note,))
-    return copy_fields(
-        MeetingAttendanceRow,
-        entry,
+    return MeetingAttendanceRow(
         key=f"p{entry.party_id}",
         attendance_id=attendance.id if attendance else None,
+        party_id=entry.party_id,
+        number=entry.number,
         name=name,
         organisation=detail,
         has_guardian=note is not None,
         title="" if is_assembly else entry.college,
+        sort_key=entry.sort_key,
         presence=attendance.presence if attendance else None,
         represented_by=attendance.represented_by if attendance else "",
+        votes=entry.votes,
         no_vote_reason="" if entry.may_vote else format_reasons(entry.reasons[:1]),
     )
 

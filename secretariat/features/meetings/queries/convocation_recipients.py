@@ -10,7 +10,6 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, Reason
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.features.association.rules import ASSEMBLIES
@@ -143,14 +142,28 @@ def _build_recipient(
         reasons: tuple[Reason, ...] = ((N_("candidate, not yet a member"), {}),)
     else:
         reasons = entry.reasons if entry else ((N_("not on the roll"), {}),)
-    return copy_fields(
-        RecipientRow,
-        reader,
+    return RecipientRow(
         id=reader.party_id,
+        number=reader.number,
+        name=reader.name,
+        sort_key=reader.sort_key,
+        civility=reader.civility,
+        first_name=reader.first_name,
+        last_name=reader.last_name,
+        is_organisation=reader.is_organisation,
+        function=reader.function,
+        representative=reader.representative,
+        channel=reader.channel,
+        email=reader.email,
+        address=reader.address,
+        address_lines=reader.address_lines,
+        address_problem=reader.address_problem,
         votes=entry.votes if entry else 0,
         may_vote=entry is not None and entry.may_vote,
         reasons=reasons,
         counts_without_vote=counts_without_vote,
+        facts=reader.facts,
+        family=reader.family,
         is_candidate=is_candidate,
         issued_on=issued_on,
         sent_on=sent_on,

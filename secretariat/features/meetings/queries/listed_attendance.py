@@ -7,7 +7,6 @@ from dataclasses import replace
 
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying import copy_fields
 from secretariat.core.text_normalization import is_same_name, name_key
 from secretariat.features.meetings.models.meetings import Attendance, Meeting
 from secretariat.features.meetings.queries.meetings import is_short_minutes_started, load_attendance_records
@@ -81,7 +80,16 @@ def _list_electors(session: Session, detail: LiveMeetingDetail, rows: Sequence[A
     """Return the roll, with the members that short minutes list although they hold no mandate."""
     known_ids = {elector.party_id for elector in detail.electors}
     others = tuple(
-        copy_fields(Elector, row, number="", sort_key="", representative="", college=row.title, may_vote=True)
+        Elector(
+            party_id=row.party_id,
+            number="",
+            name=row.name,
+            sort_key="",
+            representative="",
+            college=row.title,
+            votes=row.votes,
+            may_vote=True,
+        )
         for row in rows
         if row.votes and row.party_id is not None and row.party_id not in known_ids
     )

@@ -103,7 +103,13 @@ def load_live_meeting_detail(
         non_voting_giver_ids=roll.non_voting_giver_ids,
         electors=electors,
         former_rolls=tuple(
-            copy_fields(FormerRoll, former, until=until, electors=build_electors(former), figures=former.quorum)
+            FormerRoll(
+                until=until,
+                electors=build_electors(former),
+                figures=former.quorum,
+                non_voter_ids=former.non_voter_ids,
+                non_voting_giver_ids=former.non_voting_giver_ids,
+            )
             for until, former in roll.former
         ),
         opening_reason=live_meeting.opening_reason if live_meeting else "",

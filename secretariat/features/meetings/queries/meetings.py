@@ -245,11 +245,35 @@ def load_meeting_detail(session: Session, meeting: Meeting, today: date) -> Meet
     body, frozen_at = session.execute(_select_committee_and_roll(meeting.id, meeting.body_id)).one()
     is_over = meeting.is_past_on(today) or meeting.state is MeetingState.CLOSED
     resolution_count, election_count = count_results(session, meeting.id) if is_over else (0, 0)
-    return copy_fields(
-        MeetingDetail,
-        meeting,
+    return MeetingDetail(
+        id=meeting.id,
+        version=meeting.version,
+        reference=meeting.reference,
+        kind=meeting.kind,
+        title=meeting.title,
+        held_on=meeting.held_on,
+        starts=meeting.starts,
+        ends=meeting.ends,
+        time_zone=meeting.time_zone,
         today=today,
+        body_id=meeting.body_id,
         body=body or "",
+        room=meeting.room,
+        street=meeting.street,
+        postcode=meeting.postcode,
+        city=meeting.city,
+        video_link=meeting.video_link,
+        video_opens=meeting.video_opens,
+        rank=meeting.rank,
+        convened_by=meeting.convened_by,
+        candidacy_text=meeting.candidacy_text,
+        proxies_due_on=meeting.proxies_due_on,
+        proxies_due_at=meeting.proxies_due_at,
+        roll_on=meeting.roll_on,
+        state=meeting.state,
+        minutes_state=meeting.minutes_state,
+        convened_on=meeting.convened_on,
+        convened_way=meeting.convened_way,
         statutes=statutes,
         agenda=agenda,
         documents=load_document_rows(session, meeting.id),
@@ -272,8 +296,13 @@ def load_meeting_detail(session: Session, meeting: Meeting, today: date) -> Meet
         roll_frozen_at=frozen_at,
         presences=presences,
         is_past=meeting.is_past_on(today),
+        totals=meeting.totals,
+        lists_attendees=meeting.lists_attendees,
+        blank_proxies=meeting.blank_proxies,
         gaps=load_convocation_gaps(session, meeting, len(agenda), is_informal=statutes.leaves_informal(meeting.kind)),
         latest_on=_compute_latest_date(meeting, statutes, association),
+        candidacies_due_on=meeting.candidacies_due_on,
+        first_meeting_id=meeting.first_meeting_id,
     )
 
 

@@ -12,7 +12,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.questions import ActionQuestion, chooses_alternative
-from secretariat.core.text_normalization import normalize
+from secretariat.core.text_normalization import collapse_spaces, normalize
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import ASSEMBLIES
@@ -509,8 +509,17 @@ def save_roll_lines(unit: WriteUnit, roll_id: int, entries: Sequence[RollEntry],
         RollLine,
         [
             {
-                **RollLine.column_values(entry),
                 "roll_id": roll_id,
+                "party_id": entry.party_id,
+                "number": collapse_spaces(entry.number),
+                "name": collapse_spaces(entry.name),
+                "sort_key": collapse_spaces(entry.sort_key),
+                "representative": collapse_spaces(entry.representative),
+                "college": collapse_spaces(entry.college),
+                "votes": entry.votes,
+                "may_vote": entry.may_vote,
+                "weight": entry.weight,
+                "is_admitted": entry.is_admitted,
                 "correction": correction,
                 "history": [change.to_json() for change in entry.changes] or None,
                 "membership_id": entry.membership_id or None,

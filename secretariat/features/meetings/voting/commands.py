@@ -14,6 +14,8 @@ from secretariat.features.association.rules import TieBreak
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.rules.vote_enums import BallotChoice, ElectionKind, VoteChannel, VoteProcedure
+from secretariat.features.meetings.voting.rows import RoundRow
+from secretariat.features.meetings.voting.rules.election_winners import RoundCount
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 
@@ -176,6 +178,27 @@ class RecordRound:
     against: Mapping[int, int] = field(default_factory=dict)
     version: int | None = None
     before: RecordRound | None = None
+
+    @classmethod
+    def from_count(cls, round_id: int, count: RoundCount | RoundRow, *, version: int | None = None) -> RecordRound:
+        return cls(
+            round_id=round_id,
+            ballot_count=count.ballot_count,
+            blank_count=count.blank_count,
+            null_count=count.null_count,
+            votes=count.votes,
+            against=count.against,
+            version=version,
+        )
+
+    def to_count(self) -> RoundCount:
+        return RoundCount(
+            ballot_count=self.ballot_count,
+            blank_count=self.blank_count,
+            null_count=self.null_count,
+            votes=self.votes,
+            against=self.against,
+        )
 
     def flatten_counts(self) -> dict[Any, int]:
         """Return all counts in one dict, keyed by field name, candidate id or, for no votes, negated id."""

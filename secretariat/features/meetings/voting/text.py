@@ -6,7 +6,6 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, time, tzinfo
 
-from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_day_month, format_list, format_time
 from secretariat.features.association.rules import TieBreak
@@ -85,10 +84,11 @@ def format_round_explanation(row: RoundRow, election: ElectionRow) -> tuple[str,
     null = ngettext("{count} spoilt", "{count} spoilt", row.null_count)
     ballots = ngettext("{count} ballot", "{count} ballots", row.ballot_count)
     cast = ngettext("{count} vote cast", "{count} votes cast", figures.expressed)
-    summary = copy_fields(
-        RoundSummary,
-        figures,
+    summary = RoundSummary(
+        is_absolute=figures.is_absolute,
+        needed=figures.needed,
         filled=len(figures.elected),
+        seats=figures.seats,
         needs_next=figures.needs_next and not (election.is_closed and row == election.round_rows[-1]),
         is_approved=election.kind is ElectionKind.APPROVAL,
         preferred=tuple(candidate.name for candidate in election.candidates if candidate.id in figures.by_tie_break),

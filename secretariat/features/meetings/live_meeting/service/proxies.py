@@ -8,7 +8,6 @@ from contextlib import contextmanager
 from datetime import datetime
 
 from secretariat.core.errors import UserError
-from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.meetings.live_meeting.service.service_base import LiveMeetingServiceBase, lock_meeting
@@ -238,9 +237,10 @@ class ProxiesService(LiveMeetingServiceBase):
             holder = record.holder_name or get_name(evaluated.holder_id)
             original_holder = get_name(record.holder_id, record.holder_name)
             rows.append(
-                copy_fields(
-                    ProxyRow,
-                    record,
+                ProxyRow(
+                    id=record.id,
+                    version=record.version,
+                    giver_id=record.giver_id,
                     giver=get_name(record.giver_id),
                     giver_number=giver.number if giver else "",
                     giver_votes=giver.votes if giver else 0,
@@ -248,6 +248,9 @@ class ProxiesService(LiveMeetingServiceBase):
                     holder_id=evaluated.holder_id,
                     holder=holder,
                     original_holder="" if original_holder == holder else original_holder,
+                    dated_on=record.dated_on,
+                    received_at=record.received_at,
+                    is_given_in_session=record.is_given_in_session,
                     standing=evaluated.standing,
                     waived=evaluated.waived,
                 )

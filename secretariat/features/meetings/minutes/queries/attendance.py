@@ -12,7 +12,6 @@ from zoneinfo import ZoneInfo
 
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying import copy_fields
 from secretariat.core.text_normalization import name_key
 from secretariat.features.association.rules import QuorumBase
 from secretariat.features.meetings.minutes.queries.participant_names import ParticipantNames
@@ -317,7 +316,7 @@ class QuorumTracker:
             listed = load_attendance_at(
                 self._session, meeting, vote.part, vote.closed_at, meeting.held_on, vote, from_list=True
             )
-            snapshot = copy_fields(QuorumSnapshot, listed.quorum)
+            snapshot = QuorumSnapshot.from_count(listed.quorum)
         quorum = self._build_fact(vote, snapshot)
         last = self._last
         self._last = quorum
@@ -329,7 +328,7 @@ class QuorumTracker:
         now = load_attendance_at(
             self._session, meeting, vote.part, instant, meeting.held_on, vote, from_list=True
         ).quorum
-        snapshot = copy_fields(QuorumSnapshot, now)
+        snapshot = QuorumSnapshot.from_count(now)
         quorum = self._build_fact(vote, snapshot)
         return quorum, _get_rule_key(quorum) != _get_rule_key(self._last)
 

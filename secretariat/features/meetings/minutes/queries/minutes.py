@@ -161,15 +161,19 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
         closed_at = meeting.ends
     else:
         closed_at = None
-    return copy_fields(
-        MeetingFacts,
-        meeting,
+    return MeetingFacts(
         association=association.name,
         has_organisations=association.member_kind.has_organisations,
+        kind=meeting.kind,
+        title=meeting.title,
         seat=seat,
         body=detail.meeting.body,
+        held_on=meeting.held_on,
+        starts=meeting.starts,
+        rank=meeting.rank,
         place=detail.meeting.place,
         is_remote_possible=bool(meeting.video_link),
+        convened_by=meeting.convened_by,
         failed_on=find_failed_quorum_date(session, meeting),
         convened_on=days,
         former_ways=load_former_convocation_ways(session, meeting.id) if detail.meeting.postponements else (),
@@ -206,6 +210,7 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
         last_chair=names.add_office(names.format_chair(last)) if has_successor else None,
         last_secretary=names.add_office(names.format_typed_name(last.secretary)) if has_successor else None,
         annexes=load_annexes(session, meeting.id),
+        time_zone=meeting.time_zone,
     )
 
 
@@ -292,17 +297,27 @@ def _build_quorum_fact(detail: LiveMeetingDetail, opening: PresenceSnapshot) -> 
     quorum = opening.quorum
     if not (detail.has_check_ins or quorum.room or quorum.remote or quorum.represented):
         return None
-    return copy_fields(
-        QuorumFact,
-        detail.figures,
+    return QuorumFact(
+        base=detail.figures.base,
+        threshold=detail.figures.threshold,
         room=quorum.room,
         remote=quorum.remote if quorum.counts_remote else 0,
         represented=quorum.represented,
         advance=quorum.advance,
+        is_plus_one=detail.figures.is_plus_one,
+        floor=detail.figures.floor,
+        cap=detail.figures.cap,
         counted=quorum.counted,
         is_reached=quorum.is_reached,
+        fraction=detail.figures.fraction,
+        is_strict=detail.figures.is_strict,
+        counts_votes=detail.figures.counts_votes,
+        counts_up_to_date=detail.figures.counts_up_to_date,
+        counts_represented=detail.figures.counts_represented,
+        article=detail.figures.article,
         is_in_doubt=quorum.is_in_doubt,
         video_counts=quorum.video_counts,
+        video_decision=detail.figures.video_decision,
         reason=detail.opening_reason,
     )
 

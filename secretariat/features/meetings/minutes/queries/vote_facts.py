@@ -11,7 +11,6 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import _
 from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association.rules import EmptyCollegePolicy
@@ -208,15 +207,27 @@ class VoteFactsLoader:
         self, record: Resolution, at: datetime | None, movements: tuple[MovementFact, ...]
     ) -> ResolutionFact:
         election = next((other for other in self._elections if other.id == record.election_id), None)
-        fact = copy_fields(
-            ResolutionFact,
-            record,
+        fact = ResolutionFact(
+            number=record.number,
+            title=record.title,
+            text=record.text,
+            state=record.state,
+            id=record.id,
             election=None if election is None else self._build_election_fact(election),
             is_remote=bool(self._meeting.video_link) and not self._detail.meeting.place,
+            base=record.base,
             fraction=deserialize_fraction(record.fraction),
+            is_strict=record.is_strict,
+            article=record.article,
             movements=movements,
             instant=self._drop_if_after_closing(at),
+            presented_text=record.presented_text,
+            amended_by=record.amended_by,
+            part=record.part,
+            method=record.method,
             is_late=record.id in self._late,
+            explanation=record.explanation,
+            result_text=record.result_text,
         )
         if record.is_late and record.state not in (ResolutionState.NOT_PUT, ResolutionState.WITHDRAWN):
             fact = replace(fact, late_reason=record.explanation, explanation="")
@@ -254,7 +265,12 @@ class VoteFactsLoader:
             needed=figures.needed,
             score=figures.score,
             colleges=tuple(
-                copy_fields(CollegeFact, college, is_lost=is_lost and not college.tally.expressed)
+                CollegeFact(
+                    college=college.college,
+                    weight=college.weight,
+                    tally=college.tally,
+                    is_lost=is_lost and not college.tally.expressed,
+                )
                 for college in figures.by_college
             ),
             quorum=quorum,
@@ -356,9 +372,11 @@ class VoteFactsLoader:
                 return FormattedName(text=candidate.list_name)
             return self._format_candidate(candidate)
 
-        return copy_fields(
-            RoundFact,
-            record,
+        return RoundFact(
+            number=record.number,
+            ballot_count=record.ballot_count,
+            blank_count=record.blank_count,
+            null_count=record.null_count,
             candidates=tuple(
                 CandidateFact(
                     who=format_name(candidate),
@@ -371,6 +389,7 @@ class VoteFactsLoader:
                 for candidate in self._candidates
                 if candidate.id in votes
             ),
+            id=record.id,
             online=describe_imported_round_ballots(self._session, self._meeting, record, self._detail.closed_at),
             is_approved=kind is ElectionKind.APPROVAL,
             is_typed_up=record.figures is None,
@@ -418,19 +437,21 @@ class VoteFactsLoader:
             is_secret = None
         else:
             is_secret = record.is_secret
-        return copy_fields(
-            ElectionFact,
-            record,
+        return ElectionFact(
+            title=record.title,
             is_secret=is_secret,
             is_typed_up=stated is not None,
             is_unanimous=stated is not None and stated.is_unanimous,
             is_missing=is_missing,
+            is_accepted=record.is_accepted,
+            ends_at_next_assembly=record.ends_at_next_assembly,
             mandate_ends_on=record.mandate_ends_on or self._session.scalar(end_dates.order_by(Mandate.id).limit(1)),
             lists=tuple(
                 (name, self._format_candidates(candidate for candidate in listed if candidate.list_name == name))
                 for name in sorted({candidate.list_name for candidate in listed})
             ),
             body=body.name,
+            seats=record.seats,
             elected_to=format_elected_to(body.kind, body.name),
             statement=load_statement(self._session, record) if stated and record.leaving_ids is not None else "",
             count_problem=find_count_problem(self._session, self._meeting, record, self._detail.now),
@@ -444,6 +465,7 @@ class VoteFactsLoader:
             ),
             rounds=tuple(self._rounds.get(record.id, ())),
             elected=self._format_candidates(elected),
+            id=record.id,
             is_ended=record.is_closed,
             instant=None if stated else self._drop_if_after_closing(min(filter(None, closed), default=None)),
         )

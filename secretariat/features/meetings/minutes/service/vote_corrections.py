@@ -39,7 +39,6 @@ from secretariat.features.meetings.voting.queries.resolutions import (
 )
 from secretariat.features.meetings.voting.rules.election_winners import (
     Contender,
-    RoundCount,
     RoundFigures,
     check_round_count,
     compute_round_outcome,
@@ -90,7 +89,7 @@ class RecountActions(MinutesTextActions):
             if round_.figures is None:
                 raise VoteStateError(_VOTE_NOT_OVER_MESSAGE)
             stored = RoundFigures.from_json(round_.figures)
-            count = copy_fields(RoundCount, command)
+            count = command.to_count()
             ids = {*stored.elected, *stored.staying}
             check_only_candidates_counted(count, ids)
             moment = load_attendance_at(unit.session, meeting, AssemblyPart.ORDINARY, stored.at, meeting.held_on)

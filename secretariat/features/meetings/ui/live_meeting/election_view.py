@@ -10,7 +10,6 @@ from typing import Any
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
-from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.tones import Tone
@@ -156,7 +155,7 @@ def format_advance_ballots_hint(round_: RoundRow | None) -> str:
     )
 
 
-def format_seats_filled(election: ElectionRow, filled: int) -> tuple[Tone, str, str]:
+def build_seats_filled_banner(election: ElectionRow, filled: int) -> tuple[Tone, str, str]:
     """Return ``(tone, title, detail)`` for the seats filled, e.g. « 3 élus, 1 siège vacant »."""
     elected = ngettext("{count} is elected", "{count} are elected", filled)
     months = election.term_months
@@ -218,8 +217,8 @@ def fill_round_fields(fields: Mapping[Any, VoteCountField], saved: RoundRow, typ
     """Fill the count fields of a round from its saved counts, except fields with unsaved edits."""
     is_open = saved.state is RoundState.OPEN
     now = typed.flatten_counts()
-    numbers = copy_fields(RecordRound, saved, round_id=saved.id).flatten_counts()
-    online = copy_fields(RecordRound, saved.online, round_id=saved.id).flatten_counts() if is_open else {}
+    numbers = RecordRound.from_count(saved.id, saved, version=saved.version).flatten_counts()
+    online = RecordRound.from_count(saved.id, saved.online).flatten_counts() if is_open else {}
     before = typed.before.flatten_counts() if typed.before is not None and is_open else now
     valid = saved.ballot_count - saved.blank_count - saved.null_count
     for key, field in fields.items():
@@ -417,7 +416,7 @@ class ElectionView(QWidget):
         fill_round_fields(
             {**total_fields, **self._fields, **against_fields}, current_round, self._build_command(current_round)
         )
-        self.set_baseline(copy_fields(RecordRound, current_round, round_id=current_round.id))
+        self.set_baseline(RecordRound.from_count(current_round.id, current_round, version=current_round.version))
 
     def update_presence(self, live: LiveMeetingState) -> None:
         """Refresh the election after an arrival or departure."""
@@ -684,13 +683,15 @@ class ElectionView(QWidget):
             return _ElectionPrompt("neutral", _("Round open"), detail, action, is_enabled=False)
         is_complete = not self.ballots.number or all(field.text() for field in self.candidates.boxes)
         if prompt.tone == "info" and outcome is not None and is_complete:
-            return _ElectionPrompt(*format_seats_filled(election, election.seats - outcome.vacant), action)
+            return _ElectionPrompt(*build_seats_filled_banner(election, election.seats - outcome.vacant), action)
         return replace(prompt, action=action)
 
     def _build_next_round_prompt(self, election: ElectionRow) -> _ElectionPrompt:
         """Return the prompt to open the first round, or one more."""
         if self._is_approval_election and election.round_rows:
-            return _ElectionPrompt(*format_seats_filled(election, election.seats - election.vacant), _("New round"))
+            return _ElectionPrompt(
+                *build_seats_filled_banner(election, election.seats - election.vacant), _("New round")
+            )
         number = len(election.round_rows) + 1
         action = _("Open round {number}", number=number)
         text = format_elected_names(election) if number > 1 else _("The election is not open yet")

@@ -14,7 +14,6 @@ from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QSizePolicy
 
 from secretariat.core.date_parsing import DateTense
-from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import join_details
 from secretariat.core.text_normalization import capitalise_first
@@ -130,16 +129,16 @@ def read_stated_result(typed: Mapping[str, Any], empty_boxes: Sequence[BallotCho
 def open_result_dialog(location: MinutesLocation, fact: AwaitedFact | ResolutionFact | ElectionFact) -> None:
     """Open the boxes of a vote or an election that has no result yet."""
     if isinstance(fact, AwaitedFact):
-        (open_election_dialog if fact.is_election else open_vote_count_dialog)(location)
+        (open_minutes_election_dialog if fact.is_election else open_vote_count_dialog)(location)
     elif isinstance(fact, ElectionFact):
-        open_election_dialog(location, fact.id)
+        open_minutes_election_dialog(location, fact.id)
     elif fact.election is not None:
-        open_election_dialog(location, fact.election.id)
+        open_minutes_election_dialog(location, fact.election.id)
     else:
         open_vote_count_dialog(location, fact)
 
 
-def open_election_dialog(location: MinutesLocation, election_id: int | None = None) -> None:
+def open_minutes_election_dialog(location: MinutesLocation, election_id: int | None = None) -> None:
     """Open the dialog of a new election at the cursor, or of ``election_id``."""
     is_awaited = any(item.awaited for item in location.page.facts.items if item.id == location.item_id)
 
@@ -363,7 +362,8 @@ def _add_majority_hint(dialog: FactDialog, location: MinutesLocation, fact: Reso
 
     dialog.form.changed.connect(hide_if_replaced)
     if fact is not None:
-        hint.setText(format_majority_hint(copy_fields(MajorityRule, fact)))
+        rule = MajorityRule(fraction=fact.fraction, base=fact.base, is_strict=fact.is_strict, article=fact.article)
+        hint.setText(format_majority_hint(rule))
     elif (item := _find_item(location)) is not None:
         voting = location.context.opened.voting
         item_id = item.id if item.subject in SPECIAL_RULE_SUBJECTS else None  # Amendments share their majority.

@@ -4,14 +4,13 @@ from __future__ import annotations
 
 import hashlib
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import func, select
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
-from secretariat.core.field_copying import copy_fields
 from secretariat.db.statement_cache import load_records_by
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import Election, ElectionRound, OnlineBox, OnlineVote, Resolution
@@ -32,6 +31,22 @@ from secretariat.features.members.models import Party
 RULING_KEY_PREFIX = "ruled|"  # Marks the ``meanings`` keys that hold rulings rather than column mappings.
 
 
+def build_import_summary(file: OnlineVote, *, polls: frozenset[str], waiting: Mapping[int, int]) -> VoteImportSummary:
+    return VoteImportSummary(
+        id=file.id,
+        taken_at=file.taken_at,
+        counted_as=file.counted_as,
+        file_name=file.file_name,
+        first_at=file.first_at,
+        last_at=file.last_at,
+        voter_count=file.voter_count,
+        votes=file.votes,
+        aside_count=file.aside_count,
+        polls=polls,
+        waiting=waiting,
+    )
+
+
 def describe_vote_imports(session: Session, meeting: Meeting, closed_at: datetime | None) -> tuple[str, ...]:
     """Describe each imported vote file that has voters, for the minutes of a meeting."""
     zone = ZoneInfo(meeting.time_zone)
@@ -42,7 +57,7 @@ def describe_vote_imports(session: Session, meeting: Meeting, closed_at: datetim
     are_alike = len(set(poll_titles)) < 2
     return tuple(
         format_vote_import_summary(
-            copy_fields(VoteImportSummary, file, polls=frozenset(), waiting={}),
+            build_import_summary(file, polls=frozenset(), waiting={}),
             meeting.held_on,
             zone,
             closed_at,

@@ -68,7 +68,13 @@ def build_majority_rule(statutes: Statutes) -> MajorityRule:
 
 def get_resolution_rule(resolution: Resolution) -> MajorityRule:
     """Return the majority rule stored on a resolution."""
-    return copy_fields(MajorityRule, resolution, fraction=deserialize_fraction(resolution.fraction))
+    return MajorityRule(
+        fraction=deserialize_fraction(resolution.fraction),
+        base=resolution.base,
+        is_strict=resolution.is_strict,
+        has_casting_vote=resolution.has_casting_vote,
+        article=resolution.article,
+    )
 
 
 def find_slate_resolution(session: Session, election_id: int) -> Resolution | None:
@@ -171,13 +177,26 @@ def _build_resolution_row(resolution: Resolution, recused: Iterable[RecusalRow],
     figures = None
     if resolution.figures and not resolution.result_text:
         figures = VoteFigures.from_json(resolution.figures)
-    return copy_fields(
-        ResolutionRow,
-        resolution,
+    return ResolutionRow(
+        id=resolution.id,
+        version=resolution.version,
+        meeting_id=resolution.meeting_id,
+        agenda_item_id=resolution.agenda_item_id,
+        number=resolution.number,
+        part=resolution.part,
+        title=resolution.title,
+        text=resolution.text,
+        method=resolution.method,
         rule=get_resolution_rule(resolution),
         is_late=is_late,
+        state=resolution.state,
+        opened_at=resolution.opened_at,
+        closed_at=resolution.closed_at,
         figures=figures,
+        explanation=resolution.explanation,
         recused=tuple(recused),
+        result_text=resolution.result_text,
+        election_id=resolution.election_id,
     )
 
 
@@ -224,10 +243,20 @@ def load_count_records(session: Session, resolution_id: int) -> list[VoteCount]:
     return load_records_by(session, VoteCount.resolution_id, resolution_id, VoteCount.college, VoteCount.counted_as)
 
 
+def build_tally(row: VoteCount) -> VoteTally:
+    return VoteTally(
+        for_count=row.for_count,
+        against_count=row.against_count,
+        abstention_count=row.abstention_count,
+        blank_count=row.blank_count,
+        null_count=row.null_count,
+    )
+
+
 def load_counts(session: Session, resolution_id: int) -> tuple[GroupTally, ...]:
     """Load a resolution's tallies, one per college and voting channel."""
     return tuple(
-        GroupTally(counted_as=row.counted_as, college=row.college, tally=copy_fields(VoteTally, row))
+        GroupTally(counted_as=row.counted_as, college=row.college, tally=build_tally(row))
         for row in load_count_records(session, resolution_id)
     )
 

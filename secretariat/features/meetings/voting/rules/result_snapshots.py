@@ -8,7 +8,7 @@ from datetime import datetime
 from fractions import Fraction
 from typing import Any
 
-from secretariat.core.field_copying import copy_fields
+from secretariat.features.meetings.rules.presence import QuorumCount
 from secretariat.features.meetings.rules.vote_enums import BallotChoice, VoteChannel
 from secretariat.features.meetings.voting.rules.college_weighting import CollegesOutcome
 from secretariat.features.meetings.voting.rules.electorate import Electorate
@@ -47,6 +47,16 @@ class QuorumSnapshot:
     counted: int
     counts_votes: bool = False
     reason: str = ""  # why the vote was held without a quorum
+
+    @classmethod
+    def from_count(cls, count: QuorumCount) -> QuorumSnapshot:
+        return cls(
+            base=count.base,
+            threshold=count.threshold,
+            counted=count.counted,
+            counts_votes=count.counts_votes,
+            reason=count.reason,
+        )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -164,18 +174,30 @@ class VoteDecision:
 
 def build_majority_decision(outcome: MajorityOutcome) -> VoteDecision:
     """Convert the outcome of a vote without college weights to a ``VoteDecision``."""
-    return copy_fields(VoteDecision, outcome, score=None)
+    return VoteDecision(
+        is_adopted=outcome.is_adopted,
+        verdict=outcome.verdict,
+        base_count=outcome.base_count,
+        needed=outcome.needed,
+        score=None,
+        is_tie=outcome.is_tie,
+        is_unanimous=outcome.is_unanimous,
+        awaits_casting=outcome.awaits_casting,
+    )
 
 
 def build_college_decision(outcome: CollegesOutcome) -> VoteDecision:
     """Convert the outcome of a vote weighted by college to a ``VoteDecision``."""
     tally = sum((result.tally for result in outcome.shares), VoteTally())
-    return copy_fields(
-        VoteDecision,
-        outcome,
+    return VoteDecision(
+        is_adopted=outcome.is_adopted,
+        verdict=outcome.verdict,
         base_count=0,
         needed=0,
+        score=outcome.score,
+        is_tie=outcome.is_tie,
         is_unanimous=tally.is_unanimous,
+        awaits_casting=outcome.awaits_casting,
         by_college=tuple(
             CollegeSnapshot(
                 college=result.college,

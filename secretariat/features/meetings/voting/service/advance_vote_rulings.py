@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from secretariat.core.errors import UserError
-from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import query_method
@@ -14,6 +13,7 @@ from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.voting.mutations import set_tally
 from secretariat.features.meetings.voting.queries import imported_ballots as advance_vote_queries
 from secretariat.features.meetings.voting.queries.resolutions import (
+    build_tally,
     load_attendance_at,
     load_count_records,
     load_named_votes,
@@ -95,7 +95,7 @@ def _remove_giver_vote(unit: WriteUnit, resolution_id: int, giver_id: int, boxes
     college = moment.electors[giver_id].college if "" not in box.counts else ""
     for row in load_count_records(unit.session, resolution_id):
         if (row.college, row.counted_as) == (college, vote.counted_as):
-            set_tally(row, copy_fields(VoteTally, row).with_added_votes(vote.choice, -vote.votes))
+            set_tally(row, build_tally(row).with_added_votes(vote.choice, -vote.votes))
     remaining = VoteTally.from_json(box.counts[college]).with_added_votes(vote.choice, -vote.votes)
     box.counts = {**box.counts, college: remaining.to_json()}
     box.voters = [voter for voter in box.voters if voter[0] != giver_id]

@@ -8,7 +8,6 @@ from datetime import date, datetime
 from random import SystemRandom
 
 from secretariat.core.errors import UserError
-from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.rules import TieBreak
@@ -96,7 +95,7 @@ class RoundActions(VotingServiceBase):
             unit.label(N_("Round {number} of “{title}” counted"), number=round_.number, title=election.title)
             if command.before is not None:
                 command = _merge_concurrent_counts(command, command.before, _load_round_count(unit, round_))
-            count = copy_fields(RoundCount, command)
+            count = command.to_count()
             self._check_round(unit, meeting, election, round_, count, unit.now)
             save_round_count(unit, round_, count)
 
@@ -162,16 +161,20 @@ class RoundActions(VotingServiceBase):
         if outcome.tie is not None and not (leaves_tie and outcome.tie.may_wait):
             names = [unit.get(Candidate, id_).name for id_ in tied_ids]
             raise LotRequiredError(N_("{names} are tied for the last seats. Draw lots."), names=", ".join(names))
-        figures = copy_fields(
-            RoundFigures,
-            outcome,
+        figures = RoundFigures(
             at=when,
             opened_at=round_.opened_at,
             ways=compute_turnout_by_channel(voters),
             votes_present=voters.votes,
             quorum=record_vote_quorum(unit, meeting, moment.quorum),
             expressed=_load_round_count(unit, round_).expressed,
+            needed=outcome.needed,
+            is_absolute=outcome.is_absolute,
             seats=len(outcome.elected) + outcome.vacant,
+            elected=outcome.elected,
+            by_tie_break=outcome.by_tie_break,
+            staying=outcome.staying,
+            vacant=outcome.vacant,
             needs_next=outcome.needs_next or bool(tied_ids),
             level=tied_ids,
         )
@@ -323,7 +326,7 @@ def _load_round_count(unit: ReadUnit, round_: ElectionRound) -> RoundCount:
 
 def _merge_concurrent_counts(edited: RecordRound, before: RecordRound, count: RoundCount) -> RecordRound:
     """Merge the numbers edited by the user with those saved meanwhile from another window."""
-    current = copy_fields(RecordRound, count, round_id=edited.round_id)
+    current = RecordRound.from_count(edited.round_id, count)
     merged = merge_edited_numbers(before.flatten_counts(), edited.flatten_counts(), current.flatten_counts())
     return replace(
         edited,

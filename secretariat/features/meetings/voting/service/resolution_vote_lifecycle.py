@@ -264,9 +264,7 @@ def compute_vote_figures(
     decision = compute_resolution_decision(session, meeting, rule, counted, voters, casting)
     if decision.awaits_casting:
         raise UnsettledTieError(TIED_VOTE)
-    return copy_fields(
-        VoteFigures,
-        decision,
+    return VoteFigures(
         at=at,
         opened_at=at,
         ways=compute_turnout_by_channel(voters),
@@ -274,8 +272,15 @@ def compute_vote_figures(
         quorum=quorum,
         tally=sum((count.tally for count in counted), VoteTally()),
         by_way=sum_by_channel(counted),
+        by_college=decision.by_college,
         rule=rule,
+        base_count=decision.base_count,
+        needed=decision.needed,
         score=serialize_fraction(decision.score),
+        verdict=decision.verdict,
+        is_adopted=decision.is_adopted,
+        is_tie=decision.is_tie,
+        is_unanimous=decision.is_unanimous,
         explanation="",
         casting=casting if decision.is_tie and rule.has_casting_vote else None,
         recused=tuple(copy_fields(RecusalSnapshot, row) for row in load_recusal_rows(session, resolution.id)),

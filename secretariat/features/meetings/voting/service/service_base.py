@@ -7,7 +7,6 @@ from datetime import datetime
 from sqlalchemy import select
 
 from secretariat.core.errors import UserError
-from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.meetings.models.live_meeting import LiveMeetingPause
@@ -149,7 +148,7 @@ def record_vote_quorum(unit: WriteUnit, meeting: Meeting, quorum: QuorumCount) -
     live_meeting = live_meeting_queries.load_live_meeting_record(unit.session, meeting.id)
     if quorum.is_reached and live_meeting is not None and live_meeting.no_quorum_reason:
         live_meeting.no_quorum_reason = ""
-    return copy_fields(QuorumSnapshot, quorum)
+    return QuorumSnapshot.from_count(quorum)
 
 
 def build_not_a_voter_error(unit: WriteUnit, party_id: int) -> NotAVoterError:

@@ -7,7 +7,6 @@ from dataclasses import replace
 from datetime import datetime
 
 from secretariat.core.errors import UserError
-from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.statement_cache import load_records_by
@@ -243,5 +242,5 @@ def _load_voters_and_quorum(
         moment = replace(moment, present={}, represented={})
     voters = load_electorate(session, meeting, moment, resolution_id=resolution.id)
     reason = VoteFigures.from_json(resolution.figures).quorum.reason if resolution.figures else ""
-    quorum = copy_fields(QuorumSnapshot, moment.quorum, reason=reason)
+    quorum = replace(QuorumSnapshot.from_count(moment.quorum), reason=reason)
     return voters, quorum
