@@ -37,7 +37,11 @@ def with_optional_fields(source: type, *, exclude: Collection[str] = ()) -> Call
 
 
 def copy_fields(kind: type[T], source: object, /, **overrides: Any) -> T:
-    """Create an instance of ``kind`` from the same-named attributes of ``source`` and from ``overrides``."""
+    """Create an instance of ``kind`` from the same-named attributes of ``source`` and from ``overrides``.
+
+    Do not use it for a row that carries money or votes; call the constructor with named fields. mypy checks nothing
+    here, and a field that is renamed on one side silently takes its default.
+    """
     copied = {name: getattr(source, name) for name in _find_common_fields((kind, type(source)), *overrides)}
     return kind(**copied, **overrides)
 
