@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import date
 from functools import partial
 from pathlib import Path
 
@@ -59,6 +60,9 @@ from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.tab_key_navigation import set_tab_order
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
+_EMPTY_INDEX = 0  # in the page's stack
+_CARDS_INDEX = 1
+
 
 class PeriodField(ComboField):
     """Offer the accounting periods in a combo box.
@@ -83,11 +87,10 @@ class PeriodField(ComboField):
         for quarter in accounts.quarters:
             year = years.find(quarter.first_on)
             if AccountingPeriod.from_year(year) in accounts.years:
-                months = (
-                    (quarter.first_on.year - year.starts_on.year) * 12 + quarter.first_on.month - year.starts_on.month
-                )
-                names.setdefault(quarter, _("Quarter {rank} of {year}", rank=months // 3 + 1, year=year.label))
+                rank = _compute_quarter_rank(quarter.first_on, year.starts_on)
+                names.setdefault(quarter, _("Quarter {rank} of {year}", rank=rank, year=year.label))
         names.setdefault(accounts.span, " – ".join(map(format_short_date, accounts.span)))
+
         self._spans = list(names)
         self._current_index = self._spans.index(accounts.span)
         self.set_options(list(enumerate((*names.values(), _("Other dates…")))))
@@ -107,6 +110,7 @@ class PeriodField(ComboField):
         entered_spans = list[AccountingPeriod]()
         form.add("first_on", _("First day"), DateEdit(DateTense.PAST, today=today), 6, required=True)
         form.add("last_on", _("Last day"), DateEdit(DateTense.PAST, today=today), 6, required=True)
+
         FormDialog(
             self._page,
             form,
@@ -118,6 +122,12 @@ class PeriodField(ComboField):
             size=QSize(520, 260),
             draft_name="period",
         ).begin()
+
+
+def _compute_quarter_rank(first_on: date, year_starts_on: date) -> int:
+    """Return the rank, from 1, of the quarter that starts on a date within its financial year."""
+    months = (first_on.year - year_starts_on.year) * 12 + first_on.month - year_starts_on.month
+    return months // 3 + 1
 
 
 @needs(Permission.MONEY)
@@ -145,6 +155,7 @@ def open_account_numbers_dialog(page: Page, accounts: PeriodAccounts) -> None:
     form = FormWidget()
     for account in LedgerAccount:
         form.add_text(account.value, _(account.label), accounts.numbers.get(account), span=4)
+
     FormDialog(
         page,
         form,
@@ -171,6 +182,7 @@ class AccountingExportView(Page):
         self.accounts: PeriodAccounts | None = None
         self._tables: dict[AccountingDocumentKind, AccountingTable] = {}
         self._is_exporting = False
+
         self.period = PeriodField(self)
         self.more = icon_button("more", _("More actions"), on=self._show_more_menu, kind="secondary")
         self.dates = label("", "small")
@@ -178,6 +190,7 @@ class AccountingExportView(Page):
         self.header.add_filters(self.period)
         self.header.add_note(self.dates)
         self.header.add_actions(self.more)
+
         self.gaps = ClosingIssuesCard()
         self.pieces = ExportDocumentsCard(self.export_rows)
         self.locking = PeriodLockCard(self.lock_period)
@@ -186,12 +199,13 @@ class AccountingExportView(Page):
         self.empty = EmptyState("table", "")
         self._stack = make_stack(make_centred_panel(self.empty, "window"), ScrollColumn(self._body))
         self.setLayout(column(self.header, (self._stack, 1), spacing=0))
+
         self.live = LiveQuery(self, context)
         self.period.chosen.connect(self.show_period)
         self.gaps.remedy_requested.connect(self._open_remedy)
-        for piece, piece_line in self.pieces.lines.items():
-            piece_line.preview_requested.connect(partial(self.preview_document, piece))
-            piece_line.siren_requested.connect(lambda: self.context.go_to(IdentitySettingsRoute()))
+        for document, document_row in self.pieces.lines.items():
+            document_row.preview_requested.connect(partial(self.preview_document, document))
+            document_row.siren_requested.connect(lambda: self.context.go_to(IdentitySettingsRoute()))
         self.show_period(None)
 
     def _open_remedy(self, route: Route) -> None:
@@ -199,7 +213,8 @@ class AccountingExportView(Page):
 
     def _update_tab_order(self) -> None:
         """Make the tab order follow the cards. Must run again whenever a button is created."""
-        buttons = [child for card in self.focus_areas()[1:] for child in card.findChildren(QAbstractButton)]
+        cards = (self.gaps, self.pieces, self.locking)
+        buttons = [child for card in cards for child in card.findChildren(QAbstractButton)]
         set_tab_order(self, (self.period, self.more, *buttons))
 
     # Loading
@@ -209,16 +224,16 @@ class AccountingExportView(Page):
 
         With None, the default year is resolved once and stays selected across refreshes.
         """
-        current_span = [span]
         known_years: set[AccountingPeriod] = set()
 
         def load(app: Application) -> tuple[PeriodAccounts, dict[AccountingDocumentKind, AccountingTable]]:
-            accounts = app.closing.accounts(current_span[0])
+            nonlocal span
+            accounts = app.closing.accounts(span)
             if accounts.span in known_years and not accounts.year:  # the closing date has changed
                 year = accounts.association.financial_years.find(accounts.span.first_on)
                 accounts = app.closing.accounts(AccountingPeriod.from_year(year))
             known_years.update(accounts.years)
-            current_span[0] = accounts.span
+            span = accounts.span
             return accounts, build_accounting_tables(accounts)
 
         self.live.set_query(load, self._show_accounts, on_refused=self._show_load_error)
@@ -226,21 +241,21 @@ class AccountingExportView(Page):
     def _show_accounts(self, result: tuple[PeriodAccounts, dict[AccountingDocumentKind, AccountingTable]]) -> None:
         accounts, self._tables = result
         self.accounts = accounts
+
         period_text = format_accounting_period(accounts.span)
-        self.dates.setText(
-            period_text if accounts.is_over else _("{span} · not over: provisional file", span=period_text)
-        )
+        if not accounts.is_over:
+            period_text = _("{span} · not over: provisional file", span=period_text)
+        self.dates.setText(period_text)
         self.period.show_accounts(accounts)
+
         if accounts.year:
             empty_title = _("No transactions in {year}", year=accounts.year)
         else:
             empty_title = _("No transactions in this period")
-        self.empty.set_texts(
-            empty_title,
-            _("Choose another period above."),
-        )
+        self.empty.set_texts(empty_title, _("Choose another period above."))
         self.empty.set_actions([])
-        self._stack.setCurrentIndex(0 if accounts.is_empty else 1)
+        self._stack.setCurrentIndex(_EMPTY_INDEX if accounts.is_empty else _CARDS_INDEX)
+
         self.gaps.show_accounts(accounts)
         self.pieces.show_tables(accounts, self._tables)
         self.locking.show_accounts(accounts)
@@ -251,7 +266,7 @@ class AccountingExportView(Page):
         """Replace the figures, which may be out of date, with the error and a retry button."""
         self.empty.set_texts(_("The accounts could not be read"), str(error))
         self.empty.set_actions([button(_("Try again"), "primary", icon="refresh", on=self.live.reload)])
-        self._stack.setCurrentIndex(0)
+        self._stack.setCurrentIndex(_EMPTY_INDEX)
 
     # User actions
 
@@ -261,6 +276,7 @@ class AccountingExportView(Page):
         closing = self.context.opened.closing
         if accounts is None or accounts.is_empty or self._is_exporting:
             return
+
         target = self.context.ask_save(
             self, _("Create the file"), build_archive_name(accounts), ((_("ZIP archive"), "*.zip"),)
         )
@@ -279,15 +295,17 @@ class AccountingExportView(Page):
         self._is_exporting = False
 
     def _on_exported(self, accounts: PeriodAccounts, target: Path, result: AccountantExportResult) -> None:
-        message = (
-            _("“{name}” created. It is identical to the previous one.", name=target.name) if result.is_same else ""
-        )
+        if result.is_same:
+            message = _("“{name}” created. It is identical to the previous one.", name=target.name)
+        else:
+            message = _("“{name}” made", name=target.name)
         self.context.notify(
-            message or _("“{name}” made", name=target.name),
+            message,
             written=target,
             action=_("Prepare the e-mail"),
             on_action=partial(self._prepare_mail, accounts, target),
         )
+
         if accounts.is_over and accounts.locking is None:
             scroll_into_view(self.locking)
 
@@ -305,6 +323,7 @@ class AccountingExportView(Page):
                 raise UserError(N_("“{name}” was moved or deleted."), name=archive.name) from error
             check_attachment_size(content, archive.name)
             attachment = Attachment(name=archive.name, content=content, kind="application/zip")
+
             draft = register_temp_path(ensure_private_temp_folder("drafts") / f"{archive.stem}.eml")
             text = _(
                 "Hello,\n\nPlease find attached our file {span}. Its first page gives the totals, and says what "
@@ -318,10 +337,10 @@ class AccountingExportView(Page):
 
         act(context, write, lane="files", on_done=partial(open_file, context), owner=self)
 
-    def preview_document(self, piece: AccountingDocumentKind) -> None:
+    def preview_document(self, document: AccountingDocumentKind) -> None:
         """Show a print preview of one document of the export, whatever its format in the archive."""
         accounts = self.accounts
-        table = self._tables[piece]
+        table = self._tables[document]
         app = self.context.opened
         assert accounts is not None
 
@@ -331,7 +350,7 @@ class AccountingExportView(Page):
             printed = app.closing.accounts(accounts.span)
             letterhead = build_letterhead(printed.association, app.association.logo())
             return write_accounting_table(
-                target, printed, build_accounting_tables(printed)[piece], letterhead, progress
+                target, printed, build_accounting_tables(printed)[document], letterhead, progress
             )
 
         preview_print(self.context, self, write, title=table.title, file_name=f"{for_document(table.title)}.pdf")
@@ -346,6 +365,7 @@ class AccountingExportView(Page):
         if count := len(accounts.gaps):
             message += " " + ngettext("{count} item is left to check.", "{count} items are left to check.", count)
         question = _("Lock the accounts until {date}?", date=format_short_date(accounts.span.last_on))
+
         if self.context.ask(self, question, message, verb=pgettext("books", "Lock"), safe=_("Not now")):
             self.pieces.export_button.setFocus()
             act(self.context, lambda _progress: closing.lock(accounts.span.last_on))
@@ -354,23 +374,26 @@ class AccountingExportView(Page):
         """Build the menu of rare actions: unlock, edit account numbers, save an earlier export again."""
         menu = PlainMenu(self)
         accounts = self.accounts
-        if accounts is not None:
-            is_locked = accounts.locked_until is not None and accounts.locked_until >= accounts.span.first_on
-            unlock = menu.addAction(_("Unlock…"), partial(open_unlock_dialog, self, accounts))
-            unlock.setVisible(is_locked)
-            menu.addAction(_("Account numbers") + "…", partial(open_account_numbers_dialog, self, accounts))
-            exports = menu.add_group(_("Earlier files"))
-            for export in {file.digest: file for file in accounts.files}.values():
-                label = _("Save the file of {date} again…", date=format_short_date(export.made_on))
-                exports.addAction(
-                    label, partial(self._save_previous_export, build_archive_name(accounts), export.digest)
-                )
+        if accounts is None:
+            return menu
+
+        is_locked = accounts.locked_until is not None and accounts.locked_until >= accounts.span.first_on
+        unlock = menu.addAction(_("Unlock…"), partial(open_unlock_dialog, self, accounts))
+        unlock.setVisible(is_locked)
+        menu.addAction(_("Account numbers") + "…", partial(open_account_numbers_dialog, self, accounts))
+
+        exports = menu.add_group(_("Earlier files"))
+        distinct_exports = {export.digest: export for export in accounts.files}
+        for export in distinct_exports.values():
+            text = _("Save the file of {date} again…", date=format_short_date(export.made_on))
+            exports.addAction(text, partial(self._save_previous_export, build_archive_name(accounts), export.digest))
         return menu
 
     def _save_previous_export(self, name: str, digest: str) -> None:
         """Save an earlier export exactly as the accountant received it, even if the accounts have changed."""
         context = self.context
-        if (target := context.ask_save(self, _("Create the file"), name, ((_("ZIP archive"), "*.zip"),))) is not None:
+        target = context.ask_save(self, _("Create the file"), name, ((_("ZIP archive"), "*.zip"),))
+        if target is not None:
             message = _("“{name}” created. It is identical to the previous one.", name=target.name)
             act(
                 context,

@@ -31,7 +31,10 @@ from secretariat.ui.widgets.value_edits import MoneyEdit
 
 
 def add_ledger_number(form: FormWidget, number: str) -> Callable[[], str]:
-    """Add the number that the accountant uses, behind a link. The reader gives an empty text if it is unchanged."""
+    """Add the number that the accountant uses, behind a link.
+
+    Returns a function that reads the number, or gives an empty text if it is unchanged.
+    """
     read = form.add_text("ledger_number", _("Number in the accountant’s file"), number)
     field = form.fields["ledger_number"]
 
@@ -105,6 +108,7 @@ class AccountsList(BookList[AccountRow]):
         actions.append((_("See the transactions"), partial(self.context.go_to, route), True))
         if row.kind is AccountKind.CHEQUES:
             return actions
+
         text = _("Reopen the account") if row.is_closed else _("Close the account")
         return [*actions, (text, partial(self._toggle_closed, row), self.permission), self.get_delete_action(row)]
 
@@ -123,15 +127,19 @@ class AccountsList(BookList[AccountRow]):
     def edit(self, row: AccountRow | None) -> None:
         form = FormWidget(self.context, "account", row)
         name = form.add_text("name", _("Name"), row.name if row else "", required=True)
+
+        # The account of the cheques in hand keeps its kind, and no other account can take it.
         is_cheques = row is not None and row.kind is AccountKind.CHEQUES
         kinds = [(kind, _(kind.label)) for kind in AccountKind if (kind is AccountKind.CHEQUES) == is_cheques]
         kind = form.add_choice("kind", _("Type"), row.kind if row else AccountKind.SAVINGS, kinds)
+
         opening = MoneyEdit(row.opening_balance if row and row.opened_on else None, currency=self.host.book.currency)
         form.add("opening_balance", _("Opening balance"), opening, 6)
         opened_on = form.add_date(
             "opened_on", _("Date of the balances"), row.opened_on if row else None, tense=DateTense.PAST, span=6
         )
         number = add_ledger_number(form, row.ledger_number if row else "")
+
         self.open_form(
             form,
             _("Account"),
@@ -158,6 +166,7 @@ def open_opening_balances_form(beside: BookList[BookLine], first_on: date) -> No
     ledger = beside.context.opened.ledger
     form = FormWidget(beside.context, "opening_balances", None)
     opened_on = form.add_date("opened_on", _("Date of the balances"), first_on, required=True, tense=DateTense.PAST)
+
     accounts = [row for row in book.accounts if not row.is_closed and row.kind is not AccountKind.CHEQUES]
     commands = {f"balance_{row.id}": _build_account_command(row) for row in accounts if row.opened_on is None}
     if book.find_account(AccountKind.SAVINGS) is None:
@@ -167,13 +176,18 @@ def open_opening_balances_form(beside: BookList[BookLine], first_on: date) -> No
         form.add(key, command.name, MoneyEdit(currency=book.currency), help=hint)
 
     def build_commands() -> tuple[SaveAccount, ...]:
-        if all(form.value(key) is None for key in commands):
-            raise ValidationError({next(iter(commands)): UserError(N_("Enter the amount."))})
-        return tuple(
-            replace(command, opening_balance=form.value(key), opened_on=opened_on())
-            for key, command in commands.items()
-            if form.value(key) is not None and (command.id or form.value(key))
-        )
+        amounts = {key: form.value(key) for key in commands}
+        if all(amount is None for amount in amounts.values()):
+            first_key = next(iter(commands))
+            raise ValidationError({first_key: UserError(N_("Enter the amount."))})
+
+        filled = []
+        for key, command in commands.items():
+            amount = amounts[key]
+            # A savings account is not created for a balance of zero.
+            if amount is not None and (command.id or amount):
+                filled.append(replace(command, opening_balance=amount, opened_on=opened_on()))
+        return tuple(filled)
 
     hint = _("Choose the date on which your books start, then enter the balances on that morning.")
     beside.pane.edit_beside(form, _("Opening balances"), build_commands, ledger.save_accounts, hint=hint)

@@ -51,12 +51,14 @@ class FinanceCategoriesList(BookList[FinanceCategoryRow]):
     def list_actions(self, row: FinanceCategoryRow) -> list[MenuItem]:
         route = TransactionsRoute(TransactionFilter(category_id=row.id))
         text = _("Unhide") if row.is_hidden else _("Hide from the lists")
-        return [
+        actions = [
             self.get_edit_action(row),
             (text, partial(self._toggle_hidden, row), self.permission),
             (_("See the transactions"), partial(self.context.go_to, route), True),
-            *([] if row.key else [self.get_delete_action(row)]),
         ]
+        if not row.key:
+            actions.append(self.get_delete_action(row))
+        return actions
 
     def _toggle_hidden(self, row: FinanceCategoryRow) -> None:
         ledger = self.context.opened.ledger
@@ -71,9 +73,11 @@ class FinanceCategoriesList(BookList[FinanceCategoryRow]):
     def edit(self, row: FinanceCategoryRow | None) -> None:
         form = FormWidget(self.context, "finance_category", row)
         name = form.add_text("name", _("Name"), row.name if row else "", required=True)
-        kinds = [(kind, _format_kind(kind)) for kind in CategoryKind if not (row and row.key) or kind is row.kind]
+        allowed_kinds = [row.kind] if row and row.key else list(CategoryKind)  # a built-in category keeps its kind
+        kinds = [(kind, _format_kind(kind)) for kind in allowed_kinds]
         kind = form.add_choice("kind", _("Type"), row.kind if row else CategoryKind.EXPENSE, kinds)
         number = add_ledger_number(form, row.ledger_number if row else "")
+
         self.open_form(
             form,
             _("Category"),

@@ -6,6 +6,7 @@ from collections.abc import Callable, Sequence
 from decimal import Decimal
 from functools import partial
 from itertools import pairwise
+from typing import NamedTuple
 
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QResizeEvent
@@ -18,12 +19,17 @@ from secretariat.core.locale_formatting import format_money, format_short_day_mo
 from secretariat.core.money import get_currency
 from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
-from secretariat.features.accounts_tab.report_service import FinancialReportDetail, FinancialReportService
+from secretariat.features.accounts_tab.report_service import (
+    AccountsAssembly,
+    FinancialReportDetail,
+    FinancialReportService,
+)
 from secretariat.features.accounts_tab.transaction_routes import ReceivablesRoute
 from secretariat.features.accounts_tab.ui.accountant_cards import ClosingIssuesCard
 from secretariat.features.ledger.commands import SaveTreasurerComment
 from secretariat.features.ledger.report_tables import (
     ReportCell,
+    ReportLine,
     ReportTable,
     build_balance_tables,
     build_result_tables,
@@ -64,7 +70,14 @@ from secretariat.ui.widgets.value_edits import MoneyEdit
 
 _AMOUNT_WIDTH = 118
 _SIDE_BY_SIDE_WIDTH = 1200
-CellPosition = tuple[int, int, int]  # table, line, column
+
+
+class CellPosition(NamedTuple):
+    """Locate a cell among the tables of a card."""
+
+    table: int
+    line: int
+    column: int
 
 
 class BudgetEdit(MoneyEdit):
@@ -82,7 +95,8 @@ class BudgetEdit(MoneyEdit):
 
     def show_saved(self, amount: Decimal | None, currency: str) -> None:
         """Show the stored amount, unless the user has typed another."""
-        if self.value() == self._saved and (self._saved is not None or not self.text().strip()):
+        is_untouched = self.value() == self._saved and (self._saved is not None or not self.text().strip())
+        if is_untouched:
             self.set_currency(get_currency(currency))
             self.set_value(amount)
         self._saved = amount
@@ -93,6 +107,7 @@ class BudgetEdit(MoneyEdit):
         except UserError as error:
             self._show_refusal(error)
             return
+
         set_prop(self, state="")
         if amount != self._saved:
             former = self._saved
@@ -134,6 +149,7 @@ class ReportTablesCard(CardPanel):
         if shape != self._shape:
             self._shape = shape
             self._build_grid()
+
         for (table_index, line_index), name in self._labels.items():
             name.setText(tables[table_index].lines[line_index].label)
         for position, widget in self.cells.items():
@@ -148,44 +164,59 @@ class ReportTablesCard(CardPanel):
                 widget.setVisible(bool(text))
 
     def _build_grid(self) -> None:
-        grid = QGridLayout()
         self.cells = {}
         self._labels = {}
+        grid = QGridLayout()
         grid.setContentsMargins(0, 0, 0, 0)
         grid.setHorizontalSpacing(8)
         grid.setVerticalSpacing(2)
         grid.setColumnStretch(0, 1)
+
         width = max(len(table.headers) for table in self._tables)
-        right = Qt.AlignmentFlag.AlignRight
         for table_index, table in enumerate(self._tables):
-            first_column = 1 + width - len(table.headers)
             if table_index:
                 grid.setRowMinimumHeight(grid.rowCount(), 12)
-            if table.title:
-                grid.addWidget(label(table.title, "sub"), top := grid.rowCount(), 0)
-                for index, header in enumerate(table.headers, start=first_column):
-                    grid.addWidget(_pad(label(header, "small")), top, index, right)
-                    grid.setColumnMinimumWidth(index, theme.current().px(_AMOUNT_WIDTH - 14))
-            for line_index, line in enumerate(table.lines):
-                if line.is_total:
-                    grid.addWidget(divider_line(), grid.rowCount(), 0, 1, width + 1)
-                name = self._labels[table_index, line_index] = ElidedLabel("", "strong" if line.is_total else "")
-                grid.addWidget(name, top := grid.rowCount(), 0, 1, first_column)
-                for index, cell in enumerate(line.cells):
-                    position = (table_index, line_index, index)
-                    self.cells[position] = self._build_cell(position, cell, is_total=line.is_total)
-                    grid.addWidget(self.cells[position], top, first_column + index, right)
+            self._add_table(grid, table_index, table, width)
+        self._replace_body(wrap_layout(grid))
+
+        # Tab and Enter go down a column, as one types a budget.
+        positions = sorted(self.cells, key=lambda position: (position.column, position.table, position.line))
+        focusable = [self.cells[position] for position in positions if not isinstance(self.cells[position], QLabel)]
+        for first, second in pairwise(focusable):
+            QWidget.setTabOrder(first, second)
+
+    def _add_table(self, grid: QGridLayout, table_index: int, table: ReportTable, width: int) -> None:
+        """Append a table to a grid that has ``width`` columns of amounts; a narrower table takes the last ones."""
+        right = Qt.AlignmentFlag.AlignRight
+        first_column = 1 + width - len(table.headers)
+        if table.title:
+            grid_row = grid.rowCount()
+            grid.addWidget(label(table.title, "sub"), grid_row, 0)
+            for index, header in enumerate(table.headers, start=first_column):
+                grid.addWidget(_pad(label(header, "small")), grid_row, index, right)
+                grid.setColumnMinimumWidth(index, theme.current().px(_AMOUNT_WIDTH - 14))
+
+        for line_index, line in enumerate(table.lines):
+            if line.is_total:
+                grid.addWidget(divider_line(), grid.rowCount(), 0, 1, width + 1)
+
+            grid_row = grid.rowCount()
+            name = ElidedLabel("", "strong" if line.is_total else "")
+            self._labels[table_index, line_index] = name
+            grid.addWidget(name, grid_row, 0, 1, first_column)
+            for index, cell in enumerate(line.cells):
+                position = CellPosition(table_index, line_index, index)
+                self.cells[position] = self._build_cell(position, cell, is_total=line.is_total)
+                grid.addWidget(self.cells[position], grid_row, first_column + index, right)
+
+    def _replace_body(self, body: QWidget) -> None:
         former = self._body
-        self._body = wrap_layout(grid)
+        self._body = body
         self.content.removeWidget(former)
         former.hide()
         former.deleteLater()
-        self.content.insertWidget(0, self._body)
-        self._body.show()
-        # Tab and Enter go down a column, as one types a budget.
-        in_order = [self.cells[position] for position in sorted(self.cells, key=lambda at: (at[2], at))]
-        for first, second in pairwise(widget for widget in in_order if not isinstance(widget, QLabel)):
-            QWidget.setTabOrder(first, second)
+        self.content.insertWidget(0, body)
+        body.show()
 
     def _build_cell(
         self, position: CellPosition, cell: ReportCell, *, is_total: bool
@@ -200,20 +231,22 @@ class ReportTablesCard(CardPanel):
         link.setProperty("total", is_total)
         return link
 
+    def _get_line(self, position: CellPosition) -> ReportLine:
+        return self._tables[position.table].lines[position.line]
+
     def _get_cell(self, position: CellPosition) -> ReportCell:
-        return self._tables[position[0]].lines[position[1]].cells[position[2]]
+        return self._get_line(position).cells[position.column]
 
     def _format_name(self, position: CellPosition) -> str:
-        table = self._tables[position[0]]
-        return f"{table.lines[position[1]].label} · {table.headers[position[2]]}"
+        header = self._tables[position.table].headers[position.column]
+        return f"{self._get_line(position).label} · {header}"
 
     def _open(self, position: CellPosition) -> None:
         chosen = self._get_cell(position).filter
-        table = self._tables[position[0]]
         if isinstance(chosen, ReceivableFilter):
             self._context.go_to(ReceivablesRoute(chosen, self._format_name(position)))
         elif chosen is not None:
-            self._context.go_to(TransactionsRoute(chosen, table.lines[position[1]].label))
+            self._context.go_to(TransactionsRoute(chosen, self._get_line(position).label))
 
 
 def _pad(text: QLabel) -> QLabel:
@@ -250,6 +283,7 @@ class FinancialReportPage(Page):
         self.detail: FinancialReportDetail | None = None
         self._shown_ids: set[int] = set()  # a category stays on the page while its budget is being retyped
         self._live = LiveQuery(self, context)
+
         self.years = with_accessible_name(ComboField(), _("Year"))
         self.years.setSizeAdjustPolicy(ComboField.SizeAdjustPolicy.AdjustToContents)
         self.dates = label("", "small")
@@ -259,18 +293,22 @@ class FinancialReportPage(Page):
         self.comment_button = button("", "link", icon="edit", on=self.edit_comment, compact=True)
         self.attach_button = button("", "primary", icon="link", on=self.attach_to_assembly)
         self.all_button = button(_("Show all categories"), "link", on=self.show_all_categories, compact=True)
+
         self.results = ReportTablesCard(context)
         self.balances = ReportTablesCard(context)
         self.results.add(row(self.all_button, None), None)
         self.balances.add(12, self.basis_text, 12, self.comment, row(self.comment_button, None), None)
+
         self.header = PageHeader(_("Financial report"), export=self.export_rows)
         self.header.add_filters(self.years)
         self.header.add_note(self.dates)
         self.header.add_actions(button("PDF", icon="file", on=self.print_rows))
         self.header.add_main_action(self.attach_button)
+
         self._cards = row((self.results, 3), (self.balances, 2), spacing=16)
         scroller = ScrollColumn(wrap_layout(column(self.warnings, self._cards, None, spacing=16, margins=(16, 12))))
         self.setLayout(column(self.header, (scroller, 1), spacing=0))
+
         self.attach_button.hide()
         self.warnings.hide()
         self.warnings.remedy_requested.connect(self._open_remedy)
@@ -292,13 +330,16 @@ class FinancialReportPage(Page):
         self._cards.setDirection(directions.LeftToRight if is_wide else directions.TopToBottom)
 
     def show_year(self, year: int | None) -> None:
-        """Load and show a year. The default one is chosen once, so that later changes do not switch it."""
-        chosen = [year]
+        """Load and show the financial year whose key is ``year``.
+
+        The default one is chosen once, so that later changes do not switch it.
+        """
 
         def read(app: Application) -> FinancialReportDetail:
+            nonlocal year
             service = app.service(FinancialReportService)
-            chosen[0] = shown = chosen[0] or service.choose_year()
-            return service.detail(shown)
+            year = year or service.choose_year()
+            return service.detail(year)
 
         self._live.set_query(read, self._show)
 
@@ -307,12 +348,12 @@ class FinancialReportPage(Page):
 
     def _show(self, detail: FinancialReportDetail) -> None:
         report = detail.report
-        assembly = detail.assembly
         if self.detail is None or self.detail.report.year != report.year:
             self._shown_ids.clear()
         elif isinstance(self.focusWidget(), BudgetEdit):
             self._shown_ids |= {category.id for category in self.detail.report.categories if category.is_used}
         self.detail = detail
+
         self.years.set_options([(year.key, year.title) for year in detail.years])
         self.years.set_value(report.year)
         self.dates.setText(format_report_dates(report))
@@ -321,22 +362,28 @@ class FinancialReportPage(Page):
         self.comment.setText(report.comment)
         self.comment.setVisible(bool(report.comment))
         self.comment_button.setText(_("Edit the comment") if report.comment else _("Add a comment"))
+
         self.results.show_tables(build_result_tables(report, self._shown_ids), report.currency)
         self.balances.show_tables(build_balance_tables(report), report.currency)
         self.all_button.setVisible(
             any(not (row.is_used or row.is_hidden or row.id in self._shown_ids) for row in report.categories)
         )
+        self._show_assembly(detail.assembly)
+
+    def _show_assembly(self, assembly: AccountsAssembly | None) -> None:
         self.attach_button.setVisible(assembly is not None)
-        if assembly is not None:
-            day = format_short_day_month(assembly.held_on)
-            if assembly.is_up_to_date:
-                self.attach_button.setText(_("Attached to the AGM of {day}", day=day))
-            elif assembly.file_name:
-                self.attach_button.setText(_("Update for the AGM of {day}", day=day))
-            else:
-                self.attach_button.setText(_("Attach to the AGM of {day}", day=day))
-            set_prop(self.attach_button, kind="link" if assembly.is_up_to_date else "primary")
-            set_icon(self.attach_button, "link")
+        if assembly is None:
+            return
+
+        day = format_short_day_month(assembly.held_on)
+        if assembly.is_up_to_date:
+            self.attach_button.setText(_("Attached to the AGM of {day}", day=day))
+        elif assembly.file_name:
+            self.attach_button.setText(_("Update for the AGM of {day}", day=day))
+        else:
+            self.attach_button.setText(_("Attach to the AGM of {day}", day=day))
+        set_prop(self.attach_button, kind="link" if assembly.is_up_to_date else "primary")
+        set_icon(self.attach_button, "link")
 
     def show_all_categories(self) -> None:
         """Add the categories that are not in use, so that they can be given a budget."""
@@ -355,37 +402,41 @@ class FinancialReportPage(Page):
     @needs(Permission.COMMON)
     def attach_to_assembly(self) -> None:
         """Add the PDF to the documents of the coming assembly; once it is there, open that assembly."""
-        if self.detail is None or (assembly := self.detail.assembly) is None:
+        if self.detail is None or self.detail.assembly is None:
             return
-        context = self.context
+        assembly = self.detail.assembly
         report = self.detail.report
         if assembly.is_up_to_date:
-            context.go_to(MeetingRoute(assembly.id))
+            self.context.go_to(MeetingRoute(assembly.id))
             return
-        years = {"shown": report.financial_year.label, "approved": assembly.year.label}
-        if (
-            assembly.year.key != report.year
-            and not assembly.file_name
-            and not context.ask(
+        if not self._confirm_attachment(report, assembly):
+            return
+
+        self._commit_typing()
+        service = self.context.opened.service(FinancialReportService)
+        act(self.context, lambda _progress: service.attach_to_assembly(report.year, assembly.id), owner=self)
+
+    def _confirm_attachment(self, report: FinancialReport, assembly: AccountsAssembly) -> bool:
+        """Ask before attaching another year than the one to approve, or replacing a file that has another name."""
+        if not assembly.file_name and assembly.year.key != report.year:
+            years = {"shown": report.financial_year.label, "approved": assembly.year.label}
+            return self.context.ask(
                 self,
                 _("Attach the report of {shown}?", shown=years["shown"]),
                 _("This assembly approves the accounts of {approved}, not those of {shown}.", **years),
                 verb=_("Attach anyway"),
                 is_final=False,
             )
-        ):
-            return
-        if assembly.file_name not in ("", f"{for_document(format_report_title(report))}.pdf") and not context.ask(
-            self,
-            _("Replace “{name}”?", name=assembly.file_name),
-            _("That file is the financial report of this assembly for now."),
-            verb=_("Replace"),
-            is_final=False,
-        ):
-            return
-        self._commit_typing()
-        service = context.opened.service(FinancialReportService)
-        act(context, lambda _progress: service.attach_to_assembly(report.year, assembly.id), owner=self)
+
+        if assembly.file_name not in ("", f"{for_document(format_report_title(report))}.pdf"):
+            return self.context.ask(
+                self,
+                _("Replace “{name}”?", name=assembly.file_name),
+                _("That file is the financial report of this assembly for now."),
+                verb=_("Replace"),
+                is_final=False,
+            )
+        return True
 
     def print_rows(self) -> None:
         """Open the print preview of the report."""
@@ -422,7 +473,8 @@ class FinancialReportPage(Page):
     def _save_workbook(self, report: FinancialReport) -> None:
         context = self.context
         name = f"{for_document(format_report_title(report))}.xlsx"
-        if (target := context.ask_save(self, _("Save as"), name, [(_("Excel workbook"), "*.xlsx")])) is not None:
+        target = context.ask_save(self, _("Save as"), name, [(_("Excel workbook"), "*.xlsx")])
+        if target is not None:
             service = context.opened.ledger
             write_file(
                 context,

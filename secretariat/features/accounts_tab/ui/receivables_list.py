@@ -83,18 +83,25 @@ class ReceivablesList(BookList[ReceivableRow]):
         columns.add_text("label", pgettext("book", "Label"), _format_label, width=200, min_width=100, stretch=4)
         columns.add_text("category", _("Category"), lambda row: row.category, width=150, min_width=80, stretch=2)
         columns.add_date("due_on", _("Payment deadline"), lambda row: row.due_on, width=112)
-        for sign, key, title in ((1, "in", pgettext("book", "To receive")), (-1, "out", pgettext("book", "To pay"))):
-            columns.add_number(
-                key, title, partial(_get_balance, sign), partial(self._format_balance, sign), kind="amount", width=116
-            )
+        self._add_amount_column(columns, "in", pgettext("book", "To receive"), _get_amount_to_receive)
+        self._add_amount_column(columns, "out", pgettext("book", "To pay"), _get_amount_to_pay)
 
-    def _format_balance(self, sign: int, row: ReceivableRow) -> str:
-        return self.format_amount(amount) if (amount := _get_balance(sign, row)) else ""
+    def _add_amount_column(
+        self,
+        columns: Columns[ReceivableRow],
+        key: str,
+        title: str,
+        get_amount: Callable[[ReceivableRow], Decimal | None],
+    ) -> None:
+        def format_cell(row: ReceivableRow) -> str:
+            amount = get_amount(row)
+            return self.format_amount(amount) if amount else ""
+
+        columns.add_number(key, title, get_amount, format_cell, kind="amount", width=116)
 
     def format_footer(self, rows: Sequence[ReceivableRow]) -> str:
-        to_receive, to_pay = (
-            self.format_amount(sum((_get_balance(sign, row) or ZERO for row in rows), ZERO)) for sign in (1, -1)
-        )
+        to_receive = self.format_amount(sum((_get_amount_to_receive(row) or ZERO for row in rows), ZERO))
+        to_pay = self.format_amount(sum((_get_amount_to_pay(row) or ZERO for row in rows), ZERO))
         totals = _("To receive: {to_receive} · To pay: {to_pay}", to_receive=to_receive, to_pay=to_pay)
         return join_details(ngettext("{count} line", "{count} lines", len(rows)), totals)
 
@@ -121,12 +128,14 @@ class ReceivablesList(BookList[ReceivableRow]):
             actions.append(self.get_edit_action(row))
         elif row.kind is ReceivableKind.DUE and row.party_id is not None:
             actions.append(link(_("See the dues"), MemberDuesRoute(row.party_id)))
+
         if row.kind is ReceivableKind.OTHER and row.amount < 0:
             actions += self.list_receipt_actions(row)
             if row.balance < 0:
                 # A name that is not in the directory may be a supplier's, and a company may give up its bill too.
                 text = _("The volunteer waives it…") if row.is_person else _("Turn into a gift…")
                 actions.append((text, partial(self.start_waiver, row), Permission.MONEY))
+
         if row.event_id is not None:
             actions.append(link(_("See the event"), EventRoute(row.event_id)))
         if row.amount > 0 and row.kind is not ReceivableKind.GRANT and not row.is_cancelled:
@@ -136,6 +145,7 @@ class ReceivablesList(BookList[ReceivableRow]):
                 actions.append(link(_("Send a reminder…"), SendRemindersRoute((row.party_id,))))
             elif row.balance > 0:
                 actions.append(link(_("Send a reminder…"), SendReceivableRemindersRoute((row.id,))))
+
         if row.paid:
             route = TransactionsRoute(TransactionFilter(receivable_id=row.id), row.reference)
             actions.append(link(_("See the payments"), route))
@@ -144,7 +154,8 @@ class ReceivablesList(BookList[ReceivableRow]):
         return actions
 
     def _run_first_action(self, row: ReceivableRow) -> None:
-        for _text, call, is_possible in self.list_actions(row)[:1]:
+        if actions := self.list_actions(row):
+            _text, call, is_possible = actions[0]
             if is_possible:
                 call()
 
@@ -164,6 +175,7 @@ class ReceivablesList(BookList[ReceivableRow]):
             else:
                 title = _("Amount to pay")
                 hint = _("For example a supplier’s bill or a volunteer’s expense claim.")
+
             ledger = self.context.opened.ledger
             path: Path | None = None
 
@@ -220,5 +232,9 @@ class ReceivablesList(BookList[ReceivableRow]):
         app.ledger.cancel_receivable(row.id)
 
 
-def _get_balance(sign: int, row: ReceivableRow) -> Decimal | None:
-    return max(row.balance * sign, ZERO) or None
+def _get_amount_to_receive(row: ReceivableRow) -> Decimal | None:
+    return row.balance if row.balance > 0 else None
+
+
+def _get_amount_to_pay(row: ReceivableRow) -> Decimal | None:
+    return -row.balance if row.balance < 0 else None

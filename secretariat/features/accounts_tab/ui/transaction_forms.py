@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QLineEdit
@@ -42,9 +42,16 @@ from secretariat.ui.widgets.name_picker import NamePicker, Outsiders
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from secretariat.ui.widgets.value_edits import MoneyEdit
 
-_NEW_CATEGORY = -1
+_NEW_CATEGORY = -1  # the value of the last line of a list of categories, which adds one
 _EXTRA_CATEGORY_COUNT = 5
 _METHODS = {AccountKind.CHEQUES: PaymentMethod.CHEQUE, AccountKind.CASH: PaymentMethod.CASH}
+
+
+class _ExtraKeys(NamedTuple):
+    """Hold the keys of the two fields of a further category."""
+
+    category: str
+    amount: str
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -69,6 +76,7 @@ def _list_counterparties(
     if contacts:
         # A contact's name must lead to the person, not to the organisation.
         choices = {party_id: choice._replace(aliases=()) for party_id, choice in choices.items()}
+
     for contact in contacts:
         choices.setdefault(contact.value, contact)
     for debt in owed:
@@ -80,7 +88,9 @@ def _list_counterparties(
 
 def _check_counterparty(person: int | str) -> tuple[str, str] | None:
     """Say that a name was not recognised, since a misspelt member would go unnoticed."""
-    return ("help", _("This name is not a member’s. It is kept as you typed it.")) if isinstance(person, str) else None
+    if isinstance(person, str):
+        return "help", _("This name is not a member’s. It is kept as you typed it.")
+    return None
 
 
 class BookForm(FormWidget):
@@ -106,6 +116,10 @@ class BookForm(FormWidget):
         self.fields[key].setVisible(is_shown)
         if not is_shown:
             self.fields[key].set_state("")
+
+    def add_past_date(self, key: str, day: date) -> None:
+        """Add the required date that opens a form."""
+        self.add_date(key, _("Date"), day, tense=DateTense.PAST, span=6, required=True)
 
     def add_amount(self, key: str, label: str, amount: Decimal | None, span: int, *, is_main: bool = True) -> None:
         """Add an amount; the main one is required and above zero."""
@@ -153,7 +167,8 @@ class BookForm(FormWidget):
 
     @property
     def receipt_path(self) -> Path | None:
-        return Path(path) if (path := self.value("receipt")) else None
+        path = self.value("receipt")
+        return Path(path) if path else None
 
     def add_event(self, event_id: int | None) -> None:
         self.add_choice("event_id", _("Event"), event_id, [(None, ""), *self.setting.choices.events])
@@ -216,6 +231,7 @@ class TransactionForm(BookForm):
         self.prepare(setting)
         self._edited = edited
         self._sign = 1 if kind is CategoryKind.INCOME else -1
+
         splits = edited.splits if edited else ()
         self._parts = [split for split in splits if split.receivable_id is None and split.account_id is None]
         others = [split for split in splits if split not in self._parts]
@@ -223,6 +239,7 @@ class TransactionForm(BookForm):
         if edited and others and others[0].receivable_kind not in (None, ReceivableKind.CREDIT):
             settled = self._reopen_receivable(edited, others.pop(0).receivable_id)
         self._kept = [SplitDraft(split.amount, split.receivable_id, None, split.account_id) for split in others]
+
         self._extra_count = max(len(self._parts) - 1, 0)
         self._is_expanded = bool(self._extra_count or (edited and (edited.note or edited.name)))
         self._add_main_fields(kind, settled)
@@ -235,8 +252,13 @@ class TransactionForm(BookForm):
         split = next(split for split in edited.splits if split.receivable_id == receivable_id)
         assert split.receivable_id is not None
         assert split.receivable_kind is not None
+
+        amount = split.amount
         still_open = self._owed.get(split.receivable_id)
-        reopened = self._owed[split.receivable_id] = ReceivableRow(
+        if still_open and not self._parts:
+            amount += still_open.balance
+
+        reopened = ReceivableRow(
             id=split.receivable_id,
             version=0,
             kind=split.receivable_kind,
@@ -251,62 +273,69 @@ class TransactionForm(BookForm):
             called_on=edited.booked_on,
             due_on=edited.booked_on,
             is_cancelled=False,
-            amount=split.amount + (still_open.balance if still_open and not self._parts else ZERO),
+            amount=amount,
             paid=ZERO,
         )
+        self._owed[split.receivable_id] = reopened
         return reopened
 
     def _add_main_fields(self, kind: CategoryKind, settled: ReceivableRow | None) -> None:
         edited = self._edited
         defaults = self.setting.defaults
-        self._person_source = source = edited or settled
-        description = source.description if source and source.description != source.name else ""
-        self.add_date(
-            "paid_on",
-            _("Date"),
-            edited.booked_on if edited else self.setting.on,
-            tense=DateTense.PAST,
-            span=6,
-            required=True,
-        )
+        self._person_source = edited or settled
+
+        self.add_past_date("paid_on", edited.booked_on if edited else self.setting.on)
         if edited:
-            amount = edited.amount
+            amount = abs(edited.amount)
         elif settled:
-            amount = settled.balance
+            amount = abs(settled.balance)
         else:
             amount = None
-        self.add_amount("amount", _("Amount"), amount and abs(amount), 6)
+        self.add_amount("amount", _("Amount"), amount, 6)
         if kind is CategoryKind.INCOME:
             self._add_person(_("Received from"))
+
         self._offers = ComboField(self._list_offers([settled] if settled else []))
         self._offers.set_value(settled.id if settled else None)
         self.add("receivable_id", _("Amount owed that it pays"), self._offers)
+
+        source = self._person_source
+        description = source.description if source and source.description != source.name else ""
         self.add_text("description", pgettext("book", "Label"), description, suggestions=self.setting.labels)
-        of_kind = {category.id for category in self.book.categories if category.kind is kind}
-        category_id = defaults.category_id if defaults.category_id in of_kind else None
-        self.add_category(
-            "category_id", _("Category"), kind, self._parts[0].category_id if self._parts else category_id
-        )
+        self.add_category("category_id", _("Category"), kind, self._choose_first_category_id(kind))
+
         picker = self.add_account("account_id", _("Account"), edited.account_id if edited else defaults.account_id)
         cheques = self.book.find_account(AccountKind.CHEQUES)
         if kind is CategoryKind.INCOME and cheques is not None and picker.findData(cheques.id) < 0:
             picker.addItem(cheques.name, cheques.id)
         self.add_text("cheque_number", _("Cheque number"), edited.cheque_number if edited else "")
 
+    def _choose_first_category_id(self, kind: CategoryKind) -> int | None:
+        """Return the edited transaction's first category, or else that of the list's filter if it is of this kind."""
+        if self._parts:
+            return self._parts[0].category_id
+        default_id = self.setting.defaults.category_id
+        is_of_kind = any(category.id == default_id and category.kind is kind for category in self.book.categories)
+        return default_id if is_of_kind else None
+
     def _add_person(self, label: str) -> None:
         source = self._person_source
-        party_id, name = (source.party_id, source.name) if source else (self.setting.defaults.party_id, "")
-        self.add_person(label, party_id, name)
+        if source:
+            self.add_person(label, source.party_id, source.name)
+        else:
+            self.add_person(label, self.setting.defaults.party_id, "")
 
     def _add_other_fields(self, kind: CategoryKind) -> None:
         edited = self._edited
         self._extra_keys = []
         for index in range(1, max(len(self._parts), 1 + _EXTRA_CATEGORY_COUNT)):
             part = self._parts[index] if index < len(self._parts) else None
-            keys = (f"category_{index}", f"amount_{index}")
-            self.add_category(keys[0], _("Other category"), kind, part.category_id if part else None, 7)
-            self.add_amount(keys[1], _("Of which"), part.amount * self._sign if part else None, 5, is_main=False)
+            keys = _ExtraKeys(f"category_{index}", f"amount_{index}")
+            self.add_category(keys.category, _("Other category"), kind, part.category_id if part else None, 7)
+            self.add_amount(keys.amount, _("Of which"), part.amount * self._sign if part else None, 5, is_main=False)
             self._extra_keys.append(keys)
+
+        # The following fields are behind the link “More options”.
         first_optional = len(self.fields)
         if kind is CategoryKind.EXPENSE:
             self._add_person(_("Paid to"))
@@ -315,6 +344,7 @@ class TransactionForm(BookForm):
         self.add_text("note", _("Note"), edited.note if edited else "")
         self.add_receipt(edited.receipt_name if edited else "")
         self._optional_keys = list(self.fields)[first_optional:]
+
         event = None if self._event_id is None else dict(self.setting.choices.events).get(self._event_id)
         self.event_text = label(_("Event: {title}", title=event) if event else "", "small", wrap=True)
         self.add_widget(self.event_text)
@@ -331,13 +361,14 @@ class TransactionForm(BookForm):
         self._is_expanded = True
         self._extra_count += 1
         self.update_fields()
-        self.focus(self._extra_keys[self._extra_count - 1][0])
+        self.focus(self._extra_keys[self._extra_count - 1].category)
 
     def restore_draft(self, draft: Mapping[str, Any]) -> None:
         if (owed := self._owed.get(draft.get("receivable_id") or 0)) is not None:
             self._offers.set_options(self._list_offers([owed]))
         elif draft.get("receivable_id"):  # it was settled meanwhile
             draft = {**draft, "receivable_id": None}
+
         self._is_expanded |= any(key in draft for key in self._optional_keys)
         for count, keys in enumerate(self._extra_keys, start=1):
             if any(key in draft for key in keys):
@@ -380,35 +411,50 @@ class TransactionForm(BookForm):
         return next((account.kind for account in self.book.accounts if account.id == self.value("account_id")), None)
 
     def update_fields(self) -> None:
-        offers = self._find_offers()
-        self._offers.set_options(self._list_offers(offers))
-        self.show_field("receivable_id", bool(offers))
-        is_settling = self._offers.value() is not None
-        rest = self._compute_amounts()[1]
-        if offers and not is_settling:
-            amount = format_money(abs(sum((owed.balance for owed in offers), ZERO)), self.book.currency)
-            message = _("{amount} are still owed. If this is the payment, choose it in the list.", amount=amount)
-            self.fields["receivable_id"].set_state("warning", message)
-        else:
-            self.fields["receivable_id"].set_state("")
-        has_category = bool(rest) or not (is_settling or self._kept)
-        self.show_field("category_id", has_category)
-        self.set_required("category_id", has_category, _("Choose a category."))
-        rest -= sum((self.value(key) or ZERO for _category_key, key in self._extra_keys), ZERO)
-        title = _("Category of the remaining {amount}", amount=format_money(rest, self.book.currency))
-        self.fields["category_id"].title.setText(title if rest != (self.value("amount") or ZERO) else _("Category"))
+        self._update_offers()
+        has_category = self._update_category()
+
         is_cheque = self._get_account_kind() is AccountKind.CHEQUES
         self.show_field("cheque_number", is_cheque)
         self.set_required("party_id", is_cheque, _("Enter the name on the cheque, for the deposit slip."))
+
+        # A further category and its amount each require the other.
         for index, (category_key, amount_key) in enumerate(self._extra_keys):
             for key, other_key in ((category_key, amount_key), (amount_key, category_key)):
                 self.show_field(key, index < self._extra_count)
                 self.set_required(key, self.value(other_key) is not None)
+
         for key in self._optional_keys:
             self.show_field(key, self._is_expanded and (key != "event_id" or has_category))
         self.event_text.setVisible(bool(self.event_text.text()) and has_category and not self._is_expanded)
         self.more.setVisible(not self._is_expanded)
         self.split_button.setVisible(self._is_expanded and self._extra_count < len(self._extra_keys))
+
+    def _update_offers(self) -> None:
+        """Offer the receivables that the input may settle, with a warning while none of them is chosen."""
+        offers = self._find_offers()
+        self._offers.set_options(self._list_offers(offers))
+        self.show_field("receivable_id", bool(offers))
+
+        if offers and self._offers.value() is None:
+            amount = format_money(abs(sum((owed.balance for owed in offers), ZERO)), self.book.currency)
+            message = _("{amount} are still owed. If this is the payment, choose it in the list.", amount=amount)
+            self.fields["receivable_id"].set_state("warning", message)
+        else:
+            self.fields["receivable_id"].set_state("")
+
+    def _update_category(self) -> bool:
+        """Show the first category unless receivables take the whole amount, and return whether it is shown."""
+        is_settling = self._offers.value() is not None
+        _settled, rest = self._compute_amounts()
+        has_category = bool(rest) or not (is_settling or self._kept)
+        self.show_field("category_id", has_category)
+        self.set_required("category_id", has_category, _("Choose a category."))
+
+        rest -= sum((self.value(keys.amount) or ZERO for keys in self._extra_keys), ZERO)
+        title = _("Category of the remaining {amount}", amount=format_money(rest, self.book.currency))
+        self.fields["category_id"].title.setText(title if rest != (self.value("amount") or ZERO) else _("Category"))
+        return has_category
 
     def _suggest_category(self, key: str) -> None:
         picker = self.get_control("category_id", CategoryComboBox)
@@ -424,16 +470,14 @@ class TransactionForm(BookForm):
         was_negative = bool(self._parts) and self._parts[0].amount * self._sign < 0  # the fee of a payout, for example
         if first < 0 and not was_negative:
             raise ValidationError({"amount": UserError(N_("The parts add up to more than the amount."))})
+
+        # Unless the user chose another event, each category keeps its own.
         event_id = self.value("event_id")
         events = {part.category_id: part.event_id for part in self._parts} if event_id == self._event_id else {}
-        splits = [
-            SplitDraft(settled * self._sign, self._offers.value()),
-            *self._kept,
-            *(
-                SplitDraft(amount * self._sign, category_id=category_id, event_id=events.get(category_id, event_id))
-                for category_id, amount in ((self.value("category_id"), first), *extras)
-            ),
-        ]
+        splits = [SplitDraft(settled * self._sign, self._offers.value()), *self._kept]
+        for category_id, amount in ((self.value("category_id"), first), *extras):
+            part_event_id = events.get(category_id, event_id)
+            splits.append(SplitDraft(amount * self._sign, category_id=category_id, event_id=part_event_id))
         return tuple(split for split in splits if split.amount)
 
     def build_command(self) -> SaveTransaction:
@@ -441,24 +485,34 @@ class TransactionForm(BookForm):
         edited = self._edited
         party_id = self.party_id
         payer = self.other_name
-        if (owed := self._owed.get(self._offers.value())) is not None and not (party_id or payer):
+        owed = self._owed.get(self._offers.value())
+        if owed is not None and not (party_id or payer):
             party_id = owed.party_id
             payer = "" if owed.party_id else owed.name
-        is_same_account = edited is not None and edited.account_id == self.value("account_id")
-        method = _METHODS.get(self._get_account_kind() or AccountKind.BANK, PaymentMethod.UNKNOWN)
-        method = edited.method if edited and is_same_account else method
+
+        description = self.value("description")
+        if not description and owed and not edited:
+            description = owed.description
+
+        if edited is not None and edited.account_id == self.value("account_id"):
+            method = edited.method
+            bank = edited.bank
+        else:
+            method = _METHODS.get(self._get_account_kind() or AccountKind.BANK, PaymentMethod.UNKNOWN)
+            bank = ""
+
         return SaveTransaction(
             id=self.record_id,
             version=self.version,
             paid_on=self.value("paid_on"),
             splits=self._build_splits(),
             account_id=self.value("account_id"),
-            description=self.value("description") or (owed.description if owed and not edited else ""),
+            description=description,
             party_id=party_id,
             payer=payer,
             method=method,
             cheque_number=self.value("cheque_number") if method is PaymentMethod.CHEQUE else "",
-            bank=edited.bank if edited and is_same_account else "",
+            bank=bank,
             note=self.value("note"),
         )
 
@@ -470,39 +524,43 @@ class TransferForm(BookForm):
         super().__init__(setting.page.context, "transfer", edited)
         self.prepare(setting)
         self._edited = edited
-        usable = [row for row in self.book.accounts if not row.is_closed and row.kind is not AccountKind.CHEQUES]
-        cash = self.book.find_account(AccountKind.CASH)
-        source_id = setting.defaults.account_id or (cash.id if cash else None)
-        target_id = next((account.id for account in usable if account.id != source_id), None)
-        if edited is not None:
-            source_id, target_id = (edited.account_id, edited.splits[0].account_id)[:: -1 if edited.amount > 0 else 1]
-        self.add_date(
-            "paid_on",
-            _("Date"),
-            edited.booked_on if edited else setting.on,
-            tense=DateTense.PAST,
-            span=6,
-            required=True,
-        )
+
+        source_id, target_id = self._choose_accounts()
+        self.add_past_date("paid_on", edited.booked_on if edited else setting.on)
         self.add_amount("amount", _("Amount"), abs(edited.amount) if edited else None, 6)
         self.add_account("source_id", _("From the account"), source_id)
         self.add_account("account_id", _("To the account"), target_id)
         self.add_text("description", pgettext("book", "Label"), edited.description if edited else "")
 
+    def _choose_accounts(self) -> tuple[int | None, int | None]:
+        """Return the ids of the source and target accounts that the form starts with."""
+        edited = self._edited
+        if edited is not None:
+            other_id = edited.splits[0].account_id
+            return (other_id, edited.account_id) if edited.amount > 0 else (edited.account_id, other_id)
+
+        source_id = self.setting.defaults.account_id
+        if not source_id:
+            cash = self.book.find_account(AccountKind.CASH)
+            source_id = cash.id if cash else None
+        usable = [row for row in self.book.accounts if not row.is_closed and row.kind is not AccountKind.CHEQUES]
+        return source_id, next((account.id for account in usable if account.id != source_id), None)
+
     def build_command(self) -> SaveTransaction:
         edited = self._edited
-        own_id = self.value("source_id")
+        account_id = self.value("source_id")
         other_id = self.value("account_id")
         amount = -self.value("amount")
         if edited is not None and edited.amount > 0:  # it stays on the account whose statement confirmed it
-            own_id, other_id = other_id, own_id
+            account_id, other_id = other_id, account_id
             amount = -amount
+
         command = SaveTransaction(
             id=self.record_id,
             version=self.version,
             paid_on=self.value("paid_on"),
             splits=(SplitDraft(amount, account_id=other_id),),
-            account_id=own_id,
+            account_id=account_id,
             description=self.value("description"),
         )
         return replace(command, note=edited.note, method=edited.method) if edited else command
@@ -515,25 +573,22 @@ class ReceivableForm(BookForm):
         super().__init__(setting.page.context, f"receivable:{kind}", edited)
         self.prepare(setting)
         self._sign = 1 if kind is CategoryKind.INCOME else -1
-        self.add_date(
-            "called_on",
-            _("Date"),
-            edited.called_on if edited else setting.on,
-            tense=DateTense.PAST,
-            span=6,
-            required=True,
-        )
+
+        self.add_past_date("called_on", edited.called_on if edited else setting.on)
         self.add_amount("amount", _("Amount"), abs(edited.amount) if edited else None, 6)
+
         label = _("Owed by") if kind is CategoryKind.INCOME else _("Owed to")
         contacts = setting.choices.contacts if kind is CategoryKind.EXPENSE else ()
-        person = (edited.party_id, edited.name) if edited else (None, "")
-        self.add_person(label, *person, required=True, contacts=contacts)
+        party_id = edited.party_id if edited else None
+        self.add_person(label, party_id, edited.name if edited else "", required=True, contacts=contacts)
         self.set_required("party_id", True, _("Enter a name."))
+
         self.add_text("description", pgettext("book", "Label"), edited.description if edited else "", required=True)
         self.add_category("category_id", _("Category"), kind, edited.category_id if edited else None)
         self.set_required("category_id", True, _("Choose a category."))
         self.add_receipt(edited.receipt_name if edited else "")
         self.show_field("receipt", kind is CategoryKind.EXPENSE)
+
         due_on = edited.due_on if edited and edited.due_on != edited.called_on else None
         self.add_date("due_on", _("Payment deadline"), due_on, tense=DateTense.COMING)
         self.add_event(edited.event_id if edited else None)
@@ -574,13 +629,13 @@ class RefundForm(BookForm):
         super().__init__(setting.page.context, "transaction_refund", original)
         self.prepare(setting)
         self._original_id = original.id
+
         parts = original.refundable_splits
-        self.add_date(
-            "refunded_on", _("Date"), setting.page.context.today(), required=True, tense=DateTense.PAST, span=6
-        )
+        self.add_past_date("refunded_on", setting.page.context.today())
         self.add_amount("amount", _("Amount"), abs(parts[0].amount) if len(parts) == 1 else None, 6)
         categories = {part.category_id: part.destination for part in parts}
         self.add_choice("category_id", _("Category"), parts[0].category_id, list(categories.items()))
+
         picker = self.add_account("account_id", _("Account"), None)
         if picker.findData(original.account_id) >= 0 and original.method is not PaymentMethod.VOUCHER:
             picker.set_value(original.account_id)
