@@ -34,7 +34,7 @@ from secretariat.features.events.rules.events import EventKind, EventMode, build
 from secretariat.features.events.rules.repetition import WEEK, Frequency, move_to_date, move_to_next_season
 from secretariat.features.events.ui.calendar_entries import YearCalendar
 from secretariat.features.events.ui.shared import event_text
-from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry
+from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry, build_event_entry_id
 from secretariat.features.events.ui.shared.hookspecs import EVENT_ORGANISERS
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.form import FormDialog
@@ -262,7 +262,8 @@ class EventForm(FormWidget):
             groups[event.body_id] = event.body
         self.group.set_options([(None, pgettext("body", "None")), *groups.items()])
 
-        self._others = [entry for entry in agenda.entries if event is None or entry.id != f"event:{event.id}"]
+        entry_id = None if event is None else build_event_entry_id(event.id)
+        self._others = [entry for entry in agenda.entries if entry.id != entry_id]
         self._other_slots = {slot for event_id, slot in agenda.slots.items() if event is None or event_id != event.id}
 
     def set_defaults(self, defaults: EventDefaults) -> None:

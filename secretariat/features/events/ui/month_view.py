@@ -43,18 +43,26 @@ from secretariat.ui.widgets.table_view import RowTableView
 _ENTRIES_TOP = 27
 _ENTRY_HEIGHT = 19
 _GAP = 3
+_SATURDAY = 5
+_KEYPAD = Qt.KeyboardModifier.KeypadModifier
+_OPTIONAL_COLUMNS = {"place", "registered", "present"}
+
+# The pages of ``EventViewSwitcher``.
+_MONTH_PAGE = 0
+_LIST_PAGE = 1
+_EMPTY_PAGE = 2
 
 
 class MonthView(QWidget):
     """Show a month of events.
 
-    ``day_changed`` carries the selected date, ``entry_chosen`` the id of a clicked entry, ``create_requested`` the date
-    of Enter or a double click, and ``menu_requested`` a screen position.
+    ``day_changed`` carries the selected date, ``entry_chosen`` a clicked entry, ``entry_opened`` a double-clicked one,
+    ``create_requested`` the date of Enter or a double click, and ``menu_requested`` a screen position.
     """
 
     day_changed = Signal(object)
-    entry_chosen = Signal(str)
-    entry_opened = Signal(str)
+    entry_chosen = Signal(object)
+    entry_opened = Signal(object)
     create_requested = Signal(object)
     menu_requested = Signal(QPoint)
 
@@ -68,6 +76,7 @@ class MonthView(QWidget):
         self._chosen = ""
         self._entry_rects: list[tuple[QRect, EventCalendarEntry]] = []
         self._overflow_rects: list[tuple[QRect, date]] = []
+
         self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
         self.setMinimumSize(340, 240)
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Expanding)
@@ -125,6 +134,7 @@ class MonthView(QWidget):
     def _refresh(self) -> None:
         self._days = group_entries_by_date(self._entries, *self.span)
         self._short_titles = shorten_similar_titles(entry for day in self._days.values() for entry in day)
+
         entries = self.entries_on(self._day)
         count = ngettext("{count} event", "{count} events", len(entries))
         long_date = locale_formatting.format_long_date(self._day)
@@ -160,14 +170,11 @@ class MonthView(QWidget):
     def day_at(self, position: QPoint) -> date | None:
         """Return the date at a point of the widget, or None."""
         first, last = self.span
-        return next(
-            (
-                day
-                for day in (first + timedelta(days=index) for index in range((last - first).days + 1))
-                if self._get_cell_rect(day).contains(position)
-            ),
-            None,
-        )
+        for index in range((last - first).days + 1):
+            day = first + timedelta(days=index)
+            if self._get_cell_rect(day).contains(position):
+                return day
+        return None
 
     def entry_at(self, position: QPoint) -> EventCalendarEntry | None:
         """Return the entry at a point of the widget, or None."""
@@ -184,12 +191,14 @@ class MonthView(QWidget):
         outline.addRoundedRect(QRectF(0.5, 0.5, self.width() - 1, self.height() - 1), 8, 8)
         painter.setClipPath(outline)
         painter.fillRect(self.rect(), look.color("surface"))
+
         self._entry_rects = []
         self._overflow_rects = []
         first, last = self.span
         for index in range((last - first).days + 1):
             self._paint_day(painter, first + timedelta(days=index))
         self._paint_weekday_names(painter, first)
+
         painter.setClipping(False)
         painter.setPen(QPen(look.color("border"), 1))
         painter.setBrush(Qt.BrushStyle.NoBrush)
@@ -216,58 +225,62 @@ class MonthView(QWidget):
         look = theme.current()
         cell = self._get_cell_rect(day)
         is_outside = day.month != self._day.month
-        background = "window" if is_outside or day.weekday() > 4 else "surface"
+        background = "window" if is_outside or day.weekday() >= _SATURDAY else "surface"
         painter.fillRect(cell, look.color("selected" if day == self._day else background))
         painter.fillRect(cell.left(), cell.top(), cell.width(), 1, look.color("border"))
+
         if day.weekday():
             painter.fillRect(cell.left(), cell.top(), 1, cell.height(), look.color("border"))
+
         disc = QRectF(cell.left() + 5, cell.top() + 4, look.px(22), look.px(22))
         if day == self._today:
             painter.setPen(Qt.PenStyle.NoPen)
             painter.setBrush(look.color("accent"))
             painter.drawEllipse(disc)
-        if day == self._today:
             token = "on_accent"
         elif is_outside:
             token = "text3"
         else:
             token = "text"
+
         painter.setPen(look.color(token))
         painter.setFont(look.font("bodyb" if day in (self._today, self._day) else "bodym"))
         painter.drawText(disc.adjusted(-6, 0, 6, 0), int(Qt.AlignmentFlag.AlignCenter), str(day.day))
+
         self._paint_entries(painter, day, cell)
 
     def _paint_entries(self, painter: QPainter, day: date, cell: QRect) -> None:
         look = theme.current()
-        entry_height = look.px(_ENTRY_HEIGHT)
-        gap = _GAP
-        first = look.px(_ENTRIES_TOP)
         entries = self.entries_on(day)
-        slot_count = max(0, (cell.height() - first - 2) // (entry_height + gap))
-        visible = entries if len(entries) <= slot_count else entries[: max(0, slot_count - 1)]
-        top = cell.top() + first
+        entry_height = look.px(_ENTRY_HEIGHT)
         second_line_height = entry_height * 3 // 4
-        spare = 0
-        if len(visible) == len(entries):
-            spare = (cell.height() - first - 2 - len(entries) * (entry_height + gap)) // second_line_height
+        available_height = cell.height() - look.px(_ENTRIES_TOP) - 2
+        slot_count = max(0, available_height // (entry_height + _GAP))
+
+        # If all entries fit, the height that is left goes to second lines. If not, the last slot counts the others.
+        if len(entries) <= slot_count:
+            visible = entries
+            spare_line_count = (available_height - len(entries) * (entry_height + _GAP)) // second_line_height
+        else:
+            visible = entries[: max(0, slot_count - 1)]
+            spare_line_count = 0
+
+        top = cell.top() + look.px(_ENTRIES_TOP)
         for entry in visible:
             box = QRect(cell.left() + 5, top, cell.width() - 9, entry_height)
-            lines = self._wrap_title(painter, entry, day, box.width() - 12, may_have_two=spare > 0)
+            lines = self._wrap_title(painter, entry, day, box.width() - 12, may_have_two=spare_line_count > 0)
             if len(lines) > 1:
-                spare -= 1
+                spare_line_count -= 1
                 box.setHeight(entry_height + second_line_height)
             self._paint_entry(painter, entry, day, box, lines)
             self._entry_rects.append((box, entry))
-            top += box.height() + gap
+            top += box.height() + _GAP
+
         if len(visible) < len(entries):
             box = QRect(cell.left() + 5, top, cell.width() - 9, entry_height)
-            painter.setFont(look.font("caption"))
-            painter.setPen(look.color("text2"))
-            text = _("+ {count} more", count=len(entries) - len(visible)) if slot_count else ""
-            if slot_count and not visible:
-                text = ngettext("{count} event", "{count} events", len(entries))
-            painter.drawText(box.adjusted(6, 0, 0, 0), int(Qt.AlignmentFlag.AlignVCenter), text)
             self._overflow_rects.append((box, day))
+            if slot_count:
+                _paint_overflow_label(painter, box, len(entries), len(visible))
 
     def _wrap_title(
         self, painter: QPainter, entry: EventCalendarEntry, day: date, space: int, *, may_have_two: bool
@@ -278,26 +291,24 @@ class MonthView(QWidget):
         days = (entry.last_on - entry.starts_at.date()).days + 1
         if days > 1:
             title = f"{title} {rank}/{days}"
+
         painter.setFont(theme.current().font("caption", 600))
         metrics = painter.fontMetrics()
-        full_width = space
-        space = space - self._compute_hour_width(entry, day, space)
-        if metrics.horizontalAdvance(title) < space:
+        first_line_width = space - self._compute_hour_width(entry, day, space)
+        if metrics.horizontalAdvance(title) < first_line_width:
             return (title,)
-        short_title = self._short_titles.get(entry.title, entry.title)
+
+        # Keep on the first line as many words as fit.
         words = title.split(" ")
-        count = next(
-            (
-                index
-                for index in range(len(words) - 1, 0, -1)
-                if metrics.horizontalAdvance(" ".join(words[:index])) <= space
-            ),
-            0,
-        )
+        count = len(words) - 1
+        while count > 0 and metrics.horizontalAdvance(" ".join(words[:count])) > first_line_width:
+            count -= 1
+
+        short_title = self._short_titles.get(entry.title, entry.title)
         if not may_have_two or not count:
             return (short_title,)
         rest = " ".join(words[count:])
-        if metrics.horizontalAdvance(rest) > full_width:
+        if metrics.horizontalAdvance(rest) > space:
             rest = min(rest, short_title, key=len)
         return " ".join(words[:count]), rest
 
@@ -320,11 +331,14 @@ class MonthView(QWidget):
         painter.setPen(Qt.PenStyle.NoPen)
         painter.setBrush(look.color("accent" if is_strong else f"{tone}_soft"))
         painter.drawRoundedRect(box, 4, 4)
+
         colour = look.color("on_accent" if is_strong else tone)
-        if entry.id == self._chosen or entry.is_draft:
-            painter.setPen(QPen(colour, 1, Qt.PenStyle.DashLine if entry.id != self._chosen else Qt.PenStyle.SolidLine))
+        is_chosen = entry.id == self._chosen
+        if is_chosen or entry.is_draft:
+            painter.setPen(QPen(colour, 1, Qt.PenStyle.SolidLine if is_chosen else Qt.PenStyle.DashLine))
             painter.setBrush(Qt.BrushStyle.NoBrush)
             painter.drawRoundedRect(QRectF(box).adjusted(0.5, 0.5, -0.5, -0.5), 4, 4)
+
         painter.setPen(colour)
         side = int(Qt.AlignmentFlag.AlignVCenter)
         inner = QRect(box.left() + 6, box.top(), box.width() - 12, look.px(_ENTRY_HEIGHT))
@@ -332,6 +346,7 @@ class MonthView(QWidget):
         if hour_width:
             painter.setFont(look.font("caption", 500))
             painter.drawText(inner, side | int(Qt.AlignmentFlag.AlignRight), entry.hour)
+
         font = look.font("caption", 600)
         if entry.is_cancelled:
             font = QFont(font)
@@ -339,7 +354,7 @@ class MonthView(QWidget):
         painter.setFont(font)
         metrics = painter.fontMetrics()
         for index, line in enumerate(lines):
-            space = inner.width() - (0 if index else hour_width)
+            space = inner.width() - hour_width if index == 0 else inner.width()
             painter.drawText(inner, side, metrics.elidedText(line, Qt.TextElideMode.ElideRight, space))
             inner.translate(0, box.height() - look.px(_ENTRY_HEIGHT))
 
@@ -366,10 +381,11 @@ class MonthView(QWidget):
 
     def _choose_next(self) -> None:
         """Cycle through the entries of the selected date."""
-        ids = [entry.id for entry in self.entries_on(self._day)]
+        entries = self.entries_on(self._day)
+        ids = [entry.id for entry in entries]
         if ids:
             index = ids.index(self._chosen) + 1 if self._chosen in ids else 0
-            self.entry_chosen.emit(ids[index % len(ids)])
+            self.entry_chosen.emit(entries[index % len(entries)])
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
         """Select the clicked day and entry, or open the day's menu from its overflow label."""
@@ -377,13 +393,14 @@ class MonthView(QWidget):
         day = self.day_at(position)
         if day is not None:
             self.set_day(day)
+
         entry = self.entry_at(position)
         if entry is not None:
-            self.entry_chosen.emit(entry.id)
+            self.entry_chosen.emit(entry)
         elif event.button() == Qt.MouseButton.LeftButton:
-            more = next((on for zone, on in self._overflow_rects if zone.contains(position)), None)
-            if more is not None:
-                self.open_day_menu(more, event.globalPosition().toPoint())
+            crowded_day = next((day for zone, day in self._overflow_rects if zone.contains(position)), None)
+            if crowded_day is not None:
+                self.open_day_menu(crowded_day, event.globalPosition().toPoint())
 
     def mouseDoubleClickEvent(self, event: QMouseEvent) -> None:
         """Open the entry under the mouse, or else request a new event on that day."""
@@ -391,7 +408,7 @@ class MonthView(QWidget):
         entry = self.entry_at(position)
         day = self.day_at(position)
         if entry is not None:
-            self.entry_opened.emit(entry.id)
+            self.entry_opened.emit(entry)
         elif day is not None:
             self.create_requested.emit(day)
 
@@ -409,7 +426,7 @@ class MonthView(QWidget):
         for entry in self.entries_on(day):
             when = entry.hour or _("day")
             action = menu.addAction(f"{when}   {entry.title}")
-            action.triggered.connect(lambda _checked=False, chosen=entry.id: self.entry_chosen.emit(chosen))
+            action.triggered.connect(lambda _checked=False, chosen=entry: self.entry_chosen.emit(chosen))
         menu.popup(position)
 
     def event(self, event: QEvent) -> bool:
@@ -424,9 +441,14 @@ class MonthView(QWidget):
         return super().event(event)
 
 
-_KEYPAD = Qt.KeyboardModifier.KeypadModifier
-
-_OPTIONAL_COLUMNS = {"place", "registered", "present"}
+def _paint_overflow_label(painter: QPainter, box: QRect, entry_count: int, visible_count: int) -> None:
+    if visible_count:
+        text = _("+ {count} more", count=entry_count - visible_count)
+    else:
+        text = ngettext("{count} event", "{count} events", entry_count)
+    painter.setFont(theme.current().font("caption"))
+    painter.setPen(theme.current().color("text2"))
+    painter.drawText(box.adjusted(6, 0, 0, 0), int(Qt.AlignmentFlag.AlignVCenter), text)
 
 
 class MonthWithLegend(Panel):
@@ -478,7 +500,7 @@ class EventViewSwitcher(QStackedWidget):
 
     @property
     def shows_month(self) -> bool:
-        return self.currentIndex() == 0
+        return self.currentIndex() == _MONTH_PAGE
 
     @property
     def focus_target(self) -> QWidget:
@@ -487,7 +509,7 @@ class EventViewSwitcher(QStackedWidget):
 
     def show_month(self) -> None:
         """Switch to the month view."""
-        self.setCurrentIndex(0)
+        self.setCurrentIndex(_MONTH_PAGE)
 
     def show_list(self, entry_id: str) -> None:
         """Switch to the list and select an entry, or show the empty state if there are no rows."""
@@ -495,7 +517,7 @@ class EventViewSwitcher(QStackedWidget):
             self.list.blockSignals(True)
             self.list.select_id(entry_id)
             self.list.blockSignals(False)
-        self.setCurrentIndex(1 if self.model.shown_count() else 2)
+        self.setCurrentIndex(_LIST_PAGE if self.model.shown_count() else _EMPTY_PAGE)
 
     def update_empty_state(self, *, text: str, family: str, has_any: bool, is_season: bool) -> None:
         """Explain why the list is empty (search, filter, month or new file) and offer matching buttons."""
@@ -506,6 +528,7 @@ class EventViewSwitcher(QStackedWidget):
             )
             self._empty.set_actions([button(_("Clear the search"), icon="x", on=self.search_left.emit)])
             return
+
         if family:
             active = _("One filter is active: {name}.", name=family)
             title = _("No event of this type this year") if is_season else _("No event of this type this month")
@@ -518,20 +541,21 @@ class EventViewSwitcher(QStackedWidget):
             self._empty.set_texts(
                 _("No event yet"), _("Create your first event, such as a workshop, an outing or a meal.")
             )
+
         create = button(_("New event"), icon="plus", on=self.create_requested.emit, needs=Permission.SECRETARIAT)
         remove = button(_("Remove the filter"), icon="x", on=self.all_requested.emit)
         self._empty.set_actions([remove, create] if family else [create])
 
     def set_compact_columns(self, is_narrow: bool) -> None:
         """Hide the list's optional columns while the wide form is open, or restore them."""
-        if is_narrow and not self._hidden_columns:
-            self._hidden_columns = {column.key for column in self.list.shown_columns()} & _OPTIONAL_COLUMNS
-        elif is_narrow:
-            return
-        for key in self._hidden_columns:
-            self.list.column_layout.set_shown(key, not is_narrow)
         if not is_narrow:
+            for key in self._hidden_columns:
+                self.list.column_layout.set_shown(key, True)
             self._hidden_columns = set()
+        elif not self._hidden_columns:
+            self._hidden_columns = {column.key for column in self.list.shown_columns()} & _OPTIONAL_COLUMNS
+            for key in self._hidden_columns:
+                self.list.column_layout.set_shown(key, False)
 
 
 def _get_colour_token(group: str) -> str:

@@ -20,6 +20,7 @@ from secretariat.core.text_normalization import matches_search_key
 from secretariat.features.events.commands.events import CreateEvent, EditEvent
 from secretariat.features.events.routes import CalendarRoute, EventListRoute
 from secretariat.features.events.rows.events import EventDetail, PromotedParticipant
+from secretariat.features.events.rules.events import EventStatus
 from secretariat.features.events.ui import detail_panel as panel_module
 from secretariat.features.events.ui import editor as editor_module
 from secretariat.features.events.ui.calendar_entries import (
@@ -35,7 +36,7 @@ from secretariat.features.events.ui.editor import EventEditor, open_duplicate_di
 from secretariat.features.events.ui.event_actions import EventActions
 from secretariat.features.events.ui.month_view import EventViewSwitcher, MonthView
 from secretariat.features.events.ui.shared import event_text
-from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry
+from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry, build_event_entry_id
 from secretariat.features.events.ui.toolbar import ALL_GROUPS, EventsBar
 from secretariat.ui.barcode_scanner import ScanHandler
 from secretariat.ui.context import UiContext
@@ -64,6 +65,7 @@ class EventsPage(Page, ScanHandler):
         self._event_to_reveal: int | None = None
         self._should_focus_check_in = False
         self._registration_to_focus: int | None = None
+
         self.month = MonthView(self.context.today())
         # A club has few kinds of event, so their families would only be in its way.
         has_families = context.member_kind.has_organisations
@@ -74,6 +76,7 @@ class EventsPage(Page, ScanHandler):
         self._detail_query = LiveQuery(self, context)
         self._right = make_stack(self.panel)
         self._split = ListPanelSplitter(self.views, self._right)
+
         self.subtab = _CALENDAR
         self.bar = EventsBar(self.export_rows, has_families=has_families)
         self.list = self.views.list
@@ -81,6 +84,7 @@ class EventsPage(Page, ScanHandler):
         self.record_actions = EventActions(context, self)
         self.live = LiveQuery(self, context)
         self.setLayout(column(self.bar, (self._split, 1), spacing=0))
+
         self.bar.set_period(self.month.day)
         self._connect()
         self._restore_state()
@@ -96,20 +100,24 @@ class EventsPage(Page, ScanHandler):
         self.record_actions.repeat_requested.connect(self._repeat)
         self.bar.searched.connect(self._search)
         self.bar.search.list_focus_requested.connect(self.list.setFocus)
+
         self.month.day_changed.connect(self._on_day_changed)
         self.month.entry_chosen.connect(self._open_entry)
         self.month.entry_opened.connect(self._enter_entry)
         self.month.create_requested.connect(self._create_on)
         self.month.menu_requested.connect(self._open_menu)
+
         self.views.create_requested.connect(self.new_record)
         self.views.all_requested.connect(self._show_all)
         self.views.search_left.connect(self.on_escape)
         self.views.near_chosen.connect(self.bar.search.setText)
+
         self.list.current_changed.connect(self._on_row_chosen)
-        self.list.activated_row.connect(lambda entry: self._enter_entry(entry.id))
+        self.list.activated_row.connect(self._enter_entry)
         self.list.edit_requested.connect(lambda _entry: self.edit_record())
         self.list.remove_requested.connect(self._remove)
         self.list.menu_requested.connect(self._open_list_menu)
+
         self.panel.closed.connect(self._close_panel)
         self.panel.enlarge_requested.connect(self._set_enlarged)
         self.panel.edit_requested.connect(self.edit_record)
@@ -183,11 +191,11 @@ class EventsPage(Page, ScanHandler):
 
     def build_current_record_menu(self) -> tuple[str, QMenu] | None:
         """Return the selected event's title and action menu, or None if it is not loaded."""
-        if (detail := self.panel.detail) is None or detail.row.id != self._selected_event_id:
+        detail = self.panel.detail
+        if detail is None or detail.row.id != self._selected_event_id:
             return None
-        return detail.row.title, self.record_actions.build_menu(
-            detail, self.edit_record, self._loaded.groups if self._loaded else ()
-        )
+        groups = self._loaded.groups if self._loaded else ()
+        return detail.row.title, self.record_actions.build_menu(detail, self.edit_record, groups)
 
     def get_exportable_list(self) -> ExportableList:
         """Return the displayed list for export; in month view, the month's entries with all columns."""
@@ -242,7 +250,7 @@ class EventsPage(Page, ScanHandler):
         is_first = self._loaded is None
         self._loaded = loaded
         self.month.set_today(loaded.defaults.today)
-        if "editor" in vars(self):
+        if "editor" in vars(self):  # it is created on first use
             self.editor.set_choices(loaded)
         if is_first:
             self.month.set_day(loaded.defaults.today)
@@ -277,18 +285,20 @@ class EventsPage(Page, ScanHandler):
         if self._loaded is None:
             return
         text = self.bar.search.text() if self.bar.is_searching else ""
-        view = [entry for entry in self._get_period_entries() if matches_search_key(text, entry.search_key)]
+        matching = [entry for entry in self._get_period_entries() if matches_search_key(text, entry.search_key)]
         counts = {
-            key: sum(get_filter_group(entry) == key for entry in view)
+            key: sum(get_filter_group(entry) == key for entry in matching)
             for key, _label in event_text.list_group_filters()
         }
-        self.bar.set_counts({ALL_GROUPS: len(view), **counts})
+        self.bar.set_counts({ALL_GROUPS: len(matching), **counts})
+
         season = self._loaded.get_season(self.month.day)
         self.bar.set_year(self._loaded.counts[season.year])
         self.bar.set_period(self.month.day, season)
+
         self.month.set_entries(filter_entries_by_group(self._loaded.entries, self.bar.group))
         self.model.replace(self._get_filtered_entries())
-        self.month.set_chosen(f"event:{self._selected_event_id}" if self._selected_event_id is not None else "")
+        self.month.set_chosen(self._selected_entry_id)
         self._show_view()
 
     def _show_view(self) -> None:
@@ -297,6 +307,7 @@ class EventsPage(Page, ScanHandler):
                 self.bar.close_search()
             self.views.show_month()
             return
+
         if self._loaded is not None and not self.model.shown_count():
             family_name = dict(event_text.list_group_filters()).get(self.bar.group, "")
             text = self.bar.search.text() if self.bar.is_searching else ""
@@ -306,7 +317,11 @@ class EventsPage(Page, ScanHandler):
                 has_any=bool(self._loaded.slots or self._loaded.entries),
                 is_season=self.bar.shows_season,
             )
-        self.views.show_list(f"event:{self._selected_event_id}" if self._selected_event_id is not None else "")
+        self.views.show_list(self._selected_entry_id)
+
+    @property
+    def _selected_entry_id(self) -> str:
+        return "" if self._selected_event_id is None else build_event_entry_id(self._selected_event_id)
 
     def _show_all(self) -> None:
         self.bar.choose_group(ALL_GROUPS)
@@ -324,12 +339,10 @@ class EventsPage(Page, ScanHandler):
         self.month.set_day(self._today)
 
     def _on_day_changed(self, day: date) -> None:
-        if (
-            self._event_to_reveal is None
-            and self.panel.isVisible()
-            and self.panel.is_event_outside_month(self._selected_event_id, day)
-        ):
+        is_panel_settled = self._event_to_reveal is None and self.panel.isVisible()
+        if is_panel_settled and self.panel.is_event_outside_month(self._selected_event_id, day):
             self._close_panel()
+
         if self._loaded is None or day.year != self._loaded.year:
             self.bar.set_period(day)
             self._load(day.year)
@@ -338,17 +351,16 @@ class EventsPage(Page, ScanHandler):
 
     # One event
 
-    def _open_entry(self, entry_id: str) -> None:
-        kind, _colon, number = entry_id.partition(":")
-        if kind == "event":
-            self._choose(int(number))
-        elif self._loaded is not None:
-            self.context.go_to(next(entry.route for entry in self._loaded.entries if entry.id == entry_id))
+    def _open_entry(self, entry: EventCalendarEntry) -> None:
+        if entry.is_event:
+            self._choose(entry.record_id)
+        else:
+            self.context.go_to(entry.route)
 
-    def _enter_entry(self, entry_id: str) -> None:
+    def _enter_entry(self, entry: EventCalendarEntry) -> None:
         """Open an entry, and focus its check-in field only once its own participants are loaded."""
-        self._should_focus_check_in = entry_id.startswith("event:")
-        self._open_entry(entry_id)
+        self._should_focus_check_in = entry.is_event
+        self._open_entry(entry)
 
     def _on_row_chosen(self, entry: EventCalendarEntry | None) -> None:
         if entry is not None and entry.is_event and entry.record_id != self._selected_event_id:
@@ -365,7 +377,7 @@ class EventsPage(Page, ScanHandler):
 
     def _choose(self, event_id: int) -> None:
         self._selected_event_id = event_id
-        self.month.set_chosen(f"event:{event_id}")
+        self.month.set_chosen(self._selected_entry_id)
         self._load_detail(event_id)
 
     def _load_detail(self, event_id: int) -> None:
@@ -376,9 +388,11 @@ class EventsPage(Page, ScanHandler):
     def _show_detail(self, detail: EventDetail) -> None:
         if detail.row.id != self._selected_event_id:
             return
+
         self.panel.set_detail(detail)
         if self._right.isHidden() or self._right.currentWidget() is self.panel:
             self._show_right(self.panel)
+
         if self._event_to_reveal == detail.row.id:
             self.month.set_day(detail.row.starts_on)
             self._event_to_reveal = None
@@ -401,9 +415,12 @@ class EventsPage(Page, ScanHandler):
     def _show_right(self, widget: QWidget) -> None:
         if widget is not self.panel:
             self._set_enlarged(False)
+
         # Only the page shown decides how narrow the panel may be.
-        (self._right.currentWidget() or widget).setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
+        former_widget = self._right.currentWidget() or widget
+        former_widget.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
         widget.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
+
         self._right.setCurrentWidget(widget)
         self.views.set_compact_columns(widget is not self.panel)
         self._split.show_panel(panel_module.WIDTH if widget is self.panel else editor_module.WIDTH)
@@ -463,14 +480,17 @@ class EventsPage(Page, ScanHandler):
     @needs(Permission.SECRETARIAT)
     def _remove(self, entries: Sequence[EventCalendarEntry]) -> None:
         """Handle the Delete key by cancelling the events, which keeps their registrations."""
-        events = [entry for entry in entries if entry.is_event and entry.state.tone != "bad"]
+        cancelled = event_text.build_event_status_pill(EventStatus.CANCELLED)
+        events = [entry for entry in entries if entry.is_event and entry.state.tone != cancelled.tone]
         if events:
             self.record_actions.cancel([entry.record_id for entry in events])
 
     def _get_selected_ids(self) -> list[int]:
         rows = () if self.views.shows_month else self.list.selected_rows()
         selected = [entry.record_id for entry in rows if entry.is_event]
-        return selected or ([] if self._selected_event_id is None else [self._selected_event_id])
+        if not selected and self._selected_event_id is not None:
+            return [self._selected_event_id]
+        return selected
 
     @needs(Permission.SECRETARIAT)
     def _repeat(self, event_ids: Sequence[int]) -> None:
@@ -491,8 +511,9 @@ class EventsPage(Page, ScanHandler):
             menu.popup(position)
 
     def _open_menu(self, position: QPoint) -> None:
-        if (titled_menu := self.build_current_record_menu()) is not None:
-            titled_menu[1].popup(position)
+        if titled_menu := self.build_current_record_menu():
+            _title, menu = titled_menu
+            menu.popup(position)
 
     def _print_attendance(self) -> None:
         detail = self.panel.detail

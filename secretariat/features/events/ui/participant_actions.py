@@ -38,6 +38,10 @@ from secretariat.ui.permissions import needs, with_permission
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.table_column import TableColumn
 
+PARTICIPANT_FILE_SUFFIXES = (".csv", ".tsv", ".txt", ".xlsx", ".xls", ".ods")
+ParticipantMenuEntry = tuple[str, str, Callable[[], object]]
+"""A menu entry: (text, icon name, callback)."""
+
 
 def _get_answer(question: str, row: RegistrationRow) -> str:
     return find_form_answer(question, dict(row.options))
@@ -50,28 +54,34 @@ def _build_question_column(question: str) -> TableColumn:
 @document_language()
 def build_participant_list(detail: EventDetail, *, has_organisations: bool = True) -> ExportableList:
     """Build the re-importable table of participants, with prices, payments and form answers."""
-    form_questions = list_form_questions(detail.ticket_types, (dict(row.options) for row in detail.registrations))
-    is_over = detail.row.status is EventStatus.HELD
-    money = (
-        TableColumn(key="tariff", title=lambda: _("Ticket type")),
-        TableColumn(key="paid", title=lambda: pgettext("place", "Paid"), value=lambda row: row.paid),
-        TableColumn(key="left", title=lambda: _("Left to pay"), value=lambda row: row.uncovered),
-    )
-    columns = (
-        TableColumn(key="name", title=lambda: _("Name")),
-        *([TableColumn(key="organisation_name", title=lambda: _("Organisation"))] if has_organisations else []),
+    columns = [TableColumn(key="name", title=lambda: _("Name"))]
+    if has_organisations:
+        columns.append(TableColumn(key="organisation_name", title=lambda: _("Organisation")))
+    columns += [
         TableColumn(key="member_number", title=lambda: _("Member number")),
         TableColumn(key="email", title=lambda: _("E-mail")),
         TableColumn(key="price", title=lambda: _("Price to pay"), value=lambda row: row.price),
-        *(money if any(row.price or row.paid or row.tariff for row in detail.registrations) else ()),
-        *map(_build_question_column, form_questions),
+    ]
+
+    if any(row.price or row.paid or row.tariff for row in detail.registrations):
+        columns += [
+            TableColumn(key="tariff", title=lambda: _("Ticket type")),
+            TableColumn(key="paid", title=lambda: pgettext("place", "Paid"), value=lambda row: row.paid),
+            TableColumn(key="left", title=lambda: _("Left to pay"), value=lambda row: row.uncovered),
+        ]
+
+    form_questions = list_form_questions(detail.ticket_types, (dict(row.options) for row in detail.registrations))
+    columns += [_build_question_column(question) for question in form_questions]
+
+    is_over = detail.row.status is EventStatus.HELD
+    columns += [
         TableColumn(key="note", title=lambda: _("Notes")),
         TableColumn(
             key="state", title=lambda: _("State"), text=lambda row: event_text.format_registration_state(row, is_over)
         ),
         TableColumn(key="channel", title=lambda: _("Registered through"), text=_format_channel),
-    )
-    return ExportableList(title=detail.row.title, columns=columns, rows=sort_participants(detail.registrations))
+    ]
+    return ExportableList(title=detail.row.title, columns=tuple(columns), rows=sort_participants(detail.registrations))
 
 
 def _format_channel(row: RegistrationRow) -> str:
@@ -86,30 +96,25 @@ def build_caterer_list(detail: EventDetail) -> ExportableList:
     """
     coming = [row for row in detail.registrations if row.state in OCCUPYING_STATES]
     requests = count_catering_requests(detail.ticket_types, [dict(row.options) for row in coming])
+
     count = ngettext("{count} person expected", "{count} people expected", len(coming))
     waiting = detail.row.counts.waiting
     waiting_text = ngettext("{count} on the waiting list", "{count} on the waiting list", waiting) if waiting else ""
-    totals = (
-        event_text.format_question_with_answer(
-            (question, ", ".join(f"{answer} × {times}" for answer, times in answers) or _("nobody"))
-        )
-        for question, answers in requests.items()
-    )
     when = join_details(event_text.format_long_schedule(detail.row.starts_at, detail.row.ends_at), detail.row.place)
+    notes = [event_text.format_question_with_answer((_("Event"), when)), join_details(count, waiting_text)]
+    for question, answers in requests.items():
+        totals = ", ".join(f"{answer} × {times}" for answer, times in answers)
+        notes.append(event_text.format_question_with_answer((question, totals or _("nobody"))))
+
     requesters = [
         row for row in coming if any(is_affirmative_answer(_get_answer(question, row)) for question in requests)
     ]
     return ExportableList(
         title=_("For the caterer: {title}", title=detail.row.title),
-        notes=(event_text.format_question_with_answer((_("Event"), when)), join_details(count, waiting_text), *totals),
+        notes=tuple(notes),
         columns=(TableColumn(key="name", title=lambda: _("Name"), width=200), *map(_build_question_column, requests)),
         rows=sorted(requesters or coming, key=lambda row: row.sort_key or row.search_key),
     )
-
-
-PARTICIPANT_FILE_SUFFIXES = (".csv", ".tsv", ".txt", ".xlsx", ".xls", ".ods")
-ParticipantMenuEntry = tuple[str, str, Callable[[], object]]
-"""A menu entry: (text, icon name, callback)."""
 
 
 def add_menu_entries(menu: PlainMenu, entries: Iterable[ParticipantMenuEntry], title: str = "") -> None:
@@ -152,35 +157,28 @@ class ParticipantActions(QObject):
     def iter_event_actions(self, detail: EventDetail) -> Iterator[ParticipantMenuEntry]:
         """Yield the entries of an event's menu that concern its participants."""
         if detail.row.state is not EventState.CANCELLED:
-            yield (
-                _("Paste participants…"),
-                "people",
-                with_permission(
-                    Permission.SECRETARIAT, lambda: self.open_import(detail, QGuiApplication.clipboard().text())
-                ),
+            paste = with_permission(
+                Permission.SECRETARIAT, lambda: self.open_import(detail, QGuiApplication.clipboard().text())
             )
+            yield _("Paste participants…"), "people", paste
             yield _("Import participants…"), "upload", partial(self._choose_file, detail)
             yield _("Ticket types and options…"), "euro", partial(self.edit_ticket_types, detail)
         if detail.registrations:
             yield _("Export participants…"), "download", partial(self._export, detail)
-        if emails := [row.email for row in detail.registrations if row.email and row.state in OCCUPYING_STATES]:
-            yield _("Copy the e-mail addresses"), "mail", partial(self._copy, list(dict.fromkeys(emails)))
+
+        emails = [row.email for row in detail.registrations if row.email and row.state in OCCUPYING_STATES]
+        if emails:
+            yield _("Copy the e-mail addresses"), "mail", partial(self._copy_emails, list(dict.fromkeys(emails)))
 
     def iter_money_actions(self, detail: EventDetail) -> Iterator[ParticipantMenuEntry]:
         """Yield the entries of an event's menu that concern its income and expenses."""
         if "accounts_tab" in self._context.features:
             open_book = partial(open_event_transactions, self._context, detail)
+            add_income = with_permission(Permission.MONEY, partial(open_book, CategoryKind.INCOME))
+            add_expense = with_permission(Permission.MONEY, partial(open_book, CategoryKind.EXPENSE))
             yield _("See the income and expenses"), "list", open_book
-            yield (
-                _("Add income…"),
-                "plus",
-                with_permission(Permission.MONEY, partial(open_book, CategoryKind.INCOME)),
-            )
-            yield (
-                _("Add an expense…"),
-                "plus",
-                with_permission(Permission.MONEY, partial(open_book, CategoryKind.EXPENSE)),
-            )
+            yield _("Add income…"), "plus", add_income
+            yield _("Add an expense…"), "plus", add_expense
         yield from self._iter_letter_actions(detail, detail.registrations)
 
     def _iter_letter_actions(
@@ -189,23 +187,27 @@ class ParticipantActions(QObject):
         """Yield the entries for the invoices, receipts and reminders of some registrations."""
         go_to = self._context.go_to
         booked = {row.receivable_id: row for row in rows if row.receivable_id}
-        charged = tuple(id_ for id_, row in booked.items() if row.price and row.is_charged)
-        if charged and "invoices" in self._context.features and detail.row.state is not EventState.CANCELLED:
-            if uninvoiced_count := sum(not booked[id_].is_invoiced for id_ in charged):
+
+        charged_ids = tuple(id_ for id_, row in booked.items() if row.price and row.is_charged)
+        if charged_ids and "invoices" in self._context.features and detail.row.state is not EventState.CANCELLED:
+            if uninvoiced_count := sum(not booked[id_].is_invoiced for id_ in charged_ids):
                 text = ngettext("Invoice the place…", "Invoice the places…", uninvoiced_count)
             else:
-                text = ngettext("See the place’s invoice", "See the places’ invoices", len(charged))
-            yield text, "file", partial(go_to, InvoiceReceivablesRoute(charged))
-        if paid := tuple(id_ for id_, row in booked.items() if any(payment.number for payment in row.payments)):
-            text = ngettext("Send the receipt…", "Send the receipts…", len(paid))
-            yield text, "mail", partial(go_to, SendReceivableReceiptsRoute(paid))
-        if unpaid := tuple(id_ for id_, row in booked.items() if row.uncovered > 0):
-            text = ngettext("Send a reminder to pay…", "Send reminders to pay…", len(unpaid))
-            yield text, "mail", partial(go_to, SendReceivableRemindersRoute(unpaid))
+                text = ngettext("See the place’s invoice", "See the places’ invoices", len(charged_ids))
+            yield text, "file", partial(go_to, InvoiceReceivablesRoute(charged_ids))
+
+        paid_ids = tuple(id_ for id_, row in booked.items() if any(payment.number for payment in row.payments))
+        if paid_ids:
+            text = ngettext("Send the receipt…", "Send the receipts…", len(paid_ids))
+            yield text, "mail", partial(go_to, SendReceivableReceiptsRoute(paid_ids))
+
+        unpaid_ids = tuple(id_ for id_, row in booked.items() if row.uncovered > 0)
+        if unpaid_ids:
+            text = ngettext("Send a reminder to pay…", "Send reminders to pay…", len(unpaid_ids))
+            yield text, "mail", partial(go_to, SendReceivableRemindersRoute(unpaid_ids))
 
     def iter_registration_actions(self, detail: EventDetail, row: RegistrationRow) -> Iterator[ParticipantMenuEntry]:
         """Yield the menu entries that edit one registration or its payments."""
-        tickets = self._context.opened.tickets
         yield _("Edit the registration…"), "edit", partial(self.edit, detail, row)
         if row.left > 0:
             yield _("Record a payment…"), "euro", partial(self.record_payment, row)
@@ -217,7 +219,9 @@ class ParticipantActions(QObject):
                 amount=locale_formatting.format_money(-row.left, detail.currency),
             )
             yield keep_text, "check", partial(self.keep_overpaid, detail, row)
+
         yield from self._iter_letter_actions(detail, (row,))
+
         for payment in row.payments:
             if payment.is_editable:
                 text = _(
@@ -225,7 +229,7 @@ class ParticipantActions(QObject):
                     amount=locale_formatting.format_money(payment.amount, detail.currency),
                     day=locale_formatting.format_short_day_month(payment.on),
                 )
-                yield text, "trash", partial(self._run, tickets.delete_payment, payment.id)
+                yield text, "trash", partial(self._delete_payment, payment.id)
 
     @needs(Permission.SECRETARIAT)
     def open_import(self, detail: EventDetail, source: Path | str) -> None:
@@ -309,8 +313,9 @@ class ParticipantActions(QObject):
         act(self._context, lambda _progress: tickets.late_pay_as_guests(), on_done=show, owner=self)
 
     @needs(Permission.MONEY)
-    def _run(self, call: Callable[[int], None], id_: int) -> None:
-        act(self._context, lambda _progress: call(id_))
+    def _delete_payment(self, payment_id: int) -> None:
+        tickets = self._context.opened.tickets
+        act(self._context, lambda _progress: tickets.delete_payment(payment_id))
 
     @needs(Permission.SECRETARIAT)
     def _choose_file(self, detail: EventDetail) -> None:
@@ -333,7 +338,7 @@ class ParticipantActions(QObject):
 
         preview_list_print(self._context, self._owner, build_caterer_list(detail))
 
-    def _copy(self, emails: list[str]) -> None:
+    def _copy_emails(self, emails: list[str]) -> None:
         from secretariat.ui.open_external import copy_addresses
 
         copy_addresses(self._context, emails)

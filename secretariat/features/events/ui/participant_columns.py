@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import replace
-from typing import Any
+from typing import NamedTuple
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import join_details
@@ -13,16 +14,25 @@ from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.events.ui.shared import event_text
 from secretariat.ui.widgets.table_column import TableColumn
 
-_STATE_ICONS: dict[RegistrationState, tuple[str, ForegroundColour]] = {
-    RegistrationState.PRESENT: ("checkcircle", "ok"),
-    RegistrationState.EXCUSED: ("minus", "text2"),
-    RegistrationState.ABSENT: ("minus", "text2"),
-    RegistrationState.CANCELLED: ("euro", "warn"),
-    RegistrationState.WAITING: ("pause", "warn"),
+
+class _StateIcon(NamedTuple):
+    name: str
+    colour: ForegroundColour
+
+
+_EXPECTED_ICON = _StateIcon("clock", "text2")
+_STATE_ICONS = {
+    RegistrationState.PRESENT: _StateIcon("checkcircle", "ok"),
+    RegistrationState.EXCUSED: _StateIcon("minus", "text2"),
+    RegistrationState.ABSENT: _StateIcon("minus", "text2"),
+    RegistrationState.CANCELLED: _StateIcon("euro", "warn"),
+    RegistrationState.WAITING: _StateIcon("pause", "warn"),
 }
 
 
-def build_participant_columns(is_over: Any, second_line: Any) -> tuple[TableColumn, ...]:
+def build_participant_columns(
+    is_over: Callable[[], bool], second_line: Callable[[RegistrationRow], str]
+) -> tuple[TableColumn, ...]:
     """Build the columns of the participant table: icon, name, and arrival time or state.
 
     Args:
@@ -35,8 +45,8 @@ def build_participant_columns(is_over: Any, second_line: Any) -> tuple[TableColu
             title=lambda: "",
             text=lambda row: "",
             kind="icon_text",
-            sign=lambda row: _STATE_ICONS.get(row.state, ("clock", "text2"))[0],
-            tone=lambda row: _STATE_ICONS.get(row.state, ("clock", "text2"))[1],
+            sign=lambda row: _STATE_ICONS.get(row.state, _EXPECTED_ICON).name,
+            tone=lambda row: _STATE_ICONS.get(row.state, _EXPECTED_ICON).colour,
             width=40,
             is_sortable=False,
         ),
@@ -44,9 +54,7 @@ def build_participant_columns(is_over: Any, second_line: Any) -> tuple[TableColu
             key="name",
             title=lambda: _("Name"),
             second=second_line,
-            tip=lambda row: "\n".join(
-                (row.name, second_line(row), *map(event_text.format_question_with_answer, row.options), row.note)
-            ).strip(),
+            tip=lambda row: _format_tooltip(row, second_line(row)),
             kind="two_lines",
             width=200,
             min_width=100,
@@ -63,7 +71,9 @@ def build_participant_columns(is_over: Any, second_line: Any) -> tuple[TableColu
     )
 
 
-def build_wide_participant_columns(is_over: Any, second_line: Any) -> tuple[TableColumn, ...]:
+def build_wide_participant_columns(
+    is_over: Callable[[], bool], second_line: Callable[[RegistrationRow], str]
+) -> tuple[TableColumn, ...]:
     """Build the columns of the participant table when it has the whole page, with one line for each person."""
     sign, name, state = build_participant_columns(is_over, second_line)
     return (
@@ -83,6 +93,11 @@ def build_wide_participant_columns(is_over: Any, second_line: Any) -> tuple[Tabl
         ),
         replace(state, align="left"),
     )
+
+
+def _format_tooltip(row: RegistrationRow, second_line: str) -> str:
+    answers = [event_text.format_question_with_answer(option) for option in row.options]
+    return "\n".join((row.name, second_line, *answers, row.note)).strip()
 
 
 def _format_answers(row: RegistrationRow) -> str:
@@ -111,7 +126,9 @@ def sort_participants(rows: tuple[RegistrationRow, ...], *, is_over: bool = Fals
     def sort_key(row: RegistrationRow) -> tuple[int, float, str]:
         order = _ORDER[row.state]
         if is_over:
-            return order * (row.state in _NON_SIGNING_STATES), 0.0, "\0".join(last_name_sort_key(row))
+            # All those who are on the attendance sheet share the first group.
+            group = order if row.state in _NON_SIGNING_STATES else 0
+            return group, 0.0, "\0".join(last_name_sort_key(row))
         if row.arrived_at is not None:
             return order, -row.arrived_at.timestamp(), row.search_key
         if row.state is RegistrationState.WAITING:

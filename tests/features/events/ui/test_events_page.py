@@ -519,7 +519,7 @@ def test_a_meeting_shares_the_month_and_opens_on_its_own_tab(screen: Screen, app
     assert screen.page.bar.chips.chip("body").text() == "Réunions 2"
     went: list[Route] = []
     screen.context.go_to = went.append
-    screen.page.month.entry_chosen.emit(entry.id)
+    screen.page.month.entry_chosen.emit(entry)
     assert went == [MeetingRoute(entry.record_id)]
 
 

@@ -66,11 +66,16 @@ class EventCalendarEntry:
         return join_details(*parts)
 
 
+def build_event_entry_id(event_id: int) -> str:
+    """Return the id of an event's entry, which no meeting's entry has."""
+    return f"event:{event_id}"
+
+
 def build_event_entry(row: EventRow) -> EventCalendarEntry:
     """Convert an event to an entry of the month view and the list."""
     registered = event_text.format_registered_count(row)
     return EventCalendarEntry(
-        id=f"event:{row.id}",
+        id=build_event_entry_id(row.id),
         record_id=row.id,
         route=EventRoute(row.id),
         title=row.title,
