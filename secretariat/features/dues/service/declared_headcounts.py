@@ -13,7 +13,7 @@ from sqlalchemy import select
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
-from secretariat.db.unit_of_work import WriteUnit
+from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.queries import load_financial_years, load_first_unlocked_date
 from secretariat.features.dues import queries
@@ -146,7 +146,7 @@ class HeadcountActions(BaseService):
                 unit.label(N_("{count} dues corrected, {amount}"), count=len(rows), amount=amount)
 
 
-def _load_latest_campaign(unit: WriteUnit) -> CampaignRow | None:
+def _load_latest_campaign(unit: ReadUnit) -> CampaignRow | None:
     campaigns = queries.load_campaign_rows(unit.session)
     return campaigns[0] if campaigns else None
 

@@ -28,13 +28,13 @@ class ExportedListImporter(DuesPaymentImporter):
     def __init__(self, session: Session, source: ListedDuesSource) -> None:
         super().__init__(session, source)
         season_header, enrolled_header = get_season_headers()
-        self._season_column = self._headers.index(season_header)
-        self._enrolled_column = self._headers.index(enrolled_header)
+        self._season_column = self.context.headers.index(season_header)
+        self._enrolled_column = self.context.headers.index(enrolled_header)
 
     def _is_of_season(self, line: ListedMember) -> bool:
         """Return whether a line is about the import's season. One without a season, added by hand, is taken to be."""
         starting_year = line.cells[self._season_column][:4]
-        return starting_year in ("", str(self._period.year))
+        return starting_year in ("", str(self.context.year))
 
     def _is_unenrolled(self, line: ListedMember) -> bool:
         has_payment = any(line.cells[index] for index in self.columns)
@@ -43,12 +43,14 @@ class ExportedListImporter(DuesPaymentImporter):
     def compare(
         self, iter_lines: Callable[[], Iterable[ListedMember]], new_prices: NewPrices
     ) -> Iterator[tuple[int, LinePaymentsPreview]]:
-        self._unenrolled_refs = {line.ref for line in iter_lines() if line.ref < 0 and self._is_unenrolled(line)}
+        self.findings.unenrolled_refs = {
+            line.ref for line in iter_lines() if line.ref < 0 and self._is_unenrolled(line)
+        }
 
         def iter_other_lines() -> Iterator[ListedMember]:
             for line in iter_lines():
-                if line.ref not in self._unenrolled_refs:
-                    yield line._replace(rate_sharers=line.rate_sharers - self._unenrolled_refs)
+                if line.ref not in self.findings.unenrolled_refs:
+                    yield line._replace(rate_sharers=line.rate_sharers - self.findings.unenrolled_refs)
 
         return super().compare(iter_other_lines, new_prices)
 
@@ -58,7 +60,7 @@ class ExportedDuesImporter(ExportedListImporter):
 
     def __init__(self, session: Session, source: ListedDuesSource) -> None:
         super().__init__(session, source)
-        self._money_columns = tuple(self._headers.index(header) for header in get_dues_headers())
+        self._money_columns = tuple(self.context.headers.index(header) for header in get_dues_headers())
         _asked_column, self._paid_column, self._settled_column = self._money_columns
         self._settled_amounts: dict[int, Decimal] = {}  # by reference
 
@@ -74,7 +76,7 @@ class ExportedDuesImporter(ExportedListImporter):
 
         for line in lines:
             preview = previews.get(line.position, LinePaymentsPreview())
-            columns = () if line.position in self._left_out else self._money_columns
+            columns = () if line.position in self.findings.left_out else self._money_columns
             yield line.position, replace(preview, columns=columns)
 
     def _read_line(self, line: ListedMember) -> ListedMember:
@@ -83,13 +85,13 @@ class ExportedDuesImporter(ExportedListImporter):
             cells = ["" if index in self._money_columns else cell for index, cell in enumerate(line.cells)]
             return line._replace(cells=cells)
 
-        if self._source.may_set_amounts and (line.ref, self._period.year) not in self._ledger.dues:
+        if self.context.source.may_set_amounts and (line.ref, self.context.year) not in self.context.ledger.dues:
             if normalize(line.cells[self._enrolled_column]) == "oui":
-                self._stated_refs.add(line.ref)
+                self.findings.stated_refs.add(line.ref)
             if amount := sum_cell(line.cells[self._settled_column]):
                 self._settled_amounts[line.ref] = amount
-                text = format_money(amount, self._currency)
-                self._payments[line.position].append(
+                text = format_money(amount, self.context.currency)
+                self.findings.differences[line.position].append(
                     Difference(label=_("Settled before the import"), before="", after=text)
                 )
         return line
@@ -99,9 +101,9 @@ class ExportedDuesImporter(ExportedListImporter):
         if not self._is_of_season(line):
             season = line.cells[self._season_column]
             note = _("The amounts of this list are for {season}. They are not imported.", season=season)
-        elif self._period.year not in self._years:
+        elif self.context.year not in self.context.years:
             note = _("The dues are not imported. Enter the rates in “Dues”, then import this list again.")
-        elif line.ref > 0 and not (self._was_imported and line.imported_hashes):
+        elif line.ref > 0 and not (self.context.source.was_imported and line.imported_hashes):
             # The database that exported the list has the exact figures, with taxes, refunds and later corrections.
             note = _("The amounts of this list are not imported for the members who are already recorded.")
         else:
@@ -116,13 +118,13 @@ class ExportedDuesImporter(ExportedListImporter):
         amounts = {}
         for line in lines:
             if line.ref in written:
-                amounts.update({ref: [ZERO] for ref in line.rate_sharers if ref in self._stated_refs})
+                amounts.update({ref: [ZERO] for ref in line.rate_sharers if ref in self.findings.stated_refs})
         return amounts | written
 
     def _parse_payments(self, member: ListedMember) -> Iterator[ParsedDuesEntry]:
-        amount = self._columns.read_amount(member.cells[self._paid_column])
-        if amount and self._paid_column in self._itemised.payment_columns:
-            yield ParsedDuesEntry(columns=(self._paid_column,), year=self._period.year, is_paid=True, amount=amount)
+        amount = self.context.dues_columns.read_amount(member.cells[self._paid_column])
+        if amount and self._paid_column in self.context.itemised.payment_columns:
+            yield ParsedDuesEntry(columns=(self._paid_column,), year=self.context.year, is_paid=True, amount=amount)
 
     def record(self, unit: WriteUnit, new_ids: Mapping[int, int], file_name: str, paid_on: date) -> dict[int, str]:
         unrecorded = super().record(unit, new_ids, file_name, paid_on)
@@ -131,8 +133,8 @@ class ExportedDuesImporter(ExportedListImporter):
 
         amounts = {new_ids.get(ref, ref): amount for ref, amount in self._settled_amounts.items()}
         unit.session.flush()
-        for due in load_due_rows(unit.session, self._today):
+        for due in load_due_rows(unit.session, self.context.today):
             amount = sum((amounts.get(party_id, ZERO) for party_id in due.party_ids), ZERO)
-            if amount and due.year == self._period.year and due.can_be_settled:
+            if amount and due.year == self.context.year and due.can_be_settled:
                 settle_dues(unit, [replace(due, balance=min(amount, due.unpaid), held=ZERO)])
         return unrecorded

@@ -20,7 +20,7 @@ def settle_new_dues(
 ) -> tuple[ListedDebt, ...]:
     """Return the unpaid dues that the action created for a season, and settle those of no line in ``owing``.
 
-    ``line_keys`` are by party id. With ``owing`` None, everybody owes.
+    ``year`` is the season's starting year, and ``line_keys`` are by party id. With ``owing`` None, everybody owes.
     """
     unit.session.flush()
     first_id = find_first_new_id(unit, Due)
@@ -33,8 +33,9 @@ def settle_new_dues(
         keys = frozenset(line_keys[party_id] for party_id in due.party_ids if party_id in line_keys)
         if due.year != year or not keys or not due.can_be_settled:
             continue
-        debts.append(ListedDebt(line_keys=keys, names=due.names, amount=due.unpaid))
-        if debts[-1].is_settled(owing):
+        debt = ListedDebt(line_keys=keys, names=due.names, amount=due.unpaid)
+        debts.append(debt)
+        if debt.is_settled(owing):
             settled.append(due)
 
     settle_dues(unit, settled)
@@ -42,7 +43,7 @@ def settle_new_dues(
 
 
 def load_listed_totals(session: Session, year: int, today: date, party_ids: Collection[int]) -> ListedTotals:
-    """Load the totals that « Cotisations » shows for some members, and for the whole season."""
+    """Load the totals that « Cotisations » shows for some members, and for the whole season starting in ``year``."""
     compute_totals = load_totals_calculator(session, today, year)
     listed = compute_totals(frozenset(party_ids))
     whole = compute_totals(None)

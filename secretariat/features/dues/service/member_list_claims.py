@@ -1,0 +1,104 @@
+"""Group what the lines of an imported member list say was paid, and find the payments that they repeat."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field
+from decimal import Decimal
+from typing import NamedTuple
+
+from secretariat.features.dues.importing.payment_columns import ParsedDuesEntry
+from secretariat.features.ledger.rules.kinds import ZERO
+from secretariat.features.member_import.hookspecs import ListedMember
+
+
+class ListedClaim(NamedTuple):
+    """Hold what one line says was paid."""
+
+    member: ListedMember
+    entry: ParsedDuesEntry
+
+
+@dataclass(slots=True)
+class ListedAccount:
+    """Hold what a list says about one season's dues of a member, of a household, or of a couple on one line.
+
+    ``price`` is what they will have been asked once the list is imported; None if that is not known.
+    """
+
+    year: int  # the season's starting year
+    refs: frozenset[int]
+    is_household: bool
+    price: Decimal | None = None
+    claims: list[ListedClaim] = field(default_factory=list)
+
+
+def sum_account_dues(amounts: Sequence[Decimal], *, is_household: bool) -> Decimal:
+    """Return the amount of an account's dues. A household that is not grouped yet has several, but owes one."""
+    return max(amounts) if is_household else sum(amounts, ZERO)
+
+
+def sum_claims(claims: Iterable[ListedClaim]) -> Decimal:
+    return sum((claim.entry.amount or ZERO for claim in claims), ZERO)
+
+
+def build_payment_key(claim: ListedClaim) -> tuple[object, ...]:
+    """Return the same key for the parts of one payment."""
+    return claim.member.ref, claim.entry.year, claim.entry.paid_on, claim.entry.cheque_number, claim.entry.part
+
+
+def merge_payment_parts(parts: Iterable[tuple[ListedClaim, Decimal]]) -> list[tuple[ListedClaim, Decimal]]:
+    """Add up the non-zero amounts that are parts of one payment, under the last of their claims."""
+    claims = {}
+    totals: dict[object, Decimal] = defaultdict(Decimal)
+    for claim, amount in parts:
+        if amount:
+            key = build_payment_key(claim)
+            claims[key] = claim
+            totals[key] += amount
+    return [(claim, totals[key]) for key, claim in claims.items()]
+
+
+def drop_repeated_claims(account: ListedAccount, owed: Decimal | None) -> list[ListedClaim]:
+    """Return the claims that stand for distinct money.
+
+    « oui » adds nothing to another claim. A member's amounts add up only if a date or a cheque tells them apart. In a
+    household, the amount of the rate counts once, unless the cheques differ.
+    """
+    with_amount = [claim for claim in account.claims if claim.entry.amount]
+    distinct: list[ListedClaim] = []
+    for claim in with_amount or account.claims[:1]:
+        # The payments of one line are distinct.
+        position = claim.member.position
+        others = [other for other in distinct if other.member.position != position or claim.entry.part is None]
+        is_rate_again = account.is_household and _repeats_household_rate(claim, others, owed)
+        if not (is_rate_again or _repeats_member_payment(claim, others)):
+            distinct.append(claim)
+    return distinct
+
+
+def _repeats_member_payment(claim: ListedClaim, others: Iterable[ListedClaim]) -> bool:
+    """Return whether nothing tells a claim from those of its member's other lines for the same activities."""
+    member, entry = claim
+    earlier = [
+        other.entry
+        for other in others
+        if other.member.ref == member.ref and other.member.activity_columns == member.activity_columns
+    ]
+    if not earlier:
+        return False
+    if not all(part.paid_on or part.cheque_number for part in (entry, *earlier)):
+        return True
+
+    details = (entry.paid_on, entry.cheque_number, entry.amount)
+    return any((part.paid_on, part.cheque_number, part.amount) == details for part in earlier)
+
+
+def _repeats_household_rate(claim: ListedClaim, others: Iterable[ListedClaim], owed: Decimal | None) -> bool:
+    """Return whether a claim and another both pay all that is owed, without two different cheque numbers."""
+    for other in others:
+        cheque_numbers = {other.entry.cheque_number, claim.entry.cheque_number} - {""}
+        if other.entry.amount == claim.entry.amount == owed and len(cheque_numbers) <= 1:
+            return True
+    return False

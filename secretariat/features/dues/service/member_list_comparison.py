@@ -1,0 +1,159 @@
+"""Find which payments of an imported member list are new, and describe them for the preview."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from datetime import date, timedelta
+from decimal import Decimal
+from typing import Any
+
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_list, format_money, format_short_date
+from secretariat.features.dues.importing.payment_columns import ParsedDuesEntry
+from secretariat.features.dues.importing.recorded_payments import compute_new_amounts
+from secretariat.features.dues.service.member_list_claims import ListedAccount, ListedClaim
+from secretariat.features.dues.service.member_list_context import ListImportContext
+from secretariat.features.dues.service.member_list_findings import ListFindings
+from secretariat.features.dues.service.member_list_ledger import ListedLedger
+from secretariat.features.dues.text.dues_phrases import format_payment_method
+from secretariat.features.ledger.rules.kinds import ZERO
+from secretariat.features.member_import.hookspecs import ListedMember
+from secretariat.features.member_import.rows import Difference
+
+
+def find_other_season(context: ListImportContext, member: ListedMember, entry: ParsedDuesEntry) -> int | None:
+    """Return the starting year of another season for which a listed payment is already recorded, or None."""
+    if not entry.is_paid or member.ref < 0 or len(context.dues_columns.groups) > 1:
+        return None
+
+    refs = member.rate_sharers | member.couple
+    paid: dict[int, Decimal] = {}  # by starting year
+    if entry.paid_on is not None:
+        for ref in refs:
+            paid |= context.ledger.by_day.get((ref, entry.paid_on), {})
+    elif context.source.was_imported:
+        paid = {year: context.ledger.sum_imported(refs, year) for year in context.years}
+
+    if paid.get(entry.year):
+        return None
+    return next((year for year in context.years if paid.get(year) and paid[year] >= (entry.amount or ZERO)), None)
+
+
+def list_new_amounts(
+    context: ListImportContext, account: ListedAccount, party_ids: Collection[int], ledger: ListedLedger
+) -> list[tuple[ListedClaim, Decimal]]:
+    """Return each claim with the amount that is not recorded yet.
+
+    Among similar claims, those whose planned date the book has count as recorded first, then the earliest.
+    """
+
+    def build_sort_key(claim: ListedClaim) -> date:
+        if (claim.member.ref, claim.entry.planned_on) in ledger.payment_dates:
+            return date.min
+        return claim.entry.planned_on or claim.entry.paid_on or context.today + timedelta(days=1)
+
+    claims = sorted(account.claims, key=build_sort_key)
+    recorded = ledger.sum_recorded(party_ids, account.year)
+    if claims[0].entry.amount is None:  # « oui »: whatever is left to pay
+        if context.source.was_imported and ledger.sum_imported(party_ids, account.year):
+            return [(claims[0], ZERO)]
+        recorded = max(recorded, sum((due.ever for due in ledger.list_dues(party_ids, account.year)), ZERO))
+        return [(claims[0], max((account.price or ZERO) - recorded, ZERO))]
+
+    # An earlier excess is no payment of this list, unless the list leaves no room for it or gives just that amount.
+    listed = sum((claim.entry.amount or ZERO for claim in claims), ZERO)
+    if listed != recorded:
+        room = max((account.price or ZERO) - listed, ZERO)
+        recorded -= min(ledger.sum_earlier_excess(party_ids, account.year), room)
+
+    payments = ledger.list_payments(party_ids, account.year)
+    amounts = compute_new_amounts([claim.entry for claim in claims], payments, recorded)
+    return list(zip(claims, amounts, strict=True))
+
+
+def describe_payment(
+    context: ListImportContext, label: str, entry: ParsedDuesEntry, amount: Decimal, dues: Sequence[Any]
+) -> Difference:
+    """Return the preview of a payment: what was owed before, then how much was paid, when and how."""
+    amount_text = _("{amount} paid", amount=format_money(amount, context.currency))
+    before = ""
+    if dues:
+        before = _("{amount} due", amount=format_money(dues[0].amount - dues[0].received, context.currency))
+
+    details = format_payment_method(entry.method, entry.cheque_number)
+    if entry.received_on:
+        details = _("on {date} {how}", date=format_short_date(entry.received_on), how=details)
+    if entry.is_held and entry.planned_on:
+        details = _("{how}, to be banked from {day}", how=details, day=format_short_date(entry.planned_on))
+    return Difference(label=label, before=before, after=f"{amount_text} {details}".strip())
+
+
+def explain_skipped_payment(
+    context: ListImportContext, findings: ListFindings, label: str, account: ListedAccount, claim: ListedClaim, due: Any
+) -> str:
+    """Return a warning about a listed payment that adds nothing, or an empty text if it is a plain duplicate.
+
+    A payment of another day than those recorded is also noted as left out.
+    """
+    party_id = claim.member.ref
+    entry = claim.entry
+    if due.received < min(due.amount, due.ever, entry.amount or due.amount):
+        return _("{label}: this payment was already cancelled. It is not imported.", label=label)
+
+    is_other_day = entry.paid_on and not any(
+        (ref, entry.paid_on) in context.ledger.payment_dates or (ref, entry.paid_on) in context.ledger.by_day
+        for ref in account.refs
+    )
+    if is_other_day:
+        findings.left_out.add(claim.member.position)
+    if entry.paid_on and is_other_day and due.received < due.amount:
+        return _(
+            "{label}: this amount is already recorded on a date other than {day}. If it is a second payment, enter it.",
+            label=label,
+            day=format_short_date(entry.paid_on),
+        )
+
+    owed_years = []
+    for year, period in context.years.items():
+        other = context.ledger.dues.get((party_id, year))
+        if year != account.year and other and other.amount - other.received == entry.amount:
+            owed_years.append(period.label)
+    if owed_years:
+        return _(
+            "{label}: already paid, so this payment is not imported. The same amount is owed for {years}.",
+            label=label,
+            years=format_list(owed_years),
+        )
+
+    if entry.paid_on and is_other_day:
+        return _(
+            "{label}: already paid, so the payment of {day} is not imported. If it is a renewal, import the list "
+            "for the next season.",
+            label=label,
+            day=format_short_date(entry.paid_on),
+        )
+    return ""
+
+
+def warn_of_credit(
+    context: ListImportContext, findings: ListFindings, account: ListedAccount, dues: Sequence[Any], new_total: Decimal
+) -> None:
+    """Warn if the new payments of an account exceed what is left to pay on its dues."""
+    owed = account.price
+    balance = max((owed or ZERO) - sum(due.received for due in dues), ZERO)
+    if owed is not None and new_total > balance:
+        findings.has_announced_credit = True
+        findings.warnings[account.claims[-1].member.position].append(
+            _(
+                "{amount} was paid and {owed} was due. The extra {excess} is kept as a credit.",
+                amount=format_money(new_total, context.currency),
+                owed=format_money(balance, context.currency),
+                excess=format_money(new_total - balance, context.currency),
+            )
+        )
+
+
+def warn_of_repeated_payment(findings: ListFindings, claim: ListedClaim) -> None:
+    findings.warnings[claim.member.position].append(
+        _("This payment is also on another line of the household. It is recorded only once.")
+    )

@@ -1,0 +1,45 @@
+"""Collect what is found while the lines of an imported member list are compared with the recorded dues."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from decimal import Decimal
+
+from secretariat.features.dues.service.member_list_claims import ListedAccount, ListedClaim
+from secretariat.features.member_import.hookspecs import ListedMember
+from secretariat.features.member_import.rows import Difference
+
+
+class ListFindings:
+    """Hold what the preview shows for each line of a list, and the payments and enrolments to record.
+
+    Attributes:
+        used_columns: By position of a line, the columns that became amounts due or payments.
+        differences: By position, the dues and payments that a line creates or changes.
+        warnings: By position, the warnings about a line.
+        left_out: The positions of the lines whose payment is not imported.
+        accounts: What the list says was paid, by (starting year, references of the debtors).
+        new_payments: The claims that are not recorded yet, each with its new amount.
+        known_count: The number of payments that are recorded already.
+        has_announced_credit: A warning says that an excess is kept as a credit.
+        stated_refs: The members who are enrolled according to the list, whether they paid or not.
+        unenrolled_refs: The new members who have not renewed, according to the list.
+    """
+
+    def __init__(self) -> None:
+        self.used_columns: dict[int, list[int]] = defaultdict(list)
+        self.differences: dict[int, list[Difference]] = defaultdict(list)
+        self.warnings: dict[int, list[str]] = defaultdict(list)
+        self.left_out: set[int] = set()
+
+        self.accounts: dict[tuple[int, frozenset[int]], ListedAccount] = {}
+        self.new_payments: list[tuple[ListedClaim, Decimal]] = []
+        self.known_count = 0
+        self.has_announced_credit = False
+        self.stated_refs: set[int] = set()
+        self.unenrolled_refs: set[int] = set()
+
+    def leave_out(self, member: ListedMember, warning: str) -> None:
+        """Note that the payment of a line is not imported, and why."""
+        self.left_out.add(member.position)
+        self.warnings[member.position].append(warning)

@@ -1,0 +1,71 @@
+"""Sum up the payments and the seasons of an imported member list, for the questions to the user."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from datetime import timedelta
+
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_list, format_money
+from secretariat.features.dues.service.member_list_claims import ListedClaim, build_payment_key
+from secretariat.features.dues.service.member_list_context import ListImportContext
+from secretariat.features.dues.service.member_list_findings import ListFindings
+from secretariat.features.ledger.rules.kinds import ZERO
+from secretariat.features.member_import.rows import ListedPaymentsSummary
+from secretariat.features.members.queries.membership_history_completeness import precedes_member_list
+
+
+def summarize_payments(
+    context: ListImportContext, findings: ListFindings, columns: frozenset[int]
+) -> ListedPaymentsSummary:
+    """Sum up the new payments, for the user to confirm; ``columns`` are those that describe payments."""
+    if not findings.new_payments:
+        return ListedPaymentsSummary(columns=columns)
+
+    claims = [claim for claim, _amount in findings.new_payments]
+    years = sorted({claim.entry.year for claim in claims})
+    labels = format_list([context.years[year].label for year in years])
+    question = ngettext(
+        "This list says that one member paid the dues of {years}. Record the payment?",
+        "This list says that {count} members paid the dues of {years}. Record the payments?",
+        len({claim.member.ref for claim in claims}),
+        years=labels,
+    )
+
+    titles = format_payment_headers(context, columns) or format_payment_headers(context, range(len(context.headers)))
+    detail = _("Source: {columns}.", columns=titles)
+    if not any(claim.entry.amount is None and _is_estimated(context, claim) for claim in claims):
+        total = format_money(sum((amount for _claim, amount in findings.new_payments), ZERO), context.currency)
+        detail = _("Total of {amount} for {years}, from {columns}.", amount=total, years=labels, columns=titles)
+    return ListedPaymentsSummary(
+        count=len({build_payment_key(claim) for claim in claims}),
+        question=question,
+        detail=detail,
+        has_undated=any(claim.entry.received_on is None for claim in claims),
+        columns=columns,
+    )
+
+
+def _is_estimated(context: ListImportContext, claim: ListedClaim) -> bool:
+    """Return whether a due that does not exist yet may get a reduction that the preview cannot know."""
+    year = claim.entry.year
+    terms = context.campaigns.get(year) or context.scale
+    if terms is None or (claim.member.ref, year) in context.ledger.dues:
+        return False
+    return claim.member.ref < 0 and context.has_reductions
+
+
+def format_payment_headers(context: ListImportContext, columns: Collection[int]) -> str:
+    """Format the headers of those among the columns that say whether dues were paid."""
+    telling = sorted({*context.dues_columns.telling, *context.itemised.payment_columns})
+    titles = [f"«\u00a0{context.headers[index]}\u00a0»" for index in telling if index in columns]
+    return format_list(titles) if titles else ""
+
+
+def list_caught_up_seasons(context: ListImportContext) -> dict[int, str]:
+    """Return by starting year the labels of a club's past seasons, if its members were all entered since."""
+    past = {year: context.years[year].label for year in sorted(context.years) if year < context.running.year}
+    is_dated = context.source.order_columns is not None
+    if is_dated or not (context.is_club and past):
+        return {}
+    return past if precedes_member_list(context.session, context.running.starts_on - timedelta(days=1)) else {}

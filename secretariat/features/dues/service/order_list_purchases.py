@@ -1,0 +1,234 @@
+"""Read what each line of a list of orders buys: a rate, activities, or nothing new (decision 080)."""
+
+from collections.abc import Sequence
+from datetime import date
+from functools import cached_property
+
+from sqlalchemy import func, select
+
+from secretariat.core.text_normalization import name_key
+from secretariat.features.dues.importing.payment_columns import ParsedDuesEntry
+from secretariat.features.dues.models import Enrolment, EnrolmentActivity, OrderItem
+from secretariat.features.dues.queries.joining_dates import may_have_joined_earlier
+from secretariat.features.dues.queries.season_prices import load_season_terms
+from secretariat.features.dues.rules.purchases import Purchase, PurchaseKind, is_deposit_or_balance
+from secretariat.features.dues.service.member_list_context import ListImportContext
+from secretariat.features.dues.service.order_enrolments import SeasonPurchases
+from secretariat.features.dues.service.order_list_lines import OrderListLines, is_couple_partner, is_same_money
+from secretariat.features.dues.service.order_purchases import PurchaseMatcher
+from secretariat.features.ledger.rules.kinds import ZERO
+from secretariat.features.member_import.club_columns import build_rate_key
+from secretariat.features.member_import.hookspecs import ListedMember, OrderedChoice
+from secretariat.features.member_import.rate_matching import RateMatcher
+from secretariat.features.members.models import Activity, Category, Erasure, Membership, Party
+from secretariat.features.members.rules.members import State
+
+
+class OrderPurchaseReader:
+    """Implement ``ListedOrders``, and keep the purchases that :meth:`read_choices` finds.
+
+    Attributes:
+        purchases: The known and the new purchases of the list's season.
+        by_position: The purchase of each new line.
+        known_items: The stored item of each purchase that was imported before.
+        duplicate_positions: The lines that seem to order the same thing again.
+    """
+
+    def __init__(self, context: ListImportContext, order_lines: OrderListLines) -> None:
+        self._context = context
+        self._lines = order_lines
+        self.purchases = SeasonPurchases()
+        self.by_position: dict[int, Purchase] = {}
+        self.known_items: dict[Purchase, OrderItem] = {}
+        self.duplicate_positions: set[int] = set()
+
+    def is_erased(self, name: str, cells: Sequence[str]) -> bool:
+        order = self._lines.stored.get(self._lines.columns.get_cell(cells, "order"))
+        party_ids = {item.party_id for item in order.items if item.party_id} if order else set()
+        if not party_ids or party_ids.isdisjoint(self._erased_ids):
+            return False
+
+        # The erased name is kept nowhere, so her line is the one that names none of the order's other members.
+        others = self._context.session.scalars(select(Party.name).where(Party.id.in_(party_ids)))
+        return name_key(name) not in (name_key(other) for other in others)
+
+    def read_choices(
+        self, lines: Sequence[ListedMember], rates: RateMatcher, activities: RateMatcher | None
+    ) -> dict[int, OrderedChoice]:
+        purchases = self.purchases
+        self._load_known_purchases(rates)
+        new = {}
+        for line in lines:
+            reference = self._lines.get_reference(line)
+            if not (reference and self._lines.is_known(reference, line)):
+                new[line.position] = self._read_purchase(line, rates, activities)
+
+        may_create = self._context.source.may_set_amounts
+        matcher = PurchaseMatcher(rates, activities, self._context.rate_amounts, new.values(), may_create=may_create)
+        enrolled = self._load_enrolled_activities()
+        for ref, new_purchases in purchases.new.items():
+            matcher.match(new_purchases, purchases.known[ref], enrolled.get(ref, []))
+
+        choices = {}
+        for line in lines:
+            purchase = new.get(line.position)
+            if purchase is None:
+                choices[line.position] = OrderedChoice()
+            else:
+                choices[line.position] = self._build_choice(line, purchase, rates)
+        return choices
+
+    def find_earlier_joining(self, party_id: int) -> date | None:
+        first_on = min((purchase.ordered_on for purchase in self.purchases.new.get(party_id, ())), default=date.max)
+        return first_on if first_on < self._ordered_joining_dates.get(party_id, date.min) else None
+
+    def load_reordering_ids(self) -> set[int]:
+        """Load the members who ordered classes last season, and are enrolled at most by the payment of a new order."""
+        has_class = OrderItem.is_activity | (OrderItem.amount > OrderItem.price)
+        is_enrolled = (Enrolment.party_id == OrderItem.party_id) & (Enrolment.year == self._context.year)
+        query = select(OrderItem.party_id, Enrolment).outerjoin(Enrolment, is_enrolled)
+        query = query.where(OrderItem.year == self._context.year - 1, has_class)
+
+        party_ids = set()
+        for party_id, enrolment in self._context.session.execute(query):
+            if enrolment is None or (enrolment.is_from_payment and enrolment.payment_id in self.purchases.payment_ids):
+                party_ids.add(party_id or 0)
+        return party_ids
+
+    @cached_property
+    def _erased_ids(self) -> set[int | None]:
+        return set(self._context.session.scalars(select(Erasure.party_id)))
+
+    @cached_property
+    def _ordered_joining_dates(self) -> dict[int, date]:
+        """Load by party id the joining dates that an earlier order may replace.
+
+        They are those that an order gave to a member who has never left and, if the season is over, those that may
+        only be the day on which the record was typed.
+        """
+        unbroken = select(Membership.party_id).group_by(Membership.party_id).having(func.count() == 1).correlate(None)
+        query = select(Membership.party_id, OrderItem.ordered_on).join(
+            OrderItem, OrderItem.party_id == Membership.party_id
+        )
+        query = query.where(Membership.joined_on == OrderItem.ordered_on, Membership.state == State.ACTIVE)
+        dates = dict(self._context.session.execute(query.where(Membership.party_id.in_(unbroken))).all())
+
+        if self._context.is_season_over:
+            terms = load_season_terms(self._context.session, self._context.today, self._context.year)
+            entered = select(Membership.party_id, Membership.joined_on).where(
+                Membership.state == State.ACTIVE, may_have_joined_earlier(self._context.session, terms)
+            )
+            dates |= {party_id: day for party_id, day in self._context.session.execute(entered) if day}
+        return dates
+
+    @cached_property
+    def _enrolled_rates(self) -> dict[int, str]:
+        """Load by party id the rate of those who are enrolled for the season."""
+        query = select(Enrolment.party_id, Category.name).join(Category, Category.id == Enrolment.category_id)
+        return dict(self._context.session.execute(query.where(Enrolment.year == self._context.year)).all())
+
+    def _load_known_purchases(self, rates: RateMatcher) -> None:
+        purchases = self.purchases
+        if self._context.is_season_over:
+            later = select(Enrolment.party_id).where(Enrolment.year > self._context.year)
+            purchases.later_refs.update(self._context.session.scalars(later))
+
+        for item in self._lines.list_season_items():
+            ref = item.party_id or 0
+            purchase = Purchase(
+                listed_rate=item.rate,
+                name=rates.find_name(item.rate) or item.rate or self._enrolled_rates.get(ref, ""),
+                ordered_on=item.ordered_on,
+                price=item.amount if item.price is None else item.price,
+                total=item.amount,
+                kind=PurchaseKind.ACTIVITY if item.is_activity else PurchaseKind.RATE,
+            )
+            purchases.known[ref].append(purchase)
+            self.known_items[purchase] = item
+            if item.is_full_price:
+                purchases.full_price_keys.add(build_rate_key(item.rate))
+
+    def _load_enrolled_activities(self) -> dict[int, list[str]]:
+        """Load by party id the names of the activities that are taken in the season."""
+        query = select(Enrolment.party_id, Activity.name).join_from(Enrolment, EnrolmentActivity).join(Activity)
+        query = query.where(Enrolment.year == self._context.year).order_by(Activity.position, Activity.id)
+
+        names: dict[int, list[str]] = {}
+        for party_id, name in self._context.session.execute(query):
+            names.setdefault(party_id, []).append(name)
+        return names
+
+    def _read_purchase(self, line: ListedMember, rates: RateMatcher, activities: RateMatcher | None) -> Purchase:
+        """Read a new line and, if it sets a due of the list's season, file it under its member."""
+        columns = self._lines.columns
+        entry = self._lines.read_entry(line.cells)
+        rate = line.values.get("category", "")
+        purchase = Purchase(
+            listed_rate=rate or columns.get_cell(line.cells, "rate"),
+            name=rates.find_name(rate) or rate,
+            ordered_on=(entry.paid_on if entry else None) or self._context.today,
+            price=columns.read_amount(line.cells, "price") or ZERO,
+            total=columns.read_total(line.cells) or ZERO,
+        )
+
+        if activities is not None:
+            options = columns.read_options(line.cells).items()
+            purchase.options = {
+                activities.resolve(name, asks=True, price=price): price or ZERO for name, price in options
+            }
+            purchase.declined = frozenset(activities.find_name(name) or name for name in columns.option_names)
+        self.by_position[line.position] = purchase
+
+        if entry is not None and entry.year == self._context.year and not is_couple_partner(line):
+            self._file_purchase(line, entry, purchase)
+        return purchase
+
+    def _file_purchase(self, line: ListedMember, entry: ParsedDuesEntry, purchase: Purchase) -> None:
+        if self._lines.is_new_money(line) and self._lines.may_be_renewal(line, entry):
+            return
+        purchases = self.purchases
+        purchases.new[line.ref].append(purchase)
+
+        # A due whose payment was typed may have been corrected by hand since.
+        recorded = [
+            paid
+            for paid in self._lines.unlinked.get(line.ref, ())
+            if paid.payment.reference not in self._lines.all_orders
+        ]
+        if self._lines.is_new_money(line) and any(is_same_money(paid, entry) for paid in recorded):
+            return
+        if self._context.source.records_payments:
+            purchases.payment_ids.update(
+                payment.id for payment in self._lines.stored[self._lines.get_reference(line)].payments
+            )
+            if self._context.is_club:
+                purchases.trusted_refs.add(line.ref)
+
+        # A membership that was paid at the desk counts like an earlier order.
+        rate = self._enrolled_rates.get(line.ref, "")
+        price = self._context.rate_amounts.get(rate)
+        typed = sum(paid.amount for paid in recorded if paid.year == entry.year and paid.payment.cancelled_on is None)
+        if price and typed >= price and not purchases.known[line.ref]:
+            known = Purchase(listed_rate="", name=rate, ordered_on=date.min, price=price, total=price)
+            purchases.known[line.ref].append(known)
+
+    def _build_choice(self, line: ListedMember, purchase: Purchase, rates: RateMatcher) -> OrderedChoice:
+        member_purchases = [*self.purchases.known[line.ref], *self.purchases.new[line.ref]]
+        is_duplicate = purchase.kind is PurchaseKind.REPEAT and not is_deposit_or_balance(purchase.listed_rate)
+        if is_duplicate and any(other is not purchase and other.price == purchase.price for other in member_purchases):
+            self.duplicate_positions.add(line.position)
+
+        is_rate = purchase.kind is PurchaseKind.RATE
+        if line.ref in self.purchases.later_refs:
+            if is_rate and purchase.name:
+                purchase.name = rates.resolve(purchase.listed_rate, asks=self._context.is_club, price=purchase.price)
+            return OrderedChoice(is_duplicate=is_duplicate)
+
+        if self.purchases.new[line.ref] and purchase not in member_purchases:
+            return OrderedChoice()  # her order of another season
+        return OrderedChoice(
+            sets_rate=is_rate,
+            activities=frozenset(purchase.activities),
+            declined=purchase.declined,
+            is_duplicate=is_duplicate,
+        )
