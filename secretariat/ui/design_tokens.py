@@ -92,18 +92,6 @@ def high_contrast(colours: dict[str, str]) -> dict[str, str]:
     return {**colours, "border": colours["border_strong"], "text2": colours["text"], "text3": colours["text2"]}
 
 
-def compute_contrast_ratio(first: str, second: str) -> float:
-    """Return the WCAG 2.1 contrast ratio of two opaque colours, from 1 to 21."""
-    lighter, darker = sorted((_luminance(first), _luminance(second)), reverse=True)
-    return (lighter + 0.05) / (darker + 0.05)
-
-
-def _luminance(colour: str) -> float:
-    channels = [int(colour[-6:][index : index + 2], 16) / 255 for index in (0, 2, 4)]
-    red, green, blue = (c / 12.92 if c <= 0.04045 else ((c + 0.055) / 1.055) ** 2.4 for c in channels)
-    return 0.2126 * red + 0.7152 * green + 0.0722 * blue
-
-
 class ThemeValues(Protocol):
     """Describe the theme methods that the style sheet needs."""
 

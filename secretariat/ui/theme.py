@@ -92,7 +92,6 @@ class Theme(QObject):
         self._cache: dict[str, QColor] = {}
         self._fonts: dict[tuple[str, int], QFont] = {}
         self._folder: Path | None = None
-        self._is_dark = False
         self._is_applying = False
         self._choose_colours()
 
@@ -100,10 +99,6 @@ class Theme(QObject):
     def scheme(self) -> str:
         """Return the chosen colour scheme: ``system``, ``light`` or ``dark``."""
         return self._scheme
-
-    @property
-    def is_dark(self) -> bool:
-        return self._is_dark
 
     @property
     def size(self) -> int:
@@ -192,14 +187,14 @@ class Theme(QObject):
         self._choose_colours()
 
     def _choose_colours(self) -> None:
-        self._is_dark = self._scheme == "dark"
-        colours = load_design_tokens().dark if self._is_dark else load_design_tokens().light
+        is_dark = self._scheme == "dark"
+        colours = load_design_tokens().dark if is_dark else load_design_tokens().light
         app = QApplication.instance()
         if isinstance(app, QApplication):
             hints = app.styleHints()
             if self._scheme == "system":
-                self._is_dark = hints.colorScheme() == Qt.ColorScheme.Dark
-                colours = load_design_tokens().dark if self._is_dark else load_design_tokens().light
+                is_dark = hints.colorScheme() == Qt.ColorScheme.Dark
+                colours = load_design_tokens().dark if is_dark else load_design_tokens().light
             if hints.accessibility().contrastPreference() == Qt.ContrastPreference.HighContrast:
                 colours = high_contrast(colours)
         self._colours = colours

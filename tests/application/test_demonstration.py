@@ -203,7 +203,7 @@ def test_the_board_has_its_officers_its_thirds_and_its_history(shown: Applicatio
     then = [row for row in shown.committees.mandates(board.id, on=date(2018, 12, 31)) if row.is_sitting]
     assert len(then) == 16
     assert [row.function for row in then].count(MandateFunction.PRESIDENT) == 1
-    assert shown.service(VolunteeringService).hours_by_member(2027)
+    assert shown.service(VolunteeringService).hours_year(2027).sums
 
 
 def test_last_years_assembly_was_really_held(shown: Application) -> None:

@@ -21,6 +21,7 @@ from secretariat.features.meetings.models.meetings import Meeting, MeetingMinute
 from secretariat.features.meetings.pdf.minutes import write_minutes
 from secretariat.features.meetings.rules.states import MinutesState
 from secretariat.features.members.rules.members import Channel
+from tests.helpers.meetings import read_minutes_draft
 
 
 def seal_minutes(app: Application, meeting_id: int) -> SealRow:
@@ -51,7 +52,7 @@ def seal_in_legacy_format(app: Application, meeting_id: int) -> None:
             secretary="B",
         )
     )
-    draft = app.meetings.minutes_draft(meeting_id)
+    draft = read_minutes_draft(app, meeting_id)
     facts = app.minutes.facts(meeting_id)
     today = app.today
     with app.store.write("Sealed") as unit:

@@ -10,7 +10,7 @@ from datetime import date
 
 from secretariat.application import Application
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
-from secretariat.features.meetings.statutes.rules.interview import BlankValue, FillInSentence
+from secretariat.features.meetings.statutes.rules.interview import BlankValue, FilledBlanks, FillInSentence
 from secretariat.features.meetings.statutes.rules.questions import QUESTIONS
 
 SINCE = date(2020, 1, 1)
@@ -252,9 +252,19 @@ board_meeting | Réunions | quel que soit le nombre de présents ; 8 jours aprè
 }
 
 
+def get_default_values(line: FillInSentence) -> dict[str, BlankValue]:
+    """Return the default value of each blank of a sentence, by blank name."""
+    return {key: blank.default for key, blank in line.blanks.items()}
+
+
+def format_sentence(line: FillInSentence, filled: FilledBlanks) -> str:
+    """Return a sentence with its blanks filled in."""
+    return "".join(text for text, _name in line.iter_pieces(filled))
+
+
 def fill_blanks(line: FillInSentence, words: str) -> dict[str, BlankValue]:
     """Return the blank values that match the French phrases, in order; other blanks keep their defaults."""
-    filled = line.default_values()
+    filled = get_default_values(line)
     left = list(line.blanks)
     for word in words.split(" ; "):
         candidates = ((key, value) for key in left for value in line.blanks[key].options or [(word,)])

@@ -32,7 +32,7 @@ def test_upgrading_enrols_every_member_and_changes_no_due(
     annie = add_person(app, "Annie Duval", category_id=rates["Couple"], housemate_id=michel)
     add_person(app, "Paul Fabre", category_id=rates["Gratuit"])
     (cancelled,) = app.dues.member_dues(add_person(app, "Luc Morel"))
-    app.dues.cancel_due(CancelDue(id=cancelled.id, version=cancelled.version, reason="Malade"))
+    app.dues.cancel_dues([CancelDue(id=cancelled.id, version=cancelled.version, reason="Malade")])
     anne = add_person(app, "Anne Roy")
     app.dues.record_payment(RecordPayment(party_id=anne, paid_on=app.today, amount=Decimal(80), keep_credit=True))
     old_file = tmp_path / "old.secretariat"

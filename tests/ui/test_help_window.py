@@ -15,11 +15,17 @@ from secretariat.core.routes import HelpRoute, MembersImportRoute, MembersRoute
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.routes import MeetingRoute
+from secretariat.startup.ui.help_window import HelpWindow
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.dialogs.base import ModalDialog
 from tests.helpers.club import create_club
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.windows import settle
+
+
+def get_page_name(guide: HelpWindow) -> str:
+    """Return the name of the page shown, or "" for the contents and for search results."""
+    return guide._visit.page
 
 
 @pytest.fixture
@@ -42,7 +48,7 @@ def test_f1_and_the_question_mark_open_the_page_of_the_screen(club: MainWindow) 
     assert_no_cut_text(guide)
     club.show_tab("members")
     club.header.help.click()
-    assert "members" in guide.pages[guide.page_name].screens
+    assert "members" in guide.pages[get_page_name(guide)].screens
 
 
 def test_f1_on_a_general_assembly_opens_the_page_of_its_step(club: MainWindow) -> None:
@@ -51,23 +57,23 @@ def test_f1_on_a_general_assembly_opens_the_page_of_its_step(club: MainWindow) -
     club.go_to(MeetingRoute(app.meetings.save_meeting(meeting)))
     settle(club)
     club.show_help()
-    assert club.help_window.page_name == "ag-preparer"
+    assert get_page_name(club.help_window) == "ag-preparer"
     page = club.current_page()
     for view, name in ((page.proxies, "ag-pouvoirs"), (page.short_minutes, "compte-rendu")):
         page.right.setCurrentWidget(view)
         club.show_help()
-        assert club.help_window.page_name == name
+        assert get_page_name(club.help_window) == name
 
 
 def test_f1_from_the_same_screen_returns_to_the_page_being_read(window: MainWindow) -> None:
     window.show_help()
     guide = window.help_window
-    assert guide.page_name == "creer-association"
+    assert get_page_name(guide) == "creer-association"
     guide.reader.anchorClicked.emit(QUrl("demonstration.md"))
     window.show_help()
-    assert guide.page_name == "demonstration"
+    assert get_page_name(guide) == "demonstration"
     guide.back.click()
-    assert guide.page_name == "creer-association"
+    assert get_page_name(guide) == "creer-association"
     window.close()
     assert not guide.isVisible()
 
@@ -75,12 +81,12 @@ def test_f1_from_the_same_screen_returns_to_the_page_being_read(window: MainWind
 def test_f1_in_a_dialog_opens_its_page(club: MainWindow) -> None:
     settings = club.show_settings("backups")
     QTest.keyClick(settings.focusWidget(), Qt.Key.Key_F1)
-    assert club.help_window.page_name == "sauvegardes"
+    assert get_page_name(club.help_window) == "sauvegardes"
     settings.accept()
     club.go_to(MembersImportRoute())
     wizard = next(dialog for dialog in club.findChildren(ModalDialog) if dialog.isVisible())
     QTest.keyClick(wizard, Qt.Key.Key_F1)
-    assert club.help_window.page_name == "importer-excel"
+    assert get_page_name(club.help_window) == "importer-excel"
     wizard.reject()
 
 
@@ -105,7 +111,7 @@ def test_an_empty_screen_links_to_its_page(club: MainWindow) -> None:
     club.go_to(MembersRoute())
     settle(club)
     club.current_page().empty.help.click()
-    assert "members" in club.help_window.pages[club.help_window.page_name].screens
+    assert "members" in club.help_window.pages[get_page_name(club.help_window)].screens
 
 
 def test_the_page_of_a_feature_is_listed_and_found_only_while_it_is_on(club: MainWindow) -> None:
@@ -130,9 +136,9 @@ def test_enter_opens_the_first_result_and_back_returns_to_the_results(window: Ma
     guide = window.help_window
     QTest.keyClicks(guide.search, "raccourcis")
     QTest.keyClick(guide.search, Qt.Key.Key_Return)
-    assert (guide.page_name, guide.search.text()) == ("raccourcis", "")
+    assert (get_page_name(guide), guide.search.text()) == ("raccourcis", "")
     guide.go_back()
-    assert (guide.page_name, guide.search.text()) == ("", "raccourcis")
+    assert (get_page_name(guide), guide.search.text()) == ("", "raccourcis")
 
 
 def test_pictures_follow_the_width_of_the_window(window: MainWindow, qtbot: QtBot) -> None:
@@ -153,7 +159,7 @@ def test_the_search_everywhere_gives_the_page_of_a_task_first(club: MainWindow, 
     settle(club)
     assert not [hit for hit in club.search_palette.results_view.hits if hit.title.text == "Créer un adhérent"]
     club.search_palette.open_selected()
-    assert club.help_window.page_name == name
+    assert get_page_name(club.help_window) == name
 
 
 def test_the_search_everywhere_keeps_a_daily_action_before_its_page(club: MainWindow) -> None:

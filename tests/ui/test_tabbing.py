@@ -6,6 +6,7 @@ import pytest
 from PySide6.QtWidgets import QApplication, QWidget
 
 from secretariat.features.mail.ui.composer.page import MailComposerPage
+from secretariat.features.mail.ui.composer.preview import MailAttachmentTile
 from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.ui.screens import show
 from tests.helpers.ui.simulated_user import SimulatedUser
@@ -40,7 +41,7 @@ def test_the_desk_is_walked_from_its_readers_to_its_button(
     wanted = [
         composer.list.chips.chip("all"),
         composer.list.table,
-        *mail.attachment_tiles(),
+        *mail.findChildren(MailAttachmentTile),
         mail.text,
         composer.foot.send,
         composer.header.back,
@@ -73,6 +74,6 @@ def test_enter_opens_what_is_attached(demo_window: MainWindow, user: SimulatedUs
     composer = show(demo_window, "desk")
     assert isinstance(composer, MailComposerPage)
     user.wait(300)
-    composer.message.mail.attachment_tiles()[0].setFocus()
+    composer.message.mail.findChildren(MailAttachmentTile)[0].setFocus()
     user.press("Return")
     assert composer.message.pages.isVisible()

@@ -12,7 +12,7 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.core.resources import resource_path
 from secretariat.ui import icons
-from secretariat.ui.design_tokens import compute_contrast_ratio, high_contrast, load_design_tokens
+from secretariat.ui.design_tokens import high_contrast, load_design_tokens
 from secretariat.ui.theme import Theme, set_prop, with_tabular_figures
 from secretariat.ui.widgets.basic_controls import IconTile, ThemedIcon, button, icon_button
 from secretariat.ui.widgets.layout_containers import EmptyState
@@ -21,6 +21,7 @@ from tests.helpers.discovery import (
     name_pattern,
     read_sources,
 )
+from tests.helpers.ui.colours import compute_contrast_ratio
 
 TEXT = [
     ("text", "surface"),

@@ -20,6 +20,7 @@ from secretariat.hookspecs.window import Tab
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.startup.ui.welcome_page import WelcomePage
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from tests.helpers.ui.colours import is_dark
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle, until
@@ -261,7 +262,7 @@ def test_the_language_changes_at_once(demo_window: MainWindow) -> None:
 
 def test_the_theme_changes_at_once_and_is_kept(window: MainWindow) -> None:
     window.choose_theme("dark")
-    assert window.theme.is_dark
+    assert is_dark(window.theme)
     assert window.settings.theme == "dark"
 
 

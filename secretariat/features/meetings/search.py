@@ -225,7 +225,7 @@ def _iter_paragraph_entries(meeting: _SearchedMeeting, body: str) -> Iterator[Se
 
 
 @STORED_FILES.implement(FEATURE)
-def iter_stored_files(session: Session) -> Iterator[StoredFile]:
+def iter_meeting_files(session: Session) -> Iterator[StoredFile]:
     """Yield the documents and annexes of meetings, the errata and the statutes."""
     meetings = _load_searched_meetings(session)
     for kind in (MeetingDocument, Annex):

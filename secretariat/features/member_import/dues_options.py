@@ -17,7 +17,6 @@ from secretariat.features.association.queries import load_currency
 from secretariat.features.member_import.amount_cells import is_blank
 from secretariat.features.member_import.hookspecs import OrderedChoice
 from secretariat.features.member_import.imported_value_hashes import hash_imported_value
-from secretariat.features.member_import.rate_matching import RateMatcher
 from secretariat.features.member_import.rows import Difference
 from secretariat.features.members.mutations.dues_options import set_activities, set_discount
 from secretariat.features.members.queries.dues_options import load_activity_names, load_discounts, load_taken_activities
@@ -60,8 +59,7 @@ class ListedOptions:
     A value that was imported before and differs from the record was changed by hand since, and is not imported again.
     """
 
-    def __init__(self, session: Session, matcher: RateMatcher, imported_hashes: Mapping[int, str]) -> None:
-        self._matcher = matcher
+    def __init__(self, session: Session, imported_hashes: Mapping[int, str]) -> None:
         self._imported_hashes = imported_hashes
         self._currency = load_currency(session)
         self._stored_activities = load_taken_activities(session)

@@ -258,7 +258,7 @@ class MemberImporter:
         activity_names = tuple(self._dues.activity_amounts) if self._dues else ()
         self.activities = RateMatcher(unit.session, activity_names, self._answers.activities, ACTIVITY_NAMES_KEY)
         self._last_hashes = load_imported_hashes(unit.session) if self._members else {}
-        self._options = ListedOptions(unit.session, self.activities, self._last_hashes)
+        self._options = ListedOptions(unit.session, self._last_hashes)
         self._line_activities: dict[int, list[tuple[int, str]]] = defaultdict(list)  # (column, name) by draft
         self._read_activities()
         self._read_discounts()

@@ -103,14 +103,6 @@ def load_hours_between(session: Session, first_on: date, last_on: date) -> tuple
     )
 
 
-def load_hours_by_member(session: Session, year: int) -> tuple[MemberVolunteerTotal, ...]:
-    """Load a year's volunteer minutes per member, highest first.
-
-    Time given on behalf of an organisation counts for the organisation.
-    """
-    return load_hours_year(session, year).sums
-
-
 def load_hours_year(session: Session, year: int) -> AnnualVolunteerHours:
     """Load a season's volunteer hours with the totals per member and the hourly rates."""
     return load_period_hours(session, load_year_starting_in(session, year))

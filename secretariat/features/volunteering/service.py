@@ -43,7 +43,6 @@ class VolunteeringService(BaseService):
     """Record, total and print volunteer hours."""
 
     hours = query_method(queries.load_hours_rows)
-    hours_by_member = query_method(queries.load_hours_by_member)
     hours_year = query_method(queries.load_hours_year)
 
     def save_hours(self, command: SaveHours) -> int:

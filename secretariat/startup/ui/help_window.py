@@ -81,11 +81,6 @@ class HelpWindow(QWidget):
     def pages(self) -> dict[str, GuidePage]:
         return load_guide(list_passage_names(self._context.features, self._context.member_kind))
 
-    @property
-    def page_name(self) -> str:
-        """Return the name of the page shown, or "" for the contents and for search results."""
-        return self._visit.page
-
     def present(self, page: str, *, screen: str = "", default: str = "") -> None:
         """Come to the front on a page, else on ``default``, else on that of a screen, or else on the contents.
 

@@ -167,8 +167,8 @@ def test_tax_is_collected_when_it_is_added_or_invoiced_and_goes_with_its_due(
     assert moves(app, YEAR, JournalCode.DUES)[3:] == [{"4110": 120, "4457": -120}, {"7560": 50, "4457": -50}]
     set_clock_date(clock, JANUARY)
     app.service(InvoicesService).credit_invoice(CreditInvoice(id=invoice, reason="Erreur"))
-    app.dues.cancel_due(
-        CancelDue(id=caillou.id, version=app.dues.member_dues(members["Caillou"])[0].version, reason="Fin")
+    app.dues.cancel_dues(
+        [CancelDue(id=caillou.id, version=app.dues.member_dues(members["Caillou"])[0].version, reason="Fin")]
     )
     assert moves(app, NEXT_YEAR, JournalCode.DUES) == [{"4457": 50, "7560": 250, "4110": -300}]
     vouchers = [entry.piece for span in (YEAR, NEXT_YEAR) for entry in app.closing.accounts(span).entries]
@@ -517,5 +517,5 @@ def test_a_locked_due_is_an_expense_only_if_given_up(
 
     change = {"reason": "Décision du bureau", "changed_on": changed_on}
     app.dues.adjust_due(AdjustDue(id=brume.id, version=brume.version, amount=Decimal(300), **change))
-    app.dues.cancel_due(CancelDue(id=caillou.id, version=caillou.version, **change))
+    app.dues.cancel_dues([CancelDue(id=caillou.id, version=caillou.version, **change)])
     assert moves(app, NEXT_YEAR, JournalCode.DUES) == [{account: 300, "4110": -300}] * 2

@@ -327,8 +327,8 @@ class Treasurer:
 
     def do_cancel_due(self) -> None:
         due = self._receivable(ReceivableKind.DUE)
-        self.app.dues.cancel_due(
-            commands.CancelDue(id=due.id, version=due.version, reason="Départ", changed_on=self.app.today)
+        self.app.dues.cancel_dues(
+            [commands.CancelDue(id=due.id, version=due.version, reason="Départ", changed_on=self.app.today)]
         )
         self.notes.billed.append((self.app.today, -due.amount))
 

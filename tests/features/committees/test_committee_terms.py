@@ -305,7 +305,7 @@ def test_hours_are_given_to_a_body_an_event_or_a_task_and_summed_by_member(app: 
         (45, "Mise sous pli"),
         (120, "Conseil"),
     ]
-    assert [(row.name, row.minutes) for row in app.service(VolunteeringService).hours_by_member(2027)] == [
+    assert [(row.name, row.minutes) for row in app.service(VolunteeringService).hours_year(2027).sums] == [
         ("Abeille", 120),
         ("Ali Zeller", 45),
     ]
@@ -320,7 +320,7 @@ def test_many_hours_are_taken_over_in_one_step(app: Application) -> None:
     ali = person(app, "Ali Zeller")
     entries = [SaveHours(person_id=ali, given_on=date(2027, 1, day), minutes=45, task="Stand") for day in (4, 5)]
     assert_undoable(app, lambda: app.service(VolunteeringService).add_hours_in_bulk(entries))
-    assert [(row.name, row.minutes) for row in app.service(VolunteeringService).hours_by_member(2027)] == [
+    assert [(row.name, row.minutes) for row in app.service(VolunteeringService).hours_year(2027).sums] == [
         ("Ali Zeller", 90)
     ]
 
@@ -342,9 +342,9 @@ def test_hours_given_to_an_event_count_with_those_given_to_a_body(app: Applicati
         ("", "Salon"),
         ("Conseil", ""),
     ]
-    (total,) = app.service(VolunteeringService).hours_by_member(2027)
+    (total,) = app.service(VolunteeringService).hours_year(2027).sums
     assert (total.name, total.minutes) == ("Abeille", 570)
-    assert app.service(VolunteeringService).hours_by_member(2026) == ()
+    assert app.service(VolunteeringService).hours_year(2026).sums == ()
     with pytest.raises(EventInUseError):
         app.events.delete_event(event)
 

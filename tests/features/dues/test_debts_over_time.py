@@ -111,7 +111,9 @@ def test_a_reduction_and_a_cancellation_begin_on_their_day(app: Application, clo
         version = app.dues.member_dues(members["Brume"])[0].version
         command = AdjustDue(id=brume.id, version=version, amount=Decimal(amount), reason=reason, changed_on=app.today)
         assert_undoable(app, lambda command=command: app.dues.adjust_due(command))
-    app.dues.cancel_due(CancelDue(id=nacelle.id, version=nacelle.version, reason="Liquidation", changed_on=app.today))
+    app.dues.cancel_dues(
+        [CancelDue(id=nacelle.id, version=nacelle.version, reason="Liquidation", changed_on=app.today)]
+    )
     assert owed(app, YEAR_END) == before
     assert owed(app, JANUARY.date()) == {"Atelier Brume": 500, "Caillou & Fils": 300}
     (row,) = app.dues.member_dues(members["Brume"])
@@ -248,6 +250,6 @@ def _do(app: Application, name: str, party_id: int, amount: Decimal) -> None:
             AdjustDue(id=dues[0].id, version=dues[0].version, amount=amount, reason="Accord", changed_on=today)
         )
     elif name == "drop" and dues:
-        app.dues.cancel_due(CancelDue(id=dues[0].id, version=dues[0].version, reason="Départ", changed_on=today))
+        app.dues.cancel_dues([CancelDue(id=dues[0].id, version=dues[0].version, reason="Départ", changed_on=today)])
     elif name in actions:
         actions[name]()

@@ -37,7 +37,7 @@ def test_an_activitys_total_counts_each_pupil_after_discounts(app: Application) 
     club.add_sisters()
     bea = club.add("Bea Noel", "Jazz", "Licence", discount=Discount(percent=10))
     (due,) = app.dues.member_dues(club.add("Luc Morel", "Jazz"))
-    app.dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="Malade"))
+    app.dues.cancel_dues([CancelDue(id=due.id, version=due.version, reason="Malade")])
 
     assert read_lines(app, bea) == [(RATE, 18), ("Jazz", 270), ("Licence", 50)]
     assert read_totals(app) == {"Éveil": 200, "Jazz": 570, "Licence": 150}

@@ -123,7 +123,7 @@ def test_members_left_out_are_called_once_they_can_be(app: Application) -> None:
 def test_undoing_brings_back_no_due_of_who_was_called_again_since(app: Application) -> None:
     member = prepare_with_dues(app)["Caillou"]
     (due,) = app.dues.member_dues(member)
-    app.dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="Parti"))
+    app.dues.cancel_dues([CancelDue(id=due.id, version=due.version, reason="Parti")])
     cancelling = app.undo_log.next_undo()
     with app.store.write("Left") as unit:
         left = unit.session.query(Membership).filter_by(party_id=member).one()
@@ -307,7 +307,7 @@ def test_a_due_is_cancelled_with_its_reason_and_keeps_its_reference(app: Applica
     (row,) = app.dues.member_dues(members["Caillou"])
     assert_undoable(
         app,
-        lambda: app.dues.cancel_due(CancelDue(id=row.id, version=_due_version(app, row.id), reason="Liquidation")),
+        lambda: app.dues.cancel_dues([CancelDue(id=row.id, version=_due_version(app, row.id), reason="Liquidation")]),
     )
     (row,) = app.dues.member_dues(members["Caillou"])
     assert (row.is_cancelled, row.reference, row.balance) == (True, "COT-2027-0002", Decimal(0))
@@ -320,7 +320,7 @@ def test_a_due_with_money_is_not_cancelled(app: Application) -> None:
     app.dues.record_payment(RecordPayment(party_id=members["Caillou"], paid_on=TODAY, amount=Decimal(1)))
     (row,) = app.dues.member_dues(members["Caillou"])
     with pytest.raises(DuePaidError):
-        app.dues.cancel_due(CancelDue(id=row.id, version=row.version, reason="Essai"))
+        app.dues.cancel_dues([CancelDue(id=row.id, version=row.version, reason="Essai")])
 
 
 def test_a_dispute_and_a_promise_are_noted(app: Application) -> None:

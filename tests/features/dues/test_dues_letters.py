@@ -23,6 +23,7 @@ from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.rules.members import Channel, State
 from tests.helpers.dues_status import reason_text
 from tests.helpers.pdf.pdf_samples import flat
+from tests.helpers.rules.template_passages import unparse_paragraph
 from tests.helpers.services.dues_letters_sample import (
     addressee,
     create_debtors,
@@ -335,5 +336,5 @@ def test_in_francs_there_is_no_code_to_scan(app: Application) -> None:
 def test_the_editor_says_when_each_passage_appears_and_gives_the_text_back(kind: TemplateType) -> None:
     text = resource_path("templates", f"{kind.name}.txt").read_text(encoding="utf-8")
     parsed = parse_paragraphs(text)
-    assert "".join(paragraph.to_source() for paragraph in parsed) == text
+    assert "".join(unparse_paragraph(paragraph) for paragraph in parsed) == text
     assert all(describe_condition(paragraph.condition) for paragraph in parsed if paragraph.condition)

@@ -48,7 +48,7 @@ def test_cancelling_a_payment_or_a_due_names_the_member(app: Application) -> Non
     app.dues.cancel_payment(CancelPayment(id=payment.id, version=payment.version, reason="Erreur"))
     assert app.history()[0].label == "Paiement d’Atelier Brume annulé"
     due = next(row for row in app.dues.campaign_detail(2027).rows if row.name == payment.name)
-    app.dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="Erreur"))
+    app.dues.cancel_dues([CancelDue(id=due.id, version=due.version, reason="Erreur")])
     assert app.history()[0].label == "Cotisation d’Atelier Brume annulée"
 
 

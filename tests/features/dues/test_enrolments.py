@@ -154,7 +154,7 @@ def test_a_lower_rate_turns_the_excess_into_credit_and_a_higher_one_uses_it(
 def test_changes_made_by_hand_survive_a_change_of_rates(app: Application, rates: dict[str, int]) -> None:
     reduced, cancelled = (app.dues.member_dues(add_person(app, name))[0] for name in ("Anne Roy", "Paul Fabre"))
     app.dues.adjust_due(AdjustDue(id=reduced.id, version=reduced.version, amount=Decimal(10), reason="Bureau"))
-    app.dues.cancel_due(CancelDue(id=cancelled.id, version=cancelled.version, reason="Malade"))
+    app.dues.cancel_dues([CancelDue(id=cancelled.id, version=cancelled.version, reason="Malade")])
     change_amount(app, "Normal", 45)
     assert debts(app) == {"Anne Roy": 10}
 
@@ -482,7 +482,7 @@ def test_a_cancelled_due_refuses_a_complement_and_is_asked_again_by_name_only(
     app: Application, rates: dict[str, int]
 ) -> None:
     anne = add_person(app, "Anne Roy")
-    app.dues.cancel_due(copy_fields(CancelDue, app.dues.member_dues(anne)[0], reason="Malade"))
+    app.dues.cancel_dues([copy_fields(CancelDue, app.dues.member_dues(anne)[0], reason="Malade")])
     with pytest.raises(UserError, match="annulée"):
         app.dues.adjust_due(copy_fields(AdjustDue, app.dues.member_dues(anne)[0], amount=Decimal(50)))
     with pytest.raises(NobodyToEnrolError):

@@ -43,7 +43,7 @@ def set_amount(app: Application, payment_id: int, amount: int) -> None:
 
 def remove_enrolment(app: Application, party_id: int) -> None:
     due = app.dues.member_dues(party_id)[0]
-    app.dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="Erreur", ends_enrolment=True))
+    app.dues.cancel_dues([CancelDue(id=due.id, version=due.version, reason="Erreur", ends_enrolment=True)])
 
 
 def test_a_raised_payment_pays_the_child_before_the_next_season(

@@ -24,7 +24,7 @@ from secretariat.features.meetings.voting.rules.for_against_majority import Vote
 from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import TooManyVotesError
 from secretariat.features.meetings.voting.service.service_base import VoteStateError
 from secretariat.features.meetings.voting.service.vote_reset import VotesAlreadyCountedError
-from tests.helpers.meetings import vote_all_for
+from tests.helpers.meetings import read_rendered_minutes, vote_all_for
 from tests.helpers.services.evoting_sample import EvotingSample, build_vote_file, counts, prepare_evoting
 from tests.helpers.services.voting_sample import add_resolution
 
@@ -121,7 +121,7 @@ def test_votes_cast_on_a_text_that_changes_are_told_so(held: EvotingSample, is_e
     app.voting.open_vote(held.first)
     vote_all_for(held.app, held.first)
     app.voting.proclaim(held.first)
-    minutes = " ".join(app.minutes.rendered_minutes(held.meeting).split())
+    minutes = " ".join(read_rendered_minutes(app, held.meeting).split())
     assert ("ancien texte" in notices, "2 voix ont été exprimées avant la séance" in minutes) == (is_early, is_early)
 
 

@@ -26,7 +26,7 @@ from secretariat.features.meetings.voting.rules.for_against_majority import Vote
 from secretariat.features.meetings.voting.service.service_base import NoQuorumError, VotingNotAllowedError
 from secretariat.features.meetings.voting.service.vote_reset import VotesAlreadyCountedError
 from secretariat.formats.table_reader import read_table
-from tests.helpers.meetings import vote_all_for
+from tests.helpers.meetings import read_rendered_minutes, vote_all_for
 from tests.helpers.services.evoting_sample import (
     EvotingSample,
     build_vote_file,
@@ -43,7 +43,7 @@ FIRST = "Numéro;Rapport moral"
 
 
 def minutes(held: EvotingSample) -> str:
-    return held.app.minutes.rendered_minutes(held.meeting).replace("\u00a0", " ")
+    return read_rendered_minutes(held.app, held.meeting).replace("\u00a0", " ")
 
 
 def test_all_resolutions_are_one_action_and_join_the_count_of_the_room(app: Application, clock: FixedClock) -> None:

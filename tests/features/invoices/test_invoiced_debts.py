@@ -239,7 +239,7 @@ def test_correcting_an_invoiced_due_leaves_the_year_of_its_invoice_as_invoiced(
     due = due_of(app, members["Écume"])
     app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(700), reason="Erreur"))
     due = due_of(app, members["Awa"])
-    app.dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="Erreur"))
+    app.dues.cancel_dues([CancelDue(id=due.id, version=due.version, reason="Erreur")])
 
     assert [row.issued_on for row in app.service(InvoicesService).invoices().rows[2:]] == [app.today] * 2
     assert app.ledger.report(2027, AccountingBasis.ACCRUAL).income == income

@@ -246,7 +246,7 @@ def test_what_is_missing_issues_nothing_and_leaves_no_gap(app: Application, memb
     with pytest.raises(CannotInvoiceError, match="Nuage IA"):
         issue(app, *members.values())
     due = due_of(app, members["Yann"])
-    app.dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="erreur"))
+    app.dues.cancel_dues([CancelDue(id=due.id, version=due.version, reason="erreur")])
     with pytest.raises(CannotInvoiceError, match="Yann"):
         issue(app, members["Yann"])
     issue(app, members["Écume"])
@@ -404,7 +404,7 @@ def test_cancelling_an_invoiced_due_issues_its_credit_note(app: Application, mem
     due = due_of(app, members["Écume"])
     seen = list[Changes]()
     app.store.changes.subscribe(seen.append)
-    app.dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="Démission"))
+    app.dues.cancel_dues([CancelDue(id=due.id, version=due.version, reason="Démission")])
     assert numbers(app) == ["FAC-2027-0001", "AV-2027-0001"]
     assert ("AV-2027-0001" in " ".join(seen[0].notices), seen[0].is_undoable) == (True, False)
 

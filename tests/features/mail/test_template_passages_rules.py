@@ -29,7 +29,7 @@ from secretariat.features.mail.text.template_parser import (
     parse_template,
     unparse_template,
 )
-from tests.helpers.rules.template_passages import TEMPLATES, TEXTS
+from tests.helpers.rules.template_passages import TEMPLATES, TEXTS, unparse_paragraph
 
 pytestmark = pytest.mark.quick
 
@@ -55,7 +55,7 @@ _PIECES = [
 @given(some.lists(some.sampled_from(_PIECES), max_size=14).map("".join))
 def test_any_text_comes_back_as_it_was(text: str) -> None:
     assert unparse_template(parse_template(text)) == text
-    assert "".join(paragraph.to_source() for paragraph in parse_paragraphs(text)) == text
+    assert "".join(unparse_paragraph(paragraph) for paragraph in parse_paragraphs(text)) == text
 
 
 def _walk(kind: TemplateType, nodes: tuple[TemplateNode, ...]) -> None:
@@ -109,10 +109,10 @@ def test_a_paragraph_switched_off_is_not_printed_and_comes_back_identical(kind: 
             continue
         assert paragraph.may_be_off
         off = (
-            f"{''.join(passage.to_source() for passage in held[:rank])}"
+            f"{''.join(unparse_paragraph(passage) for passage in held[:rank])}"
             f"{{#éteint {unparse_template(paragraph.nodes)}#}}{paragraph.gap}"
         )
-        off += "".join(passage.to_source() for passage in held[rank + 1 :])
+        off += "".join(unparse_paragraph(passage) for passage in held[rank + 1 :])
         assert len(whole) - len(printed(off)) in (0, 1)
         again = parse_paragraphs(off)
         assert [passage.is_off for passage in again] == [at == rank for at in range(len(held))]

@@ -36,6 +36,12 @@ OPENING = datetime(2027, 6, 17, 16, 30, tzinfo=UTC)
 EARLIER = OPENING - timedelta(hours=5)
 
 
+def count_votes_by(attendance: PresenceSnapshot, mode: ParticipationMode) -> int:
+    """Return the votes of the members attending in one mode, excluding proxies."""
+    party_ids = [party_id for party_id, party_mode in attendance.present.items() if party_mode is mode]
+    return sum(attendance.electors[party_id].votes for party_id in party_ids)
+
+
 def roll(count: int, without_vote: int = 0, votes: int = 1) -> tuple[RollEntry, ...]:
     return tuple(
         RollEntry(
@@ -187,9 +193,9 @@ def test_votes_never_exceed_the_roll_and_nobody_is_counted_twice(
     assert set(now.represented.values()) <= set(now.present)
     assert now.votes <= 9
     assert sum(now.votes_of(party) for party in now.present) == now.votes
-    assert now.votes == now.votes_by(ParticipationMode.ROOM) + now.votes_by(ParticipationMode.REMOTE) + sum(
-        now.electors[party].votes for party in now.represented
-    )
+    assert now.votes == count_votes_by(now, ParticipationMode.ROOM) + count_votes_by(
+        now, ParticipationMode.REMOTE
+    ) + sum(now.electors[party].votes for party in now.represented)
     # What comes later never changes what was true before.
     later = MovementEvent(
         party_id=4, kind=MovementKind.ARRIVED, mode=ParticipationMode.ROOM, at=at + timedelta(minutes=1)

@@ -29,6 +29,7 @@ from secretariat.features.members.commands import EditMember
 from secretariat.features.members.rules.members import Channel
 from tests.helpers.club import create_club
 from tests.helpers.families import SENDER, Families, add_families, add_person, send_emails
+from tests.helpers.meetings import read_rendered_minutes
 from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.services.meetings_sample import list_convocations
 
@@ -139,7 +140,7 @@ def test_guardian_is_named_on_the_papers_and_holds_no_proxy(app: Application, fa
     assert (snapshot.votes, dict(snapshot.all_represented)) == (2, {})
     details = {row.name: row.detail for row in app.minutes.attendance_sheet(meeting_id).rows}
     assert details["Hugo Chevalier"] == REPRESENTED
-    minutes = app.minutes.rendered_minutes(meeting_id)
+    minutes = read_rendered_minutes(app, meeting_id)
     assert "un mineur représenté par son responsable légal" in minutes
     assert "Hugo" not in minutes
 

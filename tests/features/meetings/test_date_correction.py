@@ -18,6 +18,7 @@ from secretariat.features.meetings.models.voting import Resolution
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.merge.commands import MergeRecords
 from tests.helpers.families import add_person
+from tests.helpers.meetings import read_rendered_minutes
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.services.after_the_assembly import held
 from tests.helpers.services.paper_assembly import HELD_ON, correct_date, read_pack, type_up_assembly
@@ -79,12 +80,12 @@ def test_an_undone_date_lets_the_correction_be_discarded(app: Application) -> No
 
 def test_a_meeting_run_live_keeps_its_hours_and_counts_on_another_day(app: Application, clock: FixedClock) -> None:
     meeting_id = held(app, clock)
-    before = flat(app.minutes.rendered_minutes(meeting_id))
+    before = flat(read_rendered_minutes(app, meeting_id))
     clock.instant += timedelta(days=200)
 
     correct_date(app, meeting_id, date(2027, 11, 17))
 
-    assert flat(app.minutes.rendered_minutes(meeting_id)) == before.replace("17 juin", "17 novembre")
+    assert flat(read_rendered_minutes(app, meeting_id)) == before.replace("17 juin", "17 novembre")
     votes = app.minutes.facts(meeting_id).resolutions
     assert {vote.instant.date() for vote in votes if vote.instant} == {date(2027, 11, 17)}
 

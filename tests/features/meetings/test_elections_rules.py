@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from datetime import date
 
 import pytest
@@ -16,7 +18,6 @@ from secretariat.features.meetings.voting.rules.election_winners import (
     InconsistentCountsError,
     RoundCount,
     RoundOutcome,
-    apply_drawn_ranks,
     check_round_count,
     compute_round_outcome,
     get_max_names_per_ballot,
@@ -29,6 +30,17 @@ BRUNO = Contender(id=2, name="Bruno", born_on=date(1975, 1, 9), joined_on=date(2
 CHLOE = Contender(id=3, name="Chloé", born_on=date(1988, 7, 3), joined_on=date(2015, 1, 1))
 DENIS = Contender(id=4, name="Denis", born_on=date(1991, 7, 3))
 ALL = (ANNE, BRUNO, CHLOE, DENIS)
+
+
+def apply_drawn_ranks(contenders: Iterable[Contender], order: Sequence[int]) -> tuple[Contender, ...]:
+    """Return the contenders with ranks, from 1, taken from the drawn ``order`` of ids.
+
+    Contenders absent from ``order`` keep their rank.
+    """
+    ranks = {id_: rank for rank, id_ in enumerate(order, start=1)}
+    return tuple(
+        replace(contender, drawn_rank=ranks.get(contender.id, contender.drawn_rank)) for contender in contenders
+    )
 
 
 def count(votes: dict[int, int], ballots: int = 100, blanks: int = 4, nulls: int = 2) -> RoundCount:

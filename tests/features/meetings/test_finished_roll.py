@@ -20,6 +20,7 @@ from secretariat.features.meetings.rules.states import AttendanceStatus, Ballot
 from secretariat.features.members.models import Membership
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
+from tests.helpers.meetings import read_rendered_minutes
 
 JOINED_ON = date(2020, 1, 1)
 
@@ -45,7 +46,7 @@ class HeldMeeting:
         return self.app.meetings.roll(self.id).quorum.voter_count
 
     def text(self) -> str:
-        return self.app.minutes.rendered_minutes(self.id)
+        return read_rendered_minutes(self.app, self.id)
 
 
 def type_up(app: Application, kind: MeetingKind = MeetingKind.ORDINARY) -> HeldMeeting:

@@ -39,7 +39,7 @@ from secretariat.features.meetings.voting.rules.for_against_majority import (
     VoteTally,
     decide_by_majority,
 )
-from tests.helpers.real_statutes import SINCE, TEXTS, parse_answers
+from tests.helpers.real_statutes import SINCE, TEXTS, format_sentence, get_default_values, parse_answers
 from tests.helpers.statutes_pdf import PAGES
 
 pytestmark = pytest.mark.quick
@@ -94,7 +94,7 @@ def test_every_choice_of_every_blank_reads_back_as_it_was_chosen() -> None:
                         filled["least"] = (None,)
                     command = AnswerQuestion(question=question.key, effective_on=SINCE, lines={line.key: filled})
                     read = build_answer(question, list(command.iter_rule_commands()), DAY, command.board_values())
-                    assert line.format_sentence(read.lines[line.key]) == line.format_sentence(filled)
+                    assert format_sentence(line, read.lines[line.key]) == format_sentence(line, filled)
 
 
 def test_a_rule_a_silence_and_no_answer_are_three_things() -> None:
@@ -280,7 +280,7 @@ def test_statutes_in_plain_words_are_read_and_no_former_word_is_added_to_them(ke
     line = QUESTIONS_BY_KEY[key].main
     passage = find_statutes_passage(QUESTIONS_BY_KEY[key], split_statutes_sentences([text]))
     assert passage is not None
-    filled = passage.fill_blanks(line, line.default_values() | ({"mode": ("clear",)} if key == "notice" else {}))
+    filled = passage.fill_blanks(line, get_default_values(line) | ({"mode": ("clear",)} if key == "notice" else {}))
     assert " ; ".join(words for words, name in line.iter_pieces(filled) if name).split() == expected.split()
 
 

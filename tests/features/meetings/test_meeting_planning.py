@@ -24,7 +24,13 @@ from secretariat.features.meetings.decisions.commands import SaveDecision
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import Candidate, Election, Resolution
 from secretariat.features.meetings.planning.commands import AcceptAgendaSuggestions, CallSecondMeeting
-from secretariat.features.meetings.planning.rules import AgendaSuggestionKind, DeadlineStatus, PlanningStep
+from secretariat.features.meetings.planning.rows import MeetingPlan
+from secretariat.features.meetings.planning.rules import (
+    AgendaSuggestionKind,
+    DeadlineStatus,
+    MeetingDeadline,
+    PlanningStep,
+)
 from secretariat.features.meetings.planning.service.planning import (
     NoSecondMeetingError,
     NoSuggestionError,
@@ -39,6 +45,12 @@ from tests.helpers.services.meetings_sample import COMPANIES, prepare
 from tests.helpers.tables import assert_undoable
 
 pytestmark = pytest.mark.both_databases
+
+
+def list_overdue_deadlines(plan: MeetingPlan) -> tuple[MeetingDeadline, ...]:
+    """Return the mandatory deadlines that were missed."""
+    late = (deadline for deadline in plan.deadlines if deadline.status is DeadlineStatus.LATE)
+    return tuple(deadline for deadline in late if not deadline.is_advisory)
 
 
 @pytest.fixture(autouse=True)
@@ -85,7 +97,7 @@ def test_the_planning_follows_the_statutes_and_what_was_done(app: Application) -
     app.meetings.convene(meeting)
     plan = {deadline.step: deadline for deadline in app.planning.plan(meeting).deadlines}
     assert plan[PlanningStep.SENDING].status is DeadlineStatus.DONE
-    assert app.planning.plan(meeting).overdue_deadlines == ()
+    assert list_overdue_deadlines(app.planning.plan(meeting)) == ()
 
 
 def test_the_plannings_are_those_of_meetings_to_come(app: Application) -> None:
@@ -93,7 +105,7 @@ def test_the_plannings_are_those_of_meetings_to_come(app: Application) -> None:
     held(app, MeetingKind.BOARD, date(2027, 5, 3))
     soon = add(app, kind=MeetingKind.BOARD, held_on=date(2027, 6, 9))
     assert [plan.meeting_id for plan in app.planning.plans()] == [soon, meeting]
-    assert app.planning.plans()[0].overdue_deadlines[0].step is PlanningStep.SENDING
+    assert list_overdue_deadlines(app.planning.plans()[0])[0].step is PlanningStep.SENDING
 
 
 def test_each_kind_begins_with_its_usual_agenda(app: Application) -> None:

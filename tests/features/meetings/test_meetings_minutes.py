@@ -18,6 +18,7 @@ from secretariat.features.meetings.rules.states import AttendanceStatus, Minutes
 from secretariat.features.meetings.service.meetings import MeetingStateError
 from secretariat.features.meetings.service_base import MinutesLockedError
 from secretariat.pdf.attendance_sheet import write_attendance_sheet
+from tests.helpers.meetings import read_minutes_draft
 from tests.helpers.services.convocations import text_of
 from tests.helpers.services.meetings_sample import prepare
 from tests.helpers.tables import assert_undoable, dump_tables
@@ -94,7 +95,7 @@ def test_the_printed_minutes_hold_text_attendance_quorum_and_signatures(app: App
             )
         )
     save(app, sample.meeting_id)
-    document = build_minutes_document(app.meetings.minutes_draft(sample.meeting_id))
+    document = build_minutes_document(read_minutes_draft(app, sample.meeting_id))
     target = tmp_path / "pv.pdf"
     write_minutes(target, document)
     text = text_of(target)

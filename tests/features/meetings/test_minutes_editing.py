@@ -33,6 +33,7 @@ from secretariat.features.meetings.voting.rules.result_snapshots import GroupTal
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from secretariat.features.meetings.voting.service.vote_recalculation import ResultWouldChangeError
 from secretariat.features.members.rules.members import Channel
+from tests.helpers.meetings import read_rendered_minutes
 from tests.helpers.services.board_sample import at, prepare_board
 from tests.helpers.services.minutes_generation import flat, held
 from tests.helpers.services.voting_sample import board_in_session
@@ -116,8 +117,8 @@ def test_each_correction_is_told_is_one_step_of_undo_and_ends_with_the_signature
     }
     for label, action in actions.items():
         assert_undoable(app, action) if "Annexe" not in label else action()
-        assert label in flat(writing.rendered_minutes(meeting))
-    assert "**rejetée** : 6 voix pour et 10 contre" in flat(writing.rendered_minutes(meeting))
+        assert label in flat(read_rendered_minutes(app, meeting))
+    assert "**rejetée** : 6 voix pour et 10 contre" in flat(read_rendered_minutes(app, meeting))
     sent_on = at(9, 0).date()
     writing.record_external_convocation(
         RecordExternalConvocation(meeting_id=meeting, sent_on=sent_on, channel=Channel.EMAIL)
@@ -157,7 +158,7 @@ def test_what_never_happened_is_taken_away_with_what_followed_from_it(app: Appli
     assert writing.facts(meeting).annexes[0].title == "Comptes"
     writing.remove_annex(annex)
     writing.delete_note(detail.notes[0].id)
-    text = writing.rendered_minutes(meeting)
+    text = read_rendered_minutes(app, meeting)
     assert not any(word in text for word in ("Hugo Delmas quitte", "pouvoir", "suspendue", "Annexe", "trésorier"))
 
 
@@ -243,10 +244,10 @@ def test_a_vote_is_added_to_a_meeting_whose_attendance_was_typed(app: Applicatio
     app.minutes.begin_minutes(meeting)
     resolution = app.minutes.correct_vote(voted(meeting, at(15, 30), 8))
     without_quorum = "Le vote a lieu sans quorum (8 présents ou représentés sur 17, pour 9 requis)."
-    assert without_quorum in flat(app.minutes.rendered_minutes(meeting))
+    assert without_quorum in flat(read_rendered_minutes(app, meeting))
     app.meetings.record_presences(tuple(people.values())[:10], present)
     app.minutes.correct_vote(voted(meeting, at(15, 30), 8, 2, resolution))
-    text = flat(app.minutes.rendered_minutes(meeting))
+    text = flat(read_rendered_minutes(app, meeting))
     assert "sans quorum" not in text
     assert "Le quorum est atteint : 10 présents" in text
     assert "**adoptée** par 8 voix pour et 2 contre." in text

@@ -30,7 +30,7 @@ from secretariat.features.meetings.voting.rules.result_snapshots import GroupTal
 from secretariat.features.meetings.voting.service.service_base import NotAVoterError, VoteStateError
 from secretariat.features.meetings.voting.service.vote_recalculation import ResultWouldChangeError
 from secretariat.features.members.rules.members import Channel
-from tests.helpers.meetings import generate_minutes
+from tests.helpers.meetings import generate_minutes, read_rendered_minutes
 from tests.helpers.services.evoting_sample import EVENING, EvotingSample, prepare_evoting
 from tests.helpers.services.voting_sample import set_rule
 
@@ -135,7 +135,7 @@ def test_minutes_ask_for_the_convocation_and_once_signed_hold_their_annexes(held
         app.minutes.record_external_convocation(replace(command, sent_on=date(2026, 5, 21)))
     app.minutes.record_external_convocation(replace(command, sent_on=date(2026, 5, 19), channel=Channel.EMAIL))
     app.minutes.record_external_convocation(command)  # a correction replaces the day and the way
-    text = " ".join(app.minutes.rendered_minutes(held.meeting).split())
+    text = " ".join(read_rendered_minutes(app, held.meeting).split())
     assert ("envoyée le 4 mai 2026 oralement." in text, "19 mai" in text, "e-mail" in text) == (
         True,
         False,

@@ -9,6 +9,7 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.rules.states import AssemblyPart, Ballot
 from tests.helpers.club import create_club
+from tests.helpers.meetings import read_rendered_minutes
 
 TITLES = ["Statuts", "Comptes", "Budget"]
 
@@ -26,7 +27,7 @@ def meeting_id(app: Application) -> int:
 def test_items_take_the_part_of_their_type_in_the_order_typed(app: Application, meeting_id: int) -> None:
     app.voting.create_resolutions_from_agenda(meeting_id)
 
-    lines = app.minutes.rendered_minutes(meeting_id).splitlines()
+    lines = read_rendered_minutes(app, meeting_id).splitlines()
     headings = [line.split()[-1] for line in lines if line.startswith("#")]
     assert headings[:5] == ["extraordinaire", "Statuts", "ordinaire", "Comptes", "Budget"]
     assert [row.title for row in app.voting.resolutions(meeting_id)] == TITLES

@@ -22,7 +22,7 @@ from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.rules.states import AssemblyPart, AttendanceStatus
 from secretariat.features.meetings.voting.service.service_base import NoQuorumError
 from secretariat.features.related_members.service import RelatedMembersService
-from tests.helpers.meetings import generate_minutes
+from tests.helpers.meetings import generate_minutes, read_minutes_draft
 from tests.helpers.pdf.pdf_samples import texts
 from tests.helpers.revisions import create_at_revision
 from tests.helpers.services.meetings_sample import MeetingSample, build_assembly, convoke, prepare
@@ -182,7 +182,7 @@ def test_attendance_typed_without_a_sitting_counts_a_late_payer(app: Application
     )
     assert "4 présents ou représentés sur 5, pour 4 requis" in read_minutes(app, sample)
     assert app.meetings.quorum(sample.meeting_id).counted == 4
-    assert dict(build_minutes_document(app.meetings.minutes_draft(sample.meeting_id)).facts)["Quorum"].startswith("4 ")
+    assert dict(build_minutes_document(read_minutes_draft(app, sample.meeting_id)).facts)["Quorum"].startswith("4 ")
 
 
 @pytest.mark.parametrize(("name", "is_mentioned"), [("Brume", True), ("Amie", False), ("Abeille", False)])

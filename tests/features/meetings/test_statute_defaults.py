@@ -40,7 +40,7 @@ from secretariat.features.members.rules.members import Channel
 from secretariat.pdf.enclosures import UnreadablePdfError
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.proofreading import extract_pdf_text, proofread_letter
-from tests.helpers.real_statutes import SINCE, TEXTS, parse_answers
+from tests.helpers.real_statutes import SINCE, TEXTS, format_sentence, parse_answers
 from tests.helpers.services.board_sample import at
 from tests.helpers.services.evoting_sample import FILES, build_vote_file, prepare_evoting
 from tests.helpers.services.meetings_sample import (
@@ -151,7 +151,7 @@ def test_real_statutes_are_recorded_and_read_back(app: Application, name: str) -
     for command in parse_answers(TEXTS[name]):
         for key, filled in command.lines.items():
             line = QUESTIONS_BY_KEY[command.question].line(key)
-            assert line.format_sentence(read[command.question].lines[key]) == line.format_sentence(filled)
+            assert format_sentence(line, read[command.question].lines[key]) == format_sentence(line, filled)
 
 
 def test_a_notice_that_nobody_recorded_is_advice(app: Application, no_rules: MeetingSample) -> None:

@@ -26,6 +26,7 @@ from secretariat.features.meetings.voting.rules.result_snapshots import GroupTal
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
+from tests.helpers.meetings import read_rendered_minutes
 from tests.helpers.setup_cache import cached_setup
 
 BUDGET_TEXT = "Le budget est porté à 900 euros."
@@ -69,7 +70,7 @@ class Assembly:
         return [check.text for check in self.app.minutes.checks(self.id) if check.is_required and not check.is_met]
 
     def text(self) -> str:
-        return " ".join(self.app.minutes.rendered_minutes(self.id).split())
+        return " ".join(read_rendered_minutes(self.app, self.id).split())
 
 
 @pytest.fixture

@@ -153,7 +153,7 @@ def test_a_board_of_two_hours_with_eleven_present_gives_22_hours_once(app: Appli
     (occasion,) = app.service(VolunteeringService).occasions(2027)
     assert assert_undoable(app, lambda: app.service(VolunteeringService).record_hours(2027, {occasion.key})) == 22 * 60
     assert ("Abeille", 120) in [
-        (entry.name, entry.minutes) for entry in app.service(VolunteeringService).hours_by_member(2027)
+        (entry.name, entry.minutes) for entry in app.service(VolunteeringService).hours_year(2027).sums
     ]
     app.service(VolunteeringService).remove_hours(app.service(VolunteeringService).hours(2027)[0].id)
     assert app.service(VolunteeringService).occasions(2027) == ()

@@ -19,6 +19,7 @@ from secretariat.features.meetings.voting.rules.result_snapshots import GroupTal
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
+from tests.helpers.meetings import read_rendered_minutes
 from tests.helpers.pdf.pdf_samples import flat, texts
 
 HELD_ON = date(2026, 3, 12)
@@ -48,7 +49,7 @@ class PaperAssembly:
         return self.app.minutes.correct_vote(command)
 
     def read_minutes(self) -> str:
-        return flat(self.app.minutes.rendered_minutes(self.id))
+        return flat(read_rendered_minutes(self.app, self.id))
 
 
 def type_up_assembly(app: Application) -> PaperAssembly:

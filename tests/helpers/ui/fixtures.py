@@ -22,6 +22,7 @@ from secretariat.ui import theme
 from secretariat.ui.background_jobs import Job, JobRunner
 from secretariat.ui.barcode_scanner import install_scan_filter
 from secretariat.ui.theme import Theme
+from tests.helpers.ui.colours import is_dark
 from tests.helpers.ui.guards import gui_thread_statements
 from tests.helpers.ui.simulated_user import SimulatedUser, track_timers
 from tests.helpers.ui.windows import demo_window, demonstration, home, window  # noqa: F401  (fixtures)
@@ -149,7 +150,7 @@ def guards(app_theme: Theme, request: pytest.FixtureRequest, caplog: pytest.LogC
     gc.collect(1)
     if theme.current() is not app_theme:
         app_theme.apply()
-    elif app_theme.is_dark or app_theme.size != 100:
+    elif is_dark(app_theme) or app_theme.size != 100:
         app_theme.choose(scheme="light", text_size=100)
     assert not leftover_jobs, f"jobs left running: {leftover_jobs}"
     assert not titles, f"dialogs left open: {titles}"

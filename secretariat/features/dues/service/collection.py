@@ -215,12 +215,8 @@ class DueActions(BaseService):
                 unit.add(Instalment(due_id=due.id, due_on=part.due_on, amount=part.amount, agreed_on=today))
             unit.touch(due)
 
-    def cancel_due(self, command: CancelDue) -> None:
-        """Cancel a due; it keeps its reference. Raises ``DuePaidError`` if any of it was paid."""
-        self.cancel_dues((command,))
-
     def cancel_dues(self, commands: Sequence[CancelDue]) -> None:
-        """Cancel several dues, all or none. Raises like :meth:`cancel_due`."""
+        """Cancel dues, all or none; they keep their references. Raises ``DuePaidError`` if one has a payment."""
         with self._store.write(N_("{count} dues cancelled"), count=len(commands)) as unit:
             dues = [unit.load(Due, command.id, command.version) for command in commands]
             for command, due in zip(commands, dues, strict=True):

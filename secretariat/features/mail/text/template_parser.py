@@ -96,11 +96,6 @@ class Paragraph:
         """Return whether the paragraph can be disabled, which requires wrapping it in a comment."""
         return _END not in unparse_template(self.nodes)
 
-    def to_source(self) -> str:
-        """Return the paragraph's template text, followed by its empty lines."""
-        inner = unparse_template(self.nodes)
-        return (f"{_OFF}{inner}{_END}" if self.is_off else inner) + self.gap
-
 
 def unparse_template(parts: Sequence[TemplateNode]) -> str:
     """Convert parsed nodes back to their template text."""

@@ -50,10 +50,6 @@ class BounceWatcher(QObject):
         """Schedule a poll in one minute, because most bounces arrive within a minute of sending."""
         self._timer.start(_AFTER_SENDING_MS)
 
-    @property
-    def is_polling_soon(self) -> bool:
-        return self._timer.isActive() and self._timer.interval() == _AFTER_SENDING_MS
-
     def poll(self) -> None:
         """Read the mailboxes now and schedule the next poll in 15 minutes.
 

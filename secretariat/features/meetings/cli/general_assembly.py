@@ -26,7 +26,7 @@ def add_commands(commands: Subparsers) -> None:
     proxies.add_argument("reference", metavar="REF")
     actions = proxies.add_subparsers(dest="action", required=True)
     add_command(actions, "list", list_proxies, _("list the proxies received and their validity"), has_json=True)
-    add_parser = add_command(actions, "add", add_proxy, _("record a received proxy"))
+    add_parser = add_command(actions, "add", record_proxy, _("record a received proxy"))
     add_parser.add_argument("--giver", required=True, metavar=_("MEMBER"))
     add_parser.add_argument("--holder", default="", metavar=_("MEMBER"), help=_("without a holder, the proxy is blank"))
     add_parser.add_argument("--dated", default="", metavar=_("DATE"))
@@ -125,7 +125,7 @@ def list_proxies(context: CommandContext, arguments: argparse.Namespace) -> None
     echo(ngettext("{count} proxy is valid.", "{count} proxies are valid.", overview.counting))
 
 
-def add_proxy(context: CommandContext, arguments: argparse.Namespace) -> None:
+def record_proxy(context: CommandContext, arguments: argparse.Namespace) -> None:
     """Record a proxy for a meeting and print its status."""
     app = context.app
     meeting_id = app.meetings.find(arguments.reference)

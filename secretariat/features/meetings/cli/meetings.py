@@ -47,11 +47,15 @@ def add_commands(commands: Subparsers) -> None:
     planning_help = _("list the deadlines of upcoming meetings")
     planning = add_command(meetings, "planning", show_planning, planning_help, has_json=True)
     planning.add_argument("reference", metavar="REF", nargs="?", default="")
-    calendar = add_command(meetings, "ics", write_calendar, _("export a meeting and its deadlines to a calendar file"))
+    calendar = add_command(
+        meetings, "ics", export_meeting_calendar, _("export a meeting and its deadlines to a calendar file")
+    )
     calendar.add_argument("reference", metavar="REF")
     calendar.add_argument("target", metavar="TARGET.ics")
 
-    convocations = add_command(commands, "convocations", write_convocations, _("print the convocations of a meeting"))
+    convocations = add_command(
+        commands, "convocations", write_convocations_pdf, _("print the convocations of a meeting")
+    )
     convocations.add_argument("--preview", action="store_true", help=_("print without recording them as issued"))
     attendance_parser = add_command(
         commands, "attendance-sheet", print_attendance_sheet, _("print the attendance sheet of a meeting")
@@ -169,7 +173,7 @@ def record_convocation(context: CommandContext, arguments: Namespace) -> None:
     echo(_("Convocation recorded"))
 
 
-def write_convocations(context: CommandContext, arguments: Namespace) -> None:
+def write_convocations_pdf(context: CommandContext, arguments: Namespace) -> None:
     """Write a meeting's convocations as a PDF and, unless previewing, record them as issued."""
     from secretariat.features.meetings.convocation_printing import print_convocations
 
@@ -258,7 +262,7 @@ def show_planning(context: CommandContext, arguments: Namespace) -> None:
         echo(_("There are no upcoming meetings."))
 
 
-def write_calendar(context: CommandContext, arguments: Namespace) -> None:
+def export_meeting_calendar(context: CommandContext, arguments: Namespace) -> None:
     """Export a meeting and its deadlines as an iCalendar file."""
     target = check_document_path(arguments.target, ending=".ics")
     count = context.app.planning.export_calendar(target, [context.app.meetings.find(arguments.reference)])

@@ -50,7 +50,7 @@ from secretariat.features.meetings.text.meeting_phrases import (
     format_second_meeting_delay,
     format_short_meeting_label,
     format_vote_count,
-    spell_out_number,
+    translate_small_number,
 )
 from secretariat.features.meetings.text.postponement import format_postponement_announcement
 from secretariat.features.members.rules.family_mail import FamilyMail
@@ -383,7 +383,7 @@ def build_common_values(
         max_proxies = ""
     else:
         max_proxies = capitalise_first(
-            ngettext("{count} proxy", "{count} proxies", proxies, shown=spell_out_number(proxies))
+            ngettext("{count} proxy", "{count} proxies", proxies, shown=translate_small_number(proxies))
         )
     return {
         **build_association_values(association, draft.issued_on, by_email=options.by_email),

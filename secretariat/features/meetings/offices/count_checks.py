@@ -31,7 +31,7 @@ from secretariat.features.meetings.voting.rules.result_snapshots import GroupTal
 NEEDS_COLLEGES_MESSAGE = N_("Votes are weighted by college. Enter the votes of each college instead of the totals.")
 
 
-def load_voters(session: Session, meeting: Meeting, at: datetime) -> Electorate:
+def load_electorate_at(session: Session, meeting: Meeting, at: datetime) -> Electorate:
     moment = load_attendance_at(session, meeting, AssemblyPart.ORDINARY, at, meeting.held_on, from_list=True)
     return load_electorate(session, meeting, moment)
 
@@ -46,7 +46,7 @@ def load_list_rules(session: Session, meeting: Meeting, election: Election, vote
 
 def check_against_attendance(session: Session, meeting: Meeting, count: int, at: datetime) -> Electorate:
     """Return the voters. Raises ``InconsistentCountsError`` if ``count`` exceeds the votes present."""
-    voters = load_voters(session, meeting, at)
+    voters = load_electorate_at(session, meeting, at)
     # The time of the vote is unknown, and some may have left since.
     attendance = load_attendance_records(session, meeting.id)
     left = (

@@ -33,8 +33,8 @@ from secretariat.features.meetings.offices.commands import StatedBallots, Stated
 from secretariat.features.meetings.offices.count_checks import (
     NEEDS_COLLEGES_MESSAGE,
     check_against_attendance,
+    load_electorate_at,
     load_list_rules,
-    load_voters,
 )
 from secretariat.features.meetings.queries.meetings import load_agenda_records, load_meeting_statutes
 from secretariat.features.meetings.rules.agenda_subjects import is_office_election_title
@@ -231,7 +231,7 @@ def _decide_list(unit: WriteUnit, meeting: Meeting, election: Election, command:
         statutes = load_statutes_on(session, MeetingKind.BOARD, meeting.held_on)
         rules = CountingRules(rule=MajorityRule(has_casting_vote=statutes.casting_vote))
     else:
-        voters = load_voters(session, meeting, unit.now)
+        voters = load_electorate_at(session, meeting, unit.now)
         rules = load_list_rules(session, meeting, election, voters)
         if voters.votes and command.college_counts:
             check_no_excess_votes(unit, meeting, voters, command.college_counts)
@@ -338,7 +338,7 @@ def _set_person(unit: WriteUnit, record: Candidate, person: Party, typed: Stated
     record.born_on = record.born_on or person.born_on
 
     held_on = unit.get(Meeting, unit.get(Election, record.election_id).meeting_id).held_on
-    record.joined_on = election_queries.load_join_dates(unit.session, [member_id], held_on).get(member_id)
+    record.joined_on = election_queries.load_active_join_dates(unit.session, [member_id], held_on).get(member_id)
     record.organisation_id = typed.organisation_id
     record.organisation = unit.get(Party, typed.organisation_id).name if typed.organisation_id else ""
 

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import date, time
 
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.meetings.planning.rules import AgendaSuggestionKind, DeadlineStatus, MeetingDeadline
+from secretariat.features.meetings.planning.rules import AgendaSuggestionKind, MeetingDeadline
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.states import AssemblyPart, Ballot, MeetingState
 
@@ -46,15 +46,6 @@ class MeetingPlan:
     second: SecondMeetingWindow | None
     to_write: tuple[str, ...] = ()  # items to be voted whose resolution has no text
     to_elect: tuple[str, ...] = ()  # elections without seats and candidates
-
-    @property
-    def overdue_deadlines(self) -> tuple[MeetingDeadline, ...]:
-        """Return the mandatory deadlines that were missed."""
-        return tuple(
-            deadline
-            for deadline in self.deadlines
-            if deadline.status is DeadlineStatus.LATE and not deadline.is_advisory
-        )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -241,10 +241,6 @@ class PresenceSnapshot:
             return self.totals.vote_count
         return sum(self.electors[party_id].votes for party_id in self.voters())
 
-    def votes_by(self, mode: ParticipationMode) -> int:
-        """Return the votes of the members attending in one mode, excluding proxies."""
-        return sum(self.electors[party_id].votes for party_id, party_mode in self.present.items() if party_mode is mode)
-
 
 def find_officers_at(officers: Sequence[MeetingOfficers], at: datetime) -> MeetingOfficers:
     """Return the officers at a given time from a chronological list, defaulting to the first."""

@@ -43,9 +43,8 @@ from secretariat.features.meetings.queries.meetings import (
     load_minutes_record,
     load_minutes_row,
 )
-from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
 from secretariat.features.meetings.queries.quorum import load_meeting_quorum
-from secretariat.features.meetings.rows import AbsenceRow, MeetingDetail, MeetingRow, MinutesDraft, RollDetail
+from secretariat.features.meetings.rows import AbsenceRow, MeetingDetail, MeetingRow, RollDetail
 from secretariat.features.meetings.rules.electoral_roll import find_takeover_warnings
 from secretariat.features.meetings.rules.presence import QuorumCount
 from secretariat.features.meetings.rules.states import (
@@ -102,11 +101,6 @@ class DraftMinutesActions(MeetingsServiceBase):
             if meeting.minutes_state is MinutesState.NONE:
                 meeting.minutes_state = MinutesState.DRAFT
             return unit.add(minutes).version
-
-    def minutes_draft(self, meeting_id: int) -> MinutesDraft:
-        """Return the data needed to build the PDF of the minutes."""
-        with self._store.read() as unit:
-            return load_minutes_draft(unit.session, unit.get(Meeting, meeting_id), self._today(unit))
 
 
 _COMMITTEE_KINDS = {

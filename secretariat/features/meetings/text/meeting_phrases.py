@@ -76,7 +76,7 @@ def format_article(article: str) -> str:
     return _("article {number}", number=match["number"]) if match else article.strip()
 
 
-def spell_out_number(number: int) -> str:
+def translate_small_number(number: int) -> str:
     """Spell out a common small number, e.g. « quinze »; return digits for the others."""
     spelled = _NUMBERS.get(number)
     return _(spelled) if spelled else str(number)
@@ -197,15 +197,15 @@ def format_notice_warning(meeting: MeetingDetail) -> str:
 def format_notice_period(limit: ConvocationDeadline) -> str:
     """Format the notice period of a convocation, e.g. « quinze jours francs » or « un mois »."""
     if limit.months:
-        return ngettext("{count} month", "{count} months", limit.months, shown=spell_out_number(limit.months))
+        return ngettext("{count} month", "{count} months", limit.months, shown=translate_small_number(limit.months))
     return format_day_count(limit.notice_days, is_clear=limit.is_clear and not limit.is_advised)
 
 
 def format_day_count(count: int, *, is_clear: bool = False) -> str:
     """Spell out a number of days or clear days, e.g. « quinze jours francs »."""
     if is_clear:
-        return ngettext("{count} clear day", "{count} clear days", count, shown=spell_out_number(count))
-    return ngettext("{count} day", "{count} days", count, shown=spell_out_number(count))
+        return ngettext("{count} clear day", "{count} clear days", count, shown=translate_small_number(count))
+    return ngettext("{count} day", "{count} days", count, shown=translate_small_number(count))
 
 
 def append_safety_day(days: str, is_cautious: bool) -> str:

@@ -164,7 +164,7 @@ def test_when_nobody_owes_it_says_so(demo_window: MainWindow, user: SimulatedUse
             paid = {"amount": due.balance, "paid_on": app.today, "method": PaymentMethod.CASH}
             app.dues.record_payment(RecordPayment(party_id=due.party_id, allocation={due.id: due.balance}, **paid))
         else:
-            app.dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="Remise"))
+            app.dues.cancel_dues([CancelDue(id=due.id, version=due.version, reason="Remise")])
     user.wait(200)
     assert [row.is_for_dues for row in view.list.model.shown_rows()] == [False] * len(app.dues.debts_detail().others)
     for debt in app.dues.other_debts():
@@ -237,7 +237,7 @@ def test_the_tab_counts_who_owes_whichever_part_is_shown(
     user.wait(200)
     assert demo_window.subtabs._tabs["debts"].text() == f"À encaisser {len(rows)}"
     for due in rows[0].dues:
-        get_app(demo_window).dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="Liquidée"))
+        get_app(demo_window).dues.cancel_dues([CancelDue(id=due.id, version=due.version, reason="Liquidée")])
     user.wait(200)
     assert demo_window.subtabs._tabs["debts"].text() == f"À encaisser {len(rows) - 1}"
 

@@ -595,7 +595,7 @@ def test_a_member_whose_due_was_cancelled_can_be_left_to_renew(club: Club) -> No
     club.move_to(date(2027, 9, 20))
     club.app.dues.enrol([club.ids["Alice"]])
     due = club.app.dues.member_dues(club.ids["Alice"])[0]
-    club.app.dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="Erreur"))
+    club.app.dues.cancel_dues([CancelDue(id=due.id, version=due.version, reason="Erreur")])
 
     club.choose_action("Alice", "Retirer cette inscription")
     assert club.statuses()["Alice"] == "À renouveler"

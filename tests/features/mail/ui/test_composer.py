@@ -22,7 +22,7 @@ from secretariat.features.mail.text.member_templates import CUSTOM_TEMPLATE_PREF
 from secretariat.features.mail.ui import account_dialog as eml_drafts_folder_picker
 from secretariat.features.mail.ui.account_dialog import MailAccountDialog
 from secretariat.features.mail.ui.composer.page import MailComposerPage
-from secretariat.features.mail.ui.composer.preview import EmailPreview
+from secretariat.features.mail.ui.composer.preview import EmailPreview, MailAttachmentTile
 from secretariat.features.mail.ui.shared import composer_page as composer_sending
 from secretariat.features.mail.ui.shared.recipients import EMAIL_AND_PAPER
 from secretariat.features.members.commands import AddContact, NewContact
@@ -133,7 +133,7 @@ def test_what_was_changed_is_still_there_after_going_back(
 def test_what_is_attached_is_looked_at_in_the_place_of_the_message(
     composer: MailComposerPage, user: SimulatedUser
 ) -> None:
-    tile = composer.message.mail.attachment_tiles()[0]
+    tile = composer.message.mail.findChildren(MailAttachmentTile)[0]
     user.click(tile)
     user.wait(200)
     assert composer.message.pages.page_count == 2

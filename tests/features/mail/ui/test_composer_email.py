@@ -6,7 +6,7 @@ from PySide6.QtCore import QCoreApplication
 from pytestqt.qtbot import QtBot
 
 from secretariat.features.mail.ui.composer.page import PREVIEW_WIDTH
-from secretariat.features.mail.ui.composer.preview import AttachmentPreview, EmailPreview
+from secretariat.features.mail.ui.composer.preview import AttachmentPreview, EmailPreview, MailAttachmentTile
 
 
 def test_a_file_with_a_long_name_stays_within_the_message(qtbot: QtBot) -> None:
@@ -21,5 +21,5 @@ def test_a_file_with_a_long_name_stays_within_the_message(qtbot: QtBot) -> None:
     )
     QCoreApplication.processEvents()
     assert view.horizontalScrollBar().maximum() == 0
-    (tile,) = view.attachment_tiles()
+    (tile,) = view.findChildren(MailAttachmentTile)
     assert 200 < tile.width() < PREVIEW_WIDTH

@@ -12,6 +12,7 @@ from secretariat.features.association.commands import CompleteSender, SaveSignat
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.mail.routes import ComposerRoute, WriteToMembersRoute
 from secretariat.features.mail.ui.composer.page import MailComposerPage
+from secretariat.features.mail.ui.composer.preview import MailAttachmentTile
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.routes import SendConvocationRoute
 from secretariat.startup.ui.main_window import MainWindow
@@ -61,7 +62,7 @@ def test_checks_and_counts_describe_the_convocation_of_families(demo_window: Mai
     text = composer.message.mail.text.toPlainText()
     assert text.startswith("Madame, Monsieur, chers adhérents,\nCe message concerne aussi Tom Barbier.")
     assert "Vous êtes convoqués" in text
-    tiles = [tile.accessibleName() for tile in composer.message.mail.attachment_tiles()]
+    tiles = [tile.accessibleName() for tile in composer.message.mail.findChildren(MailAttachmentTile)]
     assert [sum(name in tile for tile in tiles) for name in ("Jean-Pierre", "Monique", "Tom", "agenda")] == [1] * 4
     composer.options.all_on_paper.click()
     assert (composer.count_messages()[0], len(composer.recipients.selected())) == (0, 5)

@@ -19,6 +19,7 @@ from secretariat.features.mail.rules.smtp import MICROSOFT_365
 from secretariat.features.mail.sender import MailSender
 from secretariat.features.mail.ui import account_dialog as account_module
 from secretariat.features.mail.ui.account_dialog import MailAccountDialog
+from secretariat.features.mail.ui.bounce_watcher import _AFTER_SENDING_MS
 from secretariat.features.mail.ui.mailing_detail_panel import FailedDeliveryRow
 from secretariat.features.mail.ui.page import MailPage
 from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
@@ -380,7 +381,8 @@ def test_refusals_are_read_where_the_tick_allows_it_a_minute_after_the_e_mails_l
         box.messages[1] = build_raw_report(POSTFIX, str(server.message(server.readers[-1])["Message-ID"]))
         notice.dismiss()
         watch = demo_window.context.shared(BackgroundMailSender).bounce_watcher
-        assert watch.is_polling_soon
+        assert watch._timer.isActive()
+        assert watch._timer.interval() == _AFTER_SENDING_MS
         watch.poll()
         user.wait()
         assert set(states(app.outbox.messages(mailing)).values()) == {"refused"}

@@ -34,7 +34,7 @@ from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDia
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
-from tests.helpers.meetings import generate_minutes
+from tests.helpers.meetings import generate_minutes, read_rendered_minutes
 from tests.helpers.services.decisions import board
 from tests.helpers.services.minutes_generation import flat
 from tests.helpers.ui.closed_board_meeting import (  # noqa: F401
@@ -90,7 +90,7 @@ def test_the_minutes_are_there_and_what_is_typed_between_two_facts_is_kept_at_th
     assert_accessible(view)
     assert_no_cut_text(view, allow_elided=True)
     write_below(view, user, HUGO, "Il s’excuse.")
-    assert "au vote. Il s’excuse. [15 h 30] **Deuxième" in flat(app.minutes.rendered_minutes(meeting))
+    assert "au vote. Il s’excuse. [15 h 30] **Deuxième" in flat(read_rendered_minutes(app, meeting))
     assert view.outline.saved.whole_text().startswith("Enregistré à ")
     user.press("Return")
     user.type("- un")
@@ -144,17 +144,17 @@ def test_a_generated_sentence_is_reworded_by_typing_and_restored(
     QApplication.sendEvent(view.text, accent)
     user.type("né le 1/2.")
     user.wait(600)
-    assert "pris part au vote, gêné le 1/2. [15 h 30]" in flat(app.minutes.rendered_minutes(meeting))
+    assert "pris part au vote, gêné le 1/2. [15 h 30]" in flat(read_rendered_minutes(app, meeting))
     user.click(view.actions_.suggestions.restore)
     user.wait(600)
-    assert app.minutes.rendered_minutes(meeting) == generate_minutes(app, meeting)
+    assert read_rendered_minutes(app, meeting) == generate_minutes(app, meeting)
     scroll_to_text(view, HUGO)
     user.press("Home", "Backspace", "Shift+End", "Delete", "Delete", "Backspace")
     user.wait(600)
-    assert "Delmas quitte" not in flat(app.minutes.rendered_minutes(meeting))
+    assert "Delmas quitte" not in flat(read_rendered_minutes(app, meeting))
     user.press("Ctrl+Z", "Ctrl+A", "Delete", "Ctrl+Z")
     user.wait(600)
-    assert app.minutes.rendered_minutes(meeting) == generate_minutes(app, meeting)
+    assert read_rendered_minutes(app, meeting) == generate_minutes(app, meeting)
 
 
 def test_a_rewording_is_flagged_when_its_facts_change_and_is_signed_once_kept(
@@ -290,7 +290,7 @@ def test_a_slash_adds_a_fact_where_the_cursor_is_at_the_hour_of_its_neighbour(
     user.press("Down", "Return")
     user.type(" /o")
     submit_fact_dialog(settle, name="Yann Morvan")
-    text = flat(app.minutes.rendered_minutes(meeting))
+    text = flat(read_rendered_minutes(app, meeting))
     assert (
         "Avant. [15 h 20] La séance, suspendue à 15 h 20, reprend à 15 h 25. Après, et/ou 1/2. Aucune question n’est"
         " posée. Annexe 1 : Plan de salle. [15 h 30]" in text

@@ -25,6 +25,7 @@ from secretariat.features.members.rules.members import Channel
 from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.club import CHOIR_RATES
 from tests.helpers.families import add_person
+from tests.helpers.meetings import read_rendered_minutes
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.services.meetings_sample import convoke, mark_convocations_sent
 from tests.helpers.ui.minutes_editor_steps import submit_fact_dialog
@@ -86,7 +87,7 @@ def test_the_day_of_sending_is_corrected_from_the_minutes(
 
     detail = app.meetings.detail(meeting.id)
     assert detail.convened_on == detail.last_sent_on == date(2026, 1, 13)
-    assert "13 janvier" in flat(app.minutes.rendered_minutes(meeting.id))
+    assert "13 janvier" in flat(read_rendered_minutes(app, meeting.id))
     assert not any("délai" in check.text for check in view.guide.missing)
     app.minute_book.finish(meeting.id)
     assert app.minute_book.verify() is None
@@ -133,6 +134,6 @@ def test_a_corrected_meeting_date_keeps_the_letters_sent_in_sight(window: MainWi
 
     step = next(step for step in build_meeting_steps(detail) if step.key is MeetingStep.CONVENE)
     assert flat(step.detail).startswith("pour le 5 févr")
-    minutes = flat(app.minutes.rendered_minutes(before.id))
+    minutes = flat(read_rendered_minutes(app, before.id))
     assert "Convoquée le 13 janvier pour le 5 février, reportée au 6 février 2026." in minutes
     assert "en main propre pour le 5 février 2026." in minutes

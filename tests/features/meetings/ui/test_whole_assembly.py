@@ -38,6 +38,7 @@ from secretariat.features.members.rules.members import Channel
 from secretariat.startup.ui.app import make_window
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.pdf_output import PrintPreview
+from tests.helpers.meetings import read_rendered_minutes
 from tests.helpers.minute_book import sealed_pdf
 from tests.helpers.services.assembly_sample import AssemblySample, create_assembly_sample
 from tests.helpers.services.meetings_sample import list_convocations
@@ -481,7 +482,7 @@ def test_an_assembly_is_played_in_the_window_from_its_making_to_the_register(
     who.click(who.live_meeting.header.end)
     assert app.meetings.detail(who.meeting).state is MeetingState.CLOSED
     who.write_minutes("Claire Aubert-Aubert", "Basile Bonneau-Aubert")
-    assert "## " in app.minutes.rendered_minutes(who.meeting)
+    assert "## " in read_rendered_minutes(app, who.meeting)
     sign_minutes(who.page, who.settle)
     app.meetings.save_meeting(
         SaveMeeting(kind=MeetingKind.ORDINARY, held_on=date(2028, 6, 15), starts=time(18, 30), with_typical_agenda=True)

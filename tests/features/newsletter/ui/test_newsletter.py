@@ -15,6 +15,7 @@ from PySide6.QtWidgets import QApplication
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.workstation_settings import Settings
+from secretariat.features.mail.ui.composer.preview import MailAttachmentTile
 from secretariat.features.mail.ui.shared import composer_page as composer_sending
 from secretariat.features.newsletter.commands import AddBlock, SetBlock
 from secretariat.features.newsletter.rows import TenderRow
@@ -229,7 +230,7 @@ def test_a_document_goes_with_every_letter(
     context.ask_open = lambda *_args: file
     page.parts._add_block(BlockKind.DOCUMENT)
     user.wait(300)
-    (tile,) = page.message.mail.attachment_tiles()
+    (tile,) = page.message.mail.findChildren(MailAttachmentTile)
     assert "Plan d’accès" in tile.accessibleName()
 
 

@@ -8,7 +8,6 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial
 from math import ceil
-from os.path import commonprefix
 
 from PySide6.QtCore import QCoreApplication, QEvent, QSignalBlocker, QSize, Qt, QTimer, Signal
 from PySide6.QtGui import (
@@ -454,6 +453,13 @@ class MailAttachmentTile(QPushButton):
         return layout.minimumSize() if layout is not None else super().minimumSizeHint()
 
 
+def _find_first_difference(before: str, after: str) -> int:
+    for position, (old_char, new_char) in enumerate(zip(before, after, strict=False)):
+        if old_char != new_char:
+            return position
+    return min(len(before), len(after))
+
+
 class EmailPreview(ScrollColumn):
     """Preview an e-mail; ``file_requested`` carries the attachment that was clicked."""
 
@@ -515,7 +521,7 @@ class EmailPreview(ScrollColumn):
         if previous_header != (addressee.email, letter.subject):
             self.verticalScrollBar().setValue(0)
         elif (after := self.text.toPlainText()) != before:
-            self._scroll_to(len(commonprefix([before, after])))
+            self._scroll_to(_find_first_difference(before, after))
 
     def _scroll_to(self, position: int) -> None:
         """Scroll to a character position, after processing pending layout requests."""
@@ -533,9 +539,6 @@ class EmailPreview(ScrollColumn):
             tile.clicked.connect(lambda _checked=False, attachment=attachment: self.file_requested.emit(attachment))
             self._files.addWidget(tile)
         set_shown(self._files_box, bool(files))
-
-    def attachment_tiles(self) -> list[MailAttachmentTile]:
-        return self._files_box.findChildren(MailAttachmentTile)
 
 
 class TextVariantSelector(QWidget):

@@ -21,7 +21,6 @@ from secretariat.features.meetings.minutes.queries.minutes import (
     load_meeting_facts,
     load_minutes_checks,
     load_minutes_page,
-    load_rendered_minutes,
 )
 from secretariat.features.meetings.minutes.queries.participant_names import ParticipantNames
 from secretariat.features.meetings.minutes.queries.vote_facts import load_ballot_choices
@@ -67,12 +66,6 @@ class MinutesService(ProceedingsCorrectionActions, VoteCorrectionActions, Recoun
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
             return load_minutes_page(unit.session, meeting, now=self._store.clock.now(), today=self._today(unit))
-
-    def rendered_minutes(self, meeting_id: int) -> str:
-        """Load a meeting's minutes as they would be signed now, with the facts written out."""
-        with self._store.read() as unit:
-            meeting = unit.get(Meeting, meeting_id)
-            return load_rendered_minutes(unit.session, meeting, now=self._store.clock.now(), today=self._today(unit))
 
     def checks(self, meeting_id: int) -> tuple[MinutesCheck, ...]:
         """Check the saved minutes for required content and return all checks (AG-34, AG-38)."""

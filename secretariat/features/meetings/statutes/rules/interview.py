@@ -60,10 +60,6 @@ class FillInSentence:
         """Return the names of all rules that the blanks of the sentence set."""
         return tuple(name for blank in self.blanks.values() for name in blank.names)
 
-    def default_values(self) -> dict[str, BlankValue]:
-        """Return the default value of each blank, by blank name."""
-        return {key: blank.default for key, blank in self.blanks.items()}
-
     def iter_pieces(self, filled: FilledBlanks) -> Iterator[tuple[str, str]]:
         """Yield the sentence as ``(text, blank name)`` pieces; the name is empty for fixed text."""
         text = _(self.otherwise.get(filled[next(iter(self.blanks))], self.text))
@@ -72,10 +68,6 @@ class FillInSentence:
                 yield self.blanks[piece].format_value(filled[piece]), piece
             elif piece:
                 yield piece, ""
-
-    def format_sentence(self, filled: FilledBlanks) -> str:
-        """Return the sentence with its blanks filled in."""
-        return "".join(text for text, _name in self.iter_pieces(filled))
 
     def to_rule_values(self, filled: FilledBlanks) -> dict[str, Any]:
         """Return the rule values that a filled sentence sets, by name. Hidden blanks set none."""

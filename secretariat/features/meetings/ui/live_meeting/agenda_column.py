@@ -47,7 +47,7 @@ def _format_progress(point: AgendaPoint) -> str:
         election = point.slate
     if resolution is not None:
         if resolution.figures is not None:
-            return live_meeting_text.format_short_result(resolution.figures)
+            return live_meeting_text.format_agenda_result(resolution.figures)
         if resolution.result_text:
             return _(resolution.state.label).lower()
         format_state = live_meeting_text.STATE_LINES.get(resolution.state)

@@ -121,7 +121,7 @@ def format_ballot_progress(count: int, present: int) -> str:
     return ngettext("{count} ballot out of {present}", "{count} ballots out of {present}", count, present=present)
 
 
-def format_short_result(figures: VoteFigures) -> str:
+def format_agenda_result(figures: VoteFigures) -> str:
     """Summarise a result for the agenda, e.g. « adopté, 50 – 0 – 4 »."""
     if figures.is_adopted and figures.is_unanimous:
         return _("adopted unanimously")

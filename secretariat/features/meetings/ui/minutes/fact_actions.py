@@ -187,7 +187,7 @@ class MinutesFactActions(QObject):
             for letter, text, icon, call, is_offered in (
                 ("N", _("New item"), "plus", self._add_topic, is_after),
                 ("V", _("Vote"), "vote", self._add_vote, is_after),
-                ("E", _("Election"), "usercheck", votes.open_election_dialog, is_after),
+                ("E", _("Election"), "usercheck", votes.open_minutes_election_dialog, is_after),
                 ("D", _("Decision"), "check", typed_up.open_decision_dialog, is_after),
                 ("M", _("Text changed in the meeting"), "edit", self._add_amendment, is_linked_to_facts and has_texts),
                 ("P", _("Arrival or departure"), "user", add_movement, is_after or (is_linked_to_facts and is_closed)),
@@ -359,7 +359,7 @@ class MinutesFactActions(QObject):
         if isinstance(fact, ResolutionFact) and fact.is_typed_up and is_for_or_against(fact):
             return [("", partial(votes.open_vote_count_dialog, fact=fact))]
         if isinstance(fact, ElectionFact) and (fact.is_typed_up or not (is_open or fact.rounds)):
-            return [("", partial(votes.open_election_dialog, election_id=fact.id))]
+            return [("", partial(votes.open_minutes_election_dialog, election_id=fact.id))]
         if entry.kind is MinutesEntryKind.DECISIONS:
             return [("", partial(self._go_to_step, MeetingStep.DECISIONS))]
         if entry.kind is MinutesEntryKind.ATTENDANCE:

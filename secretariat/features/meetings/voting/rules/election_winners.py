@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import asdict, dataclass, field, fields, replace
+from dataclasses import asdict, dataclass, field, fields
 from datetime import date, datetime
 from typing import Any, Protocol
 
@@ -291,17 +291,6 @@ def _get_tie_break_date(contender: TieBreakData, tie_break: TieBreak) -> date | 
     if tie_break is TieBreak.LOT:
         return None
     return contender.born_on if tie_break is TieBreak.OLDEST else contender.joined_on
-
-
-def apply_drawn_ranks(contenders: Iterable[Contender], order: Sequence[int]) -> tuple[Contender, ...]:
-    """Return the contenders with ranks, from 1, taken from the drawn ``order`` of ids.
-
-    Contenders absent from ``order`` keep their rank.
-    """
-    ranks = {id_: rank for rank, id_ in enumerate(order, start=1)}
-    return tuple(
-        replace(contender, drawn_rank=ranks.get(contender.id, contender.drawn_rank)) for contender in contenders
-    )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

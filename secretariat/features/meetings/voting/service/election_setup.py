@@ -236,4 +236,4 @@ def _load_join_date(unit: WriteUnit, command: SaveCandidate, held_on: date) -> d
     member_id = command.organisation_id or command.person_id
     if member_id is None:
         return None
-    return election_queries.load_join_dates(unit.session, (member_id,), held_on).get(member_id)
+    return election_queries.load_active_join_dates(unit.session, (member_id,), held_on).get(member_id)
