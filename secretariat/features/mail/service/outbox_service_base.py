@@ -14,7 +14,7 @@ from secretariat.features.association.base_service import BaseService
 from secretariat.features.mail.hookspecs import find_mailing_kinds
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries import PendingMessage
-from secretariat.features.mail.rows import OutgoingMessage, to_recipient_id
+from secretariat.features.mail.rows import OutgoingMessage, format_shortened_names, to_recipient_id
 from secretariat.features.mail.rules.message_states import (
     IN_PROGRESS_STATES,
     MANUAL_SEND_STATES,
@@ -80,9 +80,7 @@ class OutboxBase(BaseService):
 
 def format_recipient_names(messages: Collection[Message]) -> str:
     """Join the names of the first three recipients, with an ellipsis if there are more."""
-    names = [message.name for message in messages]
-    first_names = ", ".join(names[:_MAX_NAMED_RECIPIENTS])
-    return f"{first_names}…" if len(names) > _MAX_NAMED_RECIPIENTS else first_names
+    return format_shortened_names([message.name for message in messages], _MAX_NAMED_RECIPIENTS)
 
 
 def build_message_columns(message: OutgoingMessage, sender: str) -> dict[str, Any]:

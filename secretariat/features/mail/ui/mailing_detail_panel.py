@@ -5,9 +5,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
-from typing import Any
+from typing import NamedTuple
 
 from PySide6.QtCore import QPoint, Qt, Signal
+from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QApplication, QSizePolicy, QWidget
 
 from secretariat.application import Application
@@ -20,7 +21,7 @@ from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute
 from secretariat.core.text_normalization import matches_search_key
 from secretariat.core.tones import OptionalTone
-from secretariat.features.mail.rows import MailingRow, MessageRow
+from secretariat.features.mail.rows import MailingRow, MessageRow, format_shortened_names
 from secretariat.features.mail.rules.message_states import (
     IN_PROGRESS_STATES,
     NEEDS_REVIEW_STATES,
@@ -72,7 +73,14 @@ from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_va
 _MAX_FAILURES_LISTED = 12
 WIDTH = 392
 _MAX_LISTED = 8
-MailingPanelData = tuple[MailingRow, tuple[MessageRow, ...], tuple[int, ...]]  # the ints are the ids of stale letters
+
+
+class MailingPanelData(NamedTuple):
+    """Hold a mailing, its messages, and the ids of its unposted letters that are out of date."""
+
+    mailing: MailingRow
+    messages: tuple[MessageRow, ...]
+    stale_letter_ids: tuple[int, ...]
 
 
 def _open_uncertain_menu(anchor: QWidget, actions: MailingActions, messages: Sequence[MessageRow]) -> None:
@@ -95,6 +103,8 @@ class FailedDeliveryRow(QWidget):
         self._context = context
         self._actions = actions
         self.message = message
+        self._draft_name = f"address:{message.id}"
+
         name = ElidedLabel(message.name, "medium")
         is_deferred = message.state in IN_PROGRESS_STATES
         if is_deferred:
@@ -102,31 +112,13 @@ class FailedDeliveryRow(QWidget):
         else:
             reason = mailing_text.format_failure_reason(message)
         reason_label = label(mailing_text.format_corrected_address(message) or reason, "small", wrap=True)
-        self.fix_button = button("", "link", on=self._on_fix_clicked, compact=True)
-        self.fix_button.setAccessibleDescription(message.name)
-        set_shown(self.fix_button, message.has_record and message.state not in mailing_text.OUTGOING_STATES)
-        verbs = {MessageState.UNCERTAIN: _("Received or not?"), MessageState.LATER: _("Stop trying")}
-        self.fix_button.setText(verbs.get(message.state, _("Correct")))
         sign = ThemedIcon(mailing_text.get_channel_icon(message), "warn" if is_deferred else "bad")
-        self.by_post = button(
-            _("Send it by post"),
-            "link",
-            icon="printer",
-            compact=True,
-            on=lambda: actions.send_by_post(message),
-            needs=Permission.COMMON,
-        )
-        self.by_post.setAccessibleDescription(message.name)
-        can_post = message.is_resendable_refusal and message.has_record
-        set_shown(self.by_post, can_post and not mailing_text.format_corrected_address(message))
-        self.resend_button = button(
-            _("Send again"), "link", compact=True, on=lambda: actions.resend([message]), needs=Permission.COMMON
-        )
-        self.resend_button.setAccessibleDescription(message.name)
-        set_shown(self.resend_button, message.is_resendable_refusal or message.is_ready)
+        self._create_buttons()
+
         self.reply = label(mailing_text.format_server_reply(message), "small", wrap=True)
         self.reply.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)  # replies hold long links
         set_shown(self.reply, bool(self.reply.text()))
+
         links = column(row(self.resend_button, None), row(self.by_post, None), spacing=0)
         details = column(name, reason_label, self.reply, links, spacing=0)
         line = row(
@@ -135,6 +127,32 @@ class FailedDeliveryRow(QWidget):
         self._main_layout = column(line, spacing=6)
         self.setLayout(self._main_layout)
         self.form: FormWidget | None = None
+
+    def _create_buttons(self) -> None:
+        message = self.message
+        self.fix_button = button("", "link", on=self._on_fix_clicked, compact=True)
+        verbs = {MessageState.UNCERTAIN: _("Received or not?"), MessageState.LATER: _("Stop trying")}
+        self.fix_button.setText(verbs.get(message.state, _("Correct")))
+        set_shown(self.fix_button, message.has_record and message.state not in mailing_text.OUTGOING_STATES)
+
+        self.by_post = button(
+            _("Send it by post"),
+            "link",
+            icon="printer",
+            compact=True,
+            on=lambda: self._actions.send_by_post(message),
+            needs=Permission.COMMON,
+        )
+        can_post = message.is_resendable_refusal and message.has_record
+        set_shown(self.by_post, can_post and not mailing_text.format_corrected_address(message))
+
+        self.resend_button = button(
+            _("Send again"), "link", compact=True, on=lambda: self._actions.resend([message]), needs=Permission.COMMON
+        )
+        set_shown(self.resend_button, message.is_resendable_refusal or message.is_ready)
+
+        for action_button in (self.fix_button, self.by_post, self.resend_button):
+            action_button.setAccessibleDescription(message.name)
 
     @needs(Permission.COMMON)
     def _on_fix_clicked(self) -> None:
@@ -157,6 +175,7 @@ class FailedDeliveryRow(QWidget):
             # several addresses can only be edited in the member's record
             self._context.go_to(MemberRoute(detail.id))
             return
+
         form = self.form = FormWidget()
         if self.message.channel is Channel.EMAIL:
             address = self.message.present_address or self.message.address
@@ -168,11 +187,13 @@ class FailedDeliveryRow(QWidget):
             form.add_text("city", _("Town"), detail.city, span=8, required=True)
         form.set_values({})  # treat the prefilled values as unmodified
         form.submitted.connect(lambda: self._save_address(form, detail))
+
         footer = FormFooter()
         footer.add_form_buttons(_("Save"), on=form.submitted.emit, on_close=self._close_form)
         draft = FormDraft(self._context.drafts, form)
         footer.follow_draft(draft, self._close_form)
-        draft.begin(f"address:{self.message.id}")
+        draft.begin(self._draft_name)
+
         self._main_layout.addWidget(wrap_layout(column(form, footer, margins=(26, 0, 0, 6))))
         self.fix_button.hide()
         form.focus("email" if self.message.channel is Channel.EMAIL else "street")
@@ -187,19 +208,15 @@ class FailedDeliveryRow(QWidget):
         )
         if command is None:
             return
+
         app = self._context.opened
-
-        def perform(correction: Any) -> None:
-            save_address_correction(app, correction)
-
         drafts = self._context.drafts
-        name = f"address:{self.message.id}"
         submit_form_command(
             self._context,
             form,
             command,
-            perform,
-            on_done=lambda _none: drafts.discard(name),
+            partial(save_address_correction, app),
+            on_done=lambda _none: drafts.discard(self._draft_name),
             on_refused=on_error,
             owner=self,
         )
@@ -214,7 +231,7 @@ class FailedDeliveryRow(QWidget):
         self.fix_button.show()
         self.fix_button.setFocus()
 
-    def keyPressEvent(self, event: Any) -> None:
+    def keyPressEvent(self, event: QKeyEvent) -> None:
         """Close the address correction form on Escape."""
         if event.key() == Qt.Key.Key_Escape and self.form is not None:
             self._close_form()
@@ -235,6 +252,7 @@ class FailedDeliveriesSection(SidePanelSection):
         self._actions = actions
         self._messages: tuple[MessageRow, ...] = ()
         self._lines = column(spacing=8)
+
         self.resend_button = button("", "primary", icon="send", on=self._resend_ready)
         self.returned = button(
             _("Letter returned"), icon="undo", on=self.record_return_requested.emit, needs=Permission.COMMON
@@ -245,6 +263,7 @@ class FailedDeliveriesSection(SidePanelSection):
         self.decide.hide()
         self.forget_button = button(_("Dismiss these bounces"), "link", on=self._forget_refusals, compact=True)
         self.forget_button.setToolTip(_("These addresses will get your next e-mails again."))
+
         buttons = (row(action_button, None) for action_button in (self.forget_button, self.decide, self.returned))
         self.add(self._title, row(self.resend_button, None), self._ready_names, self._lines, *buttons)
 
@@ -252,22 +271,27 @@ class FailedDeliveriesSection(SidePanelSection):
         """Show the failed messages; ``has_letters`` adds the button that records a returned letter."""
         ready = [message.name for message in messages if message.is_ready]
         self.resend_button.setText(ngettext("Send again to {count} person", "Send again to {count} people", len(ready)))
-        self._ready_names.setText(", ".join(ready[:_MAX_LISTED]) + ("…" if len(ready) > _MAX_LISTED else ""))
+        self._ready_names.setText(format_shortened_names(ready, _MAX_LISTED))
         self._ready_names.setVisible(0 < len(ready) < len(messages))
         self.resend_button.setVisible(bool(ready))
+
         self.forget_button.setVisible(any(message.is_resendable_refusal and message.reply for message in messages))
         self.returned.setVisible(has_letters)
         self.returned.setText(_("Letter returned") if messages else _("Record a returned letter…"))
         self._title.setVisible(bool(messages))  # the title alone would suggest a failure
+
         if tuple(messages) == self._messages:
             return
         self._messages = tuple(messages)
         self.decide.setText(_("Resolve the {count} uncertain messages", count=len(self._list_uncertain())))
         self.decide.setVisible(len(self._list_uncertain()) > 1)
-        had_focus = (focus := QApplication.focusWidget()) is not None and self.isAncestorOf(focus)
+
+        focus = QApplication.focusWidget()
+        had_focus = focus is not None and self.isAncestorOf(focus)
         clear_layout(self._lines)
         if had_focus and ready:  # resending is the next step after a correction
             self.resend_button.setFocus()
+
         for message in messages[:_MAX_FAILURES_LISTED]:
             self._lines.addWidget(FailedDeliveryRow(self._context, self._actions, message))
         if len(messages) > _MAX_FAILURES_LISTED:
@@ -314,11 +338,13 @@ class MailingPanel(SidePanel):
         self._listed: tuple[MessageRow, ...] = ()
         self._stale_ids: tuple[int, ...] = ()
         self.search = ""
+
         self.family = Pill()
         self.state = Pill()
         self.more = icon_button("more", _("More actions"), on=self._open_more)
         self.set_head(4, self.family, self.state, None, self.more)
         self._build_figures()
+
         self.failed_deliveries = FailedDeliveriesSection(context, actions, _("Needs checking"))
         self.failed_deliveries.record_return_requested.connect(lambda: open_returned_letter_dialog(self, context))
         self._failed_section = self._add_part(self.failed_deliveries)
@@ -326,6 +352,7 @@ class MailingPanel(SidePanel):
         self._waiting_section = self._add_part(self.waiting_emails)
         self._mail_sender = context.shared(BackgroundMailSender)
         self._mail_sender.changed.connect(self._show_recipients)
+
         self._build_letters()
         self._build_recipients()
         self.body.add(None)
@@ -368,19 +395,19 @@ class MailingPanel(SidePanel):
             on=lambda: self._actions.withdraw_letters(self._stale_ids),
             needs=Permission.COMMON,
         )
-        parts = []
-        for count_label, extra_buttons, sent_button, state in (
-            (self._printed, (self.print_all,), self.posted_all, MessageState.PRINTED),
-            (self._drafted, (), self.sent_all, MessageState.DRAFTED),
-        ):
+
+        letters = SidePanelSection()
+        letters.add(row(self._printed, None, self.print_all, self.posted_all))
+        letters.add(self.moved, self.stale_warning, row(self.withdraw_button, None))
+        self._to_post = self._add_part(letters)
+
+        drafts = SidePanelSection()
+        drafts.add(row(self._drafted, None, self.sent_all))
+        self._to_send = self._add_part(drafts)
+
+        for sent_button, state in ((self.posted_all, MessageState.PRINTED), (self.sent_all, MessageState.DRAFTED)):
             sent_button.all_requested.connect(partial(self._mark_sent, state))
             sent_button.some_requested.connect(partial(self._open_mark_sent_dialog, state))
-            section = SidePanelSection()
-            section.add(row(count_label, None, *extra_buttons, sent_button))
-            if state is MessageState.PRINTED:
-                section.add(self.moved, self.stale_warning, row(self.withdraw_button, None))
-            parts.append(self._add_part(section))
-        self._to_post, self._to_send = parts
 
     def _build_recipients(self) -> None:
         self.recipients = EntryList(8)
@@ -403,18 +430,22 @@ class MailingPanel(SidePanel):
 
         def read(app: Application) -> MailingPanelData:
             outbox = app.outbox
-            return outbox.mailing(mailing_id), outbox.messages(mailing_id), outbox.find_stale_letters(mailing_id)
+            return MailingPanelData(
+                outbox.mailing(mailing_id), outbox.messages(mailing_id), outbox.find_stale_letters(mailing_id)
+            )
 
         self._live.set_query(read, self._show, on_refused=lambda _error: self.closed.emit())
 
     def _show(self, data: MailingPanelData) -> None:
         self._row, self._messages, self._stale_ids = data
         mailing = self._row
+
         topic = mailing_text.find_topic(mailing, self._context.features)
         self.family.set_state(_(topic.label) if topic and topic.label else _("Mail"))
         state = mailing_text.build_mailing_status_pill(mailing)
         self.state.set_state(state.text, state.tone, state.sign)
         self.title.setText(mailing.title)
+
         created_at = self._context.to_local_time(mailing.created_at)
         day = (
             f"{locale_formatting.format_weekday(created_at.date())} "
@@ -424,7 +455,9 @@ class MailingPanel(SidePanel):
             "{date} at {time}", date=day[:1].upper() + day[1:], time=locale_formatting.format_time(created_at.time())
         )
         self.detail.setText(join_details(when, mailing.created_by))
+
         self._show_figures(mailing)
+        self._show_messages_to_send(mailing)
         self._show_recipients()
 
     def _show_figures(self, mailing: MailingRow) -> None:
@@ -438,27 +471,36 @@ class MailingPanel(SidePanel):
             (self.waiting, waiting, "neutral_fill", _("to be sent")),
             (self.failed, failed, "bad_fill", _("to be checked")),
         )
-        for figure, number, _token, text in figures:
+
+        parts = []
+        for figure, number, token, text in figures:
             figure.set_count(number, text)
-        parts = [BarPart(value=number, token=token, text=text) for _f, number, token, text in figures if number]
+            if number:
+                parts.append(BarPart(value=number, token=token, text=text))
         self.bar.set_parts(parts, sentence=", ".join(f"{part.value:.0f} {part.text}" for part in parts))
+
+    def _show_messages_to_send(self, mailing: MailingRow) -> None:
+        """Show the letters and drafts that wait for the user, and warn about letters that are out of date."""
         printed = mailing.letters.get(MessageState.PRINTED, 0)
         drafted = mailing.emails.get(MessageState.DRAFTED, 0)
         self._printed.setText(ngettext("{count} letter to post", "{count} letters to post", printed))
         self._drafted.setText(ngettext("{count} draft to send", "{count} drafts to send", drafted))
+
         moved = [message.name for message in self._messages if mailing_text.has_outdated_address(message)]
         self.moved.setText(
             _("Correct the envelope for {names}: the address has changed since printing.", names=", ".join(moved))
         )
         self.moved.setVisible(bool(moved))
+
         stale_names = [message.name for message in self._messages if message.id in self._stale_ids]
-        names = ", ".join(stale_names[:_MAX_LISTED]) + ("…" if len(stale_names) > _MAX_LISTED else "")
+        names = format_shortened_names(stale_names, _MAX_LISTED)
         self.stale_warning.setText(_("The letter is out of date for {names}.", names=names))
         self.stale_warning.setVisible(bool(stale_names))
         self.withdraw_button.setText(
             ngettext("Do not post this letter", "Do not post these {count} letters", len(stale_names))
         )
         self.withdraw_button.setVisible(bool(stale_names))
+
         self._to_post.setVisible(bool(printed))
         self._to_send.setVisible(bool(drafted))
 
@@ -467,31 +509,38 @@ class MailingPanel(SidePanel):
         sender = self._mail_sender
         if sender.halt is None and not any(message.state is MessageState.LATER for message in self._messages):
             return []
+
         is_halted = sender.halt is not None
         resumes_at = sender.until if is_halted and sender.until is not None else sender.now()
-        return [
-            replace(
-                message,
-                next_at=message.next_at if message.next_at and message.next_at > resumes_at else None,
-                reply="" if is_halted and message.reply in sender.halt_detail else message.reply,
-            )
-            for message in sorted(self._messages, key=lambda message: message.state is not MessageState.LATER)
-            if message.state in IN_PROGRESS_STATES
-        ]
+        waiting = []
+        for message in sorted(self._messages, key=lambda message: message.state is not MessageState.LATER):
+            if message.state in IN_PROGRESS_STATES:
+                next_at = message.next_at if message.next_at and message.next_at > resumes_at else None
+                is_reply_on_card = is_halted and message.reply in sender.halt_detail
+                waiting.append(replace(message, next_at=next_at, reply="" if is_reply_on_card else message.reply))
+        return waiting
 
     def _show_recipients(self) -> None:
         if self._row is None or self._context.app is None:
             return
+
         replaced = {message.replaces_id for message in self._messages}
         to_redo = [
             message for message in self._messages if message.state in NEEDS_REVIEW_STATES and message.id not in replaced
         ]
+
         waiting = self._list_waiting()
         self.waiting_emails.show_messages(waiting, has_letters=False)
         self._waiting_section.setVisible(bool(waiting))
+
         has_letters = any(message.state is MessageState.POSTED for message in self._messages)
         self.failed_deliveries.show_messages(to_redo, has_letters=has_letters)
         self._failed_section.setVisible(bool(to_redo) or has_letters)
+
+        self._show_recipient_list(to_redo, waiting)
+
+    def _show_recipient_list(self, to_redo: Sequence[MessageRow], waiting: Sequence[MessageRow]) -> None:
+        """List a few recipients: those who match the search, or else those whom the sections above do not show."""
         matches = [
             message
             for message in self._messages
@@ -501,26 +550,28 @@ class MailingPanel(SidePanel):
         others = [message for message in self._messages if message.id not in listed_above]
         others.sort(key=lambda message: not mailing_text.has_outdated_address(message))
         self._listed = tuple((matches or others or self._messages)[:_MAX_LISTED])
+
         as_waiting = {message.id: message for message in waiting}
         self.recipients.set_entries(
             [self._build_entry(as_waiting.get(message.id, message)) for message in self._listed]
         )
-        for index, entry in enumerate(self.recipients.lines()):
-            if not entry.property("answers"):
-                entry.setProperty("answers", True)
+        for index, entry in enumerate(self.recipients.lines()):  # a line that is reused is connected only once
+            if not entry.property("is_connected"):
+                entry.setProperty("is_connected", True)
                 entry.clicked.connect(partial(self._open_message, index))
+
         total = len(self._messages)
         self.all_recipients.setText(_("See all {count}", count=locale_formatting.format_number(total)))
         self.all_recipients.setVisible(total > len(self._listed))
 
     def _build_entry(self, message: MessageRow) -> ListEntry:
         tone = "bad" if message.state in NEEDS_REVIEW_STATES else "text2"
-        sent_on = (
-            self._context.to_local_time(self._row.created_at).date() if self._row is not None else self._context.today()
-        )
-        status = mailing_text.format_delivery_status(
-            message, self._context.to_local_time, sent_on
-        )  # the date is shown above
+        # The mailing's date is shown above, so times on that day need no date.
+        if self._row is not None:
+            sent_on = self._context.to_local_time(self._row.created_at).date()
+        else:
+            sent_on = self._context.today()
+        status = mailing_text.format_delivery_status(message, self._context.to_local_time, sent_on)
         return ListEntry(
             title=message.name,
             detail=status,
@@ -572,13 +623,17 @@ class MailingPanel(SidePanel):
                 lambda: open_returned_letter_dialog(self, self._context),
                 needs=Permission.COMMON,
             )
+
         if mailing.count(IN_PROGRESS_STATES):  # the card shows one mailing only
             menu.addSeparator()
             if mailing.hold is not None:
                 menu.addAction(_("Send from this computer…"), lambda: actions.release(mailing), needs=Permission.COMMON)
             elif not mailing.is_paused:
                 menu.addAction(_("Try again now"), lambda: actions.retry_now(mailing.id), needs=Permission.COMMON)
-            text, call = (_("Resume"), actions.resume) if mailing.is_paused else (_("Suspend"), actions.pause)
-            menu.addAction(text, lambda: call(mailing.id), needs=Permission.COMMON)
+            if mailing.is_paused:
+                menu.addAction(_("Resume"), lambda: actions.resume(mailing.id), needs=Permission.COMMON)
+            else:
+                menu.addAction(_("Suspend"), lambda: actions.pause(mailing.id), needs=Permission.COMMON)
+
         if mailing.count(mailing_text.OUTGOING_STATES) and not mailing.count(SENT_STATES):
             menu.addAction(_("Cancel sending"), lambda: self._actions.withdraw(mailing.id), needs=Permission.COMMON)

@@ -43,6 +43,7 @@ from secretariat.ui.widgets.table_view import RowTableView
 
 if TYPE_CHECKING:
     from secretariat.ui.background_jobs import Job
+
 _MARK_SENT_SIZE = QSize(640, 600)
 _RETURNED_LETTER_SIZE = QSize(600, 560)
 _SEARCH_DELAY_MS = 150
@@ -72,7 +73,7 @@ class MailingActions(QObject):
 
     @needs(Permission.COMMON)
     def release(self, mailing: MailingRow) -> None:
-        """Tell the risk, then let this computer send a mailing's held e-mails."""
+        """Warn of the risk, then let this computer send a mailing's held e-mails."""
         if mailing.hold is None:
             return
         risk = mailing.hold.format_risk(self._context.today())
@@ -207,10 +208,12 @@ def _resend(app: Application, messages: Collection[MessageRow]) -> tuple[int, in
     ids = {message.id for message in messages}
     app.outbox.resend(ids)
     entry_id = app.undo_log.next_undo()
-    rows = [
-        row for mailing_id in {message.mailing_id for message in messages} for row in app.outbox.messages(mailing_id)
-    ]
-    return sum(row.replaces_id in ids and row.state is MessageState.WAITING for row in rows), entry_id
+
+    queued_count = 0
+    for mailing_id in {message.mailing_id for message in messages}:
+        rows = app.outbox.messages(mailing_id)
+        queued_count += sum(row.replaces_id in ids and row.state is MessageState.WAITING for row in rows)
+    return queued_count, entry_id
 
 
 def build_address_correction(
@@ -251,6 +254,7 @@ class MarkSentDialog(ModalDialog):
         self._context = context
         self._mailing_id = mailing_id
         self._message_state = state
+
         self.day = DateEdit(DateTense.PAST, proposed_on or context.today(), today=context.today)
         self.search = SearchField(_("Name"), widths=(200, 280))
         self.model = RowTableModel(
@@ -259,11 +263,13 @@ class MarkSentDialog(ModalDialog):
         )
         self.table = RowTableView(self.model, row_height=44, lead=0, name=_("Letters and drafts"), keeps_ticks=True)
         self.search.connect_table(self.table)
+
         self._date_row = FieldRow(pgettext("date field", "Sent on"), self.day)
         self.body.addLayout(row((self._date_row, 1), (FieldRow(_("Find"), self.search), 1), spacing=16))
         self.body.addWidget(wrap_in_card(self.table), 1)
         self.record = self.add_form_buttons("", on=self._record, is_default=True)
         self.table.selection_count.connect(self._update_button)
+
         if proposed_on:
             self.day.setFocus()
         else:
@@ -289,6 +295,7 @@ class MarkSentDialog(ModalDialog):
             self._date_row.set_state("error", str(error))
             self.day.setFocus()
             return
+
         app = self._context.opened
         message_ids = [message.id for message in self.table.selected_rows()]
         act(
@@ -318,6 +325,7 @@ class ReturnedLetterDialog(ModalDialog, ScanHandler):
         hint = _("Type the recipient’s name, or scan the code on a document in the envelope.")
         super().__init__(parent, _("Letter returned"), hint, size=_RETURNED_LETTER_SIZE)
         self._context = context
+
         self.search = SearchField(_("Name or code"), delay=_SEARCH_DELAY_MS)
         self.model = RowTableModel(self._build_columns(), search=lambda _row: "")
         self.table = RowTableView(self.model, row_height=44, lead=12, name=_("Letters posted"))
@@ -326,12 +334,14 @@ class ReturnedLetterDialog(ModalDialog, ScanHandler):
             [(reason.value, _(reason.label)) for reason in ReturnReason], name=_("Reason"), stretch=True
         )
         self.status_label = label("", "small", wrap=True)
+
         self._field = FieldRow(_("Letter"), self.search)
         self.body.addWidget(self._field)
         self.body.addWidget(wrap_in_card(self.table), 1)
         self.body.addWidget(FieldRow(_("Reason for the return"), self.reason))
         self.body.addWidget(self.status_label)
         self.record_button = self.add_form_buttons(_("Record the return"), on=self._record_return, is_default=True)
+
         self._live = LiveQuery(self, context, self._load_letters, self._show_letters)
         self.search.searched.connect(lambda _text: self._live.reload())
         self.search.list_focus_requested.connect(self.table.setFocus)

@@ -50,8 +50,10 @@ _FILTERS = {
 
 def _rank_for_card(row: MailingRow) -> tuple[bool, bool, bool]:
     """Rank first a mailing that is being sent, so that it can be stopped from the card, then drafts."""
+    is_outgoing = row.count(mailing_text.OUTGOING_STATES) > 0
+    has_drafts = row.count((MessageState.DRAFTED,)) > 0
     is_stopped = row.is_paused or row.hold is not None
-    return not row.count(mailing_text.OUTGOING_STATES), not row.count((MessageState.DRAFTED,)), is_stopped
+    return not is_outgoing, not has_drafts, is_stopped
 
 
 class MailPage(Page):
@@ -62,6 +64,7 @@ class MailPage(Page):
         self.context = context
         self._pending_mailing_id: int | None = None
         self._is_first_load = True
+
         self.record_actions = MailingActions(context, self)
         self.account = MailAccountButton(context)
         self._build_bar()
@@ -69,6 +72,7 @@ class MailPage(Page):
         self.panel = MailingPanel(context, self.record_actions)
         self.split = ListPanelSplitter(self._left, self.panel)
         self.setLayout(column(self.bar, (self.split, 1), spacing=0))
+
         self.live = LiveQuery(self, context, self._load_mailings, self._show)
         LiveQuery(self, context, lambda app: app.outbox.withdrawn_mailing_ids(), self.drafts_menu.sync_with_outbox)
         self._connect()
@@ -83,6 +87,7 @@ class MailPage(Page):
             ("post", _("To post")),
         ):
             self.chips.add_state(key, text)
+
         self.write = button(_("Write…"), "primary", icon="edit", on=self.new_record)
         self.bar = PageHeader(_("Mailings"), export=self.export_rows)
         self.drafts_menu = LetterDraftsMenu(self.context)
@@ -93,6 +98,7 @@ class MailPage(Page):
         self.card = SendingProgressCard(
             self.context.shared(BackgroundMailSender), self.context.opened.store.workstation
         )
+
         self.model = RowTableModel(
             build_mailing_columns(self.context.to_local_time, self.context.today),
             search=lambda _row: "",
@@ -100,10 +106,12 @@ class MailPage(Page):
         )
         self.table = RowTableView(self.model, row_height=46, name=_("Mailings"))
         self.table.setSelectionMode(RowTableView.SelectionMode.SingleSelection)
+
         self.empty = EmptyState("send", "")
         self._lists = make_stack(wrap_in_card(self.table))
         add_page(self._lists, make_centred_panel(self.empty, "window"))
         self._lists.setMinimumHeight(_MIN_LIST_HEIGHT)  # in a short window the list shrinks, not the card
+
         content = Panel("window", margins=(16, 8, 16, 8), spacing=8)
         content.add(layout_row(self.search, self.chips, None), self.card, (self._lists, 1))
         content.add(layout_row(self.account, None))
@@ -114,13 +122,16 @@ class MailPage(Page):
         self.search.list_focus_requested.connect(self.table.setFocus)
         self.chips.chosen.connect(self._on_filter_chosen)
         self.model.shown_changed.connect(self._update_empty_state)
+
         self.table.current_changed.connect(self._open_row)
         self.table.clicked.connect(lambda _index: self._open_row(self.table.current_row()))
         self.table.activated_row.connect(lambda _row: self.panel.take_focus())
         self.table.menu_requested.connect(self._open_menu)
         self.panel.closed.connect(self.split.hide_panel)
+
         restrict(Permission.COMMON, self.account)
         self.account.clicked.connect(self._open_account)
+
         card = self.card
         actions = self.record_actions
         card.pause_requested.connect(actions.pause)
@@ -183,12 +194,16 @@ class MailPage(Page):
 
     def _show(self, rows: Sequence[MailingRow]) -> None:
         """Show the mailings; unless a search is active, one in progress also appears on the card."""
-        waiting = () if self.search.text().strip() else filter(mailing_text.has_unsent_messages, reversed(rows))
-        self.card.show_mailing(min(waiting, key=_rank_for_card, default=None))
+        unsent = []
+        if not self.search.text().strip():
+            unsent = [row for row in reversed(rows) if mailing_text.has_unsent_messages(row)]
+        self.card.show_mailing(min(unsent, key=_rank_for_card, default=None))
+
         self.model.replace(rows)
         self.chips.set_counts({key: sum(map(test, rows)) for key, test in _FILTERS.items()})
         for key in ("redo", "send", "post"):
             self.chips.chip(key).setVisible(any(map(_FILTERS[key], rows)) or self.chips.current() == key)
+
         mailing_id = self._pending_mailing_id
         self._pending_mailing_id = None
         if mailing_id is not None:
@@ -206,12 +221,14 @@ class MailPage(Page):
         self._lists.setCurrentIndex(1 if is_empty else 0)
         if not is_empty:
             return
+
         text = self.search.text().strip()
         is_filtered = self.chips.current() != "all"
         if text:
             self.empty.set_texts(_("No mailing matches “{text}”", text=text))
         else:
             self.empty.set_texts(_("The list is empty") if is_filtered else _("You have not sent anything yet."))
+
         everything = button(_("Show everything"), icon="x", on=self._show_all)
         write = button(_("Write…"), "primary", icon="edit", on=self.new_record)
         self.empty.set_actions([everything if text or is_filtered else write])

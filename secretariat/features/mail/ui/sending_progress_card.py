@@ -8,6 +8,7 @@ from PySide6.QtCore import QPoint, Qt, QTimer, Signal
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import join_details
 from secretariat.core.roles import Permission
 from secretariat.features.mail.rows import MailingRow
 from secretariat.features.mail.rules.message_states import (
@@ -18,7 +19,7 @@ from secretariat.features.mail.rules.message_states import (
     SendingHaltReason,
 )
 from secretariat.features.mail.ui.shared import delivery_status_text as mailing_text
-from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
+from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender, Resumption
 from secretariat.ui.design_tokens import ButtonKind
 from secretariat.ui.icons import set_icon
 from secretariat.ui.indicator_painting import BarPart
@@ -39,6 +40,13 @@ from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.notice_bar import ResultStrip
 
 _SECOND_MS = 1_000
+_CREDENTIAL_HALTS = (
+    SendingHaltReason.PASSWORD,
+    SendingHaltReason.UNTYPED,
+    SendingHaltReason.SIGN_IN,
+    SendingHaltReason.ACCOUNT,
+)
+"""Reasons for a halt that the user ends in the account dialog."""
 
 
 def _is_deferred(mailing: MailingRow) -> bool:
@@ -85,6 +93,7 @@ class SendingProgressCard(CardPanel):
         self._mail_sender = mail_sender
         self._workstation = workstation
         self._row: MailingRow | None = None
+
         self.title = label("", "sub")
         self.pill = Pill()
         self.pause_button = button("", icon="pause", on=self._on_pause_clicked, compact=True)
@@ -96,36 +105,24 @@ class SendingProgressCard(CardPanel):
             needs=Permission.COMMON,
         )
         self.sent = MarkSentButton(_("Mark all as sent"), "secondary")
+
         self.bar = StackBar(thickness=12)
         self.done = label("", "strong")
         self.details = label("", "small")
+
         self.printed = label("", "medium")
         self.posted = MarkSentButton(_("Mark as posted"))
         print_button = button(_("Print…"), "link", on=lambda: self.print_requested.emit(self._row), compact=True)
         self._letters = wrap_layout(row(ThemedIcon("printer"), self.printed, print_button, self.posted, spacing=8))
-        self.strip = ResultStrip()
-        self._fix_button = button("", "link", on=self._on_fix_clicked, compact=True)
-        self.strip.add_action(self._fix_button)
-        self.retry_button = button(
-            _("Try again now"),
-            on=lambda: self.retry_requested.emit(self._mailing_id()),
-            compact=True,
-            needs=Permission.COMMON,
-        )
-        self.strip.add_action(self.retry_button)
-        self.release_button = button(
-            _("Send from this computer…"),
-            on=lambda: self.release_requested.emit(self._row),
-            compact=True,
-            needs=Permission.COMMON,
-        )
-        self.strip.add_action(self.release_button)
+        self._build_problem_strip()
+
         self.add(
             row(self.title, self.pill, None, self.cancel_button, self.pause_button, self.sent, spacing=10),
             self.bar,
             row(self.done, self.details, None, self._letters),
             self.strip,
         )
+
         self._connect_mark_button(self.posted, MessageState.PRINTED)
         self._connect_mark_button(self.sent, MessageState.DRAFTED)
         self._countdown_timer = QTimer(self)
@@ -133,6 +130,27 @@ class SendingProgressCard(CardPanel):
         self._countdown_timer.timeout.connect(self._refresh)
         mail_sender.changed.connect(self._refresh)
         self.hide()
+
+    def _build_problem_strip(self) -> None:
+        self.strip = ResultStrip()
+        self._fix_button = button("", "link", on=self._on_fix_clicked, compact=True)
+        self.strip.add_action(self._fix_button)
+
+        self.retry_button = button(
+            _("Try again now"),
+            on=lambda: self.retry_requested.emit(self._mailing_id()),
+            compact=True,
+            needs=Permission.COMMON,
+        )
+        self.strip.add_action(self.retry_button)
+
+        self.release_button = button(
+            _("Send from this computer…"),
+            on=lambda: self.release_requested.emit(self._row),
+            compact=True,
+            needs=Permission.COMMON,
+        )
+        self.strip.add_action(self.release_button)
 
     def show_mailing(self, mailing: MailingRow | None) -> None:
         """Show a mailing in progress, or hide the card for None."""
@@ -152,6 +170,7 @@ class SendingProgressCard(CardPanel):
         if mailing is None:
             self._countdown_timer.stop()
             return
+
         now = self._mail_sender.now()
         delay = mailing.held_until - now if mailing.held_until is not None else timedelta()
         is_held = delay > timedelta() and not (mailing.is_paused or mailing.hold)
@@ -159,10 +178,12 @@ class SendingProgressCard(CardPanel):
             self._countdown_timer.start()
         else:
             self._countdown_timer.stop()
+
         self.title.setText(mailing.title)
         is_mine = mailing.seat == self._workstation or mailing.sender in self._mail_sender.senders()
         # E-mails that were taken over may need an account that this computer lacks.
         is_mine = is_mine or (mailing.hold is None and self._mail_sender.halt is SendingHaltReason.ACCOUNT)
+
         self._update_status(mailing, round(delay.total_seconds()) if is_held else 0, is_mine)
         self._update_buttons(mailing, is_mine)
         self._update_progress(mailing, is_mine)
@@ -201,15 +222,19 @@ class SendingProgressCard(CardPanel):
         text = ngettext("{count} e-mail sent of {total}", "{count} e-mails sent of {total}", done, total=total)
         self.bar.set_parts([BarPart(value=done, token="info_fill", text=text)], total=total, sentence=text)
         self.done.setText(text)
+
         waiting = mailing.count(mailing_text.OUTGOING_STATES)
         refused = mailing.emails.get(MessageState.REFUSED, 0)
-        details = [ngettext("{count} e-mail refused", "{count} e-mails refused", refused)] if refused else []
+        details = []
+        if refused:
+            details.append(ngettext("{count} e-mail refused", "{count} e-mails refused", refused))
         if not is_mine or (mailing.hold is HoldReason.ELSEWHERE and mailing.seat != self._workstation):
             details.append(_("from the computer of {name}", name=mailing.created_by))
         elif waiting and not (mailing.is_paused or mailing.hold or self._is_sender_stopped()):
             details.append(mailing_text.format_time_left(waiting * self._mail_sender.get_pace_s(mailing.sender)))
             details.append(_("leave the program open"))
-        self.details.setText(" · ".join(details))
+        self.details.setText(join_details(*details))
+
         printed = mailing.letters.get(MessageState.PRINTED, 0)
         self.printed.setText(ngettext("{count} letter to post", "{count} letters to post", printed))
         self._letters.setVisible(bool(printed))
@@ -220,8 +245,8 @@ class SendingProgressCard(CardPanel):
         uncertain = mailing.emails.get(MessageState.UNCERTAIN, 0)
         waiting = mailing.count(IN_PROGRESS_STATES) if is_mine else 0
         halt = mail_sender.halt if waiting else None
-        name = mail_sender.halt_detail
         count = ngettext("{count} e-mail is waiting.", "{count} e-mails are waiting.", waiting)
+
         verb = ""
         can_retry = False
         if mailing.hold is not None:
@@ -231,23 +256,8 @@ class SendingProgressCard(CardPanel):
             # After a collision, what the other version sent is recorded only when someone starts working.
             detail = _("These e-mails may already have been sent. This computer sends nothing while you can only look.")
             self.strip.set_result("info", _("This progress may be out of date"), detail)
-        elif halt is SendingHaltReason.PASSWORD:
-            remedy = _("Correct the password. The pending e-mails will then be sent.")
-            self.strip.set_result("bad", _("{name} refuses the password", name=name), f"{count} {remedy}")
-            verb = _("Correct")
-        elif halt is SendingHaltReason.UNTYPED:
-            remedy = _("This computer does not store the password. The pending e-mails will be sent once you enter it.")
-            self.strip.set_result("warn", _("Type the password of {address} again", address=name), f"{remedy} {count}")
-            verb = _("Enter the password")
-        elif halt is SendingHaltReason.SIGN_IN:
-            remedy = _("The pending e-mails will be sent once you are signed in.")
-            text = _("Sign in with Microsoft again for {address}", address=name)
-            self.strip.set_result("warn", text, f"{count} {remedy}")
-            verb = _("Sign in again")
-        elif halt is SendingHaltReason.ACCOUNT:
-            remedy = _("Choose a sending address. The pending e-mails will then be sent.")
-            self.strip.set_result("warn", _("No address to send from on this computer"), f"{count} {remedy}")
-            verb = _("Choose it")
+        elif halt in _CREDENTIAL_HALTS:
+            verb = self._show_account_problem(halt, count)
         elif waiting and not mailing.is_paused and (halt is not None or _is_deferred(mailing)):
             self._show_wait(halt, count)
             can_retry = True
@@ -257,19 +267,44 @@ class SendingProgressCard(CardPanel):
             )
             self.strip.set_result("warn", text, _("Sending was interrupted. Nothing is resent unless you ask."))
             verb = _("See")
-        elif is_mine and mail_sender.resumed is not None and mailing.created_at < mail_sender.resumed[0]:
+        elif is_mine and mail_sender.resumed is not None and mailing.created_at < mail_sender.resumed.at:
             self.strip.set_result("info", self._format_resumed(mail_sender.resumed), _("No e-mail was sent twice."))
         else:
             self.strip.set_result("info", "")
+
         self._fix_button.setText(verb)
         self._fix_button.setVisible(bool(verb))
         self.retry_button.setVisible(can_retry)
+
+    def _show_account_problem(self, halt: SendingHaltReason | None, count: str) -> str:
+        """Say what the sending account lacks, and return the text of the button that fixes it."""
+        name = self._mail_sender.halt_detail
+        if halt is SendingHaltReason.PASSWORD:
+            remedy = _("Correct the password. The pending e-mails will then be sent.")
+            self.strip.set_result("bad", _("{name} refuses the password", name=name), f"{count} {remedy}")
+            return _("Correct")
+
+        if halt is SendingHaltReason.UNTYPED:
+            remedy = _("This computer does not store the password. The pending e-mails will be sent once you enter it.")
+            self.strip.set_result("warn", _("Type the password of {address} again", address=name), f"{remedy} {count}")
+            return _("Enter the password")
+
+        if halt is SendingHaltReason.SIGN_IN:
+            remedy = _("The pending e-mails will be sent once you are signed in.")
+            text = _("Sign in with Microsoft again for {address}", address=name)
+            self.strip.set_result("warn", text, f"{count} {remedy}")
+            return _("Sign in again")
+
+        remedy = _("Choose a sending address. The pending e-mails will then be sent.")
+        self.strip.set_result("warn", _("No address to send from on this computer"), f"{count} {remedy}")
+        return _("Choose it")
 
     def _show_wait(self, halt: SendingHaltReason | None, count: str) -> None:
         """Say why e-mails wait and until when, and only then quote the server."""
         until = self._mail_sender.until
         reply = self._mail_sender.halt_detail
         advice = _("Leave the program open: it tries again by itself.")
+
         if halt is SendingHaltReason.LIMIT:
             text = _("Your mail service limits the number of e-mails sent")
         elif halt is SendingHaltReason.SERVER:
@@ -282,11 +317,12 @@ class SendingProgressCard(CardPanel):
             text = _("Sending is postponed")
             until = None
             reply = ""
+
         if until is not None:
             advice = _("Leave the program open: it tries again {at}.", at=self._format_time(until))
         self.strip.set_result("warn", text, f"{count} {advice}\n{reply}".strip())
 
-    def _format_resumed(self, resumed: tuple[datetime, timedelta | None]) -> str:
+    def _format_resumed(self, resumed: Resumption) -> str:
         resumed_at, outage = resumed
         if outage is None:
             return _("Sending resumed {at}, when the program was reopened", at=self._format_time(resumed_at))
@@ -305,15 +341,11 @@ class SendingProgressCard(CardPanel):
     @needs(Permission.COMMON)
     def _on_pause_clicked(self) -> None:
         if self._row is not None:
-            (self.resume_requested if self._row.is_paused else self.pause_requested).emit(self._row.id)
+            signal = self.resume_requested if self._row.is_paused else self.pause_requested
+            signal.emit(self._row.id)
 
     def _on_fix_clicked(self) -> None:
-        if self._mail_sender.halt in (
-            SendingHaltReason.PASSWORD,
-            SendingHaltReason.UNTYPED,
-            SendingHaltReason.SIGN_IN,
-            SendingHaltReason.ACCOUNT,
-        ):
+        if self._mail_sender.halt in _CREDENTIAL_HALTS:
             self.account_requested.emit()
         else:
             self.opened.emit(self._mailing_id())

@@ -13,7 +13,7 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QCheckBox, QFrame, QWidget
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.features.mail.rows import Addressee, Enclosure
+from secretariat.features.mail.rows import Addressee, Enclosure, format_shortened_names
 from secretariat.features.mail.sender_details import format_missing_sender_details
 from secretariat.features.mail.ui.composer.recipients_panel import format_channels
 from secretariat.features.mail.ui.shared.composer_page import MailValidationResult
@@ -258,7 +258,7 @@ class ComposerOptionsPanel(QFrame):
 
     def _show_missing_streets(self, names: Sequence[str]) -> None:
         text = ngettext("{count} address has no street", "{count} addresses have no street", len(names))
-        self.streets_check.set_status("warn", text, _format_names(names))
+        self.streets_check.set_status("warn", text, format_shortened_names(names, _MAX_NAMES))
         self.streets_check.setToolTip("\n".join(names[:_MAX_TOOLTIP_LINES]))
         set_shown(self.streets_check, bool(names))
 
@@ -291,10 +291,10 @@ class ComposerOptionsPanel(QFrame):
             "{count} addresses bounced: letters are printed",
             len(bounced),
         )
-        self.bounces_check.set_status("warn", text, _format_names(bounced))
+        self.bounces_check.set_status("warn", text, format_shortened_names(bounced, _MAX_NAMES))
         set_shown(self.bounces_check, bool(bounced))
 
-        detail = _format_names(longer) or _("Check the preview before filling the envelopes.")
+        detail = format_shortened_names(longer, _MAX_NAMES) or _("Check the preview before filling the envelopes.")
         self.pages_check.set_status("warn", _("Some letters are longer"), detail)
         set_shown(self.pages_check, bool(letters and pages % letters))
 
@@ -313,10 +313,6 @@ def _lacks_street(lines: Sequence[str]) -> bool:
     # The first line is the name.
     city_line = max((index for index, line in enumerate(lines) if re.match(r"\d{5} ", line)), default=0)
     return city_line == 1 or (city_line > 1 and lines[city_line - 1] != lines[city_line - 1].upper())
-
-
-def _format_names(names: Sequence[str]) -> str:
-    return ", ".join(names[:_MAX_NAMES]) + ("…" if len(names) > _MAX_NAMES else "")
 
 
 def _describe_sharing(

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from functools import reduce
 from math import ceil
 from typing import Any, NamedTuple
 
@@ -73,6 +74,11 @@ def parse_passage_path(path: str) -> list[PassageStep]:
     """Return the steps from the paragraph down to a passage. Paths are text so that a Qt format can hold them."""
     _root, *steps = path.split("/")
     return [PassageStep(*map(int, step.split("."))) for step in steps]
+
+
+def format_passage_path(steps: Sequence[PassageStep]) -> str:
+    """Return the path that ``parse_passage_path`` reads back as these steps."""
+    return reduce(_extend_path, steps, _ROOT)
 
 
 def _extend_path(path: str, step: PassageStep) -> str:

@@ -5,14 +5,13 @@ from __future__ import annotations
 import sys
 from datetime import datetime, timedelta
 from functools import partial
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from PySide6.QtCore import QObject, Signal
 
 from secretariat.core.clock import read_system_time
 from secretariat.core.errors import InfrastructureError, UserError
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.progress import Progress
 from secretariat.db.change_feed import Changes
 from secretariat.features.mail.routes import MailAccountRoute, MailingRoute, MailRoute
 from secretariat.features.mail.rules.message_states import MessageState, SendingHaltReason
@@ -31,13 +30,20 @@ _RETRY_S = 60
 _RESUME_CHECK_MS = 500
 
 
+class Resumption(NamedTuple):
+    """Hold when sending resumed, and the length of the network outage; None if the program was restarted."""
+
+    at: datetime
+    outage: timedelta | None
+
+
 class BackgroundMailSender(QObject):
     """Schedule delivery runs, and emit ``changed`` when sending halts or resumes.
 
     Attributes:
         halt: Why sending is suspended; ``halt_detail`` describes the cause.
         until: Time of the next attempt.
-        resumed: (time of resumption, length of the network outage); the length is None after a restart.
+        resumed: The last resumption of sending after an outage or a restart.
     """
 
     changed = Signal()
@@ -48,15 +54,18 @@ class BackgroundMailSender(QObject):
         self._runner = JobRunner(self)
         self.bounce_watcher = BounceWatcher(context, self._runner)
         self.bounce_watcher.changed.connect(self.changed)
+
         self._job: Job | None = None
         self._needs_rerun = False  # mail was queued while a run was in progress
         self._offline_since: datetime | None = None
         # (mailing, e-mails remaining) when the program was closed
         self._interrupted: tuple[MailingRow, int] | None = None
+
         self.halt: SendingHaltReason | None = None
         self.halt_detail = ""
         self.until: datetime | None = None
-        self.resumed: tuple[datetime, timedelta | None] | None = None
+        self.resumed: Resumption | None = None
+
         self._delivery_timer = make_debounce_timer(self, 0, self.deliver)
         self._resume_timer = make_debounce_timer(self, _RESUME_CHECK_MS, self._check_resumed)
         context.feed.changed.connect(self._on_data_changed)
@@ -107,7 +116,7 @@ class BackgroundMailSender(QObject):
         """Clear the halt and record, or announce, that sending resumed."""
         if self._interrupted is not None:
             mailing, count = self._interrupted
-            self.resumed = self.now(), None
+            self.resumed = Resumption(self.now(), None)
             message = ngettext(
                 "Sending of “{title}” resumes: {count} e-mail left",
                 "Sending of “{title}” resumes: {count} e-mails left",
@@ -117,9 +126,16 @@ class BackgroundMailSender(QObject):
             see = partial(self._context.go_to, MailingRoute(mailing.id))
             self._context.notify(message, action=_("See"), on_action=see)
         elif self._offline_since is not None:
-            self.resumed = self.now(), self.now() - self._offline_since
-        self._interrupted = self._offline_since = self.halt = self.until = None
+            self.resumed = Resumption(self.now(), self.now() - self._offline_since)
+
+        self._clear_halt()
         self.changed.emit()
+
+    def _clear_halt(self) -> None:
+        self._interrupted = None
+        self._offline_since = None
+        self.halt = None
+        self.until = None
 
     def deliver(self) -> None:
         """Start sending the due e-mails, or schedule another run if one is in progress."""
@@ -127,12 +143,9 @@ class BackgroundMailSender(QObject):
         if self._job is not None or app is None or app.store.is_read_only:
             self._needs_rerun = self._job is not None
             return
+
         self._delivery_timer.stop()
-
-        def work(progress: Progress) -> DeliveryResult:
-            return app.deliver(progress)
-
-        self._job = self._runner.submit(work, on_done=self._on_run_finished, on_failed=self._on_failed)
+        self._job = self._runner.submit(app.deliver, on_done=self._on_run_finished, on_failed=self._on_failed)
         self._job.ended.connect(self._on_job_ended)
 
     def stop(self) -> None:
@@ -140,7 +153,8 @@ class BackgroundMailSender(QObject):
         self._delivery_timer.stop()
         self.bounce_watcher.stop()
         self._runner.cancel_all()
-        self.halt = self.until = self.resumed = self._offline_since = self._interrupted = None
+        self._clear_halt()
+        self.resumed = None
         self._needs_rerun = False
 
     def close(self) -> None:
@@ -152,36 +166,43 @@ class BackgroundMailSender(QObject):
         if result.sent:
             self._mark_resumed()
             self.bounce_watcher.poll_soon()
-        if result.halt is not None and result.halt.value == "untyped" and self.halt is not result.halt:
+        if self.halt is not result.halt:
+            self._notify_of_halt(result)
+
+        self.halt = result.halt
+        self.halt_detail = result.halt_detail
+        self.until = result.until
+        if result.halt is SendingHaltReason.NETWORK:
+            self._offline_since = self._offline_since or self.now()
+
+        if result.until is not None:
+            wait = min(max((result.until - self.now()).total_seconds(), 0), _MAX_WAIT_S)
+            self._delivery_timer.start(round(wait * 1000) + 1)
+        self.changed.emit()
+
+    def _notify_of_halt(self, result: DeliveryResult) -> None:
+        """Show a notice if the run stopped for want of a password or a sign-in, or because the sender was refused."""
+        if result.halt is SendingHaltReason.UNTYPED:
             self._context.notify(
                 _("Type the password of {address} again", address=result.halt_detail),
                 kind="warning",
                 action=_("Enter the password"),
                 on_action=partial(self._context.go_to, MailAccountRoute()),
             )
-        if result.is_sender_refused and self.halt is not result.halt:
-            self._context.notify(
-                _("Sending was interrupted. Leave the program open: it will try again."),
-                kind="warning",
-                action=_("See"),
-                on_action=partial(self._context.go_to, MailRoute()),
-            )
-        if result.halt is not None and result.halt.value == "sign_in" and self.halt is not result.halt:
+        elif result.halt is SendingHaltReason.SIGN_IN:
             self._context.notify(
                 _("Sign in with Microsoft again for {address}", address=result.halt_detail),
                 kind="warning",
                 action=_("Sign in again"),
                 on_action=partial(self._context.go_to, MailAccountRoute()),
             )
-        self.halt = result.halt
-        self.halt_detail = result.halt_detail
-        self.until = result.until
-        if result.halt is not None and result.halt.value == "network":
-            self._offline_since = self._offline_since or self.now()
-        if result.until is not None:
-            wait = min(max((result.until - self.now()).total_seconds(), 0), _MAX_WAIT_S)
-            self._delivery_timer.start(round(wait * 1000) + 1)
-        self.changed.emit()
+        elif result.is_sender_refused:
+            self._context.notify(
+                _("Sending was interrupted. Leave the program open: it will try again."),
+                kind="warning",
+                action=_("See"),
+                on_action=partial(self._context.go_to, MailRoute()),
+            )
 
     def _on_failed(self, error: BaseException) -> None:
         if isinstance(error, (InfrastructureError, UserError)):  # the user's next action will report it

@@ -8,6 +8,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import partial
 from pathlib import Path
+from typing import NamedTuple
 
 from PySide6.QtCore import QObject, Qt, Signal
 from PySide6.QtGui import QKeySequence, QShortcut
@@ -83,6 +84,7 @@ def validate_correspondence(
     errors: dict[int, Reason] = {}
     versions: dict[int, str] = {}
     text_hashes: dict[int, int] = {}
+
     for done, addressee in enumerate(addressees):
         progress.update(done, len(addressees))
         try:
@@ -92,6 +94,7 @@ def validate_correspondence(
         else:
             versions[addressee.party_id] = text.format_variant_name(addressee)
             text_hashes[addressee.party_id] = hash((letter.subject, letter.parts))
+
     if not versions and len({message for message, _values in errors.values()}) == 1:
         message, values = next(iter(errors.values()))
         return MailValidationResult(text=text, fault=_(message, **values))
@@ -137,6 +140,26 @@ class MailValidator(QObject):
             self._job = None
 
 
+class _PageCountRequest(NamedTuple):
+    text: Correspondence
+    addressees: tuple[Addressee, ...]
+    keys: tuple[str, ...]
+
+
+class _PageCount(NamedTuple):
+    request: _PageCountRequest
+    pages: int
+    longer: tuple[str, ...]
+
+
+def _count_pages(request: _PageCountRequest, _progress: Progress) -> _PageCount:
+    pages = count_letter_pages(*request)
+    letters = len(request.addressees)
+    has_uneven_letters = pages % letters != 0
+    longer = find_longer_letters(*request) if has_uneven_letters and letters <= _MAX_NAMED else ()
+    return _PageCount(request, pages, longer)
+
+
 class LetterPageCounter(QObject):
     """Count the pages of all paper letters in the background, then emit ``counted``.
 
@@ -149,41 +172,40 @@ class LetterPageCounter(QObject):
     def __init__(self, context: UiContext, parent: QObject) -> None:
         super().__init__(parent)
         self._context = context
-        self._request: tuple[Correspondence, tuple[Addressee, ...], tuple[str, ...]] | None = None
+        self._request: _PageCountRequest | None = None
         self.pages = 0
         self.longer: tuple[str, ...] = ()
         self._debounce = make_debounce_timer(self, _DEBOUNCE_MS, self._start)
 
     def schedule(self, text: Correspondence, addressees: Sequence[Addressee], keys: Collection[str]) -> None:
         """Schedule a page count, unless the inputs are unchanged."""
-        request = (text, tuple(addressees), tuple(keys))
+        request = _PageCountRequest(text, tuple(addressees), tuple(keys))
         before = self._request
-        if before is None or text is not before[0] or request[1:] != before[1:]:
-            self._request = request
-            self.pages = 0
-            self.longer = ()
-            self._debounce.start()
+        if before and text is before.text and request.addressees == before.addressees and request.keys == before.keys:
+            return
+
+        self._request = request
+        self.pages = 0
+        self.longer = ()
+        self._debounce.start()
 
     def _start(self) -> None:
         request = self._request
-        if request is not None and 0 < len(request[1]) <= _MAX_COUNTED:
+        if request is None or not 0 < len(request.addressees) <= _MAX_COUNTED:
+            return
+        act(
+            self._context,
+            partial(_count_pages, request),
+            on_done=self._on_counted,
+            owner=self,
+            on_refused=lambda _error: None,
+            lane="files",
+        ).hide_progress()
 
-            def count(_progress: Progress) -> tuple[object, int, tuple[str, ...]]:
-                pages = count_letter_pages(*request)
-                letters = len(request[1])
-                return (
-                    request,
-                    pages,
-                    find_longer_letters(*request) if pages % letters and letters <= _MAX_NAMED else (),
-                )
-
-            act(
-                self._context, count, on_done=self._on_counted, owner=self, on_refused=lambda _error: None, lane="files"
-            ).hide_progress()
-
-    def _on_counted(self, result: tuple[object, int, tuple[str, ...]]) -> None:
-        if result[0] is self._request and self._context.app is not None:
-            _request, self.pages, self.longer = result
+    def _on_counted(self, count: _PageCount) -> None:
+        if count.request is self._request and self._context.app is not None:
+            self.pages = count.pages
+            self.longer = count.longer
             self.counted.emit()
 
 
@@ -224,17 +246,20 @@ class BaseComposerPage(Page):
         self.validation: MailValidationResult | None = None
         self.recipients = RecipientSelection()
         self.senders = SenderSettings(context)
+
         self.message = MailPreviewPane(context)
         self.foot = ComposerFooter()
         self.validator = MailValidator(context, self._on_validated, self)
         self.page_counter = LetterPageCounter(context, self)
         self.sending = ComposerSendActions(self)
+
         self.message.stepped.connect(self.step)
         self.message.sender_details_requested.connect(self.ask_sender_details)
         self.message.versions.chosen.connect(self._show_version)
         self.page_counter.counted.connect(self._update_footer)
         self.foot.test_requested.connect(self.send_test)
         self.foot.send_requested.connect(self.send)
+
         for keys, call in (
             ("Alt+Left", partial(self.step, -1)),
             ("Alt+Right", partial(self.step, 1)),
@@ -271,7 +296,7 @@ class BaseComposerPage(Page):
         """Explain why there is no message to preview."""
         self.message.set_empty_state(_("No recipients"), "")
 
-    def show_test_sent(self, position: str) -> None:
+    def show_test_sent(self, sent_at: str) -> None:
         """Show the time at which a test e-mail was sent."""
 
     def list_proof_recipients(self) -> list[ComposerRecipient]:
@@ -309,6 +334,7 @@ class BaseComposerPage(Page):
         app = self.context.opened
         if text is None or app.store.is_read_only:
             return []
+
         missing = text.list_missing_sender_details()
         if not missing or text.remedy is ObstacleSource.SENDER:
             return missing
@@ -347,10 +373,16 @@ class BaseComposerPage(Page):
     def group_deliveries(self) -> tuple[list[list[Addressee]], list[list[Addressee]]]:
         """Return the addressees of each e-mail and of each envelope, as ``MailMerge`` will group them."""
         groups, envelopes = self.recipients.group_deliveries()
-        emails = [group for group in groups if group[0].family is not None]
+        emails = []
         by_address: defaultdict[str, list[Addressee]] = defaultdict(list)
-        for addressee in (group[0] for group in groups if group[0].family is None):
-            by_address[addressee.email.casefold()].append(addressee)
+        for group in groups:
+            first = group[0]
+            if first.family is not None:
+                emails.append(group)
+            else:
+                by_address[first.email.casefold()].append(first)
+
+        # Organisations at one address share an e-mail only if their texts are identical.
         hashes = self.validation.text_hashes if self.validation is not None else {}
         for addressees in by_address.values():
             is_one_text = len({hashes.get(addressee.party_id) for addressee in addressees}) == 1
@@ -370,19 +402,24 @@ class BaseComposerPage(Page):
         selected = self.recipients.selected()
         if text is None:
             return
+
         versions = self.validation.versions if self.validation is not None else {}
         counts = Counter(versions[recipient.id] for recipient in selected if recipient.id in versions)
         self.message.versions.show_variants(self.order_variants(counts), text.versions_title)
-        postal_addressees = [addressee for group in self.recipients.group_deliveries()[1] for addressee in group]
+
+        _emails, envelopes = self.recipients.group_deliveries()
+        postal_addressees = [addressee for group in envelopes for addressee in group]
         self.page_counter.schedule(
             text, postal_addressees if self.validation is not None else (), self.enclosure_keys()
         )
+
         self._update_footer()
         self.refresh_preview()
 
     def _update_footer(self) -> None:
         if self.correspondence is None:  # the page count of the previous letters may arrive during a load
             return
+
         emails, letters = self.count_messages()
         if self.correspondence.obstacle and self.recipients.selected():
             self.message.show_obstacle(self.correspondence.obstacle, self.correspondence.remedy)
@@ -390,28 +427,32 @@ class BaseComposerPage(Page):
             self.message.show_obstacle(format_missing_sender_details(missing), ObstacleSource.SENDER)
         else:
             self.message.show_obstacle(self._find_obstacle() if self.recipients.selected() else "")
+
         send_label = format_send_label(emails, letters, are_drafts=self.senders.prefers_drafts)
         duration_text = self.senders.format_sending_time(
             emails, self.context.to_local_time(self.context.opened.clock.now())
         )
         parts = build_send_summary(emails, letters, duration_text=duration_text, pages=self.page_counter.pages)
-        self.foot.show_counts(
-            parts, send_label, self._find_obstacle() or ("" if self.validation else _("Checking the texts"))
-        )
+        hint = self._find_obstacle()
+        if not hint and self.validation is None:
+            hint = _("Checking the texts")
+        self.foot.show_counts(parts, send_label, hint)
 
     def _find_obstacle(self) -> str:
         """Return why sending is blocked, or an empty string."""
         assert self.correspondence is not None
         if not self.recipients.selected():
             return _("Choose at least one person")
+        if self.correspondence.obstacle:
+            return self.correspondence.obstacle
+        if self.validation is not None and self.validation.fault:
+            return self.validation.fault
+
         keys = self.enclosure_keys()
         size = sum(len(file.content) for file in self.correspondence.attached_files if file.name in keys)
-        has_emails = any(map(self.recipients.gets_email, self.recipients.selected())) if size else False
-        return (
-            self.correspondence.obstacle
-            or (self.validation.fault if self.validation is not None else "")
-            or (self.senders.check_email_size(size) if has_emails else "")
-        )
+        if size and any(map(self.recipients.gets_email, self.recipients.selected())):
+            return self.senders.check_email_size(size)
+        return ""
 
     def refresh_preview(self) -> None:
         """Preview the current recipient's message."""
@@ -423,6 +464,7 @@ class BaseComposerPage(Page):
             self.show_empty_state(reader)
             self.message.show_preview(None)
             return
+
         position = next(
             (position for position, recipient in enumerate(selected, start=1) if recipient.id == reader.id), 0
         )
@@ -475,6 +517,22 @@ def list_accounts_without_password(app: Application) -> tuple[MailAccount, ...]:
     return tuple(account for account in app.accounts() if not account.has_credentials)
 
 
+class _QueuedMailing(NamedTuple):
+    """Hold a queued mailing's id, the files of its drafts and the PDF of its letters; the last two may be empty."""
+
+    id: int
+    draft_files: list[Path]
+    letters_pdf: bytes
+
+
+def _take_file_content(path: Path) -> bytes:
+    """Read the temporary PDF of letters and delete it: the preview works from memory, and letters carry addresses."""
+    content = path.read_bytes()
+    with suppress(OSError):
+        path.unlink()
+    return content
+
+
 class ComposerSendActions(QObject):
     """Run one send action at a time, asking first for a sender account if there is none."""
 
@@ -495,6 +553,7 @@ class ComposerSendActions(QObject):
         reader = self._page.current_recipient()
         if text is None or reader is None or self._job is not None or not self._ensure_sender(self.send_test):
             return
+
         app = self._context.opened
         keys = page.enclosure_keys()
         sender = page.senders.sender().key
@@ -530,64 +589,71 @@ class ComposerSendActions(QObject):
         """Queue the mailing in the outbox and open its letters in the print preview."""
         page = self._page
         text = self._page.correspondence
-        channels_by_party = {
-            recipient.id: page.recipients.get_channels(recipient) for recipient in page.recipients.selected()
-        }
         may_send = page.foot.send.isVisible() and page.foot.send.isEnabled()
-        if text is None or not channels_by_party or self._job is not None or not may_send:
+        if text is None or not page.recipients.selected() or self._job is not None or not may_send:
             return
-        party_ids = {addressee.party_id for addressee in text.addressees}
-        missing = next((recipient for recipient in page.recipients.selected() if recipient.id not in party_ids), None)
-        if missing is not None:
-            message = _(
-                "Nothing was sent, because this text cannot be sent to {name}. Untick them in the list.",
-                name=missing.addressee.name,
-            )
-            self._context.notify(message, kind="refused")
+        if not self._check_recipients(text):
             return
+
         if page.list_sender_questions():
             page.ask_sender_details(send_anyway=self.send)
             return
+
         emails, letters = page.count_messages()
-        if emails and not self._ensure_sender(self.send):
-            return
+        if not emails or self._ensure_sender(self.send):
+            self._queue(text, emails, letters)
+
+    def _check_recipients(self, text: Correspondence) -> bool:
+        """Return whether the text has an addressee for every selected recipient; if not, show a notice."""
+        party_ids = {addressee.party_id for addressee in text.addressees}
+        for recipient in self._page.recipients.selected():
+            if recipient.id not in party_ids:
+                message = _(
+                    "Nothing was sent, because this text cannot be sent to {name}. Untick them in the list.",
+                    name=recipient.addressee.name,
+                )
+                self._context.notify(message, kind="refused")
+                return False
+        return True
+
+    def _queue(self, text: Correspondence, emails: int, letters: int) -> None:
+        """Queue the messages in the background, after asking where drafts go if that is not known yet."""
+        page = self._page
         app = self._context.opened
+        channels_by_party = {
+            recipient.id: page.recipients.get_channels(recipient) for recipient in page.recipients.selected()
+        }
         keys = page.enclosure_keys()
         sender = page.senders.sender().key
-        has_drafts = bool(emails) and not sender
-        folder = (page.senders.folder or ask_folder(page, _("Folder for the drafts"))) if has_drafts else None
-        if has_drafts and folder is None:
-            return
-        pages = None
-        if letters:
-            pages = register_temp_path(
-                ensure_private_temp_folder("letters") / safe_file_name(f"{text.mailing_title}.pdf")
-            )
 
+        drafts_folder = None
+        if emails and not sender:
+            drafts_folder = page.senders.folder or ask_folder(page, _("Folder for the drafts"))
+            if drafts_folder is None:
+                return
+
+        letters_path = None
+        if letters:
+            file_name = safe_file_name(f"{text.mailing_title}.pdf")
+            letters_path = register_temp_path(ensure_private_temp_folder("letters") / file_name)
         with_copies = page.wants_parent_copies()
 
-        def work(progress: Progress) -> tuple[list[Path], int, bytes]:
+        def work(progress: Progress) -> _QueuedMailing:
             mailing_id = queue_mailing(
                 app,
                 replace(text, with_parent_copies=with_copies),
                 channels_by_party,
                 enclosures=keys,
                 sender=sender,
-                letters_to=pages,
+                letters_to=letters_path,
                 held_s=SEND_DELAY_S,
                 progress=progress,
             )
-            content = b""
-            if pages is not None:
-                content = pages.read_bytes()
-                with suppress(OSError):  # the preview works from memory, and the letters carry addresses
-                    pages.unlink()
-            drafts = app.draft_files.write(mailing_id, folder, progress) if folder is not None else []
-            return drafts, mailing_id, content
+            letters_pdf = _take_file_content(letters_path) if letters_path is not None else b""
+            drafts = app.draft_files.write(mailing_id, drafts_folder, progress) if drafts_folder is not None else []
+            return _QueuedMailing(mailing_id, drafts, letters_pdf)
 
-        def on_done(result: tuple[list[Path], int, bytes]) -> None:
-            self._on_queued(text.mailing_title, emails, letters, *result)
-
+        on_done = partial(self._on_queued, text.mailing_title, emails, letters)
         self._start_job(work, on_done, _("Preparing the messages"))
 
     def _ensure_sender(self, then: Callable[[], None]) -> bool:
@@ -613,11 +679,10 @@ class ComposerSendActions(QObject):
     def _on_job_ended(self) -> None:
         self._job = None
 
-    def _on_queued(
-        self, title: str, emails: int, letters: int, drafts: list[Path], mailing_id: int, pages: bytes
-    ) -> None:
+    def _on_queued(self, title: str, emails: int, letters: int, queued: _QueuedMailing) -> None:
         """Leave the page, preview the letters and show a countdown notice that can withdraw the mailing."""
         context = self._context
+        mailing_id, drafts, pages = queued
         reopen = self._page.leave_after_sending(mailing_id)
         preview = show_pdf(context, self._page.window(), title, f"{title}.pdf", pages) if pages else None
 

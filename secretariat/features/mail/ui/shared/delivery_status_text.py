@@ -46,6 +46,7 @@ def build_mailing_status_pill(row: MailingRow) -> PillSpec:
     to_redo = row.count(NEEDS_REVIEW_STATES)
     drafted = row.count((MessageState.DRAFTED,))
     printed = row.count((MessageState.PRINTED,))
+
     if to_redo:
         return PillSpec(text=ngettext("{count} to check", "{count} to check", to_redo), tone="bad", sign="act")
     if row.count(OUTGOING_STATES):
@@ -54,17 +55,16 @@ def build_mailing_status_pill(row: MailingRow) -> PillSpec:
         return PillSpec(text=ngettext("{count} draft left", "{count} drafts left", drafted), tone="warn", sign="part")
     if printed:
         return PillSpec(text=ngettext("{count} to post", "{count} to post", printed), tone="warn", sign="part")
-    if row.count(IN_PROGRESS_STATES):
-        later = row.count(IN_PROGRESS_STATES)
+    if later := row.count(IN_PROGRESS_STATES):
         return PillSpec(text=ngettext("{count} waiting", "{count} waiting", later), tone="info", sign="wait")
-    if (sent := row.count(SENT_STATES)) and (withdrawn := row.count(_WITHDRAWN_STATES)):
-        return PillSpec(
-            text=ngettext("{count} sent of {total}", "{count} sent of {total}", sent, total=sent + withdrawn),
-            sign="part",
-        )
-    if row.count(SENT_STATES):
-        return PillSpec(text=_("Delivered") if count_not_withdrawn(row.emails) else _("Posted"), tone="ok", sign="done")
-    return PillSpec(text=_("Sending cancelled"), sign="none")
+
+    sent = row.count(SENT_STATES)
+    if not sent:
+        return PillSpec(text=_("Sending cancelled"), sign="none")
+    if withdrawn := row.count(_WITHDRAWN_STATES):
+        text = ngettext("{count} sent of {total}", "{count} sent of {total}", sent, total=sent + withdrawn)
+        return PillSpec(text=text, sign="part")
+    return PillSpec(text=_("Delivered") if count_not_withdrawn(row.emails) else _("Posted"), tone="ok", sign="done")
 
 
 def build_sending_pill(row: MailingRow) -> PillSpec:
@@ -117,8 +117,11 @@ def build_date_heading(day: date, today: date) -> tuple[object, str]:
         return 0, _("This week")
     if (day.year, day.month) == (today.year, today.month):
         return 1, _("Earlier in {month}", month=_format_month(day))
+
+    # The key is between 1 and 2 and lower for a later month, so that older months follow in reverse order.
+    sort_key = 2 - day.replace(day=1).toordinal() / 10**7
     text = locale_formatting.format_month_year(day)
-    return 2 - day.replace(day=1).toordinal() / 10**7, text[:1].upper() + text[1:]
+    return sort_key, text[:1].upper() + text[1:]
 
 
 def _format_month(day: date) -> str:
@@ -148,10 +151,12 @@ def format_delivery_status(message: MessageRow, local: ToLocalTime, today: date)
     state = message.state
     changed_at = local(message.state_at)
     day = format_day_and_month(message.sent_on or changed_at.date(), today)
+
     if state in NEEDS_REVIEW_STATES:
         if message.channel is Channel.EMAIL:
             return f"{format_failure_reason(message)} · {message.address}"
         return format_failure_reason(message)
+
     match state:
         case MessageState.ACCEPTED:
             return _("Sent {at} to {address}", at=format_timestamp(changed_at, today), address=message.address)
@@ -249,7 +254,8 @@ def build_send_summary(emails: int, letters: int, *, duration_text: str, pages: 
 
 def format_sending_duration(emails: int, now: datetime, *, max_emails: int = 0, hours: int = 1) -> str:
     """Describe how long sending takes at one e-mail per second, with at most ``max_emails`` per ``hours``."""
-    total_time = timedelta(seconds=emails, hours=(emails - 1) // max_emails * hours if max_emails and emails else 0)
+    pauses = (emails - 1) // max_emails if max_emails and emails else 0
+    total_time = timedelta(seconds=emails, hours=pauses * hours)
     minutes = max(1, round(total_time.total_seconds() / 60))
     if minutes < _MINUTES_PER_HOUR:
         return _("{count} min", count=minutes)
@@ -266,10 +272,12 @@ def format_send_label(emails: int, letters: int, *, are_drafts: bool = False) ->
         if are_drafts:
             return _("Prepare the draft")
         return _("Send")
+
     sent = ngettext("{count} e-mail", "{count} e-mails", emails)
     if are_drafts:
         sent = ngettext("{count} draft", "{count} drafts", emails)
     printed = ngettext("{count} letter", "{count} letters", letters)
+
     if emails and letters:
         text = _("Prepare {emails} and print {letters}") if are_drafts else _("Send {emails} and print {letters}")
         return text.format(emails=sent, letters=printed)
@@ -277,7 +285,8 @@ def format_send_label(emails: int, letters: int, *, are_drafts: bool = False) ->
         return _("Print {letters}", letters=printed)
     if not emails:
         return _("Send")
-    return (_("Prepare {emails}") if are_drafts else _("Send {emails}")).format(emails=sent)
+    text = _("Prepare {emails}") if are_drafts else _("Send {emails}")
+    return text.format(emails=sent)
 
 
 def format_queued_notice(emails: int, letters: int, seconds: int) -> str:

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
-from typing import Any
+from typing import Any, NamedTuple
 
 from PySide6.QtCore import QCoreApplication, QEvent, QMimeData, QObject, QRect, Qt, Signal
-from PySide6.QtGui import QGuiApplication, QKeyEvent, QKeySequence, QTextCursor
+from PySide6.QtGui import QCloseEvent, QGuiApplication, QKeyEvent, QKeySequence, QTextCursor
 from PySide6.QtWidgets import QApplication, QFrame, QTextEdit, QWidget
 
 from secretariat.core.i18n import _
@@ -24,7 +24,13 @@ from secretariat.features.mail.text.template_parser import (
     unparse_template,
 )
 from secretariat.features.mail.ui.composer.merge_field_list import MergeFieldList, MergeFieldMenu
-from secretariat.features.mail.ui.composer.paragraph_editor import ParagraphEditor, ParagraphRow
+from secretariat.features.mail.ui.composer.paragraph_editor import (
+    ParagraphEditor,
+    ParagraphRow,
+    PassageStep,
+    format_passage_path,
+    parse_passage_path,
+)
 from secretariat.ui.widgets.basic_controls import KeyCap, Pill, button, column, icon_button, label, row
 from secretariat.ui.widgets.layout_containers import ScrollColumn
 
@@ -68,12 +74,14 @@ class EditorPopup(QFrame):
         # let each field fit its text first
         QCoreApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest)
         self.adjustSize()
+
         bounds = self._window.rect()
         position = self._window.mapFromGlobal(anchor.topLeft())
         top = position.y() + anchor.height() + _POPUP_GAP
         if top + self.height() > bounds.height():
             top = max(0, position.y() - _POPUP_GAP - self.height())
         self.move(max(0, min(position.x(), bounds.width() - self.width())), top)
+
         if self.initial_focus is not None:
             self.initial_focus.setFocus()
         app = QApplication.instance()
@@ -98,6 +106,14 @@ def get_global_cursor_rect(text: QTextEdit) -> QRect:
     return QRect(text.viewport().mapToGlobal(rect.topLeft()), rect.size())
 
 
+class _CaseField(NamedTuple):
+    """Hold the editor of one case, with the case's path and its source before editing."""
+
+    path: str
+    original_source: str
+    editor: ParagraphEditor
+
+
 class ConditionalCasesPopup(EditorPopup):
     """Edit the cases of a conditional passage.
 
@@ -109,36 +125,50 @@ class ConditionalCasesPopup(EditorPopup):
 
     def __init__(self, nodes: Sequence[TemplateNode], path: str, values: Mapping[str, Any], parent: QWidget) -> None:
         super().__init__(_("This passage depends on the case"), parent)
-        passage = _find_passage(nodes, path)
-        path_prefix = path.rsplit(".", 1)[0]
+        steps = parse_passage_path(path)
+        *outer_steps, last_step = steps
+        passage = _find_passage(nodes, steps)
         active_index = next(
-            (index for index, case in enumerate(passage.cases) if evaluate_condition(case.condition, values)), -1
+            (index for index, case in enumerate(passage.cases) if evaluate_condition(case.condition, values)), None
         )
-        self.fields: list[tuple[str, str, ParagraphEditor]] = []
+
+        self.fields: list[_CaseField] = []
         for index, case in enumerate(passage.cases):
-            pill = Pill(_("Case shown"), "accent", "none", parent=self) if index == active_index else None
-            caption = _format_case_label(passage.cases, case)
-            self.content.addLayout(row(label(caption, "field"), *((pill,) if pill else ()), None))
-            field = ParagraphEditor(is_framed=True)
-            field.setAccessibleName(caption)
-            field.show_nodes(case.body, values)
-            field.installEventFilter(self)
-            self.content.addWidget(field)
-            self.fields.append((f"{path_prefix}.{index}", field.source(), field))
+            editor = self._add_case(_format_case_label(passage.cases, case), is_shown=index == active_index)
+            editor.show_nodes(case.body, values)
+            case_path = format_passage_path([*outer_steps, PassageStep(last_step.node_index, index)])
+            self.fields.append(_CaseField(case_path, editor.source(), editor))
+
         done = button(_("Keep"), "primary", compact=True, on=self.close)
         self.content.addLayout(row(None, done, KeyCap("Return")))
-        self.initial_focus = self.fields[max(0, active_index)][2]
+        self.initial_focus = self.fields[active_index or 0].editor
+
+    def _add_case(self, caption: str, *, is_shown: bool) -> ParagraphEditor:
+        """Add the heading and the empty editor of a case, and return the editor."""
+        heading: list[QWidget] = [label(caption, "field")]
+        if is_shown:
+            heading.append(Pill(_("Case shown"), "accent", "none", parent=self))
+        self.content.addLayout(row(*heading, None))
+
+        editor = ParagraphEditor(is_framed=True)
+        editor.setAccessibleName(caption)
+        editor.installEventFilter(self)
+        self.content.addWidget(editor)
+        return editor
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         """Cycle through the cases with Tab; close on Enter, even with Ctrl, without saving the template."""
         if not isinstance(event, QKeyEvent) or event.key() not in _FOCUS_STEPS:
             return False
         event.accept()
-        if event.type() == QEvent.Type.KeyPress and (step := _FOCUS_STEPS[Qt.Key(event.key())]):
-            fields = [field for _path, _before, field in self.fields]
-            index = next(index for index, field in enumerate(fields) if field is watched)
-            fields[(index + step) % len(fields)].setFocus()
-        elif event.type() == QEvent.Type.KeyPress:
+        if event.type() != QEvent.Type.KeyPress:
+            return True
+
+        if step := _FOCUS_STEPS[Qt.Key(event.key())]:
+            editors = [field.editor for field in self.fields]
+            index = next(index for index, editor in enumerate(editors) if editor is watched)
+            editors[(index + step) % len(editors)].setFocus()
+        else:
             self.close()
         return True
 
@@ -148,14 +178,14 @@ class ConditionalCasesPopup(EditorPopup):
             self.fields.clear()
         super().keyPressEvent(event)
 
-    def closeEvent(self, event: Any) -> None:
+    def closeEvent(self, event: QCloseEvent) -> None:
         """Emit ``changed`` for each edited branch and give the focus back."""
         fields = self.fields
         self.fields = []
         had_focus = self.isAncestorOf(QApplication.focusWidget() or self.window())
-        for path, before, field in fields:
-            if field.source() != before:
-                self.changed.emit(path, field.source())
+        for field in fields:
+            if field.editor.source() != field.original_source:
+                self.changed.emit(field.path, field.editor.source())
         if had_focus:
             self.focus_released.emit()
         super().closeEvent(event)
@@ -168,38 +198,35 @@ def _format_case_label(cases: Sequence[TemplateBranch], case: TemplateBranch) ->
     return opposite or _("Otherwise")
 
 
-def _find_passage(nodes: Sequence[TemplateNode], path: str) -> TemplateConditionalNode:
-    """Return the conditional passage that a path leads to."""
-    innermost: TemplateConditionalNode | None = None
-    for step in path.split("/")[1:]:
-        rank, index = map(int, step.split("."))
-        passage = nodes[rank]
-        assert isinstance(passage, TemplateConditionalNode)
-        innermost = passage
-        nodes = passage.cases[index].body
-    assert innermost is not None
-    return innermost
+def _find_passage(nodes: Sequence[TemplateNode], steps: Sequence[PassageStep]) -> TemplateConditionalNode:
+    """Return the conditional passage that the steps of a path lead to."""
+    step, *inner_steps = steps
+    passage = nodes[step.node_index]
+    assert isinstance(passage, TemplateConditionalNode)
+    if not inner_steps:
+        return passage
+    return _find_passage(passage.cases[step.case_index].body, inner_steps)
 
 
 def find_channel_passage(nodes: Sequence[TemplateNode], path: str) -> str:
     """Return the path of the enclosing passage that differs by e-mail and on paper, or an empty string."""
-    steps = path.split("/")
-    ancestors = ("/".join(steps[:count]) for count in range(2, len(steps) + 1))
-    return next(
-        (ancestor for ancestor in ancestors if "by_email" in _find_passage(nodes, ancestor).cases[0].condition), ""
-    )
+    steps = parse_passage_path(path)
+    for depth in range(1, len(steps) + 1):
+        if "by_email" in _find_passage(nodes, steps[:depth]).cases[0].condition:
+            return format_passage_path(steps[:depth])
+    return ""
 
 
 def replace_case_body(
     nodes: Sequence[TemplateNode], path: str, body: Sequence[TemplateNode]
 ) -> tuple[TemplateNode, ...]:
-    """Return the template nodes with one case's body replaced; ``path`` is ``0/rank.case/rank.case``."""
-    root, step, *rest = path.split("/")
-    rank, index = map(int, step.split("."))
+    """Return the template nodes with the body of the case at ``path`` replaced."""
+    (rank, index), *inner_steps = parse_passage_path(path)
     passage = nodes[rank]
     assert isinstance(passage, TemplateConditionalNode)
+
     case = passage.cases[index]
-    inner = replace_case_body(case.body, "/".join([root, *rest]), body) if rest else tuple(body)
+    inner = replace_case_body(case.body, format_passage_path(inner_steps), body) if inner_steps else tuple(body)
     changed = TemplateBranch(case.opening, case.condition, inner)
     cases = (*passage.cases[:index], changed, *passage.cases[index + 1 :])
     return (*nodes[:rank], TemplateConditionalNode(cases, passage.closing), *nodes[rank + 1 :])
@@ -246,6 +273,7 @@ class LetterTemplateEditor(ScrollColumn):
         self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self._rows_layout = column(spacing=0) if is_small else column(margins=(16, 12, 16, 16))
         self.surface.setLayout(self._rows_layout)
+
         self._paragraph_rows: list[ParagraphRow] = []
         self._values: Mapping[str, Any] = {}
         self._people: Sequence[Mapping[str, Any]] = ()
@@ -256,6 +284,7 @@ class LetterTemplateEditor(ScrollColumn):
         self._current = 0
         self._channel_edit_position = 0, 0
         self._hints: tuple[str, ...] = (_EMPTY,)
+
         self.shows_origins = False
         self.menu = MergeFieldMenu(self)
         self.connect_field_list(self.menu)
@@ -324,12 +353,14 @@ class LetterTemplateEditor(ScrollColumn):
         is_salutation = len(editors) > 1 and row.text is editors[0]
         if is_salutation:
             row = next(other for other in self._paragraph_rows if other.text is editors[-1])
+
         before, after, rank = self._split_source_around(row)
         if is_salutation:
             after = row.source() + after
         elif row.text is None or not row.text.is_hint():
-            before = before + row.source()
-            rank = rank + 1
+            before += row.source()
+            rank += 1
+
         new_source = _GAP.join(filter(None, (before.rstrip(), text, after.lstrip())))
         self._apply_source(new_source, rank, _END)
 
@@ -337,18 +368,41 @@ class LetterTemplateEditor(ScrollColumn):
         """Focus the first hint paragraph, else the current paragraph, else the first one."""
         editors = self.editors()
         current = self._paragraph_rows[self._current].text if self._paragraph_rows else None
-        if target := next((editor for editor in editors if editor.is_hint()), current or next(iter(editors), None)):
-            target.setFocus()
+        if hint := next((editor for editor in editors if editor.is_hint()), None):
+            hint.setFocus()
+        elif current is not None:
+            current.setFocus()
+        elif editors:
+            editors[0].setFocus()
 
     def _rebuild_rows(self, text: str, current: int, position: int = -1) -> None:
-        """Rebuild the rows, keeping the scroll position and the cursor visible."""
+        """Rebuild the rows, keeping the scroll position; put the cursor at ``position`` unless it is negative."""
         scroll_position = self.verticalScrollBar().value()
-        for old_row in self._paragraph_rows:
-            old_row.hide()
-            old_row.deleteLater()
+        self._remove_rows()
+        self._add_rows(text)
+
+        self._typing_in = None
+        self._current = min(current, len(self._paragraph_rows) - 1)
+        QCoreApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest)
+        self.verticalScrollBar().setValue(scroll_position)
+
+        row = self._paragraph_rows[self._current]
+        if row.text is not None and position >= 0:
+            cursor = row.text.textCursor()
+            cursor.setPosition(min(position, row.text.document().characterCount() - 1))
+            row.text.setTextCursor(cursor)
+            row.text.setFocus()
+            self._ensure_cursor_visible(row.text)
+
+    def _remove_rows(self) -> None:
+        for row in self._paragraph_rows:
+            row.hide()
+            row.deleteLater()
         self._paragraph_rows.clear()
         while self._rows_layout.count():
             self._rows_layout.takeAt(0)
+
+    def _add_rows(self, text: str) -> None:
         is_boxed = False
         for paragraph in parse_paragraphs(text) or (Paragraph(()),):
             if paragraph.placeholder is BOX_END:
@@ -357,22 +411,12 @@ class LetterTemplateEditor(ScrollColumn):
                 paragraph, self._values, self._people, self._hints, is_boxed=is_boxed, is_small=self._is_small
             )
             is_boxed = is_boxed or paragraph.placeholder is BOX
+
             self._paragraph_rows.append(row)
             self._rows_layout.addWidget(row)
             row.show()
             self._connect(row)
         self._rows_layout.addStretch(1)
-        self._typing_in = None
-        self._current = min(current, len(self._paragraph_rows) - 1)
-        QCoreApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest)
-        self.verticalScrollBar().setValue(scroll_position)
-        row = self._paragraph_rows[self._current]
-        if row.text is not None and position >= 0:
-            cursor = row.text.textCursor()
-            cursor.setPosition(min(position, row.text.document().characterCount() - 1))
-            row.text.setTextCursor(cursor)
-            row.text.setFocus()
-            self._ensure_cursor_visible(row.text)
 
     def _ensure_cursor_visible(self, text: ParagraphEditor) -> None:
         """Scroll to the cursor's line, except during a click, when it is already visible."""
@@ -386,6 +430,7 @@ class LetterTemplateEditor(ScrollColumn):
         row.switched.connect(lambda: self._apply_source(self._build_source(), self._paragraph_rows.index(row)))
         if row.text is None:
             return
+
         row.text.installEventFilter(self)
         row.text.typed.connect(lambda: self._on_typed(row))
         row.text.focused.connect(lambda: self._on_row_focused(row))
@@ -408,12 +453,15 @@ class LetterTemplateEditor(ScrollColumn):
         text = self._build_source()
         if text == self._last_source:
             return
+
+        # An undo step is a word, or a change of more than one character.
         is_new_word = row.text is not None and row.text.textCursor().block().text()[-1:].isspace()
         if row is not self._typing_in or is_new_word or abs(len(text) - len(self._last_source)) > 1:
             self._push_undo()
         self._typing_in = row
         self._last_source = text
         self.changed.emit()
+
         position = max(0, row.text.textCursor().position() - 1) if row.text is not None else 0
         if row.text is not None and find_channel_passage(row.nodes(), row.text.path_at(position)):
             self._channel_edit_position = self._paragraph_rows.index(row), position
@@ -445,10 +493,10 @@ class LetterTemplateEditor(ScrollColumn):
         """Redo the last undone edit."""
         self._replay(self._redo_stack, self._undo_stack)
 
-    def _replay(self, source_: list[tuple[str, int]], target: list[tuple[str, int]]) -> None:
-        if source_:
-            target.append((self._last_source, self._current))
-            self._last_source, current = source_.pop()
+    def _replay(self, from_stack: list[tuple[str, int]], to_stack: list[tuple[str, int]]) -> None:
+        if from_stack:
+            to_stack.append((self._last_source, self._current))
+            self._last_source, current = from_stack.pop()
             self._rebuild_rows(self._last_source, current, _END)
             self.changed.emit()
 
@@ -456,12 +504,9 @@ class LetterTemplateEditor(ScrollColumn):
         """Handle undo, redo, menu and cross-paragraph keys, and fit a small editor to its content."""
         if self._is_small and watched is self.surface and event.type() == QEvent.Type.LayoutRequest:
             self.setFixedHeight(self.surface.sizeHint().height())
+
         if isinstance(event, QKeyEvent) and event.type() in (QEvent.Type.KeyPress, QEvent.Type.ShortcutOverride):
-            is_undo = event.matches(QKeySequence.StandardKey.Undo)
-            if is_undo or event.matches(QKeySequence.StandardKey.Redo) or QKeySequence(event.keyCombination()) == _REDO:
-                event.accept()
-                if event.type() == QEvent.Type.KeyPress:
-                    (self.undo if is_undo else self.redo)()
+            if self._handle_undo_keys(event):
                 return True
             handlers = (
                 self.menu.handle_key,
@@ -473,12 +518,27 @@ class LetterTemplateEditor(ScrollColumn):
                 return True
         return super().eventFilter(watched, event)
 
+    def _handle_undo_keys(self, event: QKeyEvent) -> bool:
+        """Undo or redo, and return whether the key was one of theirs."""
+        if event.matches(_KEYS.Undo):
+            action = self.undo
+        elif event.matches(_KEYS.Redo) or QKeySequence(event.keyCombination()) == _REDO:
+            action = self.redo
+        else:
+            return False
+
+        event.accept()  # also on a shortcut override, so that the window's own shortcut does not run
+        if event.type() == QEvent.Type.KeyPress:
+            action()
+        return True
+
     def _paste_paragraphs(self, event: QKeyEvent) -> bool:
         """Paste multi-line text as separate paragraphs; return false for any other key or text."""
         pasted = QGuiApplication.clipboard().text() if event.matches(QKeySequence.StandardKey.Paste) else ""
         lines = [line for line in pasted.splitlines() if line.strip()]
         if not 1 < len(lines) <= _MAX_PASTED_PARAGRAPHS:
             return False
+
         undo_stack = [*self._undo_stack, (self._last_source, self._current)]
         for number, line in enumerate(lines, start=1):
             text = self._paragraph_rows[self._current].text
@@ -488,6 +548,7 @@ class LetterTemplateEditor(ScrollColumn):
             text.insertFromMimeData(data)
             if number < len(lines):
                 text.keyPressEvent(QKeyEvent(QEvent.Type.KeyPress, Qt.Key.Key_Return, Qt.KeyboardModifier.NoModifier))
+
         self._undo_stack = undo_stack[-_MAX_UNDO_STEPS:]  # the whole paste is one undo step
         return True
 
@@ -531,14 +592,11 @@ class LetterTemplateEditor(ScrollColumn):
             return
         if row.paragraph.condition or row.paragraph.is_off:
             return
+
         position = above.text.document().characterCount() - 1
-        text = (
-            before.rstrip()
-            + (" " if row.body_source() and above.body_source() else "")
-            + row.body_source()
-            + row.paragraph.gap
-        )
-        self._apply_source(text + after, rank - 1, position)
+        space = " " if row.body_source() and above.body_source() else ""
+        text = before.rstrip() + space + row.body_source() + row.paragraph.gap + after
+        self._apply_source(text, rank - 1, position)
 
     def _focus_adjacent(self, row: ParagraphRow, step: int) -> None:
         editors = self.editors()
@@ -559,14 +617,16 @@ class LetterTemplateEditor(ScrollColumn):
     def open_popup_at_cursor(self) -> None:
         """Open the popup of the conditional passage or merge field next to the cursor (F2)."""
         text = self._paragraph_rows[self._current].text if self._paragraph_rows else None
-        if text is not None:
-            position = text.textCursor().position()
-            if inside := [
-                candidate for candidate in (position, max(0, position - 1)) if text.is_conditional_at(candidate)
-            ]:
-                self._open_cases(self._paragraph_rows[self._current], inside[0])
-            elif name := text.field_name_at(position) or text.field_name_at(position - 1):
-                self._open_origin(text, name)
+        if text is None:
+            return
+
+        position = text.textCursor().position()
+        for candidate in (position, max(0, position - 1)):
+            if text.is_conditional_at(candidate):
+                self._open_cases(self._paragraph_rows[self._current], candidate)
+                return
+        if name := text.field_name_at(position) or text.field_name_at(position - 1):
+            self._open_origin(text, name)
 
     def _open_cases(self, row: ParagraphRow, position: int, *, for_channels: bool = False) -> None:
         """Open the cases popup of a passage, after reparsing the text so that its path is valid."""
@@ -576,10 +636,14 @@ class LetterTemplateEditor(ScrollColumn):
         assert new_row.text is not None
         if not new_row.text.is_conditional_at(position):
             return
+
         path = new_row.text.path_at(position)
-        path = (for_channels and find_channel_passage(new_row.nodes(), path)) or path
-        if path == find_channel_passage(new_row.nodes(), path):
+        channel_path = find_channel_passage(new_row.nodes(), path)
+        if for_channels and channel_path:
+            path = channel_path
+        if path == channel_path:
             self.single_channel_edited.emit(False)
+
         popup = ConditionalCasesPopup(new_row.nodes(), path, self._values, self)
         popup.changed.connect(lambda case_path, text: self._set_case(rank, case_path, text))
         popup.focus_released.connect(lambda: self._rebuild_rows(self._build_source(), rank, position))

@@ -44,7 +44,6 @@ from secretariat.ui.widgets.table_view import RowTableView
 
 _MESSAGE_SIZE = QSize(980, 680)
 _NAV_WIDTH = 232
-_PDF = "application/pdf"
 _LIST_SIZE = QSize(1028, 680)  # wide enough for a message dialog opened on top
 
 
@@ -55,6 +54,7 @@ class SentMessageDialog(ModalDialog):
         status = mailing_text.format_delivery_status(message, context.to_local_time, context.today())
         super().__init__(parent, message.subject or message.title, f"{message.name} · {status}", size=_MESSAGE_SIZE)
         self._context = context
+
         self.text = QTextBrowser()
         self.text.setAccessibleName(_("Message"))
         self.text.setOpenLinks(False)
@@ -62,24 +62,30 @@ class SentMessageDialog(ModalDialog):
         self.pages = PdfPreview(context.runner)
         self._stack = make_stack(self.text)
         add_page(self._stack, self.pages)
+
         self._group = QButtonGroup(self)
         self.parts = Panel("surface", margins=(0, 4, 12, 4), spacing=2)
         self.parts.setFixedWidth(_NAV_WIDTH)
         self.body.addLayout(row(self.parts, divider_line(vertical=True), (self._stack, 1)), 1)
+
         self.save = self.add_button(_("Save as…"), icon="download", on=self._save)
         self.print = self.add_button(_("Print…"), icon="printer", on=self._print)
+
         self.resend_button = self.add_button(_("Send it again"), icon="send", on=partial(self._send_copy, message.id))
         self.resend_button.setToolTip(_("Send the same e-mail to the current address"))
         is_sent = message.channel is Channel.EMAIL and message.state is MessageState.ACCEPTED
         self.resend_button.setVisible(is_sent and bool(context.shared(BackgroundMailSender).senders()))
+
         self.withdraw_button = self.add_button(
             _("Do not post it"), icon="x", on=partial(self._withdraw_letter, message)
         )
         self.withdraw_button.setVisible(message.state is MessageState.PRINTED)
         self.add_button(_("Close"), on=self.accept)
+
         self.tracking = with_accessible_name(QLineEdit(maxLength=40), _("Tracking number"))
         if message.channel is Channel.REGISTERED and message.state is not MessageState.WITHDRAWN:
             self._add_tracking_field(message)
+
         self._document: MailAttachment | None = None
         self._show_part(None)
         app = context.opened
@@ -109,24 +115,26 @@ class SentMessageDialog(ModalDialog):
         else:
             self.text.setPlainText(content.text)
         self.resend_button.setEnabled(bool(content.text))  # old drafts have no stored copy
+
         if content.text or content.page:
             self._add_part_button(_("Message"), "mail", partial(self._show_part, None))
         for file in content.files:
             self._add_part_button(file.name, "file", partial(self._show_file, file))
         self.parts.add(None)
+
         buttons = self._group.buttons()
         if buttons:
             buttons[0].click()
             buttons[0].setFocus()
 
-    def _add_part_button(self, text: str, icon: str, show: object) -> None:
+    def _add_part_button(self, text: str, icon: str, show: Callable[[], object]) -> None:
         part = QPushButton(text.replace("&", "&&"))
         part.setProperty("kind", "nav")
         part.setCheckable(True)
         part.setAutoDefault(False)
         part.setToolTip(text)
         set_icon(part, icon, "text2", 16, on_token="accent_text")
-        part.clicked.connect(lambda _checked=False: show())  # type: ignore[operator]
+        part.clicked.connect(lambda _checked=False: show())
         self._group.addButton(part)
         self.parts.add(part)
 
@@ -179,7 +187,7 @@ class SentMessageDialog(ModalDialog):
             )
 
     def _show_file(self, file: MailAttachment) -> None:
-        if file.media_type == _PDF:
+        if file.is_pdf:
             self.pages.show_pdf(file.content)
             self._show_part(file)
             return
@@ -214,12 +222,14 @@ class MessageListDialog(ModalDialog):
         self.chips = ChipBar()
         self.chips.add_state("all", _("All of them"))
         self.chips.add_state("redo", _("Needs checking"))
+
         self.model = RowTableModel(columns, search=build_message_search_key)
         self.table = RowTableView(self.model, row_height=44, lead=12, name=f"{subtitle}, {title}")
         self.table.setSelectionMode(RowTableView.SelectionMode.SingleSelection)
         self.search.connect_table(self.table)
         self.body.addLayout(row(self.search, self.chips, None))
         self.body.addWidget(wrap_in_card(self.table), 1)
+
         self._context = context
         self.returned = self.add_button(_("Mark as bounced"), icon="back", on=self._record_return)
         self.add_button(
@@ -233,6 +243,7 @@ class MessageListDialog(ModalDialog):
             on=lambda: export_list_to_file(context, self, build_exportable_list(self.table)),
         )
         self.add_button(_("Close"), on=self.accept)
+
         self.table.activated_row.connect(lambda message: open_sent_message(self, context, message))
         self.table.current_changed.connect(lambda _message: self._update_return_button())
         self.chips.chosen.connect(self._on_filter_chosen)
