@@ -91,6 +91,13 @@ class CommitteeRenewal:
     keeps_terms: bool  # a change of office continues the running term
 
 
+def resolve_committee(unit: WriteUnit, choice: int | CommitteeKind) -> Committee:
+    """Return the committee with an id, or the one of a kind as :func:`get_or_create_committee` does."""
+    if isinstance(choice, CommitteeKind):
+        return get_or_create_committee(unit, choice)
+    return unit.get(Committee, choice)
+
+
 def get_or_create_committee(unit: WriteUnit, kind: CommitteeKind) -> Committee:
     """Return the first committee of a kind, or create one named after the kind.
 

@@ -164,10 +164,7 @@ class ProjectsService(LetterServiceBase):
         with self._store.write() as unit:
             project, row = lock_active_project(unit, command.project_id, N_("Rapporteurs appointed for “{title}”"))
             check_project_undecided(row)
-            if row.admitted_on is None:
-                raise ProjectStageError(
-                    N_("First decide whether the application for “{title}” is admissible."), title=row.title
-                )
+            _check_admitted(row)
             check_value_unchanged(command.over, frozenset(review.person_id for review in row.reviews))
             chosen = {"first_id": command.first_id, "second_id": command.second_id}
             reviewer_ids = {key: person_id for key, person_id in chosen.items() if person_id is not None}
@@ -316,10 +313,7 @@ class ProjectsService(LetterServiceBase):
         with self._store.write() as unit:
             _project, row = lock_active_project(unit, command.project_id, N_("Project “{title}” put on the agenda"))
             check_project_undecided(row)
-            if row.admitted_on is None:
-                raise ProjectStageError(
-                    N_("First decide whether the application for “{title}” is admissible."), title=row.title
-                )
+            _check_admitted(row)
             if row.current_opinion is not None and row.current_opinion.is_awaited:
                 raise ProjectStageError(
                     N_("“{title}” is on a meeting’s agenda. Remove it from the agenda first."), title=row.title
@@ -815,3 +809,10 @@ def _save_project_record(unit: WriteUnit, command: SaveProject, received_on: dat
     project.granted_on = command.granted_on
     project.received_on = received_on
     return unit.add(project)
+
+
+def _check_admitted(row: ProjectRow) -> None:
+    if row.admitted_on is None:
+        raise ProjectStageError(
+            N_("First decide whether the application for “{title}” is admissible."), title=row.title
+        )

@@ -7,9 +7,7 @@ from datetime import date
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.features.association.models import Association
-from secretariat.features.association.queries import has_automatic_dues, load_currency
-from secretariat.features.association.rules.enums import MembershipYearKind
+from secretariat.features.association.queries import has_automatic_dues, has_rolling_seasons, load_currency
 from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
 from secretariat.features.dues.queries.enrolments import load_enrollees
@@ -57,7 +55,7 @@ def load_enrolment_draft(session: Session, today: date, party_ids: Sequence[int]
 
 def can_choose_first_season(session: Session) -> bool:
     """Return whether the user chooses a new member's season. If not, the calls or her joining date decide."""
-    is_rolling = session.scalar(select(Association.year_kind)) is MembershipYearKind.ROLLING
+    is_rolling = has_rolling_seasons(session)
     return has_automatic_dues(session) and not is_rolling
 
 

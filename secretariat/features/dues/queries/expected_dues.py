@@ -7,8 +7,7 @@ from decimal import Decimal
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.features.association.models import Association
-from secretariat.features.association.rules import MembershipYearKind
+from secretariat.features.association.queries import has_rolling_seasons
 from secretariat.features.dues.queries.enrolment_plan import load_renewals, plan_enrolments
 from secretariat.features.dues.queries.enrolments import load_later_joiner_ids
 from secretariat.features.dues.queries.rates import find_open_next_season, load_period
@@ -47,7 +46,7 @@ def load_payment_season(
         running_year=running.year,
         current_year=current.year,
         year=year,
-        is_rolling=session.scalar(select(Association.year_kind)) is MembershipYearKind.ROLLING,
+        is_rolling=has_rolling_seasons(session),
     )
 
 

@@ -5,9 +5,7 @@ from __future__ import annotations
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from secretariat.features.association.models import Association
-from secretariat.features.association.queries import load_currency
-from secretariat.features.association.rules import MembershipYearKind
+from secretariat.features.association.queries import load_currency, load_season_calendar
 from secretariat.features.dues.models import Campaign, Scale, ScaleLine, ScaleReduction
 from secretariat.features.dues.rows.dues import ScaleRow
 from secretariat.features.dues.rows.scales import CategoryChoice, ScaleDetail
@@ -98,8 +96,7 @@ def load_scale_detail(session: Session) -> ScaleDetail:
     categories = session.execute(
         select(Category.id, Category.name, Category.is_honorary, active).order_by(Category.position, Category.id)
     )
-    year = session.execute(select(Association.year_kind, Association.year_start_month)).first()
-    kind, month = year or (MembershipYearKind.CIVIL, 1)
+    kind, month = load_season_calendar(session)
     return ScaleDetail(
         year_kind=kind,
         year_start_month=month,

@@ -15,9 +15,8 @@ from secretariat.core.progress import Progress
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
-from secretariat.features.association.models import Association
-from secretariat.features.association.queries import load_currency, load_first_unlocked_date
-from secretariat.features.association.rules import MembershipYearKind, compute_membership_period
+from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_season_calendar
+from secretariat.features.association.rules import compute_membership_period
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import CallDues, CallMissingDues, CloseCampaign, MarkCallsSent
 from secretariat.features.dues.models import Campaign, Due, Enrolment, Scale
@@ -76,8 +75,7 @@ class CampaignActions(BaseService):
             session = unit.session
             campaigns = queries.load_campaign_rows(session)
             scales = queries.load_scale_rows(session)
-            calendar = session.execute(select(Association.year_kind, Association.year_start_month)).first()
-            kind, month = calendar or (MembershipYearKind.CIVIL, 1)
+            kind, month = load_season_calendar(session)
             today = self._today(unit)
             period = compute_membership_period(kind, month, _find_day_in_season_to_call(year, campaigns, today))
 

@@ -1,4 +1,4 @@
-"""Delete decisions and unlink the tasks of meetings, inside a unit of work."""
+"""Number and delete decisions, and unlink the tasks of meetings, inside a unit of work."""
 
 from __future__ import annotations
 
@@ -8,7 +8,15 @@ from secretariat.db.model_base import Base, Record
 from secretariat.db.statement_cache import find_record_by, load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.meetings.decisions.models import MeetingDecision
+from secretariat.features.meetings.decisions.rules import format_decision_reference, format_decision_series
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.tasks.models import Task
+
+
+def take_decision_reference(unit: WriteUnit, meeting: Meeting) -> str:
+    """Take the next reference in the series of a meeting's decisions."""
+    number = unit.take_number(f"decision-{format_decision_series(meeting.kind, meeting.held_on)}")
+    return format_decision_reference(meeting.kind, meeting.held_on, number)
 
 
 def delete_decision(unit: WriteUnit, decision: MeetingDecision) -> None:

@@ -13,8 +13,7 @@ from secretariat.features.association.base_service import BaseService, query_met
 from secretariat.features.meetings.decisions import queries
 from secretariat.features.meetings.decisions.commands import SaveDecision
 from secretariat.features.meetings.decisions.models import MeetingDecision
-from secretariat.features.meetings.decisions.mutations import delete_decision
-from secretariat.features.meetings.decisions.rules import format_decision_reference, format_decision_series
+from secretariat.features.meetings.decisions.mutations import delete_decision, take_decision_reference
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.members.models import Party
 from secretariat.features.tasks.models import Task
@@ -32,8 +31,7 @@ class DecisionsService(BaseService):
         with self._store.write() as unit:
             meeting = unit.get(Meeting, command.meeting_id)
             if command.decision_id is None:
-                number = unit.take_number(f"decision-{format_decision_series(meeting.kind, meeting.held_on)}")
-                reference = format_decision_reference(meeting.kind, meeting.held_on, number)
+                reference = take_decision_reference(unit, meeting)
                 before = _TaskValues()
             else:
                 old = unit.get(MeetingDecision, command.decision_id)

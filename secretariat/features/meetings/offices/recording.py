@@ -18,7 +18,10 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_statutes_on
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.models import Committee
-from secretariat.features.committees.officer_changes import add_person_by_name, get_or_create_committee
+from secretariat.features.committees.officer_changes import (
+    add_person_by_name,
+    resolve_committee,
+)
 from secretariat.features.committees.rules import (
     GOVERNING_KINDS,
     PRESIDENCY,
@@ -262,10 +265,7 @@ def _get_votes(candidate: StatedCandidate, round_index: int) -> int | None:
 
 
 def _save_election(unit: WriteUnit, meeting: Meeting, election: Election | None, command: TypeUpElection) -> Election:
-    if isinstance(command.body_id, CommitteeKind):
-        body = get_or_create_committee(unit, command.body_id)
-    else:
-        body = unit.get(Committee, command.body_id)
+    body = resolve_committee(unit, command.body_id)
     if meeting.kind is MeetingKind.COMMISSION and body.kind in GOVERNING_KINDS:
         raise UserError(N_("Officers are elected by the assembly, the board or the executive committee."))
     if election is None:

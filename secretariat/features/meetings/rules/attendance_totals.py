@@ -130,8 +130,12 @@ def _check_votes(totals: AttendanceTotals, required: TotalsRequirements) -> Reas
     if not (required.is_weighted and is_roll_complete) or totals.member_votes is not None:
         return None
 
-    most = required.count_most_votes(totals.attendee_count)
-    if totals.votes > most:
+    return _check_most_votes(totals.votes, totals.attendee_count, required)
+
+
+def _check_most_votes(votes: int, attendee_count: int, required: TotalsRequirements) -> Reason | None:
+    most = required.count_most_votes(attendee_count)
+    if votes > most:
         return N_("These members have {count} votes at most. Check the figures."), {"count": most}
     return None
 
@@ -206,9 +210,8 @@ def _compare_votes_with_roll(totals: AttendanceTotals, required: TotalsRequireme
     if totals.votes is None or not (has_all_members and has_all_votes):
         return None
 
-    most = required.count_most_votes(totals.attendee_count)
-    if totals.votes > most:
-        return N_("These members have {count} votes at most. Check the figures."), {"count": most}
+    if reason := _check_most_votes(totals.votes, totals.attendee_count, required):
+        return reason
 
     absent_count = required.roll_members - totals.attendee_count
     least = sum(required.roll_votes) - required.count_most_votes(absent_count)

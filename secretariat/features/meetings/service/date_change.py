@@ -19,7 +19,8 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.models import Declaration
 from secretariat.features.meetings.decisions.models import MeetingDecision
-from secretariat.features.meetings.decisions.rules import format_decision_reference, format_decision_series
+from secretariat.features.meetings.decisions.mutations import take_decision_reference
+from secretariat.features.meetings.decisions.rules import format_decision_series
 from secretariat.features.meetings.models.live_meeting import (
     AttendeeMovement,
     LiveMeeting,
@@ -65,8 +66,7 @@ def _renumber_decisions(unit: WriteUnit, meeting: Meeting) -> None:
     series = format_decision_series(meeting.kind, meeting.held_on)
     for decision in load_records_by(unit.session, MeetingDecision.meeting_id, meeting.id):
         if not decision.reference.startswith(series):
-            number = unit.take_number(f"decision-{series}")
-            decision.reference = format_decision_reference(meeting.kind, meeting.held_on, number)
+            decision.reference = take_decision_reference(unit, meeting)
 
 
 def _move_timestamps(unit: WriteUnit, meeting: Meeting, former_on: date) -> None:

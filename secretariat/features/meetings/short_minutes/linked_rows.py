@@ -6,8 +6,12 @@ from collections.abc import Iterator, Sequence
 
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.meetings.decisions.models import MeetingDecision
-from secretariat.features.meetings.decisions.mutations import delete_decision, delete_unless_used
-from secretariat.features.meetings.decisions.rules import format_decision_reference, format_decision_series
+from secretariat.features.meetings.decisions.mutations import (
+    delete_decision,
+    delete_unless_used,
+    take_decision_reference,
+)
+from secretariat.features.meetings.decisions.rules import format_decision_series
 from secretariat.features.meetings.models.meetings import Meeting, MeetingMinutes
 from secretariat.features.meetings.short_minutes.rows import ShortMinutes
 from secretariat.features.meetings.short_minutes.rules import pair_lines, read_decisions, read_todos
@@ -51,8 +55,7 @@ def _sync_decisions(
         if old.body != new.body:
             decision.body_id = meeting.body_id
         if not decision.reference.startswith(series):
-            number = unit.take_number(f"decision-{series}")
-            decision.reference = format_decision_reference(meeting.kind, meeting.held_on, number)
+            decision.reference = take_decision_reference(unit, meeting)
         yield unit.add(decision).id
     for index in set(range(len(ids))) - set(pairs.values()):
         if decision := unit.session.get(MeetingDecision, ids[index]):

@@ -140,9 +140,7 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
             check_meeting_editable(meeting)
             name = unit.get(Party, command.party_id).name
             unit.label(N_("Departure of {name} recorded"), name=name)
-            last = live_meeting_queries.find_last_movement(unit.session, meeting.id, command.party_id)
-            if last is None or last.kind is not MovementKind.ARRIVED:
-                raise NotPresentError(N_("Cannot record this departure: {name} is not present."), name=name)
+            last = _load_last_arrival(unit, meeting.id, command.party_id, name)
             movement = self._build_movement(unit, meeting, command, MovementKind.LEFT, last.mode, last)
             movement.person = last.person
             unit.add(movement)
@@ -156,9 +154,7 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
             check_meeting_editable(lock_meeting(unit, meeting_id))
             name = unit.get(Party, party_id).name
             unit.label(N_("Arrival or departure of {name} removed"), name=name)
-            last = live_meeting_queries.find_last_movement(unit.session, meeting_id, party_id)
-            if last is None or last.kind is not MovementKind.ARRIVED:
-                raise NotPresentError(N_("Cannot record this departure: {name} is not present."), name=name)
+            last = _load_last_arrival(unit, meeting_id, party_id, name)
             votes = load_voting_progress(unit.session, meeting_id)
             if votes.is_open or (votes.decided_at is not None and last.at <= votes.decided_at):
                 raise UserError(
@@ -327,3 +323,11 @@ def _build_already_present_error(name: str, at: datetime, meeting: Meeting) -> A
     return AlreadyPresentError(
         N_("{name} was already checked in at {time}."), name=name, time=format_meeting_local_time(at, meeting)
     )
+
+
+def _load_last_arrival(unit: WriteUnit, meeting_id: int, party_id: int, name: str) -> AttendeeMovement:
+    """Load the arrival of a party who is present. Raises ``NotPresentError`` otherwise."""
+    last = live_meeting_queries.find_last_movement(unit.session, meeting_id, party_id)
+    if last is None or last.kind is not MovementKind.ARRIVED:
+        raise NotPresentError(N_("Cannot record this departure: {name} is not present."), name=name)
+    return last

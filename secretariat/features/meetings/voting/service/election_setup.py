@@ -13,8 +13,7 @@ from secretariat.core.text_normalization import collapse_spaces, is_same_name
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.committees.models import Committee
-from secretariat.features.committees.officer_changes import get_or_create_committee
-from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.committees.officer_changes import resolve_committee
 from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.models.voting import Candidate, Election, OnlineBox, Resolution
 from secretariat.features.meetings.queries.meetings import load_meeting_statutes
@@ -201,10 +200,7 @@ class ElectionSetupActions(VotingServiceBase):
 
 def _prepare_committee(unit: WriteUnit, command: SaveElection) -> Committee:
     """Return the election's committee with the chosen term. It is created if needed, as at a first assembly."""
-    if isinstance(command.body_id, CommitteeKind):
-        body = get_or_create_committee(unit, command.body_id)
-    else:
-        body = unit.get(Committee, command.body_id)
+    body = resolve_committee(unit, command.body_id)
     if command.term_months is not None:
         body.term_months = command.term_months or None
     return body
