@@ -59,35 +59,54 @@ class _RegistrationForm:
         self._questions = list_form_questions(
             detail.ticket_types, (dict(registration.options) for registration in detail.registrations)
         )
-        self.values = {key: getattr(row, key) for key in EditRegistration.__dataclass_fields__ if hasattr(row, key)}
-        form = self.form = FormWidget()
+        self.values: dict[str, Any] = {
+            "name": row.name,
+            "email": row.email,
+            "note": row.note,
+            "tariff": row.tariff,
+            "price": row.price,
+            "registered_on": min(row.registered_at.date(), detail.row.starts_on),
+        }
+
+        self.form = FormWidget()
+        self._add_person_fields(employers)
+        self._add_options(detail)
+        self._add_price_fields(detail)
+        self.form.add("registered_on", _("Registration date"), DateEdit(DateTense.PAST, today=today), 6)
+        self.form.changed.connect(self._on_field_changed)
+
+    def _add_person_fields(self, employers: KnownEmployers | None) -> None:
+        form = self.form
         form.add_text("name", _("Name"), span=6, required=True)
         if employers is not None:
             names = (firm.name for firm in employers.index.firms_by_id.values())
             check = partial(self._describe_employer, employers)
             form.add_text("organisation_name", _("Organisation"), span=6, suggestions=names, check=check)
-        else:
-            del self.values["organisation_name"]
-        if row.person_id is not None:
+            self.values["organisation_name"] = self._row.organisation_name
+
+        if self._row.person_id is not None:
             reasons = (
                 (None, _("To choose")),
                 (RenameReason.MISSPELT, _("It was misspelt: correct their record too")),
                 (RenameReason.REPLACED, _("Somebody else comes in their place")),
             )
             form.add("renaming", _("Why does the name change?"), ComboField(reasons)).hide()
+
         form.add_text("email", _("E-mail"), span=6)
         form.add_text("note", _("Notes"), span=6)
-        self._add_options(detail)
-        tariffs = {tariff.name: _format_with_price(tariff, detail) for tariff in self._prices.tariffs}
-        if tariffs := ({row.tariff: row.tariff} if row.tariff else {}) | tariffs:
-            form.add("tariff", _("Ticket type"), ComboField([("", _("Member or guest")), *tariffs.items()]), 6)
+
+    def _add_price_fields(self, detail: EventDetail) -> None:
+        # The registration's tariff is offered even if the event no longer has it.
+        row = self._row
+        tariffs = {row.tariff: row.tariff} if row.tariff else {}
+        tariffs |= {tariff.name: _format_with_price(tariff, detail) for tariff in self._prices.tariffs}
+        if tariffs:
+            self.form.add("tariff", _("Ticket type"), ComboField([("", _("Member or guest")), *tariffs.items()]), 6)
+
         price = MoneyEdit(currency=get_currency(detail.currency))
         price.setPlaceholderText(_("Member or guest price, as applicable"))
         paid = _("paid {amount}", amount=locale_formatting.format_money(row.paid, detail.currency)) if row.paid else ""
-        form.add("price", _("Price"), price, 6, help=paid)
-        form.add("registered_on", _("Registration date"), DateEdit(DateTense.PAST, today=today), 6)
-        self.values["registered_on"] = min(row.registered_at.date(), detail.row.starts_on)
-        form.changed.connect(self._on_field_changed)
+        self.form.add("price", _("Price"), price, 6, help=paid)
 
     def _describe_employer(self, employers: KnownEmployers, name: str) -> tuple[str, str]:
         """Return the (state, message) that says which organisation the name will be linked to on saving."""
@@ -117,57 +136,50 @@ class _RegistrationForm:
     def _collect_answers(self, values: Mapping[str, Any]) -> dict[str, str]:
         answers = {}
         for index, question in enumerate(self._questions):
-            typed = values[f"option_{index}"]
-            before = find_form_answer(question, self._answers)
-            if isinstance(typed, bool):
-                if typed == is_affirmative_answer(before):
-                    typed = before
-                elif typed:
-                    typed = _(YES)
-                else:
-                    typed = ""
-            answers[
-                next(
-                    (
-                        stored_question
-                        for stored_question in self._answers
-                        if name_key(stored_question) == name_key(question)
-                    ),
-                    question,
-                )
-            ] = typed
+            answer = values[f"option_{index}"]
+            if isinstance(answer, bool):
+                answer = _get_checkbox_answer(answer, find_form_answer(question, self._answers))
+            answers[self._find_stored_spelling(question)] = answer
         return answers
+
+    def _find_stored_spelling(self, question: str) -> str:
+        """Return a question as the registration's own answers spell it."""
+        return next((stored for stored in self._answers if name_key(stored) == name_key(question)), question)
 
     def _on_field_changed(self, key: str) -> None:
         values = self.form.values()
-        row = self._row
-        prices = self._prices
         if "renaming" in values:
-            self.form.fields["renaming"].setVisible(values["name"] != row.name)
+            self.form.fields["renaming"].setVisible(values["name"] != self._row.name)
         if "organisation_name" in values:
             self.form.validate("organisation_name")
 
-        self._is_price_typed |= key == "price"
+        if key == "price":
+            self._is_price_typed = True
         if self._is_price_typed:
             return
-        base_price: Decimal | None = row.price - prices.compute_options_price(self._answers)
-        is_other = name_key(values["name"]) != name_key(row.name) and values.get("renaming") != RenameReason.MISSPELT
-        is_other |= values.get("organisation_name", row.organisation_name) != row.organisation_name
+
+        price = None
+        base_price = self._find_base_price(values)
+        if base_price is not None:
+            price = max(ZERO, base_price + self._prices.compute_options_price(self._collect_answers(values)))
+        set_control_value(self.form.fields["price"].control, price)
+
+    def _find_base_price(self, values: Mapping[str, Any]) -> Decimal | None:
+        """Return the price without options; None if it is the member or guest price, which saving will tell."""
+        row = self._row
+        prices = self._prices
         if values.get("tariff", "") != row.tariff:
             tariff = prices.find_tariff(values["tariff"])
-            base_price = tariff.price if tariff else None
-        elif (
-            is_other
-            and not row.tariff
-            and prices.member != prices.guest
-            and base_price in (prices.member, prices.guest)
-        ):
-            base_price = None
-        if base_price is None:
-            price = None
-        else:
-            price = max(ZERO, base_price + prices.compute_options_price(self._collect_answers(values)))
-        set_control_value(self.form.fields["price"].control, price)
+            return tariff.price if tariff else None
+
+        base_price = row.price - prices.compute_options_price(self._answers)
+        is_renamed = name_key(values["name"]) != name_key(row.name)
+        is_other_person = is_renamed and values.get("renaming") != RenameReason.MISSPELT
+        is_other_firm = values.get("organisation_name", row.organisation_name) != row.organisation_name
+        is_standard_price = not row.tariff and base_price in (prices.member, prices.guest)
+        if (is_other_person or is_other_firm) and is_standard_price and prices.member != prices.guest:
+            return None
+        return base_price
 
     def build_command(self, values: dict[str, Any]) -> EditRegistration:
         """Build the command that edits the registration from the form's values."""
@@ -184,6 +196,13 @@ class _RegistrationForm:
         self._is_price_typed = self.form.value("price") != self._row.price
         self._on_field_changed("")
         self.form.focus("name")
+
+
+def _get_checkbox_answer(is_checked: bool, former_answer: str) -> str:
+    """Return the answer to store for an option's check box; an unchanged box keeps the former wording."""
+    if is_checked == is_affirmative_answer(former_answer):
+        return former_answer
+    return _(YES) if is_checked else ""
 
 
 def open_registration_form(
@@ -223,6 +242,7 @@ def open_ticket_refund_form(page: Page, detail: EventDetail, row: RegistrationRo
     form.add(
         "paid_on", _("Date"), DateEdit(DateTense.PAST, today=context.today), 4, value=context.today(), required=True
     )
+
     price, paid = (locale_formatting.format_money(amount, detail.currency) for amount in (row.price, row.paid))
     balance_text = _("price {price}, paid {paid}", price=price, paid=paid)
     FormDialog(

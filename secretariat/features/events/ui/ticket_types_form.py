@@ -35,6 +35,7 @@ def open_ticket_types_form(page: Page, detail: EventDetail, late_pay_as_guests: 
     # Keyed by name, so that a draft still finds its line after a colleague adds or removes another.
     lines = {f"of_{name_key(existing.name)}": existing for existing in detail.ticket_types}
     lines |= {str(index): TicketType("") for index in range(_EMPTY_LINES)}
+
     for line_key, ticket_type in lines.items():
         name = QLineEdit()
         name.setPlaceholderText(_("Lunch, Student…") if line_key == "0" else "")
@@ -47,6 +48,7 @@ def open_ticket_types_form(page: Page, detail: EventDetail, late_pay_as_guests: 
             f"is_tariff_{line_key}": ticket_type.is_tariff,
             f"price_{line_key}": ticket_type.price or None,
         }
+
     form.add_checkbox("late", _("For all events"), text=_("Members who are late with their dues pay the guest price"))
 
     def build_command(typed: dict[str, Any]) -> SetTicketTypes:
@@ -62,11 +64,11 @@ def open_ticket_types_form(page: Page, detail: EventDetail, late_pay_as_guests: 
                 previous=(detail.ticket_types, late_pay_as_guests),
             )
         except ValidationError as error:
-            keys = {
-                f"{part}_{rank}": f"{part}_{line_key}"
-                for rank, line_key in enumerate(lines)
-                for part in ("name", "price")
-            }
+            # The command names a field by the rank of its line, and the form by its key.
+            keys = {}
+            for rank, line_key in enumerate(lines):
+                keys[f"name_{rank}"] = f"name_{line_key}"
+                keys[f"price_{rank}"] = f"price_{line_key}"
             raise ValidationError({keys[key]: field_error for key, field_error in error.errors.items()}) from error
 
     FormDialog(

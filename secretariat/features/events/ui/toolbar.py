@@ -23,6 +23,8 @@ from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.page_header import PageHeader
 
 ALL_GROUPS = ""
+_CONTROL_SPACING = 8
+_MARGINS_WIDTH = 40
 
 
 class EventsBar(PageHeader):
@@ -39,6 +41,7 @@ class EventsBar(PageHeader):
         super().__init__(_("Events"), export=export)
         self._has_families = has_families
         self._is_searching = self._shows_list = False
+
         self.previous = icon_button(
             "left", _("Previous month"), on=lambda: self.month_moved.emit(-1), repeatable=True, key="PgUp"
         )
@@ -51,6 +54,7 @@ class EventsBar(PageHeader):
         self.today = button(_("Today"), on=self.today_requested.emit, compact=True)
         self.span = SegmentedControl([("month", _("Month")), ("season", _("Year"))], name=_("Period shown"))
         self.span.hide()
+
         self.chips = ChipBar()
         self.chips.add_state(ALL_GROUPS, pgettext("events", "All"), checked=True)
         for key, text in event_text.list_group_filters():
@@ -61,17 +65,20 @@ class EventsBar(PageHeader):
         self.search = SearchField(_("Title, place, host…"), key="Ctrl+F", delay=60)
         self.search.setFixedWidth(220)
         self.search.hide()
+
         self.year = label("", "small")
         self.new = button(
             _("New event"), "primary", icon="plus", on=self.create_requested.emit, needs=Permission.SECRETARIAT
         )
         self.repeat = button(_("Duplicate…"), on=self.repeat_requested.emit, tip="Ctrl+D", needs=Permission.SECRETARIAT)
         self.repeat.hide()
+
         self.add_filters(self.previous, self.month, self.next, self.today, self.span)
         self.add_filters(self.search, self.chips, self.family)
         self.add_actions(self.year, self.repeat)
         self.add_main_action(self.new)
         self.family.hide()
+
         self.chips.chosen.connect(self._on_group_chosen)
         self.search.searched.connect(self.searched)
 
@@ -94,10 +101,12 @@ class EventsBar(PageHeader):
         elif season is not None:
             self.period_name = season.label
         self.month.setText(self.period_name)
+
         names = (_("Previous year"), _("Next year")) if self.shows_season else (_("Previous month"), _("Next month"))
         for arrow, name in zip((self.previous, self.next), names, strict=True):
             arrow.setToolTip(arrow.toolTip().replace(arrow.accessibleName(), name))
             arrow.setAccessibleName(name)
+
         metrics = QFontMetrics(theme.current().font("sub"))
         months = (locale_formatting.format_month_year(date(day.year, month, 1)) for month in range(1, 13))
         self.month.setMinimumWidth(max(metrics.horizontalAdvance(month) for month in months) + 2)
@@ -108,7 +117,7 @@ class EventsBar(PageHeader):
         self._fit_to_width()
 
     def set_year(self, counts: YearCounts) -> None:
-        """Show the year's event count, such as « 47 tenus sur 110 en 2027 »."""
+        """Show the season's event count, such as « 47 tenus sur 110 en 2027 »."""
         self.year.setText(
             ngettext(
                 "{count} held of {total} in {year}",
@@ -135,7 +144,7 @@ class EventsBar(PageHeader):
         return self._is_searching
 
     def open_search(self) -> SearchField:
-        """Show the search field, which looks through the whole year."""
+        """Show the search field, which looks through the whole season."""
         self._is_searching = True
         self._fit_to_width()
         return self.search
@@ -157,36 +166,38 @@ class EventsBar(PageHeader):
 
     def _fit_to_width(self) -> None:
         """Hide the controls that do not fit, least useful first; one chip then replaces the families."""
-        months: tuple[QWidget, ...] = (self.previous, self.month, self.next, self.today)
+        navigation: list[QWidget] = [self.previous, self.month, self.next, self.today]
         if self._shows_list:
-            months += (self.span,)
-        essential = (self.title, self.export_button, self.new, *((self.search,) if self._is_searching else months))
-        space = (
-            self.width()
-            - sum(max(control.sizeHint().width(), control.minimumWidth()) + 8 for control in essential)
-            - 40
-        )
-        chips = self.chips.sizeHint().width() + 8
-        year = self.year.sizeHint().width() + 8
-        has_chips = space >= chips
-        spare = space - (chips if has_chips else self.family.sizeHint().width() + 8)
-        if not self._has_families:
-            spare = space
-        repeat = self.repeat.sizeHint().width() + 8
-        has_year = spare >= repeat + year
-        visibility: dict[QWidget, bool] = {self.span: False} | dict.fromkeys(months, not self._is_searching)
+            navigation.append(self.span)
+        essential: list[QWidget] = [self.title, self.export_button, self.new]
+        essential += [self.search] if self._is_searching else navigation
+        widths = [max(control.sizeHint().width(), control.minimumWidth()) + _CONTROL_SPACING for control in essential]
+        space = self.width() - sum(widths) - _MARGINS_WIDTH
+
+        visibility: dict[QWidget, bool] = {self.span: False} | dict.fromkeys(navigation, not self._is_searching)
         if self._shows_list and space < self.family.sizeHint().width():
             visibility[self.today] = False
-        visibility |= {self.search: self._is_searching, self.chips: has_chips, self.family: not has_chips}
-        if not self._has_families:
-            visibility |= {self.chips: False, self.family: False}
-        visibility[self.year] = has_year
-        visibility[self.repeat] = spare >= repeat
+        visibility[self.search] = self._is_searching
+
+        do_chips_fit = space >= _measure(self.chips)
+        visibility[self.chips] = self._has_families and do_chips_fit
+        visibility[self.family] = self._has_families and not do_chips_fit
+        if self._has_families:
+            space -= _measure(self.chips if do_chips_fit else self.family)
+
+        visibility[self.year] = space >= _measure(self.repeat) + _measure(self.year)
+        visibility[self.repeat] = space >= _measure(self.repeat)
+
         # Hide before showing, so that the bar never requests more width than the window has.
-        for widget, is_shown in sorted(visibility.items(), key=lambda item: item[1]):
-            widget.setVisible(is_shown)
+        for widget, is_shown in visibility.items():
+            if not is_shown:
+                widget.hide()
+        for widget, is_shown in visibility.items():
+            if is_shown:
+                widget.show()
+
         bar = self.layout()
-        if has_year and bar is not None:
+        if visibility[self.year] and bar is not None:
             bar.invalidate()
             self.year.setVisible(bar.minimumSize().width() <= self.width())
 
@@ -202,3 +213,8 @@ class EventsBar(PageHeader):
     def _on_group_chosen(self, key: str) -> None:
         self.family.set_value(dict(event_text.list_group_filters()).get(key, ""))
         self.group_chosen.emit(key)
+
+
+def _measure(control: QWidget) -> int:
+    """Return the width that a control takes in the bar."""
+    return control.sizeHint().width() + _CONTROL_SPACING

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import asdict, replace
 from functools import partial
 from hashlib import sha256
 from itertools import islice
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 from PySide6.QtCore import QEvent, QObject, QSize
 from PySide6.QtGui import QGuiApplication, QKeySequence, QResizeEvent, QShortcut, QTextCursor
@@ -74,37 +74,45 @@ from secretariat.ui.widgets.notice_bar import ResultStrip
 
 _ROWS_SAMPLED = 20
 _MAX_COLUMNS = 120
+_TYPING_MS = 120
+_TICKED_INDIVIDUALLY = frozenset({ParticipantImportAction.WITHDRAW, ParticipantImportAction.WITHDRAWN})
+_NEW_ACTIONS = ADDING_ACTIONS | {
+    ParticipantImportAction.CHOOSE,
+    ParticipantImportAction.UNCLEAR,
+    ParticipantImportAction.UPDATE,
+    ParticipantImportAction.WITHDRAW,
+}
+
+_FILE_SIZE = QSize(1224, 720)
+_TEXT_SIZE = QSize(1224, 580)
+_NARROW_BELOW = 1040
+_SHORT_BELOW = 560
+_TEXT_WIDTH = 352
+_NARROW_TEXT_WIDTH = 256
+_CANDIDATES_WIDTH = 392
+_REDUCED_CANDIDATES_WIDTH = 320  # in a narrow dialog, or beside the pasted text
+_MIN_CANDIDATES_WIDTH = 264  # in a narrow dialog and beside the pasted text
+
+_REVIEW_PAGE = 0
+_COLUMNS_PAGE = 1
+
+
+class _StepFilter(NamedTuple):
+    title: str
+    keeps: Callable[[ParticipantImportStep], bool]
+
+
 ALL = "all"
 NEW = "new"
 FILTERS = {
-    NEW: (
-        N_("What is new"),
-        lambda step: (
-            step.action
-            in (
-                ParticipantImportAction.CHOOSE,
-                ParticipantImportAction.UNCLEAR,
-                ParticipantImportAction.UPDATE,
-                ParticipantImportAction.WITHDRAW,
-                *ADDING_ACTIONS,
-            )
-        ),
-    ),
-    ALL: (N_("Everybody"), lambda _step: True),
-    "done": (N_("To record"), lambda step: step.is_ticked),
-    "asked": (N_("To choose"), lambda step: step.action is ParticipantImportAction.CHOOSE),
-    "idle": (
-        N_("Ignored"),
-        lambda step: not step.is_ticked and step.action is not ParticipantImportAction.CHOOSE,
+    NEW: _StepFilter(N_("What is new"), lambda step: step.action in _NEW_ACTIONS),
+    ALL: _StepFilter(N_("Everybody"), lambda _step: True),
+    "done": _StepFilter(N_("To record"), lambda step: step.is_ticked),
+    "asked": _StepFilter(N_("To choose"), lambda step: step.action is ParticipantImportAction.CHOOSE),
+    "idle": _StepFilter(
+        N_("Ignored"), lambda step: not step.is_ticked and step.action is not ParticipantImportAction.CHOOSE
     ),
 }
-_FILE_SIZE = QSize(1224, 720)
-_TEXT_SIZE = QSize(1224, 580)
-_NARROW = 1040
-_LOW = 560
-_TEXT_WIDTH = 352
-_NARROW_TEXT_WIDTH = 256
-_CANDIDATES_WIDTHS = 392, 320, 264  # normal; narrow window or text pane shown; both
 
 
 class ParticipantImportFrame(ModalDialog):
@@ -118,34 +126,42 @@ class ParticipantImportFrame(ModalDialog):
         self.has_pasted_cells = False
         self.detail: ParticipantImportDetail | None = None
         self.plan = ParticipantImportPlan()
+
         self.pasted = PastedPane()
         self.table = ParticipantPreviewTable()
         self.choices = ParticipantCandidatesPane()
         self.capacity_card = EventCapacityCard()
+
         self.busy = with_accessible_name(QProgressBar(), _("Reading the list"))
         self.busy.setRange(0, 0)
         self.busy.setTextVisible(False)
         self.busy.setFixedHeight(3)
+
         self.chips = ChipBar()
-        for key, (title, _keeps) in FILTERS.items():
-            self.chips.add_state(key, _(title), checked=key == ALL)
+        for key, step_filter in FILTERS.items():
+            self.chips.add_state(key, _(step_filter.title), checked=key == ALL)
         self.columns = button(_("Columns"), "link", icon="columns", compact=True)
         self.more = button(_("Paste more lines"), "link", icon="plus", compact=True, tip="Ctrl+V")
         self._bar = wrap_layout(row(self.chips, None, self.columns, self.more))
+
         self.problem = ResultStrip("bad")
         self.empty = EmptyState("people", "", has_help=False)
         self._lines = make_stack(wrap_in_card(self.table), make_centred_panel(self.empty))
         self._middle = Panel("surface", margins=(26 if is_of_file else 16, 12, 16, 14), spacing=10)
+
         self.questions = ValueQuestionList()
         self._middle.add(self._bar, (self._lines, 1), self.capacity_card)
-        self._edges = divider_line(vertical=True), divider_line(vertical=True)
-        panes = row(self.pasted, self._edges[0], (self._middle, 1), self._edges[1], self.choices, spacing=0)
-        self._asked = wrap_layout(row(self.questions, margins=(26, 8, 26, 8)))
-        self._asked.hide()
-        self.pages = make_stack(wrap_layout(column(self._asked, (wrap_layout(panes), 1), spacing=0)))
+        self._text_edge = divider_line(vertical=True)
+        self._choices_edge = divider_line(vertical=True)
+        panes = row(self.pasted, self._text_edge, (self._middle, 1), self._choices_edge, self.choices, spacing=0)
+        self._questions_row = wrap_layout(row(self.questions, margins=(26, 8, 26, 8)))
+        self._questions_row.hide()
+        self.pages = make_stack(wrap_layout(column(self._questions_row, (wrap_layout(panes), 1), spacing=0)))
+
         set_layout_spacing(self.body, spacing=0)
         self._problem = wrap_layout(row(self.problem, margins=(26, 12, 26, 0)))
         fill_layout(self.body, divider_line(), self.busy, self._problem, (self.pages, 1))
+
         self._build_footer()
         self.show_problem("")
         self.update_layout()
@@ -169,23 +185,20 @@ class ParticipantImportFrame(ModalDialog):
         prices = detail.context.prices
         title = _("Attendees of “{title}”") if detail.context.is_over else _("Register for “{title}”")
         self.title.setText(title.format(title=event.title))
-        parts = [
-            f"{locale_formatting.format_long_date(event.starts_on)}, "
-            f"{locale_formatting.format_time(event.starts_at.time())}"
-        ]
+
+        day = locale_formatting.format_long_date(event.starts_on)
+        parts = [f"{day}, {locale_formatting.format_time(event.starts_at.time())}"]
+        free_text = "" if prices.member or prices.guest else _("free of charge")
         if file is not None:
             count = len(file.table.rows)
-            parts += [
-                event.place,
-                ngettext("{count} line read in “{file}”", "{count} lines read in “{file}”", count, file=file.name),
-            ]
+            read = ngettext("{count} line read in “{file}”", "{count} lines read in “{file}”", count, file=file.name)
+            parts += [event.place, read, free_text]
         else:
             taken = ngettext("{count} person registered", "{count} people registered", event.counts.registered)
             places = ngettext("{count} place", "{count} places", event.capacity) if event.capacity else ""
-            parts += ["" if prices.member or prices.guest else _("free of charge"), taken, places]
-        if file is not None and not (prices.member or prices.guest):
-            parts.append(_("free of charge"))
-        parts.append(_("registrations closed") if event.state is EventState.CLOSED else "")
+            parts += [free_text, taken, places]
+        if event.state is EventState.CLOSED:
+            parts.append(_("registrations closed"))
         self.set_subtitle(join_details(*parts))
 
     def update_empty_state(self) -> None:
@@ -207,6 +220,7 @@ class ParticipantImportFrame(ModalDialog):
         added = plan.count(*ADDING_ACTIONS)
         undecided = plan.count(ParticipantImportAction.CHOOSE)
         staying = sum(step.action is ParticipantImportAction.WITHDRAW and not step.is_ticked for step in plan.steps)
+
         if not added:
             verb = _("Update the list") if plan.ticked else _("Register people")
         elif plan.count(ParticipantImportAction.PRESENT) == added:
@@ -215,6 +229,7 @@ class ParticipantImportFrame(ModalDialog):
             verb = ngettext("Register {count} person", "Register {count} people", added)
         self.record.setText(verb)
         self.confirm.setVisible(not is_over)
+
         hint = "" if is_over else _("you can review it before it is sent")
         if not self.questions.is_complete:
             hint = _("First answer the questions above the list")
@@ -247,25 +262,27 @@ class ParticipantImportFrame(ModalDialog):
         """
         px = theme.current().px
         context = self.detail.context if self.detail else None
-        is_narrow = self.width() < px(_NARROW)
-        is_low = self.height() < px(_LOW)
+        is_narrow = self.width() < px(_NARROW_BELOW)
+        is_short = self.height() < px(_SHORT_BELOW)
         shows_choices = self.is_of_file or self._is_choosing_participant()
         shows_text = not self.is_of_file
-        for part in (self.pasted, self._edges[0]):
+
+        for part in (self.pasted, self._text_edge):
             part.setVisible(shows_text)
-        for part in (self._edges[1], self.choices):
+        for part in (self._choices_edge, self.choices):
             part.setVisible(shows_choices)
         self.pasted.setFixedWidth(px(_NARROW_TEXT_WIDTH if is_narrow else _TEXT_WIDTH))
-        self.choices.setFixedWidth(px(_CANDIDATES_WIDTHS[is_narrow + shows_text]))
+        self.choices.setFixedWidth(px(_get_candidates_width(is_narrow=is_narrow, shows_text=shows_text)))
+
         self._bar.setVisible(self.is_of_file or self.has_pasted_cells)
         self.chips.setVisible(self.is_of_file)
         self.more.setVisible(self.is_of_file and not is_narrow)
         self.columns.setText("" if is_narrow else _("Columns"))
         with_accessible_name(self.columns, _("Columns")).setToolTip(_("What does each column contain?"))
+
         is_limited = context is not None and context.capacity is not None
-        self.capacity_card.setVisible(
-            is_limited and not is_low and (self.is_of_file or bool(self.plan.count(ParticipantImportAction.WAIT)))
-        )
+        has_waiting = self.plan.count(ParticipantImportAction.WAIT) > 0
+        self.capacity_card.setVisible(is_limited and not is_short and (self.is_of_file or has_waiting))
         self._update_optional_columns(
             is_narrow=is_narrow, shows_both_panes=shows_text and shows_choices, shows_choices=shows_choices
         )
@@ -303,7 +320,12 @@ class ParticipantImportFrame(ModalDialog):
         self.update_layout()
 
 
-_TYPING_MS = 120
+def _get_candidates_width(*, is_narrow: bool, shows_text: bool) -> int:
+    if is_narrow and shows_text:
+        return _MIN_CANDIDATES_WIDTH
+    if is_narrow or shows_text:
+        return _REDUCED_CANDIDATES_WIDTH
+    return _CANDIDATES_WIDTH
 
 
 class ParticipantImportDialog(ParticipantImportFrame):
@@ -323,7 +345,9 @@ class ParticipantImportDialog(ParticipantImportFrame):
         self._hidden_roles: tuple[ParticipantColumn, ...] = ()
         self._mapped_table: ParsedTable | None = None
         self._draft = f"people:{event_id}"
+        # A draft is restored only for the same source, which this digest identifies.
         self._digest = sha256(str(source).encode(errors="replace")).hexdigest()
+
         self.live = LiveQuery(self, context)
         self._typing_timer = make_debounce_timer(self, _TYPING_MS, self._request_preview)
         self._connect()
@@ -332,9 +356,7 @@ class ParticipantImportDialog(ParticipantImportFrame):
     def _connect(self) -> None:
         self.table.current_changed.connect(lambda _step: self._show_current())
         self.table.digit_typed.connect(self.choose)
-        self.table.activated_row.connect(
-            lambda step: self.choose(1) if step.action is ParticipantImportAction.CHOOSE else None
-        )
+        self.table.activated_row.connect(self._on_row_activated)
         self.table.ticked.connect(self._on_ticked)
         self.choices.chosen.connect(self.choose)
         self.questions.answers_changed.connect(self._on_value_answered)
@@ -355,10 +377,12 @@ class ParticipantImportDialog(ParticipantImportFrame):
         self.open()
         source = self._source
         tickets = self._context.opened.tickets
+
         draft = self._context.drafts.get(self._draft) or {}
         if draft.get("of") == self._digest and not self.is_of_file:
             self._restore_answers(draft)
             source = draft["text"]
+
         if isinstance(source, Path):
             read = partial(tickets.read_participant_file, source)
             self._job = act(
@@ -370,8 +394,10 @@ class ParticipantImportDialog(ParticipantImportFrame):
             self.pasted.edit.moveCursor(QTextCursor.MoveOperation.End)
             self.pasted.edit.setFocus()
             self._request_preview()
-            if (cells := parse_pasted_cells(source)) and detect_participant_columns(cells).doubtful:
+            cells = parse_pasted_cells(source)
+            if cells and detect_participant_columns(cells).doubtful:
                 self.show_columns()
+
         self.pasted.edit.textChanged.connect(self._typing_timer.start)
         return self
 
@@ -420,17 +446,14 @@ class ParticipantImportDialog(ParticipantImportFrame):
         self._previewed_command = command
         self.table.currency = detail.currency
         self.busy.hide()
+
         self.questions.set_questions(detail.context.questions, command.values)
-        self._asked.setVisible(bool(detail.context.questions))
-        warnings = list(command.file.table.warnings) if command.file and command.file.has_known_headers else []
+        self._questions_row.setVisible(bool(detail.context.questions))
         self.plan = plan_participant_import(detail.context, self._command.answers)
-        if not command.records_payments and any(step.money for step in self.plan.steps):
-            name = self._context.opened.users.find_administrator()
-            warnings.insert(
-                0, _("Your role cannot record payments. {name} can import this file again to add them.", name=name)
-            )
-        self.show_problem(" ".join(filter(None, (*warnings, format_import_warnings(detail)))), "warn")
+        self._show_warnings(command, detail)
         self.show_event_heading(detail, command.file)
+
+        # Pasted lines keep the order of the text. Those of a file are ranked once, so that answering moves no row.
         if not self.is_of_file:
             self._ranks = {match.line.id: index for index, match in enumerate(detail.context.lines)}
         elif is_first:
@@ -439,12 +462,25 @@ class ParticipantImportDialog(ParticipantImportFrame):
             self.chips.chip(NEW).setVisible(is_reimport)
             self.chips.choose(NEW if is_reimport else ALL)
         self._show_plan()
+
         if is_first:
             has_choices = bool(self.plan.count(ParticipantImportAction.CHOOSE))
             is_answering = self.questions.isAncestorOf(self.focusWidget() or self)
             self._select_next_question(takes_focus=(self.is_of_file or has_choices) and not is_answering)
             if not is_answering and not self._is_on_columns:
                 self.questions.focus_problem()
+
+    def _show_warnings(self, command: ImportParticipants, detail: ParticipantImportDetail) -> None:
+        warnings = []
+        if not command.records_payments and any(step.money for step in self.plan.steps):
+            name = self._context.opened.users.find_administrator()
+            warnings.append(
+                _("Your role cannot record payments. {name} can import this file again to add them.", name=name)
+            )
+        if command.file and command.file.has_known_headers:
+            warnings += command.file.table.warnings
+        warnings.append(format_import_warnings(detail))
+        self.show_problem(" ".join(filter(None, warnings)), "warn")
 
     # Showing
 
@@ -453,7 +489,7 @@ class ParticipantImportDialog(ParticipantImportFrame):
         assert self._previewed_command is not None
         steps = sorted(self.plan.steps, key=lambda step: self._ranks.get(step.id, -1))
         self.table.rows_model().replace(steps)
-        self.chips.set_counts({key: sum(map(keeps, steps)) for key, (_title, keeps) in FILTERS.items()})
+        self.chips.set_counts({key: sum(map(step_filter.keeps, steps)) for key, step_filter in FILTERS.items()})
         self.pasted.show_steps(steps, self._previewed_command.text)
         if self.detail.context.capacity is not None:
             self.capacity_card.show_plan(self.plan, self.detail.context.capacity)
@@ -477,17 +513,17 @@ class ParticipantImportDialog(ParticipantImportFrame):
         self.pasted.show_line(self.current_step())
 
     def _filter(self, key: str) -> None:
-        self.table.rows_model().set_filter("deed", FILTERS[key][1])
+        self.table.rows_model().set_filter("deed", FILTERS[key].keeps)
         self.update_empty_state()
         self._select_next_question(takes_focus=False)
 
     def _select_next_question(self, *, takes_focus: bool) -> None:
         """Select the first line that needs a choice, else the current line, else the first."""
         visible_steps = self.table.shown_rows()
-        step = next(
-            (visible_step for visible_step in visible_steps if visible_step.action is ParticipantImportAction.CHOOSE),
-            self.current_step() or next(iter(visible_steps), None),
-        )
+        step = next((shown for shown in visible_steps if shown.action is ParticipantImportAction.CHOOSE), None)
+        if step is None:
+            step = self.current_step() or next(iter(visible_steps), None)
+
         if step is not None:
             self.table.select_id(step.id)
             if takes_focus:
@@ -508,6 +544,7 @@ class ParticipantImportDialog(ParticipantImportFrame):
         answers = self._command.answers
         if step is None or not self.choices.isVisible() or not 0 < number <= len(self.choices.cards):
             return
+
         choice = {step.id: step.choices[number - 1].key}
         if step.is_twice:
             self._apply_answers(replace(answers, twice={**answers.twice, **choice}))
@@ -516,15 +553,16 @@ class ParticipantImportDialog(ParticipantImportFrame):
         if step.action is ParticipantImportAction.CHOOSE:
             self._select_next_question(takes_focus=True)
 
+    def _on_row_activated(self, step: ParticipantImportStep) -> None:
+        if step.action is ParticipantImportAction.CHOOSE:
+            self.choose(1)
+
     def _on_ticked(self, steps: Sequence[ParticipantImportStep], is_ticked: bool) -> None:
         """Tick or untick steps. Ticking several skips withdrawals, which must be ticked one by one."""
-        is_one = len(steps) == 1
         tickable = [step for step in steps if step.can_tick]
-        ticks = {
-            step.id: is_ticked
-            for step in tickable
-            if is_one or not is_ticked or step.action not in _TICKED_INDIVIDUALLY
-        }
+        if is_ticked and len(steps) > 1:
+            tickable = [step for step in tickable if step.action not in _TICKED_INDIVIDUALLY]
+        ticks = {step.id: is_ticked for step in tickable}
         self._apply_answers(replace(self._command.answers, ticked={**self._command.answers.ticked, **ticks}))
 
     def _apply_answers(self, answers: ParticipantImportAnswers) -> None:
@@ -546,7 +584,7 @@ class ParticipantImportDialog(ParticipantImportFrame):
 
     @property
     def _is_on_columns(self) -> bool:
-        return self.pages.currentIndex() == 1
+        return self.pages.currentIndex() == _COLUMNS_PAGE
 
     def show_columns(self) -> None:
         """Show the page on which the user gives a field to each column of the file, or else of the pasted cells."""
@@ -560,24 +598,28 @@ class ParticipantImportDialog(ParticipantImportFrame):
             roles = self._command.pasted_roles.get(cells.headers, roles)
         else:
             return
+
         if self.column_mapping is None:
             self.column_mapping = ColumnReview()
             self.column_mapping.mapping_changed.connect(lambda: self.show_problem(""))
             page = Panel("surface", margins=(26, 12, 26, 12), spacing=6)
             page.add(label(_("What does each column contain?"), "sub"), (self.column_mapping, 1))
             add_page(self.pages, page)
+
         fields = PARTICIPANT_FIELDS
         if not self._context.member_kind.has_organisations:
             club = N_("Club or association")
             fields = tuple(
                 replace(field, title=club) if field.key == ParticipantColumn.ORGANISATION else field for field in fields
             )
+
         self._mapped_table = table
         self._hidden_roles = roles[_MAX_COLUMNS:]
         matches = [ColumnMatch(role.value, is_sure=index not in doubtful) for index, role in enumerate(roles)]
         rows = [table_row.cells for table_row in islice(table.rows, _ROWS_SAMPLED)]
         self.column_mapping.set_table(table.headers[:_MAX_COLUMNS], rows, fields, matches[:_MAX_COLUMNS])
-        self.pages.setCurrentIndex(1)
+
+        self.pages.setCurrentIndex(_COLUMNS_PAGE)
         self.column_mapping.take_focus()
         self._update_buttons()
 
@@ -588,12 +630,14 @@ class ParticipantImportDialog(ParticipantImportFrame):
         if IDENTIFYING_COLUMNS.isdisjoint(roles):
             self.show_problem(_("Choose the column that contains the names or e-mail addresses."))
             return
+
         if file := self._command.file:
             self._command = replace(self._command, file=replace(file, roles=roles, doubtful=()))
         else:
             self._command = replace(self._command, pasted_roles={self._mapped_table.headers: roles})
+
         self._previewed_command = None
-        self.pages.setCurrentIndex(0)
+        self.pages.setCurrentIndex(_REVIEW_PAGE)
         self._update_buttons()
         self._request_preview()
 
@@ -629,10 +673,12 @@ class ParticipantImportDialog(ParticipantImportFrame):
         wants_confirmation = self.confirm.isVisible() and self.confirm.isChecked()
         context.drafts.discard(self._draft)
         self.accept()
+
         build_route = partial(WriteToParticipantsRoute, self._command.event_id, REGISTRATION.name)
         promoted = tuple(person.registration_id for person in result.promoted)
         if wants_confirmation and (result.added_ids or promoted):
             context.go_to(build_route((*result.added_ids, *promoted)))
+
         if promoted:
             message = checkin_messages.build_promotion_message(result.promoted)
             context.notify(
@@ -651,6 +697,3 @@ class ParticipantImportDialog(ParticipantImportFrame):
         if answers != ParticipantImportAnswers() or values or self.pasted.edit.document().isModified():
             draft = {"of": self._digest, "text": text, "answers": asdict(answers), "values": values}
             self._context.drafts.save(self._draft, draft)
-
-
-_TICKED_INDIVIDUALLY = frozenset({ParticipantImportAction.WITHDRAW, ParticipantImportAction.WITHDRAWN})

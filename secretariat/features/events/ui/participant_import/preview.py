@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from functools import partial
+from typing import NamedTuple
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeyEvent, QMouseEvent, QTextCursor
@@ -50,6 +51,31 @@ from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
 from secretariat.ui.widgets.table_model import RowTableModel
 
+_MAX_HIGHLIGHTS = 500
+_MAX_ANSWERS = 6
+
+
+class _OptionalColumns(NamedTuple):
+    shows_reason: bool = False
+    shows_price: bool = False
+    shows_answer: bool = False
+    is_tight: bool = False
+
+
+class _PillStyle(NamedTuple):
+    tone: Tone
+    sign: str
+
+
+class _HintIcon(NamedTuple):
+    name: str
+    colour: str
+
+
+_POSITIVE = _HintIcon("check", "ok")
+_NEUTRAL = _HintIcon("minus", "text2")
+_WARNING = _HintIcon("alert", "warn")
+
 
 class ParticipantPreviewTable(CheckableTableView):
     """List the import steps; ``digit_typed`` carries the number of a candidate, from 1."""
@@ -58,17 +84,18 @@ class ParticipantPreviewTable(CheckableTableView):
 
     def __init__(self) -> None:
         self.currency = ""
-        self._shape = (False, False, False, False)
-        model = RowTableModel(self._build_columns(*self._shape), search=lambda _step: "")
+        self._optional_columns = _OptionalColumns()
+        model = RowTableModel(self._build_columns(self._optional_columns), search=lambda _step: "")
         super().__init__(model, _is_ticked, row_height=44, lead=12, name=_("People of the list"))
 
     def set_optional_columns(
         self, *, shows_reason: bool, shows_price: bool, shows_answer: bool, is_tight: bool
     ) -> None:
         """Show or hide the match reason, price and answer columns; ``is_tight`` narrows the action column."""
-        if self._shape != (shows_reason, shows_price, shows_answer, is_tight):
-            self._shape = (shows_reason, shows_price, shows_answer, is_tight)
-            columns = self._build_columns(*self._shape)
+        optional_columns = _OptionalColumns(shows_reason, shows_price, shows_answer, is_tight)
+        if optional_columns != self._optional_columns:
+            self._optional_columns = optional_columns
+            columns = self._build_columns(optional_columns)
             self.rows_model().set_columns(columns)
             self.column_layout.set_columns(columns)
             self.column_layout.reset()
@@ -86,30 +113,25 @@ class ParticipantPreviewTable(CheckableTableView):
             return
         super().keyPressEvent(event)
 
-    def _build_columns(
-        self, shows_reason: bool, shows_price: bool, shows_answer: bool, is_tight: bool
-    ) -> Sequence[TableColumn]:
-        person = TableColumn(
-            key="name",
-            title=lambda: _("Person"),
-            second=planned_action_labels.format_step_firm,
-            kind="two_lines",
-            width=160,
-            min_width=120,
-            stretch=1,
-            tip=lambda step: "\n".join(filter(None, (step.name, planned_action_labels.format_step_firm(step)))),
-        )
-        reason = TableColumn(
-            key="by",
-            title=lambda: _("Recognised by"),
-            text=planned_action_labels.format_match_reason,
-            kind="muted",
-            width=128,
-        )
-        answer = TableColumn(
-            key="answer", title=lambda: pgettext("form", "Answer"), text=_get_answer, tip=_get_answer, width=128
-        )
-        price = TableColumn(
+    def _build_columns(self, optional: _OptionalColumns) -> Sequence[TableColumn]:
+        columns = [checkbox_column(_is_ticked), _build_person_column()]
+        if optional.shows_answer:
+            columns.append(_build_answer_column())
+        if optional.shows_reason:
+            columns.append(_build_reason_column())
+        if optional.shows_price:
+            columns.append(self._build_price_column())
+
+        if optional.is_tight:
+            action_width = 120
+        elif optional.shows_price and optional.shows_reason:
+            action_width = 200
+        else:
+            action_width = 180
+        return (*columns, self._build_action_column(action_width))
+
+    def _build_price_column(self) -> TableColumn:
+        return TableColumn(
             key="price",
             title=lambda: _("Price"),
             text=self._format_price,
@@ -119,24 +141,18 @@ class ParticipantPreviewTable(CheckableTableView):
             width=104,
             sort=lambda step: step.registration.price if step.registration else None,
         )
-        if is_tight:
-            action_width = 120
-        elif shows_price and shows_reason:
-            action_width = 200
-        else:
-            action_width = 180
-        action = TableColumn(
+
+    def _build_action_column(self, width: int) -> TableColumn:
+        return TableColumn(
             key="deed",
             title=lambda: _("What will be done"),
             kind="pill",
-            width=action_width,
+            width=width,
             text=self._format_action,
             tip=self._format_action,
-            tone=lambda step: _get_pill_style(step)[0],
-            sign=lambda step: _get_pill_style(step)[1],
+            tone=lambda step: _get_pill_style(step).tone,
+            sign=lambda step: _get_pill_style(step).sign,
         )
-        optional = (*[answer] * shows_answer, *[reason] * shows_reason, *[price] * shows_price)
-        return (checkbox_column(_is_ticked), person, *optional, action)
 
     def _format_action(self, step: ParticipantImportStep) -> str:
         if not step.is_ticked and step.action is ParticipantImportAction.WITHDRAW:
@@ -155,10 +171,42 @@ class ParticipantPreviewTable(CheckableTableView):
         paid = step.registration.paid if step.registration else step.line.paid
         if step.money < 0:
             return _("refunded")
-        if step.action is ParticipantImportAction.CANCELLED or not paid:
-            return _("to pay") if step.left > 0 and step.action is not ParticipantImportAction.CANCELLED else ""
-        is_right = step.registration is not None and paid == step.registration.price
-        return pgettext("place", "paid") if is_right else _("paid {amount}", amount=format_money(paid, self.currency))
+        if step.action is ParticipantImportAction.CANCELLED:
+            return ""
+        if not paid:
+            return _("to pay") if step.left > 0 else ""
+        if step.registration is not None and paid == step.registration.price:
+            return pgettext("place", "paid")
+        return _("paid {amount}", amount=format_money(paid, self.currency))
+
+
+def _build_person_column() -> TableColumn:
+    return TableColumn(
+        key="name",
+        title=lambda: _("Person"),
+        second=planned_action_labels.format_step_firm,
+        kind="two_lines",
+        width=160,
+        min_width=120,
+        stretch=1,
+        tip=lambda step: "\n".join(filter(None, (step.name, planned_action_labels.format_step_firm(step)))),
+    )
+
+
+def _build_answer_column() -> TableColumn:
+    return TableColumn(
+        key="answer", title=lambda: pgettext("form", "Answer"), text=_get_answer, tip=_get_answer, width=128
+    )
+
+
+def _build_reason_column() -> TableColumn:
+    return TableColumn(
+        key="by",
+        title=lambda: _("Recognised by"),
+        text=planned_action_labels.format_match_reason,
+        kind="muted",
+        width=128,
+    )
 
 
 def _is_ticked(step: ParticipantImportStep) -> bool:
@@ -169,17 +217,16 @@ def _get_answer(step: ParticipantImportStep) -> str:
     return step.line.status
 
 
-def _get_pill_style(step: ParticipantImportStep) -> tuple[Tone, str]:
-    """Return the (tone, sign) of a step's action pill."""
+def _get_pill_style(step: ParticipantImportStep) -> _PillStyle:
     if step.action in (ParticipantImportAction.CHOOSE, ParticipantImportAction.UNCLEAR):
-        return "warn", "act"
+        return _PillStyle("warn", "act")
     if not step.is_ticked and step.action is not ParticipantImportAction.WITHDRAW:
-        return "neutral", "none"
+        return _PillStyle("neutral", "none")
     if planned_action_labels.has_balance(step) or step.action is ParticipantImportAction.WITHDRAW:
-        return "warn", "part"
+        return _PillStyle("warn", "part")
     if step.is_guest_at_member_price or step.is_member_at_guest_price:
-        return "warn", "part"
-    return "info", "wait"
+        return _PillStyle("warn", "part")
+    return _PillStyle("info", "wait")
 
 
 def rank_step_urgency(step: ParticipantImportStep) -> int:
@@ -215,6 +262,7 @@ class EventCapacityCard(CardPanel):
         else:
             outcome = _("no place left")
         self.summary.setText(_("{count} of {total}, {then}", count=count, total=capacity, then=outcome))
+
         before = ngettext("{count} place already taken", "{count} places already taken", plan.taken)
         parts = [
             BarPart(value=plan.taken, token="ok_fill", text=before),
@@ -222,9 +270,6 @@ class EventCapacityCard(CardPanel):
         ]
         self._bar.set_parts(parts, total=max(capacity, count), sentence=self.summary.text())
         self._legend.set_parts(parts)
-
-
-_MAX_HIGHLIGHTS = 500
 
 
 class PastedPane(Panel):
@@ -244,6 +289,7 @@ class PastedPane(Panel):
         self.count.setText(ngettext("{count} person found", "{count} people found", len(steps)) if steps else "")
         if text != self.edit.toPlainText():
             return
+
         look = theme.current()
         marks = []
         for step in steps[:_MAX_HIGHLIGHTS]:
@@ -255,10 +301,13 @@ class PastedPane(Panel):
                 tone = "accent"
             else:
                 tone = "neutral"
+
+            # Qt counts positions in UTF-16 units, and Python in characters.
             cursor = QTextCursor(self.edit.document())
             start, end = (len(text[:offset].encode("utf-16-le", "surrogatepass")) // 2 for offset in step.line.span)
             cursor.setPosition(start)
             cursor.setPosition(end, QTextCursor.MoveMode.KeepAnchor)
+
             mark = QTextEdit.ExtraSelection()
             mark.cursor = cursor
             mark.format.setBackground(look.color(f"{tone}_soft"))
@@ -268,17 +317,13 @@ class PastedPane(Panel):
 
     def show_line(self, step: ParticipantImportStep | None) -> None:
         """Scroll to a step's source text without moving the cursor, unless the field has the focus."""
-        if step is not None and step.line.span is not None and not self.edit.hasFocus():
-            block = self.edit.document().findBlockByNumber(self.edit.toPlainText().count("\n", 0, step.line.span[0]))
-            if not self.edit.viewport().rect().contains(self.edit.cursorRect(QTextCursor(block))):
-                self.edit.verticalScrollBar().setValue(block.firstLineNumber() - 1)
+        if step is None or step.line.span is None or self.edit.hasFocus():
+            return
 
-
-_POSITIVE = ("check", "ok")
-_NEUTRAL = ("minus", "text2")
-_WARNING = ("alert", "warn")
-_Reason = tuple[tuple[str, str], str]
-_MAX_ANSWERS = 6
+        start, _end = step.line.span
+        block = self.edit.document().findBlockByNumber(self.edit.toPlainText().count("\n", 0, start))
+        if not self.edit.viewport().rect().contains(self.edit.cursorRect(QTextCursor(block))):
+            self.edit.verticalScrollBar().setValue(block.firstLineNumber() - 1)
 
 
 class ParticipantCandidateCard(CardPanel):
@@ -292,17 +337,23 @@ class ParticipantCandidateCard(CardPanel):
         super().__init__(margins=(12, 7, 10, 7), spacing=2)
         self.setProperty("chosen", candidate.key == step.participant.key if step.participant else rank == 1)
         self.setCursor(Qt.CursorShape.PointingHandCursor)
+
         title, second = _format_card_titles(candidate, step)
         self.title = label(title, "strong", wrap=True)
-        names = column(self.title, *([ElidedLabel(second, "small")] if second else []), spacing=0)
+        names = column(self.title, spacing=0)
+        if second:
+            names.addWidget(ElidedLabel(second, "small"))
+
         avatar: QWidget
         if candidate.kind is ParticipantCandidateKind.KNOWN:
             avatar = Avatar(candidate.organisation_name or candidate.name, square=True)
         else:
             avatar = ThemedIcon("user")
         self.add(row(avatar, (names, 1), (KeyCap(str(rank)), Qt.AlignmentFlag.AlignTop), spacing=10))
-        for sign, text in _iter_hints(candidate, step.line, detail):
-            self.add(row((ThemedIcon(*sign, 14), Qt.AlignmentFlag.AlignTop), (label(text, "small", wrap=True), 1)))
+
+        for hint_icon, text in _iter_hints(candidate, step.line, detail):
+            picture = ThemedIcon(hint_icon.name, hint_icon.colour, 14)
+            self.add(row((picture, Qt.AlignmentFlag.AlignTop), (label(text, "small", wrap=True), 1)))
 
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
         self.chosen.emit()
@@ -326,16 +377,18 @@ class ParticipantCandidatesPane(ScrollColumn):
         """Show an import step's candidates, if there are several, and its data from the file."""
         for layout in (self._cards, self._source_layout):
             clear_layout(layout)
+
         self.title.setText(_format_question(step) if step else "")
-        choices = step.choices if step and len(step.choices) > 1 else ()
-        self.cards = [
-            ParticipantCandidateCard(candidate, rank, step, detail) for rank, candidate in enumerate(choices, 1) if step
-        ]
-        for rank, card in enumerate(self.cards, 1):
-            card.chosen.connect(partial(self.chosen.emit, rank))
-            self._cards.addWidget(card)
+        self.cards = []
+        if step is not None and len(step.choices) > 1:
+            for rank, candidate in enumerate(step.choices, 1):
+                card = ParticipantCandidateCard(candidate, rank, step, detail)
+                card.chosen.connect(partial(self.chosen.emit, rank))
+                self.cards.append(card)
+                self._cards.addWidget(card)
         if step is not None and step.line.number:
             self._source_layout.addWidget(_build_source_box(step.line, detail.currency))
+
         for layout in (self._cards, self._source_layout):
             show_added_widgets(layout)
 
@@ -349,10 +402,9 @@ def _format_question(step: ParticipantImportStep) -> str:
     if step.participant is not None or not step.choices:
         return step.name
     if step.reason is ParticipantMatchReason.NAMESAKES and step.line.name:
-        is_feminine = all(choice.is_feminine for choice in step.choices if choice.person_id)
-        return (
-            pgettext("she", "Which {name}?", name=name) if is_feminine else pgettext("he", "Which {name}?", name=name)
-        )
+        if all(choice.is_feminine for choice in step.choices if choice.person_id):
+            return pgettext("she", "Which {name}?", name=name)
+        return pgettext("he", "Which {name}?", name=name)
     return _("Who is {name}?", name=name)
 
 
@@ -370,59 +422,75 @@ def _format_card_titles(candidate: ParticipantCandidate, step: ParticipantImport
     if step.reason in FIRM_QUESTIONS and candidate is step.choices[-1]:
         return _("No, a guest"), candidate.organisation_name
     has_namesakes = any(choice.kind is ParticipantCandidateKind.KNOWN for choice in step.choices)
-    return _("Somebody else") if has_namesakes else _("For this event only"), candidate.organisation_name
+    title = _("Somebody else") if has_namesakes else _("For this event only")
+    return title, candidate.organisation_name
 
 
 def _iter_hints(
     candidate: ParticipantCandidate, line: ParticipantLine, detail: ParticipantImportDetail
-) -> Iterator[_Reason]:
-    context = detail.context
+) -> Iterator[tuple[_HintIcon, str]]:
+    """Yield the icon and the text of each fact that helps to choose a candidate."""
     if candidate.kind is ParticipantCandidateKind.SAME:
         if line.paid:
-            yield (
-                _WARNING,
-                _("A second payment of {amount}, to refund", amount=format_money(line.paid, detail.currency)),
-            )
+            amount = format_money(line.paid, detail.currency)
+            yield _WARNING, _("A second payment of {amount}, to refund", amount=amount)
         return
+
     if candidate.kind is ParticipantCandidateKind.NEW_CONTACT:
         yield _NEUTRAL, _("Added to the contacts of this organisation")
     if candidate.person_id is not None:
-        count = context.visits.get(candidate.person_id, 0)
-        came = ngettext("Came {count} time within a year", "Came {count} times within a year", count)
-        yield (_POSITIVE, came) if count else (_NEUTRAL, _("No attendance in the past year"))
-    pricing_status = context.get_price_category(candidate, line)
-    price, _tariff = context.compute_price(line, pricing_status)
-    kind = _("Member price") if pricing_status is ParticipantPriceCategory.MEMBER else _("Guest price")
-    values = {
-        "kind": kind,
-        "price": format_money(price, detail.currency),
-        "left": format_money(abs(price - line.paid), detail.currency),
-    }
-    if line.paid and line.paid != price:
-        underpaid_text = _("{kind}: {price}, {left} left", **values)
-        yield _WARNING, underpaid_text if price > line.paid else _("{kind}: {price}, {left} to refund", **values)
-    elif context.is_guest_at_member_price(line, pricing_status):
-        yield _WARNING, _("Paid the member price instead of the guest price")
-    elif price:
-        if line.paid:
-            yield _POSITIVE, _("{kind}: {price}, paid", **values)
+        if count := detail.context.visits.get(candidate.person_id, 0):
+            yield _POSITIVE, ngettext("Came {count} time within a year", "Came {count} times within a year", count)
         else:
-            yield _NEUTRAL, _("{kind}: {price}", **values)
+            yield _NEUTRAL, _("No attendance in the past year")
+
+    if price_hint := _build_price_hint(candidate, line, detail):
+        yield price_hint
+
     if candidate.person_id is not None and line.own_email:
-        is_known = line.own_email.lower() in map(str.lower, candidate.emails)
-        if is_known:
+        if line.own_email.lower() in map(str.lower, candidate.emails):
             yield _POSITIVE, _("Same e-mail as in their record")
         else:
             yield _NEUTRAL, _("E-mail not in their record")
 
 
+def _build_price_hint(
+    candidate: ParticipantCandidate, line: ParticipantLine, detail: ParticipantImportDetail
+) -> tuple[_HintIcon, str] | None:
+    """Compare what a candidate would be charged with what the line has paid; None if both are nothing."""
+    category = detail.context.get_price_category(candidate, line)
+    price, _tariff = detail.context.compute_price(line, category)
+    values = {
+        "kind": _("Member price") if category is ParticipantPriceCategory.MEMBER else _("Guest price"),
+        "price": format_money(price, detail.currency),
+        "left": format_money(abs(price - line.paid), detail.currency),
+    }
+
+    if 0 < line.paid < price:
+        return _WARNING, _("{kind}: {price}, {left} left", **values)
+    if line.paid > price:
+        return _WARNING, _("{kind}: {price}, {left} to refund", **values)
+    if detail.context.is_guest_at_member_price(line, category):
+        return _WARNING, _("Paid the member price instead of the guest price")
+    if not price:
+        return None
+    if line.paid:
+        return _POSITIVE, _("{kind}: {price}, paid", **values)
+    return _NEUTRAL, _("{kind}: {price}", **values)
+
+
 def _build_source_box(line: ParticipantLine, currency: str) -> QWidget:
     """Build the box that shows a line's values as read from the file."""
-    number = line.ticket.partition("/")[0]
-    ticket = ", ".join(filter(None, (line.tariff, number and _("no. {number}", number=number))))
-    paid = f"{format_money(line.paid, currency)} {format_payment_method(line.method, '')}".strip() if line.paid else ""
-    if paid and line.ordered_on:
-        paid = _("{paid}, on {day}", paid=paid, day=format_day_month(line.ordered_on))
+    number, _slash, _name_key = line.ticket.partition("/")
+    number_text = _("no. {number}", number=number) if number else ""
+    ticket = ", ".join(filter(None, (line.tariff, number_text)))
+
+    paid = ""
+    if line.paid:
+        paid = f"{format_money(line.paid, currency)} {format_payment_method(line.method, '')}".strip()
+        if line.ordered_on:
+            paid = _("{paid}, on {day}", paid=paid, day=format_day_month(line.ordered_on))
+
     facts = (
         (_("Ticket"), ticket),
         (_("State") if line.ticket else pgettext("form", "Answer"), line.status),
@@ -432,6 +500,7 @@ def _build_source_box(line: ParticipantLine, currency: str) -> QWidget:
         (_("Notes"), line.note),
         *list(line.options.items())[:_MAX_ANSWERS],
     )
+
     box = Panel("soft", margins=(14, 10, 12, 10), spacing=3)
     box.add(row(ThemedIcon("file"), (label(_("Line {line} of the file", line=line.number), "strong"), 1)))
     for name, text in facts:

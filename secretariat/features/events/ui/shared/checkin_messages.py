@@ -50,10 +50,11 @@ def build_registered_message(result: RegistrationResult) -> CheckInMessage:
     if result.state is not RegistrationState.WAITING:
         late = _("The guest price applies because their dues are late.") if result.is_late else ""
         return CheckInMessage("warn" if late else "ok", _("{name} is registered", name=result.name), late)
-    before = result.rank - 1
-    if before:
+
+    ahead_count = result.rank - 1
+    if ahead_count:
         detail = ngettext(
-            "{count} person is ahead on the waiting list.", "{count} people are ahead on the waiting list.", before
+            "{count} person is ahead on the waiting list.", "{count} people are ahead on the waiting list.", ahead_count
         )
     else:
         detail = _("They will get the first place that becomes free.")
@@ -84,11 +85,13 @@ def build_promotion_message(promoted: Sequence[PromotedParticipant]) -> CheckInM
     names = ", ".join(person.name for person in promoted)
     text = ngettext("The place goes to {names}", "The places go to {names}", len(promoted), names=names)
     if len(promoted) == 1:
-        phone = locale_formatting.format_phone(promoted[0].phone) if promoted[0].phone else ""
-        contact_details = join_details(phone, promoted[0].email)
+        (person,) = promoted
+        phone = locale_formatting.format_phone(person.phone) if person.phone else ""
+        contact_details = join_details(phone, person.email)
         return CheckInMessage(
             "warn", text, contact_details or _("No phone number or e-mail address is known. Notify them another way.")
         )
+
     phone_numbers = [
         f"{person.name} {locale_formatting.format_phone(person.phone)}" for person in promoted if person.phone
     ]

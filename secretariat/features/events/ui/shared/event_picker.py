@@ -48,9 +48,11 @@ class WhichEventDialog(ModalDialog):
             file=source.name,
         )
         super().__init__(window, _("For which event?"), message, size=QSize(680, 460))
+
         self._window = window
         self._context = context
         self._source = source
+
         model = RowTableModel(
             (
                 TableColumn(key="title", title=lambda: _("Event"), kind="strong", width=260, min_width=140, stretch=1),
@@ -72,6 +74,7 @@ class WhichEventDialog(ModalDialog):
             )
         )
         model.replace(events)
+
         self.list = RowTableView(model, name=_("Events"))
         self.list.setSelectionMode(RowTableView.SelectionMode.SingleSelection)
         self.list.select_id(events[0].id)

@@ -108,7 +108,8 @@ def compute_last_date(starts_at: datetime, ends_at: datetime) -> date:
 
 def format_short_day(day: date) -> str:
     """Format a date as an abbreviated weekday and day number, such as « mar. 1er »."""
-    return f"{locale_formatting.format_weekday(day)[:3]}. {locale_formatting.format_date(day).split(' ')[0]}"
+    day_number, _space, _rest = locale_formatting.format_date(day).partition(" ")
+    return f"{locale_formatting.format_weekday(day)[:3]}. {day_number}"
 
 
 def format_short_schedule(starts_at: datetime, ends_at: datetime) -> str:
@@ -138,42 +139,54 @@ def format_venue(detail: EventDetail) -> str:
     """Format an event's venue, address and capacity, such as « Salle Lavande, Clairvent · 60 places »."""
     row = detail.row
     town = " ".join(part for part in (detail.postcode if detail.address else "", row.city) if part)
-    parts = [", ".join(part for part in (row.place, detail.address, town) if part)]
-    if row.mode is EventMode.REMOTE and not parts[0]:
-        parts[0] = _("Video conference")
-    if row.capacity is not None:
-        parts.append(ngettext("{count} place", "{count} places", row.capacity))
-    return join_details(*parts)
+    venue = ", ".join(part for part in (row.place, detail.address, town) if part)
+    if row.mode is EventMode.REMOTE and not venue:
+        venue = _("Video conference")
+    places = "" if row.capacity is None else ngettext("{count} place", "{count} places", row.capacity)
+    return join_details(venue, places)
 
 
 def format_prices(detail: EventDetail) -> str:
     """Format an event's prices, its income, then its expenses and result, on a line each; empty if it has no money."""
-    money = detail.money
-    format_amount = partial(locale_formatting.format_money, currency=detail.currency)
-    member = format_amount(detail.member_price)
-    guest = format_amount(detail.guest_price)
-    prices = _("{member} for members, {guest} for guests", member=member, guest=guest) if member != guest else member
-    sums = (
-        (_("{amount} received"), money.received),
-        (_("{amount} to receive"), money.owed),
-        (_("{amount} to refund"), -sum((row.left for row in detail.registrations if row.left < 0), Decimal(0))),
+    lines = (_format_rates(detail), _format_income(detail), _format_spending(detail))
+    return "\n".join(filter(None, lines))
+
+
+def _format_rates(detail: EventDetail) -> str:
+    if not (detail.member_price or detail.guest_price):
+        return ""
+    member = locale_formatting.format_money(detail.member_price, detail.currency)
+    guest = locale_formatting.format_money(detail.guest_price, detail.currency)
+    return member if member == guest else _("{member} for members, {guest} for guests", member=member, guest=guest)
+
+
+def _format_income(detail: EventDetail) -> str:
+    to_refund = -sum((row.left for row in detail.registrations if row.left < 0), Decimal(0))
+    totals = (
+        (_("{amount} received"), detail.money.received),
+        (_("{amount} to receive"), detail.money.owed),
+        (_("{amount} to refund"), to_refund),
     )
-    result = money.received - money.spent
+    format_amount = partial(locale_formatting.format_money, currency=detail.currency)
+    return " · ".join(template.format(amount=format_amount(total)) for template, total in totals if total)
+
+
+def _format_spending(detail: EventDetail) -> str:
+    money = detail.money
+    if not (money.spent or money.payable):
+        return ""
+
     if money.owed or money.payable:
         template = _("spent {spent} · result so far {result} · expected result {expected}")
     else:
         template = _("spent {spent} · result {result}")
-    spending = template.format(
+    result = money.received - money.spent
+    format_amount = partial(locale_formatting.format_money, currency=detail.currency)
+    return template.format(
         spent=format_amount(money.spent),
         result=format_amount(result),
         expected=format_amount(result + money.owed - money.payable),
     )
-    lines = (
-        prices if detail.member_price or detail.guest_price else "",
-        " · ".join(template.format(amount=format_amount(total)) for template, total in sums if total),
-        spending if money.spent or money.payable else "",
-    )
-    return "\n".join(filter(None, lines))
 
 
 def format_participant_subtitle(row: RegistrationRow, detail: EventDetail) -> str:
@@ -195,15 +208,19 @@ def format_participant_subtitle(row: RegistrationRow, detail: EventDetail) -> st
 
 def format_question_with_answer(option: tuple[str, str]) -> str:
     """Format a (question, answer) pair, such as « Repas : végétarien »."""
-    return _("{question}: {answers}", question=option[0], answers=option[1])
+    question, answer = option
+    return _("{question}: {answers}", question=question, answers=answer)
 
 
 def format_event_subtitle(row: EventRow) -> str:
     """Return the text below an event's title: its host, places left, club or kind."""
     if row.host:
         return _("Led by {name}", name=row.host)
+
+    # The places left are mentioned from the last quarter of the capacity on.
     free = row.free_count
-    if free is not None and 0 < free <= max(1, (row.capacity or 0) // 4) and row.status is EventStatus.OPEN:
+    few_places = max(1, (row.capacity or 0) // 4)
+    if free and free <= few_places and row.status is EventStatus.OPEN:
         return ngettext("{count} place left", "{count} places left", free)
     if row.body and not matches_search_key(row.body, search_key(row.title)):
         return row.body
@@ -228,6 +245,7 @@ def format_registration_state(row: RegistrationRow, is_over: bool) -> str:
     state = row.state
     if state is RegistrationState.CANCELLED:
         return pgettext("she", "withdrawn") if row.is_feminine else pgettext("he", "withdrawn")
+
     if state in (RegistrationState.REGISTERED, RegistrationState.CONFIRMED):
         state = RegistrationState.ABSENT if is_over else RegistrationState.REGISTERED
     if row.is_feminine:
