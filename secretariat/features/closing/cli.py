@@ -41,19 +41,22 @@ def add_commands(commands: Subparsers) -> None:
         accounts, "show", show_accounts, _("show a period’s totals and missing items"), has_json=True
     )
     journal_parser = add_command(accounts, "journal", show_journal, _("the entries of a period"), has_json=True)
+
     file_parser = add_command(accounts, "file", export_accounts, _("create the accountant’s file"), has_json=True)
     file_parser.add_argument("target", metavar="TARGET.zip")
     file_parser.add_argument(
         "--without",
         action="append",
         default=[],
-        choices=[*(piece.value for piece in AccountingDocumentKind), "places"],  # older scripts name this list
+        choices=[*(document.value for document in AccountingDocumentKind), "places"],  # older scripts name this list
         help=_("leave out this document"),
     )
+
     for parser in (show_parser, journal_parser, file_parser):
         parser.add_argument("--year", type=parse_financial_year_argument, metavar="Y")
         parser.add_argument("--from", dest="first", metavar=_("DATE"), default="")
         parser.add_argument("--to", dest="last", metavar=_("DATE"), default="")
+
     lock_parser = add_command(accounts, "lock", lock_accounts, _("lock the accounts up to a date"), has_json=True)
     unlock_parser = add_command(
         accounts, "unlock", unlock_accounts, _("unlock the accounts from a date"), has_json=True
@@ -88,11 +91,13 @@ def show_accounts(context: CommandContext, arguments: Namespace) -> None:
             }
         )
         return
+
     echo_table(
         (format_accounting_period(accounts.span), _("Total")),
         [(label, format_money(amount, currency_code)) for label, amount in list_result_lines(accounts)],
     )
-    issues = (" · ".join(format_closing_issue(gap, currency_code)) for gap in accounts.gaps)
+
+    issues = (" · ".join(format_closing_issue(issue, currency_code)) for issue in accounts.gaps)
     for text in filter(None, (format_basis(accounts), *issues, format_lock_status(accounts))):
         echo(text)
 
@@ -108,6 +113,7 @@ def show_journal(context: CommandContext, arguments: Namespace) -> None:
     if arguments.json:
         echo_json_rows(lines, "entry=number on journal=book piece account account_name member=party label debit credit")
         return
+
     echo_table(
         (
             _("No."),
@@ -135,9 +141,9 @@ def export_accounts(context: CommandContext, arguments: Namespace) -> None:
     closing = context.app.closing
     target = check_document_path(arguments.target, ending=".zip")
     span = _parse_period(context.app, arguments) or closing.accounts().span
-    result = closing.export_archive(
-        target, span, [piece for piece in AccountingDocumentKind if piece not in arguments.without], ConsoleProgress()
-    )
+    documents = [document for document in AccountingDocumentKind if document not in arguments.without]
+    result = closing.export_archive(target, span, documents, ConsoleProgress())
+
     if arguments.json:
         echo_json(
             {"file": target, **span._asdict(), "sha256": result.digest, "holds": result.names, "same": result.is_same}
@@ -175,15 +181,17 @@ def _parse_period(app: Application, arguments: Namespace) -> AccountingPeriod | 
     """Return the period given by ``--from`` and ``--to`` or by ``--year``, or None without them.
 
     ``--year`` selects the financial year that begins in that calendar year.
+
+    Raises ``UserError`` for any other combination of the three.
     """
     from secretariat.features.closing.commands import build_accounting_period
 
     if bool(arguments.first) != bool(arguments.last) or (arguments.first and arguments.year):
         raise UserError(N_("Give either --year, or both --from and --to."))
     if arguments.first:
-        return build_accounting_period(
-            *(parse_date(text, DateTense.PAST, app.today) for text in (arguments.first, arguments.last))
-        )
+        first_on = parse_date(arguments.first, DateTense.PAST, app.today)
+        last_on = parse_date(arguments.last, DateTense.PAST, app.today)
+        return build_accounting_period(first_on, last_on)
     if arguments.year:
         return AccountingPeriod.from_year(app.association.financial_years().get(arguments.year))
     return None
@@ -211,10 +219,12 @@ def print_report(context: CommandContext, arguments: Namespace) -> None:
         ledger.write_report_pdf(report, check_document_path(arguments.pdf, ending=".pdf"))
     if arguments.xlsx:
         ledger.write_report_workbook(report, check_document_path(arguments.xlsx, ending=".xlsx"))
+
     warnings = context.app.closing.balance_warnings(report.period)
     if arguments.json:
         echo_json(_build_report_json(report) | {"warnings": warnings})
         return
+
     for line in (format_report_title(report), format_report_dates(report), describe_basis(report)):
         echo(line)
     for table in build_printed_tables(report):
@@ -226,6 +236,7 @@ def print_report(context: CommandContext, arguments: Namespace) -> None:
                 for line in table.lines
             ],
         )
+
     if report.comment:
         echo("")
         for text in report.comment.splitlines():
@@ -235,13 +246,23 @@ def print_report(context: CommandContext, arguments: Namespace) -> None:
 
 
 def _build_report_json(report: FinancialReport) -> dict[str, object]:
-    totals = ("income", "expenses", "result", "owed", "to_pay", "credits", "vat", "deferred", "advance_dues")
+    totals = {
+        "income": report.income,
+        "expenses": report.expenses,
+        "result": report.result,
+        "owed": report.owed,
+        "to_pay": report.to_pay,
+        "credits": report.credits,
+        "vat": report.vat,
+        "deferred": report.deferred,
+        "advance_dues": report.advance_dues,
+    }
     return {
         "year": report.period.first_on.year,
         "basis": report.basis.value,
         "currency": report.currency,
         "comment": report.comment,
-        **{name: f"{getattr(report, name):.2f}" for name in totals},
+        **{name: f"{amount:.2f}" for name, amount in totals.items()},
         "categories": [
             {"name": row.name, "kind": row.kind.value, "amount": f"{row.amount:.2f}"}
             for row in report.categories

@@ -85,6 +85,7 @@ class _FactExtractor:
         yield _Fact(row.called_on, (subject, row.reference, row.amount), "called_on")
         yield _Fact(max(row.called_on, row.earned_on or row.starts_on), row.id)
         yield _Fact(row.cancelled_on, (row.id, row.is_withdrawn, row.is_corrected))
+
         if row.kind == ReceivableKind.DUE:  # being late on a past date decided who could vote
             yield _Fact(row.called_on, (row.id, row.due_on))
         if row.called_on > self._until:
@@ -150,24 +151,36 @@ def check_period_unlocked(unit: WriteUnit) -> None:
         return
     if not (locks := load_and_hold_active_locks(unit.session, is_exclusive=False)):
         return
+
     until = locks[-1].until
     extractor = _FactExtractor(unit.session, until)
     for kind in kinds:
-        added = Counter[_Fact]()
-        rows = dict[_Fact, Any]()
-        for before, after in _iter_changed_rows(unit, kind):
-            for row, sign in ((before, -1), (after, 1)):
-                if not row:
-                    continue
-                for fact in LOCKED_TABLES[kind](extractor, row):
-                    if fact.on and fact.on <= until:
-                        added[fact] += sign
-                        rows[fact] = row
-        if changed := -added or +added:
-            fact = min(changed, key=lambda candidate: (not candidate.field, candidate.on))
-            if fact.field and unit.kind == "do" and not -added:
-                raise _build_locked_date_error(unit, fact.field, until)
-            raise _add_unlocking_advice(unit, _build_lock_error(kind, rows[fact], fact.on or until))
+        _check_table_unchanged(unit, kind, extractor, until)
+
+
+def _check_table_unchanged(unit: WriteUnit, kind: type[Record], extractor: _FactExtractor, until: date) -> None:
+    """Raise ``PeriodLockedError`` if the changed rows of a table gain or lose a fact dated up to ``until``."""
+    differences = Counter[_Fact]()
+    rows = dict[_Fact, Any]()
+    for before, after in _iter_changed_rows(unit, kind):
+        for row, sign in ((before, -1), (after, 1)):
+            if not row:
+                continue
+            for fact in LOCKED_TABLES[kind](extractor, row):
+                if fact.on and fact.on <= until:
+                    differences[fact] += sign
+                    rows[fact] = row
+
+    removed = [fact for fact, difference in differences.items() if difference < 0]
+    added = [fact for fact, difference in differences.items() if difference > 0]
+    if not removed and not added:
+        return
+
+    # Report the earliest fact, preferring one whose date has a field, so that the error can be shown beside it.
+    fact = min(removed or added, key=lambda candidate: (not candidate.field, candidate.on))
+    if fact.field and unit.kind == "do" and not removed:
+        raise _build_locked_date_error(unit, fact.field, until)
+    raise _add_unlocking_advice(unit, _build_lock_error(kind, rows[fact], fact.on or until))
 
 
 def check_locked_years_unmoved(unit: WriteUnit) -> None:
@@ -177,16 +190,17 @@ def check_locked_years_unmoved(unit: WriteUnit) -> None:
     if not (locks := load_and_hold_active_locks(unit.session, is_exclusive=False)):
         return
 
-    for rows in _iter_changed_rows(unit, Association):
-        before, after = (
-            FinancialYears.from_settings(
-                MembershipYearKind(row.year_kind), row.year_start_month, row.financial_year_starts
-            )
-            for row in rows
-        )
+    for former_row, new_row in _iter_changed_rows(unit, Association):
+        before = _build_financial_years(former_row)
+        after = _build_financial_years(new_row)
         if before != after and moves_locked_year(before, after, locks[-1].until):
             error = PeriodLockedError(N_("The dates of a locked financial year cannot change. Unlock it first."))
             raise _add_unlocking_advice(unit, error)
+
+
+def _build_financial_years(association: Any) -> FinancialYears:
+    year_kind = MembershipYearKind(association.year_kind)
+    return FinancialYears.from_settings(year_kind, association.year_start_month, association.financial_year_starts)
 
 
 def _add_unlocking_advice(unit: WriteUnit, error: PeriodLockedError) -> PeriodLockedError:
@@ -219,6 +233,7 @@ def _build_lock_error(kind: type[Record], row: Any, on: date) -> PeriodLockedErr
         )
     if kind is FinanceCategory:
         return PeriodLockedError(N_("This category is used in a locked period. Add a new category instead."))
+
     error = PeriodLockedError(
         N_("This transaction of {date} is in a locked period. Record a correction with today’s date."),
         date=format_date(on),
@@ -231,15 +246,17 @@ def _build_lock_error(kind: type[Record], row: Any, on: date) -> PeriodLockedErr
 def _iter_changed_rows(unit: WriteUnit, kind: type[Record]) -> Iterator[tuple[Any, Any]]:
     """Yield ``(before, after)`` for each row of a table that a unit changed; None for an absent row."""
     table: Table = kind.__table__  # type: ignore[assignment]
-    changes = [
-        change for change in unit.row_changes if change.table == table.name and change.after != {}
-    ]  # not merely touched
+    # A row that was merely touched has an empty ``after``.
+    changes = [change for change in unit.row_changes if change.table == table.name and change.after != {}]
     spans = [range(change.first_id, change.last_id + 1) for change in changes]
     ids = sorted({id_ for span in spans for id_ in span})
+
     new_values: dict[int, dict[str, Any]] = {}
     for chunk in chunk_ids(ids):
         rows = unit.session.execute(select(table).where(table.c.id.in_(chunk)))
         new_values |= {row.id: dict(row._mapping) for row in rows}
+
+    # Undo the changes on a copy, the last one first.
     old_values = dict(new_values)
     for change, span in zip(reversed(changes), reversed(spans), strict=True):
         before = _get_previous_values(table, change)
@@ -248,6 +265,7 @@ def _iter_changed_rows(unit: WriteUnit, kind: type[Record]) -> Iterator[tuple[An
                 old_values[id_] = old_values.get(id_, {}) | before[id_]
             else:
                 old_values.pop(id_, None)
+
     for id_ in ids:
         yield _as_namespace(old_values.get(id_)), _as_namespace(new_values.get(id_))
 
@@ -260,10 +278,12 @@ def _get_previous_values(table: Table, change: RowChange) -> dict[int, dict[str,
     if change.operation == "block":
         named = (dict(zip(change.before["columns"], row, strict=True)) for row in change.before["rows"])
         rows = {row["id"]: row for row in named}
-    return {
-        id_: {name: from_journal_value(table.c[name], value) for name, value in row.items() if name in table.c}
-        for id_, row in rows.items()
-    }
+
+    previous = {}
+    for id_, row in rows.items():
+        known = {name: value for name, value in row.items() if name in table.c}
+        previous[id_] = {name: from_journal_value(table.c[name], value) for name, value in known.items()}
+    return previous
 
 
 def _as_namespace(values: dict[str, Any] | None) -> SimpleNamespace | None:

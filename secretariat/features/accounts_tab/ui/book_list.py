@@ -20,6 +20,7 @@ from secretariat.features.ledger.rows.book import ReceivableRow, TransactionRow
 from secretariat.features.ledger.rules.kinds import CategoryKind
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
+from secretariat.ui.kit.columns import Columns
 from secretariat.ui.kit.list_page import ListedRow, ListPage
 from secretariat.ui.kit.menus import MenuItem
 from secretariat.ui.open_external import open_file, write_temporary_copy
@@ -66,6 +67,17 @@ class BookList(ListPage[R]):
 
     def format_amount(self, amount: Decimal) -> str:
         return format_money(amount, self.host.book.currency)
+
+    def add_amount_column(
+        self, columns: Columns[R], key: str, title: str, get_amount: Callable[[R], Decimal | None]
+    ) -> None:
+        """Add a column of amounts, whose cell is empty for a row without one."""
+
+        def format_cell(row: R) -> str:
+            amount = get_amount(row)
+            return self.format_amount(amount) if amount else ""
+
+        columns.add_number(key, title, get_amount, format_cell, kind="amount", width=116)
 
     def list_receipt_actions(self, row: TransactionRow | ReceivableRow) -> list[MenuItem]:
         if not row.receipt_name:

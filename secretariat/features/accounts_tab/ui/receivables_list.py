@@ -83,21 +83,8 @@ class ReceivablesList(BookList[ReceivableRow]):
         columns.add_text("label", pgettext("book", "Label"), _format_label, width=200, min_width=100, stretch=4)
         columns.add_text("category", _("Category"), lambda row: row.category, width=150, min_width=80, stretch=2)
         columns.add_date("due_on", _("Payment deadline"), lambda row: row.due_on, width=112)
-        self._add_amount_column(columns, "in", pgettext("book", "To receive"), _get_amount_to_receive)
-        self._add_amount_column(columns, "out", pgettext("book", "To pay"), _get_amount_to_pay)
-
-    def _add_amount_column(
-        self,
-        columns: Columns[ReceivableRow],
-        key: str,
-        title: str,
-        get_amount: Callable[[ReceivableRow], Decimal | None],
-    ) -> None:
-        def format_cell(row: ReceivableRow) -> str:
-            amount = get_amount(row)
-            return self.format_amount(amount) if amount else ""
-
-        columns.add_number(key, title, get_amount, format_cell, kind="amount", width=116)
+        self.add_amount_column(columns, "in", pgettext("book", "To receive"), _get_amount_to_receive)
+        self.add_amount_column(columns, "out", pgettext("book", "To pay"), _get_amount_to_pay)
 
     def format_footer(self, rows: Sequence[ReceivableRow]) -> str:
         to_receive = self.format_amount(sum((_get_amount_to_receive(row) or ZERO for row in rows), ZERO))

@@ -534,10 +534,8 @@ class TransferForm(BookForm):
 
     def _choose_accounts(self) -> tuple[int | None, int | None]:
         """Return the ids of the source and target accounts that the form starts with."""
-        edited = self._edited
-        if edited is not None:
-            other_id = edited.splits[0].account_id
-            return (other_id, edited.account_id) if edited.amount > 0 else (edited.account_id, other_id)
+        if self._edited is not None:
+            return self._edited.transfer_account_ids
 
         source_id = self.setting.defaults.account_id
         if not source_id:

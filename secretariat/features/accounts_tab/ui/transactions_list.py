@@ -8,6 +8,7 @@ from datetime import date
 from decimal import Decimal
 from functools import partial
 from pathlib import Path
+from typing import NamedTuple
 
 from secretariat.application import Application
 from secretariat.core.errors import UserError
@@ -30,7 +31,13 @@ from secretariat.features.dues.ui.shared.payment_dialog import IncomeOptions, op
 from secretariat.features.dues.ui.shared.payment_edit_dialog import open_payment_edit_dialog
 from secretariat.features.ledger.commands import SaveTransaction
 from secretariat.features.ledger.routes import TransactionsRoute
-from secretariat.features.ledger.rows.book import ReceivableFilter, ReceivableRow, TransactionFilter, TransactionRow
+from secretariat.features.ledger.rows.book import (
+    BookRowKind,
+    ReceivableFilter,
+    ReceivableRow,
+    TransactionFilter,
+    TransactionRow,
+)
 from secretariat.features.ledger.rules.kinds import (
     EDITABLE_KINDS,
     ZERO,
@@ -56,6 +63,30 @@ _CLEARED_BY_CHIP: dict[str, dict[str, None]] = {
     "by_account": {"account_id": None},
     "by_category": {"category_id": None, "category_kind": None},
 }
+_MAX_CHIP_LENGTH = 48
+
+
+class _FilterTexts(NamedTuple):
+    """Hold the texts of the chips, in their order; each is empty where nothing is chosen."""
+
+    period: str
+    account: str
+    category: str
+    other: str
+
+
+class _TransferNames(NamedTuple):
+    """Hold the default label of a transfer, and a shorter name with its amount."""
+
+    label: str
+    with_amount: str
+
+
+class _PendingTick(NamedTuple):
+    """Hold a tick that is being saved, with the row as it was when the user clicked."""
+
+    row: TransactionRow
+    is_ticked: bool
 
 
 class TransactionsList(BookList[BookLine]):
@@ -63,22 +94,25 @@ class TransactionsList(BookList[BookLine]):
     has_ticks = True
 
     def __init__(self, host: BookHost) -> None:
-        self._ticks: dict[int, tuple[TransactionRow, bool]] = {}  # by id, each row whose tick is being saved
+        self._ticks: dict[int, _PendingTick] = {}  # by transaction id
         super().__init__(host)
         self._filter_title = ""
         self._is_started = False
         self._listing = BookListing(lines=(), cleared_balance=None)
         self.last_date: date | None = None
+
         names = {"year": _("All years"), "by_account": _("Account"), "by_category": _("Category"), "other": _("Filter")}
         for key, name in names.items():
             chip = self.list.chips.add_field(key, name)
             chip.clicked.connect(partial(self._open_filter_menu, key))
             chip.removed.connect(partial(self._remove_filter, key))
         self.list.chips.show_field("other", False)
+
         table = self.list.table
         assert isinstance(table, CheckableTableView)
         table.ticked.connect(self._tick)
         table.notes = lambda rows: self.list.build_print_notes(*self._describe_filter(), self.format_footer(rows))
+
         self._years = FinancialYears.from_month(self.context.year_start_month)  # until the book is loaded
         self.filter = self._build_usual_filter()
 
@@ -126,8 +160,14 @@ class TransactionsList(BookList[BookLine]):
         if key in _CLEARED_BY_CHIP:
             self.narrow(**_CLEARED_BY_CHIP[key])
         else:
-            kept = {name: getattr(self.filter, name) for fields in _CLEARED_BY_CHIP.values() for name in fields}
-            self.set_filter(TransactionFilter(**kept))
+            of_chips = TransactionFilter(
+                first_on=self.filter.first_on,
+                last_on=self.filter.last_on,
+                account_id=self.filter.account_id,
+                category_id=self.filter.category_id,
+                category_kind=self.filter.category_kind,
+            )
+            self.set_filter(of_chips)
 
     def _open_filter_menu(self, key: str) -> None:
         def build_item(text: str, **fields: object) -> MenuItem:
@@ -135,6 +175,7 @@ class TransactionsList(BookList[BookLine]):
 
         book = self.host.book
         groups = list[list[MenuItem]]()
+
         if key == "year":
             today = self.context.today()
             years = list_years_since(self._years, book.first_on or today, today)
@@ -145,46 +186,67 @@ class TransactionsList(BookList[BookLine]):
             for kind in CategoryKind:
                 rows = (row for row in book.categories if row.kind is kind and not row.is_hidden)
                 groups.append([build_item(row.name, category_id=row.id, category_kind=None) for row in rows])
+
         everything = (_("Show everything"), partial(self._remove_filter, key), True)
         self.list.chips.chip(key).open_menu(build_grouped_menu(self, [everything], *groups))
 
     def _format_year(self, year: AccountingPeriod) -> str:
         return self._years.find(year.first_on).title
 
-    def _describe_filter(self) -> tuple[str, str, str, str]:
-        """Name the chosen period, account and category, and the rest of the filter; empty where there is none."""
+    def _describe_filter(self) -> _FilterTexts:
         chosen = self.filter
         book = self.host.book
-        period = ""
-        if chosen.first_on and (year := self.get_year(chosen.first_on)) == (chosen.first_on, chosen.last_on):
-            period = self._format_year(year)
-        elif chosen.first_on or chosen.last_on:
-            period = " – ".join(format_short_date(day) if day else "…" for day in (chosen.first_on, chosen.last_on))
         account = next((row.name for row in book.accounts if row.id == chosen.account_id), "")
-        sides = {CategoryKind.INCOME: pgettext("book", "Income"), CategoryKind.EXPENSE: _("Expenses"), None: ""}
         category = next((row.name for row in book.categories if row.id == chosen.category_id), "")
-        other = ""
+        sides = {CategoryKind.INCOME: pgettext("book", "Income"), CategoryKind.EXPENSE: _("Expenses"), None: ""}
+        return _FilterTexts(
+            period=self._describe_period(),
+            account=account,
+            category=category or sides[chosen.category_kind],
+            other=self._describe_other_criteria(),
+        )
+
+    def _describe_period(self) -> str:
+        first_on = self.filter.first_on
+        last_on = self.filter.last_on
+        if not first_on and not last_on:
+            return ""
+        if first_on:
+            year = self.get_year(first_on)
+            if year.first_on == first_on and year.last_on == last_on:
+                return self._format_year(year)
+        return " – ".join(format_short_date(day) if day else "…" for day in (first_on, last_on))
+
+    def _describe_other_criteria(self) -> str:
+        """Name the part of the filter that has no chip of its own."""
+        chosen = self.filter
+        criteria = (chosen.ids, chosen.event_id, chosen.grant_id, chosen.party_id, chosen.receivable_id, chosen.figure)
+        text = ""
         if chosen.figure is BookFigure.BALANCE:
-            other = _("Opening balance included")
-        elif (
-            chosen.ids or chosen.event_id or chosen.grant_id or chosen.party_id or chosen.receivable_id or chosen.figure
-        ):
-            other = self._filter_title or _("Selection")
+            text = _("Opening balance included")
+        elif any(criteria):
+            text = self._filter_title or _("Selection")
+
         is_of_categories = chosen.is_report_figure and chosen.figure in (None, BookFigure.RESULT)
         if chosen.basis is AccountingBasis.ACCRUAL and is_of_categories:
-            other = join_details(other, _("Amounts owed included"))
-        return period, account, category or sides[chosen.category_kind], other
+            text = join_details(text, _("Amounts owed included"))
+        return text
 
     def _show_listing(self, listing: BookListing) -> None:
         self._listing = listing
+
+        # A tick is no longer pending once its row has changed or shows it.
         for line in listing.lines:
             tick = self._ticks.get(line.id)
             row = line.transaction
-            if tick and (tick[0] != row or tick[1] == row.is_cleared):
+            if tick and (tick.row != row or tick.is_ticked == row.is_cleared):
                 del self._ticks[line.id]
-        for key, text in zip((*_CLEARED_BY_CHIP, "other"), self._describe_filter(), strict=True):
-            self.list.chips.chip(key).set_value(text if len(text) <= 48 else f"{text[:47]}…")
-        self.list.chips.show_field("other", bool(self._describe_filter()[-1]))
+
+        texts = self._describe_filter()
+        for key, text in zip((*_CLEARED_BY_CHIP, "other"), texts, strict=True):
+            shortened = text if len(text) <= _MAX_CHIP_LENGTH else f"{text[: _MAX_CHIP_LENGTH - 1]}…"
+            self.list.chips.chip(key).set_value(shortened)
+        self.list.chips.show_field("other", bool(texts.other))
         self.show_rows(listing.lines)
 
     def list_filters(self) -> list[tuple[str, str, Callable[[BookLine], bool]]]:
@@ -206,56 +268,50 @@ class TransactionsList(BookList[BookLine]):
         columns.add_name("label", pgettext("book", "Label"), self._format_label, width=240, min_width=120)
         columns.add_text("category", _("Category"), self._format_category, width=170, min_width=90, stretch=1)
         columns.add_text("account", _("Account"), _format_accounts, width=140, min_width=136, stretch=1)
-        for key, title in (("income", pgettext("transaction", "Income")), ("expense", pgettext("book", "Expense"))):
-            columns.add_number(
-                key,
-                title,
-                partial(_get_amount, key),
-                partial(self._format_side, key),
-                kind="amount",
-                width=116,
-            )
+        self.add_amount_column(columns, "income", pgettext("transaction", "Income"), lambda line: line.income or None)
+        self.add_amount_column(columns, "expense", pgettext("book", "Expense"), lambda line: line.expense or None)
         ticks = replace(checkbox_column(self._get_tick), title=lambda: pgettext("statement", "Cleared"), width=72)
         columns.append(replace(ticks, tip=lambda _line: _("Seen on the statement")))
 
-    def _format_side(self, key: str, line: BookLine) -> str:
-        return self.format_amount(amount) if (amount := _get_amount(key, line)) else ""
+    def _name_transfer(self, row: TransactionRow) -> _TransferNames:
+        kinds: dict[int | None, AccountKind] = {account.id: account.kind for account in self.host.book.accounts}
+        source_id, target_id = row.transfer_account_ids
+        source = kinds.get(source_id)
+        target = kinds.get(target_id)
 
-    def _name_transfer(self, row: TransactionRow) -> tuple[str, str]:
-        """Return the default label of a transfer, and a shorter name with its amount."""
         amount = self.format_amount(abs(row.amount))
-        kinds = {account.id: account.kind for account in self.host.book.accounts}
-        ends = (row.account_id, row.splits[0].account_id)[:: -1 if row.amount > 0 else 1]
-        source, target = (None if account_id is None else kinds.get(account_id) for account_id in ends)
         if source is AccountKind.CHEQUES:
-            return _("Cheque deposit"), pgettext("cheques", "Deposit of {amount}", amount=amount)
+            return _TransferNames(_("Cheque deposit"), pgettext("cheques", "Deposit of {amount}", amount=amount))
         if source is AccountKind.CASH and target is not AccountKind.CASH:
-            return _("Cash deposit"), pgettext("cash", "Deposit of {amount}", amount=amount)
+            return _TransferNames(_("Cash deposit"), pgettext("cash", "Deposit of {amount}", amount=amount))
         if target is AccountKind.CASH and source is not AccountKind.CASH:
-            return _("Cash withdrawal"), _("Withdrawal of {amount}", amount=amount)
-        return _("Transfer between your accounts"), _("Transfer of {amount}", amount=amount)
+            return _TransferNames(_("Cash withdrawal"), _("Withdrawal of {amount}", amount=amount))
+        return _TransferNames(_("Transfer between your accounts"), _("Transfer of {amount}", amount=amount))
 
     def _format_label(self, line: BookLine) -> str:
         row = line.transaction
         text = row.description if row.name in row.description else join_details(row.description, row.name)
-        text = text or (self._name_transfer(row)[0] if row.is_transfer else row.destinations)
+        if not text:
+            text = self._name_transfer(row).label if row.is_transfer else row.destinations
         return join_details(text, pgettext("payment", "Bounced")) if row.is_bounced else text
 
     def _format_category(self, line: BookLine) -> str:
-        if (row := line.transaction).is_transfer:
-            return self._name_transfer(row)[1]
-        return row.destinations
+        row = line.transaction
+        return self._name_transfer(row).with_amount if row.is_transfer else row.destinations
 
     def format_footer(self, rows: Sequence[BookLine]) -> str:
         income = sum((line.income for line in rows), ZERO)
         expenses = sum((line.expense for line in rows), ZERO)
         amounts = {"income": self.format_amount(income), "expenses": self.format_amount(expenses)}
         count = ngettext("{count} line", "{count} lines", len(rows))
+
         if self.filter.figure is BookFigure.BALANCE:
             return join_details(count, _("Closing balance: {amount}", amount=self.format_amount(income - expenses)))
-        if (cleared := self._listing.cleared_balance) is not None:
+        cleared = self._listing.cleared_balance
+        if cleared is not None:
             ticked = _("Cleared balance: {amount}", amount=self.format_amount(cleared))
             return join_details(ticked, _("In: {income} · Out: {expenses}", **amounts), count)
+
         is_whole = len(rows) == len(self._listing.lines)
         if is_whole and (self._listing.held_at_start or self._listing.held_at_end):
             return join_details(count, self._format_totals_with_advances(income, expenses))
@@ -275,6 +331,7 @@ class TransactionsList(BookList[BookLine]):
             expenses=self.format_amount(expenses),
         )
         difference = _("Difference: {amount}", amount=self.format_amount(income - expenses))
+
         if start:
             held = _(
                 "Received in advance: {start} at the start, {end} at the end",
@@ -290,23 +347,17 @@ class TransactionsList(BookList[BookLine]):
         is_waiver = transaction.kind is TransactionKind.WAIVER
         amount = self.format_amount(abs(transaction.splits[0].amount if is_waiver else transaction.amount))
         subtitles = [format_short_date(transaction.booked_on), amount, transaction.number]
-        subtitles += [pgettext("payment", "Bounced")] if transaction.is_bounced else []
+        if transaction.is_bounced:
+            subtitles.append(pgettext("payment", "Bounced"))
         if not transaction.is_transaction:
             return RecordSummary(transaction.description, subtitles, {_("Category"): transaction.destinations})
-        sign = -1 if transaction.amount < 0 else 1
-        parts = (
-            join_details(
-                split.destination, split.reference if split.category_id else "", self.format_amount(split.amount * sign)
-            )
-            for split in transaction.splits
-        )
-        events = (
-            text for id_, text in self.host.choices.events if any(split.event_id == id_ for split in transaction.splits)
-        )
+
+        event_ids = {split.event_id for split in transaction.splits}
+        events = [text for event_id, text in self.host.choices.events if event_id in event_ids]
         sections = {
             _("Received from") if transaction.amount > 0 or is_waiver else _("Paid to"): transaction.name,
             _("Account"): _format_accounts(row),
-            _("Category"): "" if transaction.is_transfer else "\n".join(parts),
+            _("Category"): "" if transaction.is_transfer else self._format_splits(transaction),
             _("Event"): "\n".join(events),
             _("Cheque number"): transaction.cheque_number,
             _("Supporting document"): transaction.receipt_name,
@@ -314,18 +365,24 @@ class TransactionsList(BookList[BookLine]):
         }
         return RecordSummary(transaction.description or self._format_category(row), subtitles, sections)
 
+    def _format_splits(self, transaction: TransactionRow) -> str:
+        """Format one line for each split; an amount is positive if it goes the same way as the transaction."""
+        lines = []
+        for split in transaction.splits:
+            reference = split.reference if split.category_id else ""
+            amount = split.amount * (-1 if transaction.amount < 0 else 1)
+            lines.append(join_details(split.destination, reference, self.format_amount(amount)))
+        return "\n".join(lines)
+
     # Actions
 
     def list_actions(self, row: BookLine) -> list[MenuItem]:
-        go_to = self.context.go_to
-        if not (transaction := row.transaction).is_transaction:
-            return [
-                (
-                    _("See the amount owed") if transaction.splits else _("See the accounts"),
-                    partial(self.edit, row),
-                    True,
-                )
-            ]
+        transaction = row.transaction
+        if transaction.row_kind is BookRowKind.AMOUNT_OWED:
+            return [(_("See the amount owed"), partial(self.edit, row), True)]
+        if transaction.row_kind is BookRowKind.OPENING_BALANCE:
+            return [(_("See the accounts"), partial(self.edit, row), True)]
+
         actions: list[MenuItem] = []
         if _is_edited_as_payment(transaction):
             actions.append((_("Edit the payment…"), partial(self._edit_payment, transaction), self.permission))
@@ -333,23 +390,29 @@ class TransactionsList(BookList[BookLine]):
             actions.append(self.get_edit_action(row))
         elif not _can_only_be_deleted(transaction):
             actions.append((_("See the payment"), partial(self.edit, row), True))
+
         actions += self.list_receipt_actions(transaction)
         if transaction.refundable_splits:
             actions.append((_("Record a refund…"), partial(self.start_refund, transaction), self.permission))
+
         if transaction.kind is TransactionKind.PAYMENT and not transaction.is_cancelled:
-            is_cheque = transaction.method is PaymentMethod.CHEQUE
-            text = _("The cheque bounced…") if is_cheque else _("The payment was rejected…")
-            actions.append((text, partial(go_to, BouncedPaymentRoute(transaction.id)), self.permission))
-            if transaction.party_id is not None:
-                actions.append(
-                    (_("Send a receipt…"), partial(go_to, SendReceiptsRoute((transaction.id,))), self.permission)
-                )
+            actions += self._list_payment_actions(transaction)
+
         for split in transaction.splits:
             if split.receivable_kind is ReceivableKind.OTHER and split.receivable_id is not None:
                 see = partial(self._show_receivable, split.receivable_id, split.reference)
                 actions.append((_("See {reference}", reference=split.reference), see, True))
+
         if _can_only_be_deleted(transaction) or (transaction.kind in EDITABLE_KINDS and not transaction.is_cancelled):
             actions.append(self.get_delete_action(row))
+        return actions
+
+    def _list_payment_actions(self, payment: TransactionRow) -> list[MenuItem]:
+        go_to = self.context.go_to
+        text = _("The cheque bounced…") if payment.method is PaymentMethod.CHEQUE else _("The payment was rejected…")
+        actions: list[MenuItem] = [(text, partial(go_to, BouncedPaymentRoute(payment.id)), self.permission)]
+        if payment.party_id is not None:
+            actions.append((_("Send a receipt…"), partial(go_to, SendReceiptsRoute((payment.id,))), self.permission))
         return actions
 
     @needs(Permission.MONEY)
@@ -375,11 +438,14 @@ class TransactionsList(BookList[BookLine]):
     def edit(self, row: BookLine | None) -> None:
         if row is None:
             return
-        if not (edited := row.transaction).is_transaction:
-            if edited.splits and (receivable_id := edited.splits[0].receivable_id) is not None:
-                self._show_receivable(receivable_id, edited.number)
-            else:
-                self.context.go_to(AccountListRoute())
+
+        edited = row.transaction
+        if edited.row_kind is BookRowKind.AMOUNT_OWED:
+            receivable_id = edited.splits[0].receivable_id
+            assert receivable_id is not None
+            self._show_receivable(receivable_id, edited.number)
+        elif edited.row_kind is BookRowKind.OPENING_BALANCE:
+            self.context.go_to(AccountListRoute())
         elif edited.kind is TransactionKind.DEPOSIT:
             self.context.go_to(SlipPaymentsRoute(number=edited.number))
         elif _can_only_be_deleted(edited):
@@ -406,6 +472,7 @@ class TransactionsList(BookList[BookLine]):
             CategoryKind.EXPENSE: pgettext("book", "Expense"),
             None: _("Transfer between your accounts"),
         }
+
         receipt: Path | None = None
 
         def build_command() -> SaveTransaction:
@@ -417,15 +484,16 @@ class TransactionsList(BookList[BookLine]):
             return self.service.save(command, receipt), command
 
         def on_saved(saved: tuple[int, SaveTransaction]) -> None:
-            self._show_saved(saved)
+            transaction_id, command = saved
+            self._show_saved(transaction_id, command)
             if kind is CategoryKind.EXPENSE and edited is None and settled is None:
-                self.host.prepare_form(partial(self._start_next_expense, saved[1].account_id))
+                self.host.prepare_form(partial(self._start_next_expense, command.account_id))
 
         (beside or self).pane.edit_beside(form, titles[kind], build_command, save, then=on_saved)
         return form
 
     def _start_next_expense(self, account_id: int | None, setting: FormSetting) -> None:
-        """Open an empty form on the same account, since receipts are entered by the pile."""
+        """Open an empty form on the same account, since several receipts are usually entered in a row."""
         if self.isVisible() and self.pane.form() is None:
             defaults = replace(setting.defaults, account_id=account_id)
             self.show_form(replace(setting, defaults=defaults), CategoryKind.EXPENSE)
@@ -454,7 +522,10 @@ class TransactionsList(BookList[BookLine]):
         ledger = self.context.opened.ledger
 
         def show(rows: Sequence[TransactionRow], setting: FormSetting) -> None:
-            if rows and isinstance(form := self.show_form(setting, CategoryKind.INCOME, rows[0]), TransactionForm):
+            if not rows:
+                return
+            form = self.show_form(setting, CategoryKind.INCOME, rows[0])
+            if isinstance(form, TransactionForm):
                 form.add_split()
 
         act(
@@ -464,10 +535,11 @@ class TransactionsList(BookList[BookLine]):
             owner=self,
         )
 
-    def _show_saved(self, saved: tuple[int, SaveTransaction]) -> None:
-        transaction_id, command = saved
-        show = self._show_new if command.id is None else self._show_transaction
-        show(transaction_id, command.paid_on)
+    def _show_saved(self, transaction_id: int, command: SaveTransaction) -> None:
+        if command.id is None:
+            self._show_new(transaction_id, command.paid_on)
+        else:
+            self._show_transaction(transaction_id, command.paid_on)
 
     def _show_new(self, transaction_id: int, paid_on: date) -> None:
         self.last_date = paid_on  # the next one is probably on the same statement
@@ -486,11 +558,13 @@ class TransactionsList(BookList[BookLine]):
 
     def _get_tick(self, line: BookLine) -> bool | None:
         """Return a line's tick, or None if no statement can show it, such as a cheque in hand."""
-        row = line.transaction
         if line.id in self._ticks:
-            return self._ticks[line.id][1]
+            return self._ticks[line.id].is_ticked
+
+        row = line.transaction
         is_of_account = row.is_transaction and self._listing.cleared_balance is not None
-        return row.is_cleared if row.is_cleared or row.is_on_statement or row.slip_number or is_of_account else None
+        has_box = row.is_cleared or row.is_on_statement or row.slip_number or is_of_account
+        return row.is_cleared if has_box else None
 
     def is_ticked(self, row: BookLine) -> bool:
         """Count a line without a box as ticked, so that Ctrl+A can untick the others."""
@@ -501,11 +575,13 @@ class TransactionsList(BookList[BookLine]):
         rows = [line.transaction for line in lines if self._get_tick(line) not in (None, is_ticked)]
         if not rows or not self.context.check_permission(self.permission):
             return
+
         if len(rows) > 1:
             question = _("Tick {count} lines?") if is_ticked else _("Untick {count} lines?")
             if not self.context.ask(self, question.format(count=len(rows)), verb=_("Continue"), is_final=False):
                 return
-        self._ticks |= {row.id: (row, is_ticked) for row in rows}
+
+        self._ticks |= {row.id: _PendingTick(row, is_ticked) for row in rows}
         ids = [row.id for row in rows]
         account_id = self.filter.account_id
         ledger = self.context.opened.ledger
@@ -521,10 +597,6 @@ class TransactionsList(BookList[BookLine]):
         self._ticks = {}
         self.list.table.viewport().update()
         self.context.notify(str(error), kind="refused")
-
-
-def _get_amount(key: str, line: BookLine) -> Decimal | None:
-    return (line.income if key == "income" else line.expense) or None
 
 
 def _is_edited_here(row: TransactionRow) -> bool:
@@ -544,8 +616,11 @@ def _can_only_be_deleted(row: TransactionRow) -> bool:
 
 
 def _format_accounts(line: BookLine) -> str:
-    if line.transaction.kind is TransactionKind.WAIVER:
+    row = line.transaction
+    if row.kind is TransactionKind.WAIVER:
         return _("Expenses waived")
-    if not (row := line.transaction).is_transfer:
+    if not row.is_transfer:
         return _("Slip {number}", number=row.slip_number) if row.slip_number else row.account
-    return " → ".join((row.destinations, row.account) if row.amount > 0 else (row.account, row.destinations))
+    if row.amount > 0:
+        return f"{row.destinations} → {row.account}"
+    return f"{row.account} → {row.destinations}"

@@ -83,14 +83,17 @@ class TransactionsPage(Page):
         self.book = _UNLOADED_BOOK
         self.choices = BookChoices(payers=(), events=())
         self._shown_accounts: list[AccountRow] = []
-        self._has_route_filter = self._was_left = False
+        self._has_route_filter = False
+        self._was_left = False
         self._built_lists: list[BookList[Any]] = []
+
         self._stack = make_stack()
         self.header = self._build_header()
         self.summary = self._build_summary()
         self.setLayout(column(self.header, self.summary, (self._stack, 1), spacing=0))
         self.transactions = self._add_list(TransactionsList(self))
         self._show_current_list()
+
         service = context.opened.service(TransactionListService)
         self.live = LiveQuery(self, context, lambda _app: service.overview(), self._show_book)
         self._choices_query = LiveQuery(self, context, lambda _app: service.choices(), self._keep_choices)
@@ -129,6 +132,7 @@ class TransactionsPage(Page):
         self.expense_button.setToolTip("Ctrl+N")
         self.transfer_button = self._build_button(pgettext("book", "Transfer"), partial(start, None), icon="")
         self.transfer_button.setToolTip(_("Cash taken to the bank, or money moved to or from savings"))
+
         # « Opérations » and « Comptes » already name the tabs above.
         names = [
             ("transactions", _("List")),
@@ -138,6 +142,7 @@ class TransactionsPage(Page):
         ]
         self.choice = SegmentedControl(names, name=_("Lists"))
         self.choice.chosen.connect(self._show_current_list)
+
         header = PageHeader(_("Transactions"), export=self.export_rows)
         header.add_filters(self.choice)
         header.add_main_action(self.income_button, self.expense_button)
@@ -156,11 +161,13 @@ class TransactionsPage(Page):
             "accounts": [self._build_button(_("Add an account"), self.new_record)],
             "categories": [self._build_button(_("Add a category"), self.new_record)],
         }
+
         self.notes_strip = ResultStrip("warn")
         self.opening_strip = ResultStrip("info")
         self.notes_strip.add_action(button(_("Read"), compact=True, on=self.show_conversion_notes))
         self.opening_button = button(_("Enter the opening balances"), compact=True, on=self.ask_opening_balances)
         self.opening_strip.add_action(self.opening_button)
+
         summary = Panel("window", margins=(16, 8, 16, 0))
         buttons = (new_button for group in self._list_buttons.values() for new_button in group)
         summary.add(self.notes_strip, row((self.balances, 1), self.opening_strip, self.cleared_balance, *buttons))
@@ -197,13 +204,15 @@ class TransactionsPage(Page):
         if (bank := book.find_account(AccountKind.BANK)) is not None:
             amount = format_money(book.cleared_balance, book.currency)
             self.cleared_balance.setText(_("Cleared balance ({account}): {amount}", account=bank.name, amount=amount))
+
         for shown in self._built_lists:
             shown.show_book()
+
         count = len(book.conversion_notes)
         self.notes_strip.set_result("warn", format_conversion_notice(count) if count else "")
-        needs_opening = self.context.can_write(Permission.MONEY) and all(
-            account.opened_on is None for account in book.accounts
-        )
+
+        has_opening = any(account.opened_on is not None for account in book.accounts)
+        needs_opening = self.context.can_write(Permission.MONEY) and not has_opening
         invitation = _("These balances are incomplete.")
         self.opening_strip.set_result("info", invitation if needs_opening else "")
 
@@ -215,6 +224,7 @@ class TransactionsPage(Page):
         ]
         if accounts == self._shown_accounts:
             return
+
         self._shown_accounts = accounts
         clear_layout(self._balances_layout)
         for account in accounts:
@@ -228,6 +238,7 @@ class TransactionsPage(Page):
         amount = label(format_money(account.balance, self.book.currency), "sub")
         set_prop(amount, tone="bad" if account.balance < 0 else "")
         figures = row(amount, None, margins=(4, 0, 0, 0))  # in line with the text of the link
+
         if account.kind is AccountKind.CHEQUES and account.balance > 0:
             slip = button(
                 _("Make the deposit slip"),
@@ -262,25 +273,31 @@ class TransactionsPage(Page):
         """Call ``open_form`` once what the forms offer is loaded."""
 
         def build_setting() -> None:
-            rows = (line.transaction for line in reversed(self.transactions.rows))
-            labels = {
-                row.description: split.category_id
-                for row in rows
-                for split in row.splits[:1]
-                if split.category_id and not split.receivable_id and row.description != row.name
-            }
             is_listed = self.current_list is self.transactions
+            last_date = self.transactions.last_date if is_listed else None
             setting = FormSetting(
                 page=self,
                 book=self.book,
                 choices=self.choices,
-                on=(is_listed and self.transactions.last_date) or self.context.today(),
+                on=last_date or self.context.today(),
                 defaults=self.transactions.filter if is_listed else TransactionFilter(),
-                labels=labels,
+                labels=self._map_labels_to_categories(),
             )
             open_form(setting)
 
         self._choices_query.call_when_loaded(lambda: self.live.call_when_loaded(build_setting))
+
+    def _map_labels_to_categories(self) -> dict[str, int]:
+        """Map the typed labels of the listed transactions to their first category; the latest use of a label wins."""
+        labels = {}
+        for line in reversed(self.transactions.rows):
+            transaction = line.transaction
+            if not transaction.splits or transaction.description == transaction.name:
+                continue
+            split = transaction.splits[0]
+            if split.category_id and not split.receivable_id:
+                labels[transaction.description] = split.category_id
+        return labels
 
     @needs(Permission.MONEY)
     def start_transaction(self, kind: CategoryKind | None, settled: ReceivableRow | None = None) -> None:
@@ -288,6 +305,7 @@ class TransactionsPage(Page):
         beside = self.receivables if settled else None
         if beside is None:
             self.choice.choose("transactions")
+
         # VAT that the State gives back is no debt that somebody pays, only a movement of the book.
         if kind is not CategoryKind.INCOME or (settled is not None and settled.kind is ReceivableKind.VAT):
             self.prepare_form(lambda setting: self.transactions.show_form(setting, kind, None, settled, beside))
@@ -312,7 +330,8 @@ class TransactionsPage(Page):
 
     def hideEvent(self, event: QHideEvent) -> None:
         super().hideEvent(event)
-        self._was_left |= not event.spontaneous()  # not a minimised window
+        if not event.spontaneous():  # not a minimised window
+            self._was_left = True
 
     def showEvent(self, event: QShowEvent) -> None:
         """Drop the filter that another page asked for, once the user has left and come back."""
@@ -333,6 +352,7 @@ class TransactionsPage(Page):
         if isinstance(route, (TransactionsRoute, ReceivablesRoute)):
             self._has_route_filter |= route.filter not in (TransactionFilter(), ReceivableFilter())
         self._was_left = False
+
         match route:
             case TransactionsRoute():
                 self.choice.choose("transactions")

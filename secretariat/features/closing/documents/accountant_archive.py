@@ -46,44 +46,51 @@ _RULES = (
     ),
     N_("Every balance is brought forward. The earlier results and the opening balances are in account 110 or 119."),
 )
-_LANDSCAPE_FROM = 7
+_LANDSCAPE_FROM = 7  # columns
+_SIREN_LENGTH = 9
+_FILE_ATTRIBUTES = 0o644 << 16  # a ZIP entry keeps its Unix permissions in the upper 16 bits
 
 
-def get_export_extension(accounts: PeriodAccounts, piece: AccountingDocumentKind, table: AccountingTable) -> str:
+def get_export_extension(accounts: PeriodAccounts, document: AccountingDocumentKind, table: AccountingTable) -> str:
     """Return an export document's file extension: ``.txt`` (FEC), ``.pdf`` or ``.xlsx``."""
-    if piece is AccountingDocumentKind.JOURNAL and accounts.has_fec:
+    if document is AccountingDocumentKind.JOURNAL and accounts.has_fec:
         return ".txt"
     if table.is_pdf:
         return ".pdf"
     return ".xlsx"
 
 
-def get_export_file_name(accounts: PeriodAccounts, piece: AccountingDocumentKind, table: AccountingTable) -> str:
+def get_export_file_name(accounts: PeriodAccounts, document: AccountingDocumentKind, table: AccountingTable) -> str:
     """Return an export document's file name within the archive."""
-    extension = get_export_extension(accounts, piece, table)
+    extension = get_export_extension(accounts, document, table)
     if extension == ".txt":
-        return build_fec_file_name(accounts.association.siret[:9], accounts.span.last_on)
+        return build_fec_file_name(accounts.association.siret[:_SIREN_LENGTH], accounts.span.last_on)
     return safe_file_name(table.title + extension)
 
 
 @document_language()
 def write_accounting_table(
-    target: Target, accounts: PeriodAccounts, table: AccountingTable, head: Letterhead, progress: Progress | None = None
+    target: Target,
+    accounts: PeriodAccounts,
+    table: AccountingTable,
+    letterhead: Letterhead,
+    progress: Progress | None = None,
 ) -> int:
     """Write an accounting table as a PDF with its period, date and totals; return the number of pages."""
-    code = accounts.association.currency
+    currency = accounts.association.currency
     rows = [*table.rows, table.build_totals_row()]
     numeric_columns = {index for row in rows for index, cell in enumerate(row) if isinstance(cell, (int, Decimal))}
     columns = (
         PdfColumn(title=title, width=width, align=Align.RIGHT if index in numeric_columns else Align.LEFT)
         for index, (title, width) in enumerate(table.headers)
     )
+
     listing = PrintedList(
-        letterhead=head,
+        letterhead=letterhead,
         title=table.title,
         notes=_build_header_notes(accounts),
         columns=tuple(columns),
-        rows=[[_format_cell(cell, code) for cell in row] for row in rows],
+        rows=[[_format_cell(cell, currency) for cell in row] for row in rows],
         is_landscape=len(table.headers) >= _LANDSCAPE_FROM,
     )
     return write_listing(target, listing, progress=progress)
@@ -99,13 +106,14 @@ class AccountantArchive:
     def __init__(
         self,
         accounts: PeriodAccounts,
-        pieces: Collection[AccountingDocumentKind],
-        head: Letterhead,
+        documents: Collection[AccountingDocumentKind],
+        letterhead: Letterhead,
         originals: Iterable[tuple[str, bytes]],
         receipts: Iterable[tuple[str, bytes]] = (),
     ) -> None:
         self._accounts = accounts
-        self._head = head
+        self._letterhead = letterhead
+
         self._folder = safe_file_name(_("Original statements"))
         self._originals = {
             f"{self._folder}/{safe_file_name(f'{rank:02} {name}')}": content
@@ -114,8 +122,11 @@ class AccountantArchive:
         self._statement_count = len(self._originals)
         receipts_folder = safe_file_name(_("Supporting documents"))
         self._originals |= {f"{receipts_folder}/{safe_file_name(name)}": content for name, content in receipts}
-        chosen = {piece: table for piece, table in build_accounting_tables(accounts).items() if piece in pieces}
-        self._tables = {get_export_file_name(accounts, piece, table): table for piece, table in chosen.items()}
+
+        chosen = {
+            document: table for document, table in build_accounting_tables(accounts).items() if document in documents
+        }
+        self._tables = {get_export_file_name(accounts, document, table): table for document, table in chosen.items()}
         self.names = (safe_file_name("0 " + _("Overview") + ".pdf"), *self._tables)
 
     def compute_fingerprint(self) -> str:
@@ -129,13 +140,15 @@ class AccountantArchive:
         Raises ``OperationCancelledError`` or ``InfrastructureError``.
         """
         buffer = io.BytesIO()
-        stamp = (*self._accounts.today.timetuple()[:3], 12, 0, 0)
+        today = self._accounts.today
+        stamp = (today.year, today.month, today.day, 12, 0, 0)
         names = (*self.names, *self._originals)
+
         with zipfile.ZipFile(buffer, "w") as archive:
             for done, name in enumerate(names):
                 progress.update(done, len(names), name)
                 entry = zipfile.ZipInfo(name, stamp)
-                entry.external_attr = 0o644 << 16
+                entry.external_attr = _FILE_ATTRIBUTES
                 archive.writestr(entry, self._render_file(name, folder, progress), zipfile.ZIP_DEFLATED)
         progress.update(len(names), len(names))
         return buffer.getvalue()
@@ -147,46 +160,53 @@ class AccountantArchive:
     def _render_file(self, name: str, folder: Path, progress: Progress) -> bytes:
         if name in self._originals:
             return self._originals[name]
-        accounts = self._accounts
+
         table = self._tables.get(name)
         pdf = io.BytesIO()
         if table is None:
             write_summary(pdf, self._build_cover_page())
-        elif name.endswith(".txt"):
-            return build_fec_bytes(iter_fec_lines(accounts))
-        elif table.is_pdf:
-            write_accounting_table(pdf, accounts, table, self._head, progress)
-        else:
-            is_whole = not get_currency(accounts.association.currency).decimals
-            rows = [
-                *table.rows,
-                table.build_totals_row(),
-                (),
-                *((note,) for note in (self._head.name, *_build_header_notes(accounts))),
-            ]
-            cells = [[int(cell) if is_whole and isinstance(cell, Decimal) else cell for cell in row] for row in rows]
-            headers = [title for title, _width in table.headers]
-            write_table(folder / name, headers, cells, title=table.title, progress=progress)
-            return (folder / name).read_bytes()
-        return pdf.getvalue()
+            return pdf.getvalue()
+        if name.endswith(".txt"):
+            return build_fec_bytes(iter_fec_lines(self._accounts))
+        if table.is_pdf:
+            write_accounting_table(pdf, self._accounts, table, self._letterhead, progress)
+            return pdf.getvalue()
+        return self._render_workbook(table, folder / name, progress)
+
+    def _render_workbook(self, table: AccountingTable, path: Path, progress: Progress) -> bytes:
+        """Write a table with its totals and notes to a temporary workbook, and return its bytes."""
+        notes = [(note,) for note in (self._letterhead.name, *_build_header_notes(self._accounts))]
+        rows = [*table.rows, table.build_totals_row(), (), *notes]
+        is_whole = not get_currency(self._accounts.association.currency).decimals
+        cells = [[int(cell) if is_whole and isinstance(cell, Decimal) else cell for cell in row] for row in rows]
+
+        headers = [title for title, _width in table.headers]
+        write_table(path, headers, cells, title=table.title, progress=progress)
+        return path.read_bytes()
 
     def _build_cover_page(self) -> SectionedSummaryContent:
         accounts = self._accounts
-        code = self._accounts.association.currency
+        currency = self._accounts.association.currency
         amount = PdfColumn(title=_("Total"), width=2.2, align=Align.RIGHT)
-        content_rows = [(name, table.detail, format_money(table.total, code)) for name, table in self._tables.items()]
+        content_rows = [
+            (name, table.detail, format_money(table.total, currency)) for name, table in self._tables.items()
+        ]
         if files := self._statement_count:
             sent = ngettext("{count} file, as the bank sent it", "{count} files, as the bank sent them", files)
             content_rows.append((self._folder, sent, ""))
+
+        rules = [format_basis(accounts), *(_(rule) for rule in _RULES)]
+        if reminder := format_gift_declaration_reminder(accounts):
+            rules.append(reminder)
         parts = (
             SummarySection(
                 title=_("Totals"),
-                rows=[(label, format_money(total, code)) for label, total in list_result_lines(accounts)],
+                rows=[(label, format_money(total, currency)) for label, total in list_result_lines(accounts)],
                 columns=(PdfColumn(title=_("Line"), width=9.2), amount),
             ),
             SummarySection(
                 title=_("Missing items"),
-                rows=[format_closing_issue(gap, code) for gap in accounts.gaps],
+                rows=[format_closing_issue(issue, currency) for issue in accounts.gaps],
                 columns=(PdfColumn(title=_("Item to check")), PdfColumn(title=_("Effect on the accounts"))),
                 texts=() if accounts.gaps else (_("No missing item was detected."),),
             ),
@@ -195,17 +215,10 @@ class AccountantArchive:
                 columns=(PdfColumn(title=_("File"), width=4.6), PdfColumn(title=_("Description"), width=4.6), amount),
                 rows=content_rows,
             ),
-            SummarySection(
-                title=_("How the entries are made"),
-                texts=(
-                    format_basis(accounts),
-                    *map(_, _RULES),
-                    *filter(None, [format_gift_declaration_reminder(accounts)]),
-                ),
-            ),
+            SummarySection(title=_("How the entries are made"), texts=tuple(rules)),
         )
         return SectionedSummaryContent(
-            letterhead=self._head, title=_("Accountant’s file"), notes=_build_header_notes(accounts), parts=parts
+            letterhead=self._letterhead, title=_("Accountant’s file"), notes=_build_header_notes(accounts), parts=parts
         )
 
 
@@ -215,12 +228,13 @@ def _build_header_notes(accounts: PeriodAccounts) -> tuple[str, ...]:
         span=format_accounting_period(accounts.span),
         date=format_date(accounts.today),
     )
-    return tuple(filter(None, (period_note, format_lock_status(accounts))))
+    lock_status = format_lock_status(accounts)
+    return (period_note, lock_status) if lock_status else (period_note,)
 
 
-def _format_cell(cell: Cell, code: str) -> str:
+def _format_cell(cell: Cell, currency: str) -> str:
     if isinstance(cell, Decimal):
-        return format_money(cell, code)
+        return format_money(cell, currency)
     if isinstance(cell, date):
         return format_short_date(cell)
     if cell is None:

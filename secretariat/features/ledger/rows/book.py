@@ -152,6 +152,12 @@ class TransactionRow:
         return bool(self.splits) and all(split.account_id for split in self.splits)
 
     @property
+    def transfer_account_ids(self) -> tuple[int | None, int | None]:
+        """Return the ids of the account that a transfer leaves and of the one that it enters."""
+        other_id = self.splits[0].account_id
+        return (other_id, self.account_id) if self.amount > 0 else (self.account_id, other_id)
+
+    @property
     def refundable_splits(self) -> list[SplitRow]:
         """List the expenses and incomes of this transaction against which a refund can be entered."""
         if self.is_cancelled or self.kind not in _REFUNDABLE_KINDS:
