@@ -6,6 +6,7 @@ import time
 from base64 import b64encode
 from contextlib import suppress
 from email.utils import parsedate_to_datetime
+from http import HTTPStatus
 from io import BytesIO
 from typing import TYPE_CHECKING, Self
 
@@ -27,6 +28,9 @@ _MAX_RETRY_S = 86_400
 _MAX_BLOCKING_WAIT_S = 5
 _MAX_UNCERTAIN_IN_A_ROW = 2
 _MAX_THROTTLED_IN_A_ROW = 5
+_MAX_REPLY_LENGTH = 280
+_BANDWIDTH_LIMIT_EXCEEDED = 509
+_THROTTLING_STATUSES = (HTTPStatus.REQUEST_TIMEOUT, HTTPStatus.TOO_MANY_REQUESTS, _BANDWIDTH_LIMIT_EXCEEDED)
 _DAILY_LIMIT_CODES = ("ErrorExceededMessageLimit", "ErrorSubmissionQuotaExceeded")
 _MESSAGE_STATUSES = {"ErrorInvalidRecipients": BAD_ADDRESS_REPLY, "ErrorMessageSizeExceeded": TOO_LARGE_REPLY}
 """By Graph error code, the SMTP status that means the same; the outbox reads replies in that form."""
@@ -45,7 +49,8 @@ class GraphConnection:
     def __init__(self, address: str, sign_in: MicrosoftSignIn) -> None:
         self._address = address.lower()
         self._sign_in = sign_in
-        self._uncertain_count = self._throttled_count = 0
+        self._uncertain_count = 0
+        self._throttled_count = 0
         self._token = ""
 
     def __enter__(self) -> Self:
@@ -82,6 +87,7 @@ class GraphConnection:
             raise MailConnectionError(MailConnectionFault.THROTTLED)
         time.sleep(self.delay_s)
         self.open()
+
         try:
             if (result := self._post(content)) is None:
                 self._token = self._sign_in.acquire_token(force_refresh=True)
@@ -91,6 +97,7 @@ class GraphConnection:
         if result is None:
             self._sign_in.forget()
             raise MailConnectionError(MailConnectionFault.SIGN_IN, "HTTP 401")
+
         self._throttled_count = 0
         self._uncertain_count = self._uncertain_count + 1 if result.outcome is SmtpOutcome.UNCERTAIN else 0
         if self._uncertain_count >= _MAX_UNCERTAIN_IN_A_ROW:  # an outage must not make a whole mailing uncertain
@@ -122,39 +129,48 @@ class GraphConnection:
                 # Microsoft cannot have accepted a message whose end was never written.
                 return SmtpResult(SmtpOutcome.LATER if body.read(1) else SmtpOutcome.UNCERTAIN)
             with response:
-                return None if response.status_code == 401 else self._read_result(response)
+                return None if response.status_code == HTTPStatus.UNAUTHORIZED else self._read_result(response)
 
     def _read_result(self, response: Response) -> SmtpResult:
         status = response.status_code
-        if status == 202:
+        if status == HTTPStatus.ACCEPTED:
             return SmtpResult(SmtpOutcome.ACCEPTED, "202 Accepted")
+
         code, reply = _read_error(response)
         retry_s = _read_retry_after(response)
-        if code in _MESSAGE_STATUSES or status == 413:
+        if code in _MESSAGE_STATUSES or status == HTTPStatus.REQUEST_ENTITY_TOO_LARGE:
             smtp_status = _MESSAGE_STATUSES.get(code, TOO_LARGE_REPLY)
             return SmtpResult(SmtpOutcome.REFUSED, f"{smtp_status}{GRAPH_ERROR_MARK}{reply}")
         if code in _SENDER_CODES:
             raise MailConnectionError(MailConnectionFault.SENDER, reply)
-        if code in _DAILY_LIMIT_CODES or status in (408, 429, 509) or (status == 503 and retry_s is not None):
-            default_s = _QUOTA_RETRY_S if code in _DAILY_LIMIT_CODES else _DEFAULT_RETRY_S
-            self._delay_next_message(default_s if retry_s is None else retry_s)
-            self._throttled_count += 1
-            if self._throttled_count >= _MAX_THROTTLED_IN_A_ROW:  # a run must end, even if each delay is short
-                self._delay_next_message(_OUTAGE_RETRY_S)
+
+        is_asked_to_wait = status == HTTPStatus.SERVICE_UNAVAILABLE and retry_s is not None
+        if code in _DAILY_LIMIT_CODES or status in _THROTTLING_STATUSES or is_asked_to_wait:
+            self._record_throttling(code, retry_s)
             raise MailConnectionError(MailConnectionFault.THROTTLED, reply)
-        if status == 400:
+
+        if status == HTTPStatus.BAD_REQUEST:
             return SmtpResult(SmtpOutcome.REFUSED, f"554 5.6.0{GRAPH_ERROR_MARK}{reply}")
-        if 300 <= status < 500:
+        if HTTPStatus.MULTIPLE_CHOICES <= status < HTTPStatus.INTERNAL_SERVER_ERROR:  # any other 3xx or 4xx
             raise MailConnectionError(MailConnectionFault.SENDER, reply)
+
         self._delay_next_message(retry_s or 0)
         return SmtpResult(SmtpOutcome.UNCERTAIN, reply)  # a gateway may fail after the mailbox took the message
+
+    def _record_throttling(self, code: str, retry_s: float | None) -> None:
+        """Delay the next message by the time that Graph asked for, or else by the default for this error code."""
+        default_s = _QUOTA_RETRY_S if code in _DAILY_LIMIT_CODES else _DEFAULT_RETRY_S
+        self._delay_next_message(default_s if retry_s is None else retry_s)
+        self._throttled_count += 1
+        if self._throttled_count >= _MAX_THROTTLED_IN_A_ROW:  # a run must end, even if each delay is short
+            self._delay_next_message(_OUTAGE_RETRY_S)
 
 
 def _read_error(response: Response) -> tuple[str, str]:
     """Return Graph's error code, empty if the reply has none, and a line that quotes the reply."""
     with suppress(OSError, ValueError, KeyError, TypeError):
         error = response.json()["error"]
-        return str(error["code"]), " ".join(f"{error['message']} ({error['code']})".split())[:280]
+        return str(error["code"]), " ".join(f"{error['message']} ({error['code']})".split())[:_MAX_REPLY_LENGTH]
     return "", f"HTTP {response.status_code} {response.reason}"
 
 

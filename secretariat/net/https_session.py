@@ -49,6 +49,7 @@ def build_connection_error(error: BaseException, url: str) -> MailConnectionErro
         cause = cause.__cause__ or cause.__context__
     if cause is None:
         return MailConnectionError(MailConnectionFault.UNREACHABLE)
+
     address = urlsplit(url)
     reason = explain_refused_certificate(cause, address.hostname or "", address.port or 443)
     return MailConnectionError(MailConnectionFault.UNPROVEN, reason)

@@ -5,10 +5,11 @@ from __future__ import annotations
 import re
 import socket
 import ssl
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from datetime import datetime
 from email.utils import format_datetime
+from functools import partial
 from imaplib import IMAP4, IMAP4_SSL
 from typing import Any, Self
 
@@ -70,10 +71,14 @@ class ImapMailbox:
         except IMAP4.error as error:
             raise MailConnectionError(MailConnectionFault.BUSY, str(error)) from None
 
+    @property
+    def _connection(self) -> IMAP4:
+        assert self._imap is not None
+        return self._imap
+
     def log_in(self) -> None:
         """Authenticate; the password may contain accents. Raises ``MailConnectionError``."""
-        imap = self._imap
-        assert imap is not None
+        imap = self._connection
         secret = f"\0{self._username}\0{self._password}".encode()
         try:
             if "AUTH=PLAIN" in imap.capabilities:
@@ -83,17 +88,15 @@ class ImapMailbox:
         except (IMAP4.abort, OSError):
             raise MailConnectionError(MailConnectionFault.UNREACHABLE) from None
         except (IMAP4.error, UnicodeError) as error:
-            raise MailConnectionError(
-                MailConnectionFault.BUSY if _BUSY.search(str(error)) else MailConnectionFault.PASSWORD, str(error)
-            ) from None
+            fault = MailConnectionFault.BUSY if _BUSY.search(str(error)) else MailConnectionFault.PASSWORD
+            raise MailConnectionError(fault, str(error)) from None
 
     def open(self) -> None:
         """Connect, log in and select the inbox read-only. Raises ``MailConnectionError``."""
         self.connect()
         self.log_in()
-        self._run_command("select", "INBOX", True)  # read only
-        assert self._imap is not None
-        _name, values = self._imap.response("UIDVALIDITY")
+        _run_command(partial(self._connection.select, readonly=True), "INBOX")
+        _name, values = self._connection.response("UIDVALIDITY")
         self.validity = int(values[0] or 0) if values else 0
 
     def search_uids(self, first: int, since: datetime) -> list[int]:
@@ -101,39 +104,44 @@ class ImapMailbox:
 
         Raises ``MailConnectionError``.
         """
-        day = "-".join(format_datetime(since).split()[1:4])
-        response = self._run_command("uid", "SEARCH", f"UID {first}:*" if first else f"SINCE {day}")
+        _weekday, day, month, year, *_time = format_datetime(since).split()  # always in English, as IMAP requires
+        criterion = f"UID {first}:*" if first else f"SINCE {day}-{month}-{year}"
+        response = _run_command(self._connection.uid, "SEARCH", criterion)
+        uids = [int(uid) for uid in b" ".join(line for line in response if line).split()]
+
         # « 12:* » always matches the last message, even if its UID is lower.
-        return sorted(number for number in map(int, b" ".join(filter(None, response)).split()) if number >= first)
+        return sorted(uid for uid in uids if uid >= first)
 
     def fetch_headers(self, uids: Sequence[int]) -> Iterator[tuple[int, bytes]]:
         """Fetch (UID, raw From, Subject and Content-Type headers). Raises ``MailConnectionError``."""
-        return _parse_fetch_response(
-            self._run_command("uid", "FETCH", ",".join(map(str, uids)), f"(UID {_HEADER_FIELDS})")
-        )
+        response = _run_command(self._connection.uid, "FETCH", ",".join(map(str, uids)), f"(UID {_HEADER_FIELDS})")
+        return _parse_fetch_response(response)
 
     def fetch_message(self, uid: int) -> bytes:
         """Fetch up to ``MAX_MESSAGE_BYTES`` of a message; empty if it was deleted.
 
         Raises ``MailConnectionError``.
         """
-        response = self._run_command("uid", "FETCH", str(uid), f"(UID BODY.PEEK[]<0.{MAX_MESSAGE_BYTES}>)")
-        return next((text for _number, text in _parse_fetch_response(response)), b"")
+        response = _run_command(self._connection.uid, "FETCH", str(uid), f"(UID BODY.PEEK[]<0.{MAX_MESSAGE_BYTES}>)")
+        return next((text for _uid, text in _parse_fetch_response(response)), b"")
 
-    def _run_command(self, command: str, *arguments: Any) -> list[Any]:
-        try:
-            status, response = getattr(self._imap, command)(*arguments)
-        except (IMAP4.error, OSError) as error:
-            raise MailConnectionError(MailConnectionFault.UNREACHABLE, str(error)) from None
-        if status != "OK":
-            raise MailConnectionError(MailConnectionFault.BUSY, str(response))
-        return list(response)
+
+def _run_command(command: Callable[..., tuple[str, Any]], *arguments: str) -> list[Any]:
+    """Call a method of ``IMAP4`` and return its data. Raises ``MailConnectionError``."""
+    try:
+        status, response = command(*arguments)
+    except (IMAP4.error, OSError) as error:
+        raise MailConnectionError(MailConnectionFault.UNREACHABLE, str(error)) from None
+    if status != "OK":
+        raise MailConnectionError(MailConnectionFault.BUSY, str(response))
+    return list(response)
 
 
 def _parse_fetch_response(response: Sequence[Any]) -> Iterator[tuple[int, bytes]]:
     """Yield (UID, content) for each message; the UID may come before or after the content."""
     for part, after in zip(response, [*response[1:], b""], strict=True):
         if isinstance(part, tuple):
-            attributes = part[0] + (after if isinstance(after, bytes) else b"")
-            if number := re.search(rb"\bUID (\d+)", attributes):
-                yield int(number[1]), part[1]
+            before, content = part
+            attributes = before + (after if isinstance(after, bytes) else b"")
+            if match := re.search(rb"\bUID (?P<uid>\d+)", attributes):
+                yield int(match["uid"]), content

@@ -28,6 +28,7 @@ def fetch_page_text(address: str) -> tuple[str, str]:
     address = address if "://" in address else f"https://{address}"
     if not re.match("https?://", address):
         return "", ""
+
     try:
         request = Request(address, headers=_BROWSER_HEADERS)
         with urlopen(request, timeout=_TIMEOUT_S, context=create_tls_context()) as response:
@@ -36,6 +37,7 @@ def fetch_page_text(address: str) -> tuple[str, str]:
     except (OSError, ValueError, HTTPException):
         logger.info("a linked page was not fetched", exc_info=True)
         return "", ""
+
     with suppress(WorkerDiedError):
         for title, text in run_in_sandbox(f"{__name__}:parse_html_page", content, charset=charset):
             return title, text
@@ -46,8 +48,9 @@ def parse_html_page(content: bytes, *, charset: str) -> Iterator[tuple[str, str]
     """Yield the (title, visible text) of an HTML page. Runs in the sandbox process."""
     page = _PreviewParser()
     page.feed(content.decode(charset, "replace"))
-    titles = (collapse_spaces(" ".join(page.text_by_tag.get(tag, ()))) for tag in ("h1", "title"))
-    yield next(filter(None, titles), ""), collapse_spaces(" ".join(page.chunks))
+    heading = collapse_spaces(" ".join(page.text_by_tag.get("h1", ())))
+    title = collapse_spaces(" ".join(page.text_by_tag.get("title", ())))
+    yield heading or title, collapse_spaces(" ".join(page.chunks))
 
 
 class _PreviewParser(HTMLParser):

@@ -51,7 +51,7 @@ class HttpLimits:
     body: int = 32_768
     seconds: float = 10.0
     connections: int = 96
-    from_one: int = 12
+    connections_per_client: int = 12
 
 
 @dataclass(frozen=True, slots=True)
@@ -99,13 +99,16 @@ class WebServer(socketserver.ThreadingTCPServer):
         self._exchange = exchange
         self._is_over = is_over
         self._limits = limits
+
         self._secret = secrets.token_urlsafe(SECRET_BYTES)
         self._host = f"{host}:{self.socket.getsockname()[1]}"
         self.link = f"http://{self._host}/{self._secret}/"
+
         self._served: dict[socket.socket, str] = {}
         # connections that have not sent the secret yet, oldest first
         self._unauthenticated: dict[socket.socket, None] = {}
         self._lock = threading.Lock()
+
         self._closing = threading.Event()
         self._thread = threading.Thread(target=self._listen, name="web", daemon=True)
         self._thread.start()
@@ -137,14 +140,16 @@ class WebServer(socketserver.ThreadingTCPServer):
         address = client_address[0]
         with self._lock:
             counts = Counter(self._served.values())
-            if counts[address] >= self._limits.from_one or not is_local_address(address):
+            if counts[address] >= self._limits.connections_per_client or not is_local_address(address):
                 return False
+
             if counts.total() >= self._limits.connections:
                 if (oldest := next(iter(self._unauthenticated), None)) is None:
                     return False
                 del self._unauthenticated[oldest], self._served[oldest]
                 with suppress(OSError):
                     oldest.shutdown(socket.SHUT_RDWR)
+
             self._served[request] = address
             self._unauthenticated[request] = None
         return True
@@ -170,8 +175,10 @@ class WebServer(socketserver.ThreadingTCPServer):
             response = HttpResponse(refused.status)
         except OSError:
             return  # the client disconnected or timed out
+
         headers = {**_DEFAULT_HEADERS, **response.headers, "Content-Length": str(len(response.body))}
-        lines = (f"HTTP/1.1 {response.status.value} {response.status.phrase}", *map(": ".join, headers.items()), "", "")
+        status_line = f"HTTP/1.1 {response.status.value} {response.status.phrase}"
+        lines = (status_line, *(f"{name}: {value}" for name, value in headers.items()), "", "")
         with suppress(OSError):
             request.settimeout(self._limits.seconds)
             request.sendall("\r\n".join(lines).encode() + response.body)
@@ -182,13 +189,16 @@ class WebServer(socketserver.ThreadingTCPServer):
             raise _RequestRejectedError(HTTPStatus.NOT_FOUND)
         with self._lock:
             self._unauthenticated.pop(request.request, None)
+
         if request.command == "GET":
             return self._page
         if request.command != "POST":
             raise _RequestRejectedError(HTTPStatus.METHOD_NOT_ALLOWED)
+
         # Prevents CSRF: a form cannot send this type, and another site's preflight is rejected above.
         if request.get_header("Content-Type") != "application/json":
             raise _RequestRejectedError(HTTPStatus.UNSUPPORTED_MEDIA_TYPE)
+
         length = request.get_header("Content-Length")
         if not re.fullmatch(r"[0-9]{1,12}", length) or "Transfer-Encoding" in request.headers:
             raise _RequestRejectedError(HTTPStatus.LENGTH_REQUIRED)
@@ -250,9 +260,9 @@ class _LimitedRequestStream(io.RawIOBase):
 
 def _create_server_socket(host: str, port: int, backlog: int) -> socket.socket:
     if is_local_address(host):
-        for tried in (port, 0):
+        for candidate_port in (port, 0):  # 0 lets the system choose a free port
             with suppress(OSError):
-                return socket.create_server((host, tried), backlog=backlog)
+                return socket.create_server((host, candidate_port), backlog=backlog)
     raise InfrastructureError(
         N_("This computer cannot be reached at {address} on a local network: connect it to the Wi-Fi, then try again."),
         address=host,

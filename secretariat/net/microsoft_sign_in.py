@@ -8,6 +8,7 @@ from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from hashlib import sha256
 from html import escape
+from http import HTTPStatus
 from http.server import BaseHTTPRequestHandler
 from socketserver import ThreadingTCPServer
 from typing import Any
@@ -32,6 +33,7 @@ _PERSONAL_TENANT = "9188040d-6c67-4c5b-b112-36a304b66dad"  # holds every persona
 _TEMPORARY_ERRORS = ("temporarily_unavailable", "server_error")
 _BROWSER_TIMEOUT_S = 600
 _MAX_FORM_BYTES = 100_000
+_MAX_REPLY_LENGTH = 300
 
 
 @dataclass(frozen=True, slots=True)
@@ -90,9 +92,11 @@ class MicrosoftSignIn:
                 open_browser(flow["auth_uri"])
                 answer = server.wait_for_answer(progress)
             result = application.acquire_token_by_auth_code_flow(flow, answer)
+
         _check_not_cancelled(progress)
         if "access_token" not in result:
             raise _build_sign_in_error(result)
+
         self._application = application
         self._write_cache()
         claims = result.get("id_token_claims", {})
@@ -112,11 +116,13 @@ class MicrosoftSignIn:
             result = self._application.acquire_token_silent_with_error(
                 self._scopes, account, force_refresh=force_refresh
             )
+
         if not result or "access_token" not in result:
             error = _build_sign_in_error(result or {})
             if error.fault is MailConnectionFault.SIGN_IN:
                 self.forget()
             raise error
+
         if self._application.token_cache.has_state_changed and self._file.exists():  # else signed out meanwhile
             # The previous refresh token stays valid.
             with suppress_and_log("the Microsoft sign-in was not saved", InfrastructureError):
@@ -177,7 +183,7 @@ def _build_sign_in_error(result: dict[str, Any]) -> MailConnectionError:
     sentence = str(result.get("error_description") or result.get("error", "")).partition("Trace ID")[0]
     is_temporary = result.get("error") in _TEMPORARY_ERRORS
     fault = MailConnectionFault.BUSY if is_temporary else MailConnectionFault.SIGN_IN
-    return MailConnectionError(fault, " ".join(sentence.split())[:300])
+    return MailConnectionError(fault, " ".join(sentence.split())[:_MAX_REPLY_LENGTH])
 
 
 class _RedirectServer(ThreadingTCPServer):
@@ -219,10 +225,11 @@ class _RedirectHandler(BaseHTTPRequestHandler):
     def _receive(self, form: str) -> None:
         answer = dict(parse_qsl(form))
         if answer.get("state") != self.server.state or not answer.keys() & {"code", "error"}:
-            self.send_error(404)
+            self.send_error(HTTPStatus.NOT_FOUND)
             return
+
         self.server.answer = answer
-        self.send_response(200)
+        self.send_response(HTTPStatus.OK)
         self.send_header("Content-Type", "text/html; charset=utf-8")
         self.end_headers()
         self.wfile.write(f"<!doctype html><title>Secrétariat</title><p>{escape(self.server.closing_text)}".encode())

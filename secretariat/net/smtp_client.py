@@ -23,6 +23,17 @@ logger = logging.getLogger(__name__)
 TIMEOUT_S = 60.0
 """Timeout per network operation; a large message is sent in many."""
 _CHUNK_SIZE = 1 << 16
+_MAX_REPLY_LENGTH = 300
+
+# SMTP reply codes (RFC 5321 and RFC 4954)
+_AUTHENTICATED = 235
+_OK = 250
+_WILL_FORWARD = 251
+_AUTH_CHALLENGE = 334
+_START_MAIL_INPUT = 354
+_FIRST_FAILURE_CODE = 400
+_SERVICE_CLOSING = 421
+_FIRST_PERMANENT_FAILURE_CODE = 500
 
 
 class SmtpOutcome(Enum):
@@ -112,8 +123,9 @@ class SmtpConnection:
                 self._smtp = smtplib.SMTP(self._host, self._port, local_hostname=EHLO_HOSTNAME, timeout=TIMEOUT_S)
                 self._smtp.starttls(context=context)
             self._smtp.ehlo_or_helo_if_needed()
-            assert self._smtp.sock is not None
+
             # A message takes several packets: do not wait for each acknowledgement.
+            assert self._smtp.sock is not None
             self._smtp.sock.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         except ssl.SSLCertVerificationError as error:
             self.close()
@@ -138,19 +150,20 @@ class SmtpConnection:
         offered = self._smtp.esmtp_features.get("auth", "").upper().split()
         user = self._username.encode()
         password = self._password.encode()
+
         try:
             if "PLAIN" in offered:
                 code, response = self._smtp.docmd("AUTH PLAIN", _encode_base64(b"\0" + user + b"\0" + password))
             else:
                 code, response = self._smtp.docmd("AUTH LOGIN", _encode_base64(user))
-                if code == 334:
+                if code == _AUTH_CHALLENGE:
                     code, response = self._smtp.docmd(_encode_base64(password))
         except (smtplib.SMTPException, OSError):
             raise self._close_with_error(MailConnectionFault.UNREACHABLE) from None
-        if code != 235:
-            raise self._close_with_error(
-                MailConnectionFault.BUSY if code < 500 else MailConnectionFault.PASSWORD, _format_reply(code, response)
-            )
+
+        if code != _AUTHENTICATED:
+            fault = MailConnectionFault.BUSY if code < _FIRST_PERMANENT_FAILURE_CODE else MailConnectionFault.PASSWORD
+            raise self._close_with_error(fault, _format_reply(code, response))
 
     @property
     def is_open(self) -> bool:
@@ -165,15 +178,13 @@ class SmtpConnection:
 
     def send(self, sender: str, recipient: str, content: bytes) -> SmtpResult:
         """Send one message, whose lines must end in CRLF. Raises ``MailConnectionError``."""
-        for is_last in (False, True):
+        for _attempt in range(2):
             self.open()
             try:
                 return self._transmit(sender, recipient, content)
             except (smtplib.SMTPException, OSError):  # no content was sent yet, so retrying is safe
                 self.close()
-                if is_last:
-                    raise MailConnectionError(MailConnectionFault.UNREACHABLE) from None
-        raise AssertionError
+        raise MailConnectionError(MailConnectionFault.UNREACHABLE)
 
     def _transmit(self, sender: str, recipient: str, content: bytes) -> SmtpResult:
         smtp = self._smtp
@@ -181,39 +192,36 @@ class SmtpConnection:
         max_size = smtp.esmtp_features.get("size", "")
         if max_size.isdecimal() and 0 < int(max_size) < len(content):
             return SmtpResult(SmtpOutcome.REFUSED, f"552 5.3.4 {len(content)} > {max_size}")
+
         replies = self._send_envelope(smtp, sender, recipient)
         code, response = next(replies)
-        if code == 421:
+        if code == _SERVICE_CLOSING:
             raise smtplib.SMTPServerDisconnected
-        if code != 250:
-            raise self._close_with_error(
-                MailConnectionFault.SENDER if code >= 500 else MailConnectionFault.BUSY, _format_reply(code, response)
-            )
+        if code != _OK:
+            fault = MailConnectionFault.SENDER if code >= _FIRST_PERMANENT_FAILURE_CODE else MailConnectionFault.BUSY
+            raise self._close_with_error(fault, _format_reply(code, response))
+
         for step, (code, response) in zip((SmtpStep.RCPT, SmtpStep.DATA), replies, strict=True):
-            if code not in (250, 251, 354):
-                try:
-                    if smtp.has_extn("pipelining") and next(replies, (0,))[0] == 354:
-                        smtp.close()  # the server accepted DATA although it has no recipient
-                    else:
-                        smtp.rset()
-                except (smtplib.SMTPException, OSError):  # the reply is still valid after a disconnection
-                    logger.info("the SMTP connection was lost", exc_info=True)
-                    smtp.close()
+            if code not in (_OK, _WILL_FORWARD, _START_MAIL_INPUT):
+                _abandon_transaction(smtp, replies)
                 return self._build_result(step, code, response)
+        return self._send_content(smtp, content)
+
+    def _send_content(self, smtp: smtplib.SMTP, content: bytes) -> SmtpResult:
+        """Send the message itself, once the server has accepted DATA, and read the server's answer."""
+        # A line that starts with a dot gets a second one, because a lone dot ends the message.
+        text = (b"\n" + content).replace(b"\n.", b"\n..")[1:] + b".\r\n"
         try:
-            text = (b"\n" + content).replace(b"\n.", b"\n..")[1:] + b".\r\n"
             for start in range(0, len(text), _CHUNK_SIZE):
                 smtp.send(text[start : start + _CHUNK_SIZE])
-        # the final dot was not sent, so the server has no message
-        except (smtplib.SMTPException, OSError):
-            logger.info("the SMTP connection was lost", exc_info=True)
-            smtp.close()
+        except (smtplib.SMTPException, OSError):  # the final dot was not sent, so the server has no message
+            _close_lost_connection(smtp)
             return SmtpResult(SmtpOutcome.LATER)
+
         try:
             return self._build_result(SmtpStep.DATA, *smtp.getreply())
         except (smtplib.SMTPException, OSError):
-            logger.info("the SMTP connection was lost", exc_info=True)
-            smtp.close()
+            _close_lost_connection(smtp)
             return SmtpResult(SmtpOutcome.UNCERTAIN)
 
     def _send_envelope(self, smtp: smtplib.SMTP, sender: str, recipient: str) -> Iterator[tuple[int, bytes]]:
@@ -227,14 +235,35 @@ class SmtpConnection:
 
     def _build_result(self, step: SmtpStep, code: int, response: bytes) -> SmtpResult:
         reply = _format_reply(code, response)
-        if code < 400:
+        if code < _FIRST_FAILURE_CODE:
             return SmtpResult(SmtpOutcome.ACCEPTED, reply)
+
         refusal = classify_reply(reply, step)
         if refusal == SmtpRefusal(RefusalScope.LATER, BounceReason.LIMIT):
             raise MailConnectionError(MailConnectionFault.BUSY, reply)
         return SmtpResult(
             SmtpOutcome.LATER if refusal.scope is RefusalScope.LATER else SmtpOutcome.REFUSED, reply, step
         )
+
+
+def _abandon_transaction(smtp: smtplib.SMTP, remaining_replies: Iterator[tuple[int, bytes]]) -> None:
+    """End a message whose recipient or DATA command was refused."""
+    try:
+        data_code = None
+        if smtp.has_extn("pipelining"):
+            data_code, _response = next(remaining_replies, (None, b""))
+        if data_code == _START_MAIL_INPUT:
+            smtp.close()  # the server accepted DATA although it has no recipient
+        else:
+            smtp.rset()
+    except (smtplib.SMTPException, OSError):  # the refusal is still valid after a disconnection
+        _close_lost_connection(smtp)
+
+
+def _close_lost_connection(smtp: smtplib.SMTP) -> None:
+    """Log the exception that is being handled, and close the socket."""
+    logger.info("the SMTP connection was lost", exc_info=True)  # noqa: LOG014
+    smtp.close()
 
 
 def _quote_address(address: str) -> str:
@@ -248,4 +277,4 @@ def _encode_base64(secret: bytes) -> str:
 
 def _format_reply(code: int, response: bytes | str) -> str:
     text = response if isinstance(response, str) else response.decode("utf-8", "replace")
-    return f"{code} {' '.join(text.split())}"[:300]
+    return f"{code} {' '.join(text.split())}"[:_MAX_REPLY_LENGTH]

@@ -33,7 +33,7 @@ class SmtpStep(Enum):
 
 
 class RefusalScope(Enum):
-    """Tell whom a refusal is about."""
+    """List whom a refusal can be about."""
 
     RECIPIENT = "recipient"  # this e-mail only
     SENDER = "sender"  # the next e-mails would be refused too
@@ -70,15 +70,21 @@ class SmtpRefusal:
 # Quoted names are no part of the reason: fuller@… is no full mailbox, and 5.1.1.20 is no status code.
 _QUOTED = re.compile(r"<[^<>\s]*>|https?://\S+|[\w.+=-]{1,64}@[\w.-]+|\b\d{1,3}(\.\d{1,3}){3}\b")
 _ADDRESS = re.compile(r"[\w.+='-]{1,64}@[\w.-]*\w")
-_STATUS = re.compile(r"(?<![\w.])([45])\.(\d\.\d{1,3})(?!\.?\d)")
+_STATUS = re.compile(r"(?<![\w.])(?P<severity>[45])\.(?P<detail>\d\.\d{1,3})(?!\.?\d)")
 _TEMPORARY_CODE = re.compile(r"^(5\.\d\.\d+ )?4\d\d\b")
-_PROVIDER_CODE = re.compile(r"\b(?:ofr|lpn)(?:\w{3}[_-]|[_ -])?(\d{3})\b")
+_PROVIDER_CODE = re.compile(r"\b(?:ofr|lpn)(?:\w{3}[_-]|[_ -])?(?P<code>\d{3})\b")
 _PLAIN_WORD = re.compile(r"\W*([^\W\d_][a-zà-ÿ’'-]*|[A-Z]{1,5})\W*")
 _QUOTED_MAIL_STEP = re.compile(r"(in reply to|after) (pipelined )?(mail from|helo|ehlo)|refused to talk to me")
 
-_REASON_BY_STATUS = {
-    status: reason
-    for reason, statuses in {
+
+def _index_by_code(codes_by_reason: dict[BounceReason, str]) -> dict[str, BounceReason]:
+    """Invert a table whose values are codes separated by spaces."""
+    return {code: reason for reason, codes in codes_by_reason.items() for code in codes.split()}
+
+
+# A status is written without its first digit, which only tells a temporary failure from a permanent one.
+_REASON_BY_STATUS = _index_by_code(
+    {
         BounceReason.UNKNOWN: "1.1 1.2 1.6 1.10",
         BounceReason.MALFORMED: "1.3",
         BounceReason.UNAVAILABLE: "2.1 2.121 2.122 4.4",
@@ -86,13 +92,11 @@ _REASON_BY_STATUS = {
         BounceReason.HEAVY: "3.4",
         BounceReason.SENDER: "1.7 1.8 2.252 7.8 7.9 7.23 7.25 7.26 7.27 7.57 7.60 7.515",
         BounceReason.LIMIT: "1.90 4.5 5.3 7.28 7.232 7.233",
-    }.items()
-    for status in statuses.split()
-}
+    }
+)
 # Orange (OFR) and La Poste (LPN) share their numbers. Those below 400 are about the connection.
-_REASON_BY_PROVIDER_CODE = {
-    int(code): reason
-    for reason, codes in {
+_REASON_BY_PROVIDER_CODE = _index_by_code(
+    {
         BounceReason.UNKNOWN: "416",
         BounceReason.UNAVAILABLE: "420 426",
         BounceReason.FULL: "417",
@@ -100,9 +104,8 @@ _REASON_BY_PROVIDER_CODE = {
         BounceReason.BLOCKED: "506 510 513",
         BounceReason.SENDER: "401 402 403 405 415 421 425 515 517 519 630",
         BounceReason.LIMIT: "104 109 999",
-    }.items()
-    for code in codes.split()
-}
+    }
+)
 _FIRST_MESSAGE_CODE = 400
 
 _MAILBOX = r"(user|recipient|addressee|mailbox|account|address|destinataire|utilisateur|boite|adresse|compte)"
@@ -168,20 +171,24 @@ def classify_reply(
     text = _strip_quoted_names(reply)
     if _QUOTED_MAIL_STEP.search(text):
         step = SmtpStep.MAIL
-    statuses = _STATUS.findall(text)
+
+    statuses = list(_STATUS.finditer(text))
     # A bounce report puts its own status before that of the server that refused.
-    status = statuses[-1][1] if statuses else ""
-    is_temporary = bool(_TEMPORARY_CODE.match(text)) or any(severity == "4" for severity, _detail in statuses)
+    status = statuses[-1]["detail"] if statuses else ""
+    is_temporary = bool(_TEMPORARY_CODE.match(text)) or any(match["severity"] == "4" for match in statuses)
+
     reason = _find_reason(text, status)
     names_sender = reason is not BounceReason.HEAVY and _quotes_only_sender(reply, sender, recipient)
+    is_about_content = status.startswith("6.")
+    may_address_exist = is_temporary or is_about_content or text.endswith(FORWARDED_NOTE)
     if (step is SmtpStep.MAIL or names_sender) and reason is not BounceReason.LIMIT:
         reason = BounceReason.SENDER
-    elif reason in NONEXISTENT_ADDRESS_REASONS and (
-        is_temporary or status.startswith("6.") or text.endswith(FORWARDED_NOTE)
-    ):
-        reason = BounceReason.OTHER  # x.6.x is about the content
+    elif reason in NONEXISTENT_ADDRESS_REASONS and may_address_exist:
+        reason = BounceReason.OTHER
+
     if is_temporary:
         return SmtpRefusal(RefusalScope.LATER, reason)
+
     # Before DATA the server has not seen the message, so what it finds unwanted is the sender.
     is_sender_unwanted = reason is BounceReason.BLOCKED and step is SmtpStep.RCPT and not re.search(_MAILBOX, text)
     is_about_sender = is_sender_unwanted or reason in (BounceReason.SENDER, BounceReason.LIMIT)
@@ -197,9 +204,9 @@ def _quotes_only_sender(reply: str, sender: str, recipient: str) -> bool:
 
 def _find_reason(text: str, status: str) -> BounceReason:
     if match := _PROVIDER_CODE.search(text):
-        code = int(match[1])
-        if code in _REASON_BY_PROVIDER_CODE or code < _FIRST_MESSAGE_CODE:
-            return _REASON_BY_PROVIDER_CODE.get(code, BounceReason.SENDER)
+        code = int(match["code"])
+        if str(code) in _REASON_BY_PROVIDER_CODE or code < _FIRST_MESSAGE_CODE:
+            return _REASON_BY_PROVIDER_CODE.get(str(code), BounceReason.SENDER)
     if _is_recipient_domain_missing(text, status):
         return BounceReason.DOMAIN
 
@@ -208,6 +215,7 @@ def _find_reason(text: str, status: str) -> BounceReason:
     is_full = by_status is BounceReason.FULL or _FULL_MAILBOX.search(text)
     if by_words is BounceReason.LIMIT and is_full and not _SENDING.search(text):
         by_words = BounceReason.FULL  # the mailbox holds too many messages
+
     match by_status:
         case BounceReason.UNKNOWN if text.startswith("552"):  # the reply code of a full mailbox
             return by_words or BounceReason.FULL
@@ -238,14 +246,17 @@ def _is_recipient_domain_missing(text: str, status: str) -> bool:
 def _strip_quoted_names(reply: str) -> str:
     text = _QUOTED.sub("", reply[:_MAX_LENGTH])
     # Drop the codes that a reply of several lines repeats in the middle of its sentences.
-    if first := re.match(r"(\d{3})[ -]([45]\.\d\.\d+)", text):
-        repeated = rf" ({first[1]}[ -])?{re.escape(first[2])}\b"
-        text = first[0] + re.sub(repeated, "", text[first.end() :])
+    if first := re.match(r"(?P<code>\d{3})[ -](?P<status>[45]\.\d\.\d+)", text):
+        repeated = rf" ({first['code']}[ -])?{re.escape(first['status'])}\b"
+        text = first.group() + re.sub(repeated, "", text[first.end() :])
     return normalize(text)
 
 
 def fingerprint_reply(reply: str) -> str:
     """Return a reply without the addresses, host names, queue ids and counts that vary from one e-mail to the next."""
     text = _QUOTED.sub("", reply)
-    words = [word for word in text.split() if _PLAIN_WORD.fullmatch(word)]
-    return " ".join([text[:3], *map(".".join, _STATUS.findall(text)[:1]), *words])
+    parts = [text[:3]]  # the reply code
+    if status := _STATUS.search(text):
+        parts.append(status.group())
+    parts.extend(word for word in text.split() if _PLAIN_WORD.fullmatch(word))
+    return " ".join(parts)

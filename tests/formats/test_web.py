@@ -120,7 +120,7 @@ def test_who_never_ends_his_request_is_hung_up_on() -> None:
 def test_one_address_holds_few_connections_and_closing_leaves_nothing() -> None:
     threads = set(threading.enumerate())
     with ExitStack() as stack:
-        server = stack.enter_context(closing(serving(from_one=3, seconds=600)))
+        server = stack.enter_context(closing(serving(connections_per_client=3, seconds=600)))
         held = [stack.enter_context(connect(server)) for _index in range(3)]
         assert ask(server) == b""
         server.close()

@@ -47,6 +47,7 @@ class TemplateList(Page):
     def __init__(self, context: UiContext) -> None:
         super().__init__()
         self.context = context
+
         self.model = RowTableModel(_build_columns(), search=lambda row: row.label)
         self.table = RowTableView(self.model, name=_("Templates"))
         self.table.setSelectionMode(RowTableView.SelectionMode.SingleSelection)
@@ -54,6 +55,7 @@ class TemplateList(Page):
         self.table.remove_requested.connect(lambda _rows: self._delete())
         self.table.current_changed.connect(lambda _row: self._update_delete_button())
         self.model.shown_changed.connect(self._update_delete_button)
+
         is_read_only = context.opened.store.is_read_only
         change = button(_("See the text") if is_read_only else _("Edit the text"), icon="edit", on=self._open_template)
         self.new = button(
@@ -61,11 +63,13 @@ class TemplateList(Page):
         )
         self.new.setToolTip(_("Creates a template from the selected letter to members, or from a blank letter"))
         self.delete = button(_("Delete this template"), "quiet", icon="trash", on=self._delete)
+
         self.header = PageHeader(_("Templates"), export=self.export_rows)
         self.header.add_actions(self.delete, change)
         self.header.add_main_action(self.new)
         body = column(wrap_in_card(self.table), margins=(16, 12, 16, 16))
         self.setLayout(column(self.header, (body, 1), spacing=0))
+
         self._update_delete_button()
         self._live = LiveQuery(self, context, self._load_rows, self._show_rows)
 
@@ -81,10 +85,9 @@ class TemplateList(Page):
         """Replace the rows and select the template that was just created, if any."""
         previous_names = {template.name for template in self.model.rows}
         self.model.replace(rows)
-        if previous_names and (
-            new := next((template for template in rows if template.name not in previous_names), None)
-        ):
-            self.table.select_id(new.id)
+        new_ids = [template.id for template in rows if template.name not in previous_names]
+        if previous_names and new_ids:
+            self.table.select_id(new_ids[0])
 
     def _open_template(self, *, is_copy: bool = False) -> None:
         """Open the selected template, or else the first one, in the composer."""
@@ -119,11 +122,13 @@ class TemplateList(Page):
         last_sent_on = {
             row.kind: self.context.to_local_time(row.created_at).date() for row in reversed(app.outbox.mailings())
         }
+
         changed = app.association.customised_template_names()
         kinds = list_letter_templates(app.enabled_features)
         if not app.member_kind.has_organisations:
             kinds = [kind for kind in kinds if not kind.is_for_organisations]
         kinds += [declare_member_letter(template=template) for template in list_custom_templates(changed)]
+
         return tuple(
             TemplateListRow(
                 id=index,

@@ -395,9 +395,9 @@ class LetterTemplateEditor(ScrollColumn):
             self._ensure_cursor_visible(row.text)
 
     def _remove_rows(self) -> None:
-        for row in self._paragraph_rows:
-            row.hide()
-            row.deleteLater()
+        for old_row in self._paragraph_rows:
+            old_row.hide()
+            old_row.deleteLater()
         self._paragraph_rows.clear()
         while self._rows_layout.count():
             self._rows_layout.takeAt(0)

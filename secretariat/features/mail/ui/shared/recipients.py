@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import Any
+from itertools import product
+from typing import Any, NamedTuple
 
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
@@ -28,20 +29,23 @@ CHANNEL_OPTIONS: tuple[DeliveryChannels, ...] = (
     (Channel.REGISTERED,),
     (Channel.HAND,),
 )
-_AVAILABLE_CHANNELS = {
-    (has_email, has_address): [
-        channels
-        for channels in CHANNEL_OPTIONS
-        if (has_email or Channel.EMAIL not in channels)
-        and (has_address or not any(channel.is_posted for channel in channels))
-    ]
-    for has_email in (False, True)
-    for has_address in (False, True)
-}
 _REMOVED_BY_USER: Reason = (N_("Unticked by you"), {})
 _NO_ADDRESS: Reason = (N_("Neither e-mail nor postal address"), {})
 _MAX_NAMES = 3
 _MAX_REASONS = 4
+
+
+def _list_available_channels(has_email: bool, has_address: bool) -> list[DeliveryChannels]:
+    options = list(CHANNEL_OPTIONS)
+    if not has_email:
+        options = [channels for channels in options if Channel.EMAIL not in channels]
+    if not has_address:
+        options = [channels for channels in options if not any(channel.is_posted for channel in channels)]
+    return options
+
+
+_AVAILABLE_CHANNELS = {key: _list_available_channels(*key) for key in product((False, True), repeat=2)}
+"""The channel options by (has an e-mail address, has a postal address)."""
 
 
 class ExclusionRemedy(TextChoices):
@@ -75,6 +79,11 @@ class RecipientExclusion:
     remedy: ExclusionRemedy
 
 
+class _RecipientStatus(NamedTuple):
+    channels: DeliveryChannels
+    exclusion: RecipientExclusion | None
+
+
 def build_composer_recipients(addressees: Iterable[Addressee]) -> dict[int, ComposerRecipient]:
     """Build the rows of the recipient list, by party id."""
     return {
@@ -100,9 +109,7 @@ class RecipientSelection:
         self._included: set[int] = set()
         self._channels: dict[int, DeliveryChannels] = {}
         self._errors: Mapping[int, Reason] = {}
-        self._status_cache: dict[
-            int, tuple[DeliveryChannels, RecipientExclusion | None]
-        ] = {}  # lists may have thousands of rows
+        self._status_cache: dict[int, _RecipientStatus] = {}  # lists may have thousands of rows
 
     def set_recipients(self, recipients: Mapping[int, ComposerRecipient]) -> None:
         """Replace the recipients, keeping the user's changes."""
@@ -136,13 +143,14 @@ class RecipientSelection:
 
     def find_exclusion(self, recipient: ComposerRecipient) -> RecipientExclusion | None:
         """Return why a recipient is excluded, or None if they will get the message."""
-        return self._get_status(recipient)[1]
+        return self._get_status(recipient).exclusion
 
-    def _get_status(self, recipient: ComposerRecipient) -> tuple[DeliveryChannels, RecipientExclusion | None]:
+    def _get_status(self, recipient: ComposerRecipient) -> _RecipientStatus:
         status = self._status_cache.get(recipient.id)
         if status is None:
             channels = self._resolve_channels(recipient)
-            status = self._status_cache[recipient.id] = (channels, self._compute_exclusion(recipient, channels))
+            status = _RecipientStatus(channels, self._compute_exclusion(recipient, channels))
+            self._status_cache[recipient.id] = status
         return status
 
     def _compute_exclusion(self, recipient: ComposerRecipient, channels: DeliveryChannels) -> RecipientExclusion | None:
@@ -163,7 +171,7 @@ class RecipientSelection:
         return None
 
     def is_selected(self, recipient: ComposerRecipient) -> bool:
-        return self._get_status(recipient)[1] is None
+        return self._get_status(recipient).exclusion is None
 
     def is_listed(self, recipient: ComposerRecipient) -> bool:
         """Return whether a recipient is listed; unticked ones stay so that they can be ticked again."""
@@ -202,14 +210,14 @@ class RecipientSelection:
 
     def get_channels(self, recipient: ComposerRecipient) -> DeliveryChannels:
         """Return the delivery channels used for a recipient; empty if there is no address."""
-        return self._get_status(recipient)[0]
+        return self._get_status(recipient).channels
 
     def _resolve_channels(self, recipient: ComposerRecipient) -> DeliveryChannels:
         preferred = self._channels.get(recipient.id, (recipient.addressee.channel,))
         options = self.list_channel_options(recipient)
         if preferred in options:
             return preferred
-        if len(options) > 1:
+        if len(options) > 1:  # hand delivery, which is always an option, is never chosen for the user
             return options[0]
         return ()
 
@@ -248,14 +256,21 @@ class RecipientSelection:
             addressee = recipient.addressee
             for channel in self.get_channels(recipient):
                 with_channel = addressee if channel is addressee.channel else replace(addressee, channel=channel)
-                (emails if channel is Channel.EMAIL else letters).append(with_channel)
+                if channel is Channel.EMAIL:
+                    emails.append(with_channel)
+                else:
+                    letters.append(with_channel)
         return group_addressees(emails), group_addressees(letters)
 
     def list_sharing(self, recipient: ComposerRecipient, *, by_email: bool) -> list[Addressee]:
         """List the addressees of a recipient's e-mail or envelope, the recipient included."""
-        groups = self.group_deliveries()[not by_email] if recipient.addressee.family is not None else ()
-        shared = (group for group in groups if len(group) > 1 and any(one.party_id == recipient.id for one in group))
-        return next(shared, [self.build_addressee(recipient)])
+        if recipient.addressee.family is not None:
+            emails, envelopes = self.group_deliveries()
+            groups = emails if by_email else envelopes
+            for group in groups:
+                if len(group) > 1 and any(addressee.party_id == recipient.id for addressee in group):
+                    return group
+        return [self.build_addressee(recipient)]
 
     def gets_letter(self, recipient: ComposerRecipient) -> bool:
         return any(channel is not Channel.EMAIL for channel in self.get_channels(recipient))
@@ -307,16 +322,19 @@ class ExcludedRecipientsPanel(Panel):
         set_shown(self.all, self._is_compact)
         if self._is_compact:
             return
+
         if len(self._exclusions) <= _MAX_NAMES:
             for exclusion in self._exclusions:
                 self._lines.addWidget(self._build_recipient_row(exclusion))
             return
+
         by_reason: defaultdict[str, list[RecipientExclusion]] = defaultdict(list)
         for exclusion in self._exclusions:
             by_reason[format_exclusion_reason(exclusion)].append(exclusion)
         set_shown(self.all, len(by_reason) > _MAX_REASONS)
-        for reason, group in sorted(by_reason.items(), key=lambda item: -len(item[1]))[:_MAX_REASONS]:
-            self._lines.addWidget(self._build_reason_row(reason, group))
+        commonest_reasons = sorted(by_reason, key=lambda reason: -len(by_reason[reason]))[:_MAX_REASONS]
+        for reason in commonest_reasons:
+            self._lines.addWidget(self._build_reason_row(reason, by_reason[reason]))
 
     def _build_recipient_row(self, exclusion: RecipientExclusion) -> QWidget:
         name = exclusion.recipient.addressee.name
