@@ -60,5 +60,5 @@ def _add_report_command(commands: Subparsers) -> None:
 
 
 CLI_COMMANDS.add(FEATURE, CliCommands(("accounts",), _add_commands, Tab.ACCOUNTS))
-# After the commands of ledger.
+# ``finance report`` is listed after the ledger's own ``finance`` commands.
 CLI_COMMANDS.add(FEATURE, CliCommands(("finance",), _add_report_command, Tab.ACCOUNTS), order=110)

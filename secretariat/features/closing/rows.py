@@ -55,11 +55,11 @@ class ClosingIssueKind(enum.StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ClosingIssue:
-    """Summarise the unresolved items of one kind in a period.
+    """Summarise the unresolved items of one kind, ``lack``, in a period.
 
     Issues of one account have its name in ``account``, and may have ``days``. For bank lines and transactions,
-    ``amount`` is the money received less ``spent``. ``pieces`` holds voucher numbers. ``transactions`` selects those
-    in which to look for the cause.
+    ``amount`` is the money received less ``spent``. ``pieces`` holds voucher numbers. ``transactions`` selects those in
+    which to look for the cause.
     """
 
     lack: ClosingIssueKind
@@ -70,6 +70,13 @@ class ClosingIssue:
     account: str = ""
     pieces: tuple[str, ...] = ()
     transactions: TransactionFilter | None = None
+
+
+class BookedParty(NamedTuple):
+    """Hold the member number and the name of a party in the book; the number is empty if it has none."""
+
+    number: str
+    name: str
 
 
 class JournalLine(NamedTuple):
@@ -130,7 +137,7 @@ class PeriodPaymentRow:
     means_name: str = ""
     payment_reference: str
     reference: str
-    year: str
+    year: str  # the label of a due's season
     amount: Decimal
     cancelled: Decimal | None = None
 
@@ -142,7 +149,7 @@ class PeriodDueRow:
     party_id: int
     name: str
     reference: str
-    year: str
+    year: str  # the label of its season
     due_on: date
     owed_before: Decimal
     called: Decimal
@@ -226,8 +233,8 @@ class PeriodReceiptRow:
 class PeriodAccounts:
     """Hold the accounts of a period as of ``today``; ``year`` is its label if it is a full financial year.
 
-    ``members`` maps party ids to ``(number, name)``, and ``numbers`` maps accounts to their numbers. ``figures`` is a
-    hash of the entries. ``years`` and ``quarters`` are the selectable periods, latest first.
+    ``members`` are by party id, and ``numbers`` maps accounts to their numbers. ``figures`` is a hash of the entries.
+    ``gaps`` are the closing issues. ``years`` and ``quarters`` are the selectable periods, latest first.
     """
 
     association: AssociationDetail
@@ -238,7 +245,7 @@ class PeriodAccounts:
     quarters: tuple[AccountingPeriod, ...]
     basis: AccountingBasis
     entries: tuple[AccountingEntry, ...]
-    members: Mapping[int, tuple[str, str]]
+    members: Mapping[int, BookedParty]
     numbers: Mapping[LedgerAccount, str]
     figures: str
     totals: tuple[DuesBalanceTotal, ...]

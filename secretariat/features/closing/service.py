@@ -74,6 +74,7 @@ class PeriodLockActions(BaseService):
                 raise InvalidLockDateError(
                     N_("The accounts are already locked until {date}."), date=format_short_date(locks[-1].until)
                 )
+
             _restate_later_openings(unit, until)
             basis = load_accounting_basis(unit.session).value
             person = self._store.person
@@ -94,19 +95,19 @@ class PeriodLockActions(BaseService):
                 raise InvalidLockDateError(
                     N_("Nothing is locked from {date} on."), date=format_short_date(command.first_on)
                 )
+
             for lock in lifted:
                 lock.unlocked_on = self._today(unit)
                 lock.reason = command.reason
+
+            # The dates before stay locked, under a lock of their own.
             has_past = (load_first_date(unit.session) or date.max) <= day_before
             if has_past and all(lock.until != day_before for lock in locks):
-                unit.add(
-                    PeriodLock(
-                        **PeriodLock.column_values(lifted[0]) | {"until": day_before, "unlocked_on": None, "reason": ""}
-                    )
-                )
-            for export in unit.session.scalars(
-                select(AccountantExport).where(AccountantExport.last_on > day_before)
-            ).all():
+                values = PeriodLock.column_values(lifted[0]) | {"until": day_before, "unlocked_on": None, "reason": ""}
+                unit.add(PeriodLock(**values))
+
+            exports = select(AccountantExport).where(AccountantExport.last_on > day_before)
+            for export in unit.session.scalars(exports).all():
                 export.is_withdrawn = True
             late = select(Account).where(Account.opening_counts_from > command.first_on)
             for account in unit.session.scalars(late).all():
@@ -164,7 +165,10 @@ class ClosingService(PeriodLockActions):
             unit.require_permission(Permission.MONEY)
 
     def set_account_numbers(self, command: SetAccountNumbers) -> None:
-        """Save the account numbers used by the accountant; they apply to all periods."""
+        """Save the account numbers used by the accountant; they apply to all periods.
+
+        Raises ``StaleRecordError`` if they changed since they were displayed.
+        """
         with self._store.write(N_("Account numbers changed")) as unit:
             check_value_unchanged(command.over, load_account_numbers(unit.session))
             rows = {row.account: row for row in unit.session.scalars(select(AccountNumber))}
@@ -179,7 +183,7 @@ class ClosingService(PeriodLockActions):
         self,
         target: Path,
         span: AccountingPeriod,
-        pieces: Collection[AccountingDocumentKind] = tuple(AccountingDocumentKind),
+        documents: Collection[AccountingDocumentKind] = tuple(AccountingDocumentKind),
         progress: Progress | None = None,
     ) -> AccountantExportResult:
         """Write the accountant's ZIP archive atomically and store a copy. Does not lock the period.
@@ -193,24 +197,28 @@ class ClosingService(PeriodLockActions):
                 raise EmptyPeriodError(
                     N_("There are no transactions {span}. Choose another period."), span=format_accounting_period(span)
                 )
-            with_statements = AccountingDocumentKind.LINES in pieces and "bank" in accounts.features
+
+            with_statements = AccountingDocumentKind.LINES in documents and "bank" in accounts.features
             originals = load_original_statements(unit.session, span) if with_statements else ()
-            chosen_receipts = accounts.receipts if AccountingDocumentKind.RECEIPTS in pieces else ()
+            chosen_receipts = accounts.receipts if AccountingDocumentKind.RECEIPTS in documents else ()
             receipts = [
                 (f"{receipt.piece} {receipt.file_name}", load_attachment_content(unit.session, receipt.digest))
                 for receipt in chosen_receipts
             ]
-            head = build_letterhead(accounts.association, load_logo(unit.session))
-            archive = AccountantArchive(accounts, pieces, head, originals, receipts)
+
+            letterhead = build_letterhead(accounts.association, load_logo(unit.session))
+            archive = AccountantArchive(accounts, documents, letterhead, originals, receipts)
             contents = "/".join((*archive.names, *(name for name, _content in receipts)))
             fingerprint = archive.compute_fingerprint()
             previous = _find_reusable_archive(unit.session, accounts, contents, fingerprint)
+
         with write_atomically(target) as partial, make_folder_beside(partial) as folder:
             try:
                 content = previous or archive.build_zip(folder, progress or Progress())
-            except InfrastructureError as fault:  # report the archive's name, not that of a temporary file
-                raise fault.__cause__ or fault from None
+            except InfrastructureError as error:  # report the archive's name, not that of a temporary file
+                raise error.__cause__ or error from None
             partial.write_bytes(content)
+
         digest = hashlib.sha256(content).hexdigest()
         is_last = accounts.last_export is not None and accounts.last_export.digest == digest
         if not is_last and self._store.can_write(Permission.MONEY):

@@ -17,13 +17,17 @@ from secretariat.features.closing.rows import ClosingIssue, ClosingIssueKind, Pe
 from secretariat.features.ledger.rules.kinds import ZERO, AccountingBasis
 from secretariat.features.ledger.rules.periods import AccountingPeriod, compute_tax_receipt_deadline
 
+# Prefixes of account numbers.
+_TREASURY = "5"
+_EXPENSES = "6"
+_INCOME = "7"
 _GIFTS = "754"
 
 
 def format_accounting_period(span: AccountingPeriod) -> str:
     """Format a period, e.g. « du 1er janvier au 31 décembre 2026 »."""
-    first = format_day_month if span.first_on.year == span.last_on.year else format_date
-    return _("from {first} to {last}", first=first(span.first_on), last=format_date(span.last_on))
+    format_first = format_day_month if span.first_on.year == span.last_on.year else format_date
+    return _("from {first} to {last}", first=format_first(span.first_on), last=format_date(span.last_on))
 
 
 def build_archive_name(accounts: PeriodAccounts) -> str:
@@ -40,13 +44,15 @@ def format_basis(accounts: PeriodAccounts) -> str:
 
 def list_result_lines(accounts: PeriodAccounts) -> list[tuple[str, Decimal]]:
     """Return ``(label, amount)`` for a period's income, expenses and result, then for each account at its end."""
-    income = -accounts.net_amount("7")
-    expenses = accounts.net_amount("6")
+    income = -accounts.net_amount(_INCOME)
+    expenses = accounts.net_amount(_EXPENSES)
+
     balances: dict[str, Decimal] = {}
     for entry in accounts.entries:
         for line in entry.lines:
-            if line.account.startswith("5"):
+            if line.account.startswith(_TREASURY):
                 balances[line.account_name] = balances.get(line.account_name, ZERO) + line.amount
+
     on = format_short_date(min(accounts.span.last_on, max(accounts.today, accounts.span.first_on)))
     return [
         (pgettext("books", "Income"), income),
@@ -56,31 +62,38 @@ def list_result_lines(accounts: PeriodAccounts) -> list[tuple[str, Decimal]]:
     ]
 
 
-def format_closing_issue(gap: ClosingIssue, code: str) -> tuple[str, str]:
-    """Return ``(title, effect on the accounts)`` for a closing issue; ``code`` is the currency."""
-    count = gap.count
-    amount = _format_received_and_spent(gap, code) if gap.spent else format_money(gap.amount, code)
-    first, last = map(format_short_date, gap.days) if gap.days else ("", "")
-    match gap.lack:
+def format_closing_issue(issue: ClosingIssue, currency: str) -> tuple[str, str]:
+    """Return ``(title, effect on the accounts)`` for a closing issue."""
+    count = issue.count
+    amount = _format_received_and_spent(issue, currency) if issue.spent else format_money(issue.amount, currency)
+    first = ""
+    last = ""
+    if issue.days:
+        first = format_short_date(issue.days.first_on)
+        last = format_short_date(issue.days.last_on)
+
+    match issue.lack:
         case ClosingIssueKind.NO_OPENING:
-            title = _("The opening balance of “{account}” is missing", account=gap.account)
+            title = _("The opening balance of “{account}” is missing", account=issue.account)
             return title, _("The account is counted as starting from zero")
         case ClosingIssueKind.NO_STATEMENT:
             return _("No bank statement"), _("The balances were not checked against a statement")
         case ClosingIssueKind.STATEMENT:
             title = _("Statement from {first} to {last}", first=first, last=last)
-            return title, _("{account}: the balance cannot be checked without this statement", account=gap.account)
+            return title, _("{account}: the balance cannot be checked without this statement", account=issue.account)
         case ClosingIssueKind.DISAGREEING:
             title = _("Two statements disagree from {first} to {last}", first=first, last=last)
-            return title, _("{account}: a transaction may be counted twice", account=gap.account)
+            return title, _("{account}: a transaction may be counted twice", account=issue.account)
         case ClosingIssueKind.LINES:
             title = ngettext("{count} bank line to match", "{count} bank lines to match", count)
             return title, _("{amount}, not in the accounts yet", amount=amount)
         case ClosingIssueKind.BANK_DIFFERENCE:
-            assert gap.amount is not None
-            title = _("The balance of “{account}” differs from the statement of {date}", account=gap.account, date=last)
-            amount = format_money(abs(gap.amount), code)
-            if gap.amount > 0:
+            assert issue.amount is not None
+            title = _(
+                "The balance of “{account}” differs from the statement of {date}", account=issue.account, date=last
+            )
+            amount = format_money(abs(issue.amount), currency)
+            if issue.amount > 0:
                 return title, _("{amount} more than at the bank", amount=amount)
             return title, _("{amount} less than at the bank", amount=amount)
         case ClosingIssueKind.UNSEEN:
@@ -92,10 +105,10 @@ def format_closing_issue(gap: ClosingIssue, code: str) -> tuple[str, str]:
             title = ngettext("{count} old cheque is not matched", "{count} old cheques are not matched", count)
             return title, _("{amount}, counted twice if the deposit was classed as income", amount=amount)
         case ClosingIssueKind.NEGATIVE_CASH:
-            title = _("“{account}” is below zero on {date}", account=gap.account, date=last)
+            title = _("“{account}” is below zero on {date}", account=issue.account, date=last)
             return title, _("{amount}: an income or a cash withdrawal is missing", amount=amount)
         case ClosingIssueKind.NEGATIVE_ONLINE:
-            title = _("“{account}” has paid out more than it received", account=gap.account)
+            title = _("“{account}” has paid out more than it received", account=issue.account)
             return title, _("Its balance is {amount}. Import or enter the missing payments.", amount=amount)
         case ClosingIssueKind.UNINVOICED:
             title = ngettext(
@@ -116,13 +129,13 @@ def format_closing_issue(gap: ClosingIssue, code: str) -> tuple[str, str]:
             return title, _("{amount}, still counted as owed", amount=amount)
 
 
-def _format_received_and_spent(gap: ClosingIssue, code: str) -> str:
+def _format_received_and_spent(issue: ClosingIssue, currency: str) -> str:
     """Format the received and spent amounts separately, since their net matches no account balance."""
-    received = gap.spent + (gap.amount or 0)
-    spent = format_money(gap.spent, code)
+    received = issue.spent + (issue.amount or 0)
+    spent = format_money(issue.spent, currency)
     if not received:
         return _("{spent} spent", spent=spent)
-    return _("{came} received and {spent} spent", came=format_money(received, code), spent=spent)
+    return _("{came} received and {spent} spent", came=format_money(received, currency), spent=spent)
 
 
 def format_gift_declaration_reminder(accounts: PeriodAccounts) -> str:
@@ -136,7 +149,8 @@ def format_gift_declaration_reminder(accounts: PeriodAccounts) -> str:
 
 def format_lock_status(accounts: PeriodAccounts) -> str:
     """Describe a period as locked or provisional; empty if it has ended but is not locked."""
-    if (locking := accounts.locking) is None:
+    locking = accounts.locking
+    if locking is None:
         return "" if accounts.is_over else _("The period is not over: these figures are provisional.")
     if locking.locked_by:
         return _("Locked on {date}, by {name}.", date=format_date(locking.locked_on), name=locking.locked_by)

@@ -51,7 +51,7 @@ class FinanceCategoriesList(BookList[FinanceCategoryRow]):
     def list_actions(self, row: FinanceCategoryRow) -> list[MenuItem]:
         route = TransactionsRoute(TransactionFilter(category_id=row.id))
         text = _("Unhide") if row.is_hidden else _("Hide from the lists")
-        actions = [
+        actions: list[MenuItem] = [
             self.get_edit_action(row),
             (text, partial(self._toggle_hidden, row), self.permission),
             (_("See the transactions"), partial(self.context.go_to, route), True),

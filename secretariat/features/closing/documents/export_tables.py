@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import enum
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
-from typing import TypeVar
+from operator import itemgetter
+from typing import NamedTuple
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext, pgettext
@@ -16,8 +18,6 @@ from secretariat.features.closing.rules.chart_of_accounts import JournalCode
 from secretariat.features.dues.text.dues_phrases import format_means
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.formats.fec_writer import FecLine
-
-_T = TypeVar("_T")
 
 Cell = str | int | Decimal | date | None
 
@@ -43,20 +43,38 @@ class AccountingTable:
 
     def build_totals_row(self) -> tuple[Cell, ...]:
         """Build the final row, with the sum of each totalled column."""
-        return _("Total"), *(
-            self._sum(index) if index in self.summed else None for index in range(1, len(self.headers))
-        )
+        sums = [self._sum(index) if index in self.summed else None for index in range(1, len(self.headers))]
+        return _("Total"), *sums
 
     def _sum(self, index: int) -> Decimal:
-        return sum((cell for row in self.rows if isinstance(cell := row[index], Decimal)), ZERO)
+        cells = (row[index] for row in self.rows)
+        return sum((cell for cell in cells if isinstance(cell, Decimal)), ZERO)
+
+
+class _Total(enum.Enum):
+    """List the totals that a column may have. The main one also stands for the whole document."""
+
+    MAIN = enum.auto()
+    OTHER = enum.auto()
+
+
+class _Column(NamedTuple):
+    title: str
+    width: float
+    total: _Total | None = None
+    is_shown: bool = True
 
 
 def build_accounting_tables(accounts: PeriodAccounts) -> dict[AccountingDocumentKind, AccountingTable]:
     """Build the non-empty tables of the accountant's export, in order, apart from those of features that are off."""
-    hidden = {piece for piece, feature in _OPTIONAL_DOCUMENTS.items() if feature not in accounts.features}
-    return {
-        piece: table for piece, build in _BUILDERS.items() if piece not in hidden and (table := build(accounts)).rows
-    }
+    tables = {}
+    for document, build in _BUILDERS.items():
+        if document in _OPTIONAL_DOCUMENTS and _OPTIONAL_DOCUMENTS[document] not in accounts.features:
+            continue
+        table = build(accounts)
+        if table.rows:
+            tables[document] = table
+    return tables
 
 
 def iter_fec_lines(accounts: PeriodAccounts) -> Iterator[FecLine]:
@@ -66,13 +84,12 @@ def iter_fec_lines(accounts: PeriodAccounts) -> Iterator[FecLine]:
     """
     for number, entry in enumerate(accounts.entries, start=1):
         for line in entry.lines:
-            member, name = accounts.members[line.party_id] if line.party_id else ("", "")
-            if member:
-                party_code = f"M{member}"
-            elif line.party_id:
-                party_code = f"P{line.party_id}"
-            else:
-                party_code = ""
+            party_code = ""
+            name = ""
+            if line.party_id:
+                member_number, name = accounts.members[line.party_id]
+                party_code = f"M{member_number}" if member_number else f"P{line.party_id}"
+
             yield FecLine(
                 book=entry.book.value,
                 book_name=_(entry.book.label),
@@ -91,22 +108,43 @@ def iter_fec_lines(accounts: PeriodAccounts) -> Iterator[FecLine]:
             )
 
 
+def _build_table(
+    *, title: str, detail: str, columns: Sequence[_Column], rows: list[tuple[Cell, ...]], is_pdf: bool = False
+) -> AccountingTable:
+    """Build a table from rows that have a cell for every column, leaving out the columns that are not shown."""
+    shown = [column for column in columns if column.is_shown]
+    if len(shown) < len(columns):
+        get_shown_cells = itemgetter(*(index for index, column in enumerate(columns) if column.is_shown))
+        rows = [get_shown_cells(row) for row in rows]
+
+    main_totals = [index for index, column in enumerate(shown) if column.total is _Total.MAIN]
+    other_totals = [index for index, column in enumerate(shown) if column.total is _Total.OTHER]
+    return AccountingTable(
+        title=title,
+        detail=detail,
+        headers=tuple((column.title, column.width) for column in shown),
+        rows=rows,
+        summed=(*main_totals, *other_totals),
+        is_pdf=is_pdf,
+    )
+
+
 def _build_journal_table(accounts: PeriodAccounts) -> AccountingTable:
     count = len(accounts.entries)
-    return AccountingTable(
+    return _build_table(
         title=_("Journal of entries"),
         detail=ngettext("{count} entry, debit equal to credit", "{count} entries, debit equal to credit", count),
-        headers=(
-            (_("No."), 1),
-            (_("Date"), 2),
-            (pgettext("books", "Journal"), 1.4),
-            (pgettext("books", "Voucher"), 3),
-            (pgettext("books", "Account"), 1.6),
-            (_("Account name"), 3.4),
-            (_("Member"), 4),
-            (pgettext("books", "Wording"), 6),
-            (pgettext("books", "Debit"), 2.4),
-            (pgettext("books", "Credit"), 2.4),
+        columns=(
+            _Column(_("No."), 1),
+            _Column(_("Date"), 2),
+            _Column(pgettext("books", "Journal"), 1.4),
+            _Column(pgettext("books", "Voucher"), 3),
+            _Column(pgettext("books", "Account"), 1.6),
+            _Column(_("Account name"), 3.4),
+            _Column(_("Member"), 4),
+            _Column(pgettext("books", "Wording"), 6),
+            _Column(pgettext("books", "Debit"), 2.4, _Total.MAIN),
+            _Column(pgettext("books", "Credit"), 2.4, _Total.OTHER),
         ),
         rows=[
             (
@@ -123,56 +161,58 @@ def _build_journal_table(accounts: PeriodAccounts) -> AccountingTable:
             )
             for line in iter_fec_lines(accounts)
         ],
-        summed=(8, 9),
     )
 
 
 def _build_trial_balance_table(accounts: PeriodAccounts) -> AccountingTable:
-    sums: dict[tuple[str, str], list[Decimal]] = {}
+    sums: dict[tuple[str, str], tuple[Decimal, Decimal, Decimal]] = {}
     for entry in accounts.entries:
         for line in entry.lines:
-            opening, debit, credit = sums.get(key := (line.account, line.account_name), (ZERO, ZERO, ZERO))
+            account = (line.account, line.account_name)
+            opening, debit, credit = sums.get(account, (ZERO, ZERO, ZERO))
             if entry.book is JournalCode.OPENING:
-                sums[key] = [opening + line.amount, debit, credit]
+                opening += line.amount
             else:
-                sums[key] = [opening, debit + max(line.amount, ZERO), credit + max(-line.amount, ZERO)]
-    return AccountingTable(
+                debit += max(line.amount, ZERO)
+                credit += max(-line.amount, ZERO)
+            sums[account] = (opening, debit, credit)
+
+    return _build_table(
         title=_("Trial balance"),
         detail=ngettext("{count} account, with its balance", "{count} accounts, with their balances", len(sums)),
-        headers=(
-            (pgettext("books", "Account"), 1.6),
-            (_("Account name"), 5),
-            (_("Brought forward"), 2.4),
-            (pgettext("books", "Debit"), 2.4),
-            (pgettext("books", "Credit"), 2.4),
-            (pgettext("books", "Balance"), 2.4),
+        columns=(
+            _Column(pgettext("books", "Account"), 1.6),
+            _Column(_("Account name"), 5),
+            _Column(_("Brought forward"), 2.4, _Total.OTHER),
+            _Column(pgettext("books", "Debit"), 2.4, _Total.MAIN),
+            _Column(pgettext("books", "Credit"), 2.4, _Total.OTHER),
+            _Column(pgettext("books", "Balance"), 2.4, _Total.OTHER),
         ),
         rows=[
-            (*key, opening, debit, credit, opening + debit - credit)
-            for key, (opening, debit, credit) in sorted(sums.items())
+            (number, name, opening, debit, credit, opening + debit - credit)
+            for (number, name), (opening, debit, credit) in sorted(sums.items())
         ],
-        summed=(3, 2, 4, 5),
         is_pdf=True,
     )
 
 
 def _build_payments_table(accounts: PeriodAccounts) -> AccountingTable:
     count = len(accounts.payments)
-    return AccountingTable(
+    return _build_table(
         title=pgettext("books", "Payments received"),
         detail=ngettext("{count} line, by date and payment method", "{count} lines, by date and payment method", count),
-        headers=(
-            (_("Date"), 2),
-            (_("Receipt number"), 2.8),
-            (_("No."), 1.2),
-            (_("Member"), 4),
-            (_("Paid by"), 2.6),
-            (pgettext("payment", "Method"), 2.2),
-            (_("Reference"), 3),
-            (pgettext("books", "For"), 3),
-            (_("Year"), 1.3),
-            (pgettext("payment", "Amount"), 2.4),
-            (_("Cancelled, not counted"), 2.2),
+        columns=(
+            _Column(_("Date"), 2),
+            _Column(_("Receipt number"), 2.8),
+            _Column(_("No."), 1.2),
+            _Column(_("Member"), 4),
+            _Column(_("Paid by"), 2.6),
+            _Column(pgettext("payment", "Method"), 2.2),
+            _Column(_("Reference"), 3),
+            _Column(pgettext("books", "For"), 3),
+            _Column(_("Year"), 1.3),
+            _Column(pgettext("payment", "Amount"), 2.4, _Total.MAIN),
+            _Column(_("Cancelled, not counted"), 2.2),
         ),
         rows=[
             (
@@ -190,26 +230,25 @@ def _build_payments_table(accounts: PeriodAccounts) -> AccountingTable:
             )
             for payment in accounts.payments
         ],
-        summed=(9,),
     )
 
 
 def _build_dues_table(accounts: PeriodAccounts) -> AccountingTable:
     count = len(accounts.dues)
-    return AccountingTable(
+    return _build_table(
         title=_("Dues by member"),
         detail=ngettext(
             "{count} line: requested, paid, outstanding", "{count} lines: requested, paid, outstanding", count
         ),
-        headers=(
-            (_("No."), 1),
-            (_("Member"), 5),
-            (_("Reference"), 2.6),
-            (_("Year"), 1.3),
-            (_("Owed before"), 2),
-            (pgettext("books", "Called"), 2),
-            (pgettext("books", "Settled"), 2),
-            (_("Left to pay"), 2),
+        columns=(
+            _Column(_("No."), 1),
+            _Column(_("Member"), 5),
+            _Column(_("Reference"), 2.6),
+            _Column(_("Year"), 1.3),
+            _Column(_("Owed before"), 2, _Total.OTHER),
+            _Column(pgettext("books", "Called"), 2, _Total.MAIN),
+            _Column(pgettext("books", "Settled"), 2, _Total.OTHER),
+            _Column(_("Left to pay"), 2, _Total.OTHER),
         ),
         rows=[
             (
@@ -224,7 +263,6 @@ def _build_dues_table(accounts: PeriodAccounts) -> AccountingTable:
             )
             for due in accounts.dues
         ],
-        summed=(5, 4, 6, 7),
     )
 
 
@@ -233,18 +271,19 @@ def _build_owed_table(accounts: PeriodAccounts) -> AccountingTable:
     count = len(accounts.owed)
     on = min(last_on, accounts.today)
     has_bills = any(row.balance < 0 for row in accounts.owed)
-    return AccountingTable(
+
+    return _build_table(
         title=_("Owed on {date}", date=format_date(last_on)),
         detail=ngettext("{count} line, the oldest debt first", "{count} lines, the oldest debt first", count),
-        headers=(
-            (_("No."), 1),
-            (_("Name"), 4),
-            (_("Reference"), 2.8),
-            (_("Category"), 3),
-            (_("Due date"), 2),
-            (_("Days late"), 1.6),
-            (_("Owed to the association"), 2.2),
-            *_list_optional_cell((_("Owed by the association"), 2.2), is_shown=has_bills),
+        columns=(
+            _Column(_("No."), 1),
+            _Column(_("Name"), 4),
+            _Column(_("Reference"), 2.8),
+            _Column(_("Category"), 3),
+            _Column(_("Due date"), 2),
+            _Column(_("Days late"), 1.6),
+            _Column(_("Owed to the association"), 2.2, _Total.MAIN),
+            _Column(_("Owed by the association"), 2.2, _Total.OTHER, is_shown=has_bills),
         ),
         rows=[
             (
@@ -255,29 +294,28 @@ def _build_owed_table(accounts: PeriodAccounts) -> AccountingTable:
                 row.due_on,
                 max(0, (on - row.due_on).days) or None,
                 max(row.balance, ZERO) or None,
-                *_list_optional_cell(max(-row.balance, ZERO) or None, is_shown=has_bills),
+                max(-row.balance, ZERO) or None,
             )
             for row in accounts.owed
         ],
-        summed=(6, 7) if has_bills else (6,),
         is_pdf=True,
     )
 
 
 def _build_invoices_table(accounts: PeriodAccounts) -> AccountingTable:
     count = len(accounts.invoices)
-    return AccountingTable(
+    return _build_table(
         title=_("Invoices and credit notes"),
         detail=ngettext("{count} document, by number", "{count} documents, by number", count),
-        headers=(
-            (_("Date"), 2),
-            (pgettext("books", "Voucher"), 2.8),
-            (_("No."), 1),
-            (_("Member"), 5),
-            (pgettext("books", "Cancels"), 2.8),
-            (_("Before tax"), 2),
-            (pgettext("books", "Tax"), 2),
-            (_("Total"), 2),
+        columns=(
+            _Column(_("Date"), 2),
+            _Column(pgettext("books", "Voucher"), 2.8),
+            _Column(_("No."), 1),
+            _Column(_("Member"), 5),
+            _Column(pgettext("books", "Cancels"), 2.8),
+            _Column(_("Before tax"), 2, _Total.OTHER),
+            _Column(pgettext("books", "Tax"), 2, _Total.OTHER),
+            _Column(_("Total"), 2, _Total.MAIN),
         ),
         rows=[
             (
@@ -290,24 +328,24 @@ def _build_invoices_table(accounts: PeriodAccounts) -> AccountingTable:
             )
             for invoice in accounts.invoices
         ],
-        summed=(7, 5, 6),
     )
 
 
 def _build_deposit_slips_table(accounts: PeriodAccounts) -> AccountingTable:
     count = len({cheque.deposit_slip for cheque in accounts.cheques})
     has_unpaid = any(cheque.unpaid_on for cheque in accounts.cheques)
-    return AccountingTable(
+
+    return _build_table(
         title=_("Cheque deposits"),
         detail=ngettext("{count} slip, cheque by cheque", "{count} slips, cheque by cheque", count),
-        headers=(
-            (pgettext("books", "Voucher"), 2.6),
-            (_("Date"), 2),
-            (_("Paid by"), 4),
-            (_("Bank"), 3),
-            (_("Cheque no."), 2),
-            (pgettext("payment", "Amount"), 2.2),
-            *_list_optional_cell((_("Unpaid on"), 2), is_shown=has_unpaid),
+        columns=(
+            _Column(pgettext("books", "Voucher"), 2.6),
+            _Column(_("Date"), 2),
+            _Column(_("Paid by"), 4),
+            _Column(_("Bank"), 3),
+            _Column(_("Cheque no."), 2),
+            _Column(pgettext("payment", "Amount"), 2.2, _Total.MAIN),
+            _Column(_("Unpaid on"), 2, is_shown=has_unpaid),
         ),
         rows=[
             (
@@ -317,11 +355,10 @@ def _build_deposit_slips_table(accounts: PeriodAccounts) -> AccountingTable:
                 cheque.bank,
                 cheque.cheque_number,
                 cheque.amount,
-                *_list_optional_cell(cheque.unpaid_on, is_shown=has_unpaid),
+                cheque.unpaid_on,
             )
             for cheque in accounts.cheques
         ],
-        summed=(5,),
         is_pdf=True,
     )
 
@@ -332,19 +369,20 @@ def _build_bank_lines_table(accounts: PeriodAccounts) -> AccountingTable:
     detail = ngettext("{count} matched line", "{count} matched lines", count)
     if waiting:
         detail = ngettext("{count} line, unmatched", "{count} lines, {some} unmatched", count, some=waiting)
-    # separate column: the payout is also a line
+
+    # Online payments have their own column, since their payout to the bank is a line too.
     has_online = any(line.is_online for line in accounts.lines)
-    return AccountingTable(
+    return _build_table(
         title=_("Bank statements"),
         detail=detail,
-        headers=(
-            (_("Date"), 2),
-            (pgettext("books", "Account"), 2.6),
-            (pgettext("books", "Statement"), 3),
-            (pgettext("books", "Wording"), 7),
-            (pgettext("payment", "Amount"), 2.2),
-            *_list_optional_cell((_("Paid online"), 2.2), is_shown=has_online),
-            (_("Matched with"), 4),
+        columns=(
+            _Column(_("Date"), 2),
+            _Column(pgettext("books", "Account"), 2.6),
+            _Column(pgettext("books", "Statement"), 3),
+            _Column(pgettext("books", "Wording"), 7),
+            _Column(pgettext("payment", "Amount"), 2.2, _Total.MAIN),
+            _Column(_("Paid online"), 2.2, _Total.OTHER, is_shown=has_online),
+            _Column(_("Matched with"), 4),
         ),
         rows=[
             (
@@ -353,43 +391,41 @@ def _build_bank_lines_table(accounts: PeriodAccounts) -> AccountingTable:
                 line.file_name,
                 line.text,
                 None if line.is_online else line.amount,
-                *_list_optional_cell(line.amount if line.is_online else None, is_shown=has_online),
+                line.amount if line.is_online else None,
                 ", ".join(line.pieces),
             )
             for line in accounts.lines
         ],
-        summed=(4, 5) if has_online else (4,),
     )
 
 
 def _build_receipts_table(accounts: PeriodAccounts) -> AccountingTable:
     count = len(accounts.receipts)
-    return AccountingTable(
+    return _build_table(
         title=_("Supporting documents"),
         detail=ngettext("{count} file attached to a transaction", "{count} files attached to transactions", count),
-        headers=(
-            (_("Date"), 2),
-            (pgettext("books", "Voucher"), 2.6),
-            (pgettext("books", "Wording"), 6),
-            (pgettext("payment", "Amount"), 2.2),
-            (_("File"), 5),
+        columns=(
+            _Column(_("Date"), 2),
+            _Column(pgettext("books", "Voucher"), 2.6),
+            _Column(pgettext("books", "Wording"), 6),
+            _Column(pgettext("payment", "Amount"), 2.2, _Total.MAIN),
+            _Column(_("File"), 5),
         ),
         rows=[(row.on, row.piece, row.description, row.amount, row.file_name) for row in accounts.receipts],
-        summed=(3,),
     )
 
 
 def _build_hours_table(accounts: PeriodAccounts) -> AccountingTable:
-    return AccountingTable(
+    return _build_table(
         title=_("Volunteering, for the annex"),
         detail=_("Volunteer hours at the rate then in force (not in the journal)"),
-        headers=(
-            (_("Since"), 2),
-            (_("Until"), 2),
-            (_("Hours"), 1.6),
-            (_("Hourly rate"), 2),
-            (pgettext("books", "Debit") + " 864000", 2.4),
-            (pgettext("books", "Credit") + " 875000", 2.4),
+        columns=(
+            _Column(_("Since"), 2),
+            _Column(_("Until"), 2),
+            _Column(_("Hours"), 1.6),
+            _Column(_("Hourly rate"), 2),
+            _Column(pgettext("books", "Debit") + " 864000", 2.4, _Total.MAIN),
+            _Column(pgettext("books", "Credit") + " 875000", 2.4, _Total.OTHER),
         ),
         rows=[
             (
@@ -402,19 +438,14 @@ def _build_hours_table(accounts: PeriodAccounts) -> AccountingTable:
             )
             for period in accounts.volunteered
         ],
-        summed=(4, 5),
         is_pdf=True,
     )
 
 
-def _list_optional_cell(cell: _T, *, is_shown: bool) -> list[_T]:
-    return [cell] if is_shown else []
-
-
 def _get_member_number(accounts: PeriodAccounts, party_id: int | None) -> str:
-    if party_id is None:
+    if party_id is None or party_id not in accounts.members:
         return ""
-    return accounts.members.get(party_id, ("", ""))[0]
+    return accounts.members[party_id].number
 
 
 _BUILDERS: dict[AccountingDocumentKind, Callable[[PeriodAccounts], AccountingTable]] = {

@@ -27,7 +27,7 @@ from secretariat.features.ledger.queries.accounts import (
     load_account_balances,
     load_account_rows,
 )
-from secretariat.features.ledger.queries.allocations import is_held, load_credits
+from secretariat.features.ledger.queries.allocations import UNKNOWN_PAYER_ID, is_held, load_credits
 from secretariat.features.ledger.queries.invoices import select_invoiced_on
 from secretariat.features.ledger.rows.book import AccountRow, TransactionFilter
 from secretariat.features.ledger.rules.kinds import LATEST, STATEMENT_ACCOUNT_KINDS, ZERO, AccountKind, AdjustmentKind
@@ -54,10 +54,12 @@ def _get_rank(issue: ClosingIssue) -> int:
     return [*ClosingIssueKind].index(kind)
 
 
-def summarise_amounts(lack: ClosingIssueKind, amounts: Sequence[Decimal]) -> list[ClosingIssue]:
+def summarise_amounts(kind: ClosingIssueKind, amounts: Sequence[Decimal]) -> list[ClosingIssue]:
     """Return one issue for amounts of one kind, or none without an amount."""
+    if not amounts:
+        return []
     spent = -sum((amount for amount in amounts if amount < 0), ZERO)
-    return [ClosingIssue(lack=lack, count=len(amounts), amount=sum(amounts, ZERO), spent=spent)] if amounts else []
+    return [ClosingIssue(lack=kind, count=len(amounts), amount=sum(amounts, ZERO), spent=spent)]
 
 
 def _find_uninvoiced_dues(session: Session, span: AccountingPeriod) -> list[ClosingIssue]:
@@ -80,10 +82,14 @@ def _iter_payment_issues(session: Session, accounts: PeriodAccounts) -> Iterator
     last_on = accounts.span.last_on
     waiting = select(Payment.amount).where(is_awaiting_deposit(LATEST), Payment.booked_on <= last_on)
     yield from summarise_amounts(ClosingIssueKind.CHEQUES, session.scalars(waiting).all())
+
     held = select(Payment.amount).where(is_held(), Payment.paid_on <= last_on)
     yield from summarise_amounts(ClosingIssueKind.KEPT, session.scalars(held).all())
-    unknown = [credit.amount for credit in load_credits(session).get(0, ()) if credit.paid_on <= last_on]
+
+    unknown_credits = load_credits(session).get(UNKNOWN_PAYER_ID, ())
+    unknown = [credit.amount for credit in unknown_credits if credit.paid_on <= last_on]
     yield from summarise_amounts(ClosingIssueKind.CREDITS, unknown)
+
     unpaid = load_unpaid_dues(session, accounts.today, Due.called_on <= last_on)
     yield from summarise_amounts(ClosingIssueKind.LEFT, [row.balance for row in unpaid if row.has_left])
 
@@ -95,6 +101,7 @@ def _iter_account_issues(session: Session, span: AccountingPeriod) -> Iterator[C
     for account_id, day, amount in iter_daily_movements(session):
         if span.contains(day):
             movements[account_id][day] += amount
+
     openings = load_account_balances(session, span.day_before, span.last_on)
     for account in load_account_rows(session):
         by_day = movements[account.id]
@@ -102,6 +109,7 @@ def _iter_account_issues(session: Session, span: AccountingPeriod) -> Iterator[C
         needs_opening = account.kind in (*STATEMENT_ACCOUNT_KINDS, AccountKind.CASH)
         if needs_opening and account.opened_on is None and by_day and is_open:
             yield ClosingIssue(lack=ClosingIssueKind.NO_OPENING, account=account.name)
+
         if account.kind is AccountKind.CASH:
             for day in sorted({span.first_on, *by_day}):
                 balance += by_day[day]
@@ -116,12 +124,12 @@ def _iter_account_issues(session: Session, span: AccountingPeriod) -> Iterator[C
 
 
 def _build_negative_issue(
-    session: Session, lack: ClosingIssueKind, account: AccountRow, on: date, balance: Decimal
+    session: Session, kind: ClosingIssueKind, account: AccountRow, on: date, balance: Decimal
 ) -> ClosingIssue:
     year = AccountingPeriod.from_year(load_financial_years(session).find(on))
     transactions = TransactionFilter(first_on=year.first_on, last_on=year.last_on, account_id=account.id)
-    return replace(build_balance_issue(lack, account.name, on, balance), transactions=transactions)
+    return replace(build_balance_issue(kind, account.name, on, balance), transactions=transactions)
 
 
-def build_balance_issue(lack: ClosingIssueKind, account: str, on: date, amount: Decimal) -> ClosingIssue:
-    return ClosingIssue(lack=lack, account=account, days=AccountingPeriod(on, on), amount=amount)
+def build_balance_issue(kind: ClosingIssueKind, account: str, on: date, amount: Decimal) -> ClosingIssue:
+    return ClosingIssue(lack=kind, account=account, days=AccountingPeriod(on, on), amount=amount)

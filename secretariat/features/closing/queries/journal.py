@@ -4,13 +4,15 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
+from datetime import date
 from decimal import Decimal
+from typing import NamedTuple
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_, _
-from secretariat.features.closing.rows import AccountingEntry, JournalLine
+from secretariat.features.closing.rows import AccountingEntry, BookedParty, JournalLine
 from secretariat.features.closing.rules.chart_of_accounts import JournalCode, LedgerAccount
 from secretariat.features.dues.models import Campaign, Due
 from secretariat.features.ledger.models import Account, FinanceCategory, Invoice, InvoiceItem, Receivable
@@ -48,37 +50,39 @@ _LABELS = {
 }
 
 
-class JournalBuilder:
-    """Build the entries of a period in a constant number of SQL statements.
+class _NumberedAccount(NamedTuple):
+    number: str
+    name: str
 
-    ``members`` maps party ids to ``(number, name)``.
-    """
+
+class JournalBuilder:
+    """Build the entries of a period in a constant number of SQL statements; ``members`` are by party id."""
 
     def __init__(
-        self, session: Session, numbers: Mapping[LedgerAccount, str], members: Mapping[int, tuple[str, str]]
+        self, session: Session, numbers: Mapping[LedgerAccount, str], members: Mapping[int, BookedParty]
     ) -> None:
         self._session = session
         self._numbers = numbers
         self._members = members
+
+        # Accounts and categories store their own numbers.
         accounts = session.scalars(select(Account)).all()
         self._cash_ids = {account.id for account in accounts if account.kind is AccountKind.CASH}
-        self._own_numbers = {
-            PostingTarget(kind, record.id): (record.ledger_number, record.display_name)
-            for kind, records in (
-                (TargetKind.ACCOUNT, accounts),
-                (TargetKind.CATEGORY, session.scalars(select(FinanceCategory)).all()),
-            )
-            for record in records
-        }
-        self._due_labels = {
-            id_: _("Dues {year}", year=label or year)
-            for id_, label, year in session.execute(
-                select(Due.id, Campaign.label, Campaign.year).join(Campaign, Campaign.id == Due.campaign_id)
-            )
-        }
+        self._numbered_accounts: dict[PostingTarget, _NumberedAccount] = {}
+        for account in accounts:
+            target = PostingTarget(TargetKind.ACCOUNT, account.id)
+            self._numbered_accounts[target] = _NumberedAccount(account.ledger_number, account.display_name)
+        for category in session.scalars(select(FinanceCategory)).all():
+            target = PostingTarget(TargetKind.CATEGORY, category.id)
+            self._numbered_accounts[target] = _NumberedAccount(category.ledger_number, category.display_name)
+
+        dues = select(Due.id, Campaign.label, Campaign.year).join(Campaign, Campaign.id == Due.campaign_id)
+        self._due_labels = {id_: _("Dues {year}", year=label or year) for id_, label, year in session.execute(dues)}
+
         others = select(Receivable.id, Receivable.description, Receivable.amount, Receivable.counterparty)
         others = others.where(Receivable.kind.not_in((ReceivableKind.DUE, ReceivableKind.CREDIT)))
         self._other_receivables = {row.id: row for row in session.execute(others)}
+
         self._invoices = defaultdict(list)
         invoices = select(InvoiceItem.receivable_id, Invoice.issued_on, Invoice.number, Invoice.cancels_id)
         for invoice in session.execute(invoices.join_from(InvoiceItem, Invoice).order_by(Invoice.id)):
@@ -89,6 +93,7 @@ class JournalBuilder:
         book_entries = load_entries(self._session, basis, span.last_on)
         opening = self._build_opening((entry for entry in book_entries if entry.on < span.first_on), span)
         entries = [opening, *(self._convert(entry) for entry in book_entries if entry.on >= span.first_on)]
+
         ranks = {book: rank for rank, book in enumerate(JournalCode)}
         return tuple(sorted((entry for entry in entries if entry.lines), key=lambda row: (row.on, ranks[row.book])))
 
@@ -102,11 +107,13 @@ class JournalBuilder:
             for posting in entry.postings:
                 if posting.target.kind in _LEDGER_ACCOUNTS:
                     balances[posting.target] += posting.amount
+
         lines = [self._build_line(target, amount) for target, amount in balances.items() if amount]
         lines.sort(key=lambda line: (line.account, line.party_id or 0))
         if net_assets := sum(balances.values(), ZERO):
             carried = LedgerAccount.RETAINED if net_assets > 0 else LedgerAccount.LOSSES
             lines.append(JournalLine(self._numbers[carried], _(carried.label), None, -net_assets))
+
         voucher = f"AN{span.first_on.year}"
         return AccountingEntry(span.first_on, JournalCode.OPENING, voucher, _("Brought forward"), tuple(lines))
 
@@ -118,8 +125,10 @@ class JournalBuilder:
         return AccountingEntry(entry.on, self._choose_journal(entry), entry.voucher, self._build_label(entry), lines)
 
     def _build_line(self, target: PostingTarget, amount: Decimal) -> JournalLine:
-        if (account := _LEDGER_ACCOUNTS.get(target.kind)) is None:
-            return JournalLine(*self._own_numbers[target], None, amount)
+        account = _LEDGER_ACCOUNTS.get(target.kind)
+        if account is None:
+            number, name = self._numbered_accounts[target]
+            return JournalLine(number, name, None, amount)
         return JournalLine(self._numbers[account], _(account.label), target.id, amount)
 
     def _choose_journal(self, entry: BookEntry) -> JournalCode:
@@ -136,27 +145,33 @@ class JournalBuilder:
         """Join the user's own words, or else what is paid, with the person and the numbers of the invoices."""
         subjects = []
         invoice_numbers = []
-        name = self._members[entry.party_id][1] if entry.party_id else entry.name
+        name = self._members[entry.party_id].name if entry.party_id else entry.name
         for posting in entry.postings:
             receivable_id = posting.receivable_id or 0
-            if (receivable := self._other_receivables.get(receivable_id)) is not None:
+            receivable = self._other_receivables.get(receivable_id)
+            if receivable is not None:
                 subjects.append(receivable.description)
                 name = name or receivable.counterparty
             elif receivable_id in self._due_labels:
                 subjects.append(self._due_labels[receivable_id])
             elif posting.target.kind is TargetKind.CATEGORY or entry.cause in _BETWEEN_ACCOUNTS:
-                subjects.append(self._own_numbers[posting.target][1])
-            issued = [invoice for invoice in self._invoices.get(receivable_id, ()) if invoice.issued_on <= entry.on]
-            invoice_numbers += [
-                invoice.number
-                for invoice in issued
-                if invoice.issued_on == entry.on or (invoice is issued[-1] and not invoice.cancels_id)
-            ]
+                subjects.append(self._numbered_accounts[posting.target].name)
+            invoice_numbers += self._list_invoice_numbers(receivable_id, entry.on)
+
         text = entry.description or ", ".join(filter(None, dict.fromkeys(subjects)))
-        words = (
-            text,
-            "" if f" {name} ".casefold() in f" {text} ".casefold() else name,
-            *(number for number in dict.fromkeys(invoice_numbers) if number != entry.voucher),
-        )
+        words = [text]
+        if f" {name} ".casefold() not in f" {text} ".casefold():
+            words.append(name)
+        words += [number for number in dict.fromkeys(invoice_numbers) if number != entry.voucher]
+
         subject = " ".join(filter(None, words)) or entry.voucher
         return _(_LABELS[entry.cause], subject=subject) if entry.cause in _LABELS else subject
+
+    def _list_invoice_numbers(self, receivable_id: int, on: date) -> list[str]:
+        """List a receivable's invoices and credit notes issued on a day, or its invoice in force on that day."""
+        issued = [invoice for invoice in self._invoices.get(receivable_id, ()) if invoice.issued_on <= on]
+        return [
+            invoice.number
+            for invoice in issued
+            if invoice.issued_on == on or (invoice is issued[-1] and not invoice.cancels_id)
+        ]

@@ -59,6 +59,7 @@ def load_period_accounts(session: Session, span: AccountingPeriod | None, today:
     span = span or choose_default_year(today, years, until)
     year = association.financial_years.find(span.first_on)
     lock = next((lock for lock in locks if lock.until >= span.last_on), None)
+
     basis = load_period_basis(session, span.last_on)
     numbers = load_account_numbers(session)
     members = load_member_names(session)
@@ -100,6 +101,7 @@ def load_period_accounts(session: Session, span: AccountingPeriod | None, today:
         ),
         locking=copy_fields(PeriodLockRow, lock) if lock else None,
     )
+
     for complete in PERIOD_DETAILS.enabled(accounts.features):
         accounts = complete(session, accounts)
     return replace(accounts, gaps=find_closing_issues(session, accounts))
@@ -108,7 +110,8 @@ def load_period_accounts(session: Session, span: AccountingPeriod | None, today:
 def load_first_date(session: Session) -> date | None:
     """Load the date of the earliest receivable, transaction or bank line, or None without any."""
     columns = (Receivable.called_on, Transaction.paid_on, BankLine.booked_on)
-    return min(filter(None, (session.scalar(select(func.min(column))) for column in columns)), default=None)
+    first_days = [session.scalar(select(func.min(column))) for column in columns]
+    return min((day for day in first_days if day), default=None)
 
 
 def load_account_numbers(session: Session) -> dict[LedgerAccount, str]:
@@ -133,7 +136,8 @@ def load_original_statements(session: Session, span: AccountingPeriod) -> list[t
         .join(Account)
         .where(Account.kind != AccountKind.ONLINE, *overlaps)
     )
-    names = {row[0]: row[1] for row in session.execute(query.order_by(BankStatement.first_on, BankStatement.id))}
+    rows = session.execute(query.order_by(BankStatement.first_on, BankStatement.id))
+    names = {row.digest: row.file_name for row in rows}
     return [(name, load_attachment_content(session, digest)) for digest, name in names.items() if digest]
 
 

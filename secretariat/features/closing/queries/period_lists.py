@@ -2,18 +2,18 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from decimal import Decimal
 from typing import Any
 
-from sqlalchemy import func, select
+from sqlalchemy import Select, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.db.column_types import Cents
 from secretariat.db.statement_cache import alias
 from secretariat.features.association.queries import load_currency
 from secretariat.features.closing.rows import (
+    BookedParty,
     DuesBalanceTerm,
     DuesBalanceTotal,
     PeriodBankLineRow,
@@ -39,10 +39,11 @@ from secretariat.features.ledger.named_means import build_means_name
 from secretariat.features.ledger.queries.allocations import original_payment_id, select_splits
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, PaymentReversal, ReceivableKind
+from secretariat.features.ledger.rules.numbering import format_voucher_number
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.members.models import Membership, Party
 
-MemberNames = Mapping[int, tuple[str, str]]
+MemberNames = Mapping[int, BookedParty]
 
 
 def _booked_party_id(kind: Any) -> Any:
@@ -51,13 +52,12 @@ def _booked_party_id(kind: Any) -> Any:
 
 
 def load_member_names(session: Session) -> MemberNames:
-    """Load ``(member number, name)`` of every party in the book, by party id."""
+    """Load the member number and name of every party in the book, by party id."""
     query = select(Party.id, Membership.number, Party.name).outerjoin(Membership, Membership.party_id == Party.id)
-    is_in_book = Party.id.in_(select(_booked_party_id(Receivable))) | Party.id.in_(
-        select(_booked_party_id(Transaction))
-    )
-    rows = session.execute(query.where(is_in_book).order_by(Membership.number))
-    return {id_: (number or "", name) for id_, number, name in rows}
+    has_receivable = Party.id.in_(select(_booked_party_id(Receivable)))
+    has_transaction = Party.id.in_(select(_booked_party_id(Transaction)))
+    rows = session.execute(query.where(has_receivable | has_transaction).order_by(Membership.number))
+    return {id_: BookedParty(number or "", name) for id_, number, name in rows}
 
 
 def list_period_dues(session: Session, members: MemberNames, span: AccountingPeriod) -> tuple[PeriodDueRow, ...]:
@@ -66,6 +66,7 @@ def list_period_dues(session: Session, members: MemberNames, span: AccountingPer
     after = BalanceSql(Due, span.last_on)
     earlier = before.select(Due.id, before.balance, before.paid).where(Due.called_on <= span.day_before)
     amounts_before = {id_: (balance + paid, max(balance, ZERO)) for id_, balance, paid in session.execute(earlier)}
+
     query = (
         after.select(Due.id, Due.reference, Due.due_on, Campaign.label, Campaign.year)
         .add_columns(_booked_party_id(Due), after.balance, after.paid)
@@ -73,6 +74,7 @@ def list_period_dues(session: Session, members: MemberNames, span: AccountingPer
         .where(Due.called_on <= span.last_on)
         .order_by(Due.id)
     )
+
     rows = []
     for id_, reference, due_on, label, year, party_id, balance, paid in session.execute(query):
         called_before, owed_before = amounts_before.get(id_, (ZERO, ZERO))
@@ -82,7 +84,7 @@ def list_period_dues(session: Session, members: MemberNames, span: AccountingPer
             rows.append(
                 PeriodDueRow(
                     party_id=party_id,
-                    name=members[party_id][1],
+                    name=members[party_id].name,
                     reference=reference,
                     year=format_year_label(year, label),
                     due_on=due_on,
@@ -99,6 +101,13 @@ def list_period_payments(
     session: Session, members: MemberNames, span: AccountingPeriod
 ) -> tuple[PeriodPaymentRow, ...]:
     """List the net amounts of a period's numbered payments, one row per destination, then the cancelled ones."""
+    rows = _list_net_payments(session, members, span)
+    listed_numbers = {row.payment for row in rows}
+    return (*rows, *_list_cancelled_payments(session, members, span, listed_numbers))
+
+
+def _select_net_payments(span: AccountingPeriod) -> Select[Any]:
+    """Select what each numbered payment gave to each receivable or category in a period."""
     payment = alias(Payment, "numbered")
     targets = (Split.receivable_id, Split.category_id)
     net = (
@@ -108,8 +117,9 @@ def list_period_payments(
         .group_by(original_payment_id(), *targets)
         .subquery()
     )
+
     receivable = Receivable.__table__.c
-    query = (
+    query: Select[Any] = (
         select(payment.number, payment.method, payment.payer, payment.cheque_number, payment.reference)
         .add_columns(_booked_party_id(payment).label("payer_id"), net.c.on, net.c.amount, net.c.category_id)
         .add_columns(_booked_party_id(receivable).label("debtor_id"), receivable.reference.label("paid"))
@@ -121,48 +131,63 @@ def list_period_payments(
         .where(net.c.amount != 0)
         .order_by(net.c.on, payment.id, receivable.id, net.c.category_id)
     )
+    return query
+
+
+def _list_net_payments(session: Session, members: MemberNames, span: AccountingPeriod) -> list[PeriodPaymentRow]:
     categories = {category.id: category.display_name for category in session.scalars(select(FinanceCategory))}
+
     rows = []
-    for row in session.execute(query):
-        name = members[row.payer_id][1] if row.payer_id else row.payer
+    for row in session.execute(_select_net_payments(span)):
+        name = members[row.payer_id].name if row.payer_id else row.payer
+        reference = row.paid or categories.get(row.category_id, "")
         rows.append(
             PeriodPaymentRow(
                 on=row.on,
                 payment=row.number,
                 party_id=row.debtor_id or row.payer_id,
-                name=members[row.debtor_id][1] if row.debtor_id else name,
+                name=members[row.debtor_id].name if row.debtor_id else name,
                 payer=row.payer_name or name,
                 method=row.method,
                 means_name=row.means_name,
                 payment_reference=row.cheque_number or row.reference,
-                reference="" if row.kind is ReceivableKind.CREDIT else row.paid or categories.get(row.category_id, ""),
+                reference="" if row.kind is ReceivableKind.CREDIT else reference,
                 year=row.label or str(row.year or ""),
                 amount=row.amount,
             )
         )
-    listed = {row.payment for row in rows}
+    return rows
+
+
+def _list_cancelled_payments(
+    session: Session, members: MemberNames, span: AccountingPeriod, listed_numbers: Collection[str]
+) -> list[PeriodPaymentRow]:
+    """List a period's cancelled payments, apart from those whose numbers are listed already."""
     cancelled = select(Payment).where(Payment.paid_on.between(*span), Payment.cancelled_on.is_not(None))
     counted_or_early = Payment.booked_on.between(*span) | (Payment.cancelled_on <= span.last_on)
-    for record in session.scalars(cancelled.where(counted_or_early).order_by(Payment.paid_on, Payment.id)):
-        if record.number not in listed:
-            party_id = record.booked_to or record.party_id
-            name = members[party_id][1] if party_id else record.payer
-            rows.append(
-                PeriodPaymentRow(
-                    on=record.paid_on,
-                    payment=record.number,
-                    party_id=party_id,
-                    name=name,
-                    payer=record.payer_name or name,
-                    method=record.method,
-                    payment_reference=record.cheque_number or record.reference,
-                    reference="",
-                    year="",
-                    amount=ZERO,
-                    cancelled=record.amount,
-                )
+
+    rows = []
+    for payment in session.scalars(cancelled.where(counted_or_early).order_by(Payment.paid_on, Payment.id)):
+        if payment.number in listed_numbers:
+            continue
+        party_id = payment.booked_to or payment.party_id
+        name = members[party_id].name if party_id else payment.payer
+        rows.append(
+            PeriodPaymentRow(
+                on=payment.paid_on,
+                payment=payment.number,
+                party_id=party_id,
+                name=name,
+                payer=payment.payer_name or name,
+                method=payment.method,
+                payment_reference=payment.cheque_number or payment.reference,
+                reference="",
+                year="",
+                amount=ZERO,
+                cancelled=payment.amount,
             )
-    return tuple(rows)
+        )
+    return rows
 
 
 def list_period_cheques(session: Session, members: MemberNames, span: AccountingPeriod) -> tuple[PeriodChequeRow, ...]:
@@ -181,7 +206,7 @@ def list_period_cheques(session: Session, members: MemberNames, span: Accounting
         party_id = cheque.booked_to or cheque.party_id
         if not party_id:
             return cheque.payer
-        return cheque.payer_name or members[party_id][1]
+        return cheque.payer_name or members[party_id].name
 
     return tuple(
         PeriodChequeRow(
@@ -208,9 +233,14 @@ def list_period_bank_lines(session: Session, span: AccountingPeriod) -> tuple[Pe
         .where(BankLine.booked_on.between(*span))
         .order_by(BankMatch.id)
     )
-    vouchers: defaultdict[int, list[str]] = defaultdict(list)
+
+    # An ignored line has a match without a transaction: it gets no voucher, but it is not waiting.
+    vouchers: dict[int, list[str]] = {}
     for line_id, transaction_id, number in session.execute(matches):
-        vouchers[line_id] += [number or f"OP-{transaction_id}"] if transaction_id else []
+        line_vouchers = vouchers.setdefault(line_id, [])
+        if transaction_id:
+            line_vouchers.append(format_voucher_number(number, transaction_id))
+
     accounts = {account.id: account for account in session.scalars(select(Account))}
     query = (
         select(BankLine.id, BankLine.account_id, BankLine.booked_on, BankLine.amount, BankLine.text, BankLine.payer)
@@ -241,7 +271,7 @@ def list_period_receipts(session: Session, span: AccountingPeriod) -> tuple[Peri
     rows = [
         PeriodReceiptRow(
             on=transaction.booked_on or transaction.paid_on,
-            piece=transaction.number or f"OP-{transaction.id}",
+            piece=format_voucher_number(transaction.number, transaction.id),
             description=transaction.description,
             amount=transaction.amount,
             file_name=transaction.receipt_name,
@@ -249,6 +279,7 @@ def list_period_receipts(session: Session, span: AccountingPeriod) -> tuple[Peri
         )
         for transaction in session.scalars(query.order_by(Transaction.booked_on, Transaction.id))
     ]
+
     settled = select_splits(Split.receivable_id).where(Transaction.booked_on.between(*span))
     claims = select(Receivable).where(
         Receivable.receipt_digest.is_not(None), Receivable.called_on.between(*span) | Receivable.id.in_(settled)
@@ -271,19 +302,31 @@ def compute_dues_totals(
     dues: Sequence[PeriodDueRow], payments: Sequence[PeriodPaymentRow]
 ) -> tuple[DuesBalanceTotal, ...]:
     """Compute the five terms of the dues balance; money kept as credit counts as received in advance."""
+    # Only a due has a season, and only credit has no reference.
     for_dues = [row for row in payments if row.year or not row.reference]
     received: Decimal = sum((row.amount for row in for_dues), ZERO)
-    amounts_and_counted = {
-        DuesBalanceTerm.OWED_BEFORE: (
-            sum((row.owed_before for row in dues), ZERO),
-            {row.party_id for row in dues if row.owed_before},
+    settled = sum((row.settled for row in dues), ZERO)
+
+    return (
+        DuesBalanceTotal(
+            term=DuesBalanceTerm.OWED_BEFORE,
+            amount=sum((row.owed_before for row in dues), ZERO),
+            count=len({row.party_id for row in dues if row.owed_before}),
         ),
-        DuesBalanceTerm.CALLED: (sum((row.called for row in dues), ZERO), [row for row in dues if row.called > 0]),
-        DuesBalanceTerm.RECEIVED: (received, {row.payment for row in for_dues if row.amount > 0}),
-        DuesBalanceTerm.ADVANCES: (received - sum((row.settled for row in dues), ZERO), ()),
-        DuesBalanceTerm.OWED_AFTER: (sum((row.owed for row in dues), ZERO), {row.party_id for row in dues if row.owed}),
-    }
-    return tuple(
-        DuesBalanceTotal(term=term, amount=amount, count=len(counted))
-        for term, (amount, counted) in amounts_and_counted.items()
+        DuesBalanceTotal(
+            term=DuesBalanceTerm.CALLED,
+            amount=sum((row.called for row in dues), ZERO),
+            count=len([row for row in dues if row.called > 0]),
+        ),
+        DuesBalanceTotal(
+            term=DuesBalanceTerm.RECEIVED,
+            amount=received,
+            count=len({row.payment for row in for_dues if row.amount > 0}),
+        ),
+        DuesBalanceTotal(term=DuesBalanceTerm.ADVANCES, amount=received - settled, count=0),
+        DuesBalanceTotal(
+            term=DuesBalanceTerm.OWED_AFTER,
+            amount=sum((row.owed for row in dues), ZERO),
+            count=len({row.party_id for row in dues if row.owed}),
+        ),
     )

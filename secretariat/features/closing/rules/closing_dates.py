@@ -19,8 +19,8 @@ def move_closing(years: FinancialYears, month: int, transition: AccountingPeriod
     if transition is None:
         return uniform
 
-    kept = years.list_between(years.starts[0], transition.first_on)
-    starts = [*(year.starts_on for year in reversed(kept)), transition.last_on + DAY]
+    earlier_years = years.list_between(years.starts[0], transition.first_on)
+    starts = [*(year.starts_on for year in reversed(earlier_years)), transition.last_on + DAY]
 
     # Years of twelve months at either end are implied. Dropping them makes equal dates compare equal.
     while len(starts) > 1 and add_months(starts[0], 12) == starts[1]:

@@ -18,6 +18,9 @@ from secretariat.features.association.queries import load_currency
 from secretariat.features.ledger.models import Credit, Payment, Refund, Split, Transaction
 from secretariat.features.ledger.rules.kinds import LATEST, PartlyRefundedError, PaymentMethod
 
+UNKNOWN_PAYER_ID = 0
+"""Stands for a party id where credits are grouped by payer and the payer is not in the directory."""
+
 
 class Allocation(NamedTuple):
     """Hold the part of a payment that goes to one receivable or category; a held cheque's does not count yet."""
@@ -103,7 +106,7 @@ def load_allocations(session: Session, *conditions: ColumnElement[bool]) -> list
 
 
 def load_credits(session: Session, party_ids: Collection[int] | None = None) -> dict[int, list[PaymentCredit]]:
-    """Load the money received and kept for its payers, by party id, oldest first. Unknown payers are under 0."""
+    """Load the money received and kept for its payers, by party id, or ``UNKNOWN_PAYER_ID``, oldest first."""
     payment = alias(Transaction, "original")
     total = func.sum(Split.amount, type_=Cents)
     reservation = (payment.reserved_on, payment.reserved_year)
@@ -125,7 +128,7 @@ def load_credits(session: Session, party_ids: Collection[int] | None = None) -> 
     for party_id, payment_id, credit_id, paid_on, payment_amount, reserved_on, year, amount in session.execute(query):
         allocation = Allocation(payment_id, credit_id, None, None, amount, is_held=False, is_credit=True)
         credit = PaymentCredit(allocation, paid_on, payment_amount, reserved_on is not None, year)
-        by_party.setdefault(party_id or 0, []).append(credit)
+        by_party.setdefault(party_id or UNKNOWN_PAYER_ID, []).append(credit)
     return by_party
 
 

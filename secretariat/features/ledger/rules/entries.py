@@ -20,6 +20,7 @@ from typing import NamedTuple
 from secretariat.core.money import Currency, round_half_up
 from secretariat.features.association.rules.financial_years import FinancialYears
 from secretariat.features.ledger.rules.kinds import ZERO, AccountingBasis, BookFigure, ReceivableKind, TransactionKind
+from secretariat.features.ledger.rules.numbering import format_voucher_number
 
 
 class TargetKind(enum.StrEnum):
@@ -509,7 +510,7 @@ def _iter_transaction_entries(
         yield BookEntry(
             on=split.on,
             cause=_find_transaction_cause(split, total, is_transfer=is_transfer),
-            voucher=split.number or f"OP-{transaction_id}",
+            voucher=format_voucher_number(split.number, transaction_id),
             postings=tuple(postings),
             transaction_id=transaction_id,
             receivable_id=None,
