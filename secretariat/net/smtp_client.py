@@ -262,7 +262,7 @@ def _abandon_transaction(smtp: smtplib.SMTP, remaining_replies: Iterator[tuple[i
 
 def _close_lost_connection(smtp: smtplib.SMTP) -> None:
     """Log the exception that is being handled, and close the socket."""
-    logger.info("the SMTP connection was lost", exc_info=True)  # noqa: LOG014
+    logger.info("the SMTP connection was lost", exc_info=True)
     smtp.close()
 
 

@@ -50,6 +50,7 @@ def explain_refused_certificate(
         issuer = _format_name(certificate.issuer)
     except (OSError, ValueError, x509.InvalidVersion):
         return ""
+
     code = getattr(error, "verify_code", None)
     if code in _OUT_OF_DATE_CODES:
         return _(
@@ -74,11 +75,13 @@ def _fetch_certificate(host: str, port: int, *, uses_starttls: bool) -> bytes:
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname = False
     context.verify_mode = ssl.CERT_NONE
+
     if uses_starttls:
         with closing(smtplib.SMTP(host, port, local_hostname=EHLO_HOSTNAME, timeout=_TIMEOUT_S)) as smtp:
             smtp.starttls(context=context)
             assert isinstance(smtp.sock, ssl.SSLSocket)
             return smtp.sock.getpeercert(binary_form=True) or b""
+
     with (
         socket.create_connection((host, port), _TIMEOUT_S) as plain,
         context.wrap_socket(plain, server_hostname=host) as encrypted,
