@@ -26,7 +26,11 @@ from secretariat.features.ledger.models import Budget, Split, Transaction, Treas
 
 
 def change_closing_date(unit: WriteUnit, command: SetClosingDate) -> None:
-    """Store the new financial years and let what depends on them follow. The commit refuses to move a locked one."""
+    """Store the new financial years and let what depends on them follow. The commit refuses to move a locked one.
+
+    Raises ``StaleRecordError`` if the years changed since they were displayed, and ``UserError`` if the transition does
+    not start when a year does.
+    """
     before = load_financial_years(unit.session)
     check_value_unchanged(command.over, before)
     if command.transition and before.find_start(command.transition.first_on) != command.transition.first_on:
@@ -54,7 +58,8 @@ def _move_notes_of_removed_years(unit: WriteUnit, before: FinancialYears, after:
     for rows in tables:
         for key in sorted({row.year for row in rows}):
             old = before.get(key)
-            if old.key != key or after.get(key).key == key:
+            has_disappeared = old.key == key and after.get(key).key != key
+            if not has_disappeared:
                 continue
 
             new = after.find(old.ends_on)

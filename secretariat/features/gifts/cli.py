@@ -26,12 +26,12 @@ def add_commands(commands: Subparsers) -> None:
         ("receipts", list_receipts, _("the tax receipts for the gifts of a year")),
         ("declaration", show_declaration, _("the figures to declare; by default those of the last closed year")),
     ):
-        add_command(gifts, name, run, text, has_json=True).add_argument(
-            "--year", type=parse_financial_year_argument, metavar="Y"
-        )
+        parser = add_command(gifts, name, run, text, has_json=True)
+        parser.add_argument("--year", type=parse_financial_year_argument, metavar="Y")
 
 
 def _load_book(context: CommandContext, year: int | None) -> GiftBook:
+    """Load the gifts of the financial year whose key is ``year``, by default the current one."""
     from secretariat.features.gifts.service import GiftsService  # « --help » must not load the database
 
     return context.app.service(GiftsService).book(year)
@@ -39,24 +39,24 @@ def _load_book(context: CommandContext, year: int | None) -> GiftBook:
 
 def list_gifts(context: CommandContext, arguments: Namespace) -> None:
     book = _load_book(context, arguments.year)
-    rows = [(gift, gift.receipt_numbers) for gift in reversed(book.gifts)]
     if arguments.json:
         gifts = [
             {
-                "id": row.id,
-                "on": row.given_on,
-                "donor": row.name,
-                "amount": row.amount,
-                "method": row.method,
-                "receipt": number,
+                "id": gift.id,
+                "on": gift.given_on,
+                "donor": gift.name,
+                "amount": gift.amount,
+                "method": gift.method,
+                "receipt": gift.receipt_numbers,
             }
-            for row, number in rows
+            for gift in reversed(book.gifts)
         ]
         echo_json({"gifts": gifts, "total": book.total})
         return
+
     lines = [
-        (format_short_date(row.given_on), row.name, format_money(row.amount, book.currency), number)
-        for row, number in rows
+        (format_short_date(gift.given_on), gift.name, format_money(gift.amount, book.currency), gift.receipt_numbers)
+        for gift in reversed(book.gifts)
     ]
     total = (_("Total"), "", format_money(book.total, book.currency), "")
     echo_table((_("Date"), _("Donor"), _("Amount"), _("Tax receipt")), [*lines, total])
@@ -69,6 +69,7 @@ def list_receipts(context: CommandContext, arguments: Namespace) -> None:
     if arguments.json:
         echo_json_rows(book.receipts[::-1], "number issued_on donor=donor.name amount cancelled_on must_be_cancelled")
         return
+
     echo_table(
         (_("No."), _("Date"), _("Donor"), _("Amount"), ""),
         [
@@ -85,13 +86,17 @@ def list_receipts(context: CommandContext, arguments: Namespace) -> None:
 
 
 def show_declaration(context: CommandContext, arguments: Namespace) -> None:
-    """Print the number and total of a year's receipts, and the deadline. Raises ``TaxReceiptError`` outside France."""
+    """Print the number and total of a financial year's receipts, and the deadline to declare them.
+
+    Raises ``TaxReceiptError`` outside France.
+    """
     from secretariat.features.gifts.summaries import format_declaration, format_declaration_deadline
 
     years = context.app.association.financial_years()
     book = _load_book(context, arguments.year or years.find_previous(years.find(context.app.today)).key)
     if book.entitlement is None:
         raise TaxReceiptError(NOT_IN_NEW_CALEDONIA)
+
     row = book.declaration
     if arguments.json:
         figures = {"count": row.count, "total": row.total, "deadline": row.deadline, "is_declared": row.is_declared}

@@ -16,6 +16,9 @@ from secretariat.features.gifts.rows import DonorDetails
 from secretariat.features.gifts.rules import BeneficiaryQuality
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 
+_SIREN_LENGTH = 9
+_SIRET_LENGTH = 14
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SaveEntitlement:
@@ -41,6 +44,7 @@ class SaveEntitlement:
         check = FieldValidator(self)
         check.collapse_all_spaces("purpose")
         check.parse_choice("quality", BeneficiaryQuality)
+
         asked = {
             "purpose": self.purpose,
             "street": self.street,
@@ -51,12 +55,14 @@ class SaveEntitlement:
         for field, value in asked.items():
             if self.is_confirmed and value is not None:
                 check.require(field)
+
         check.parse("postcode", check_postcode)
         check.parse("rna", lambda text: check_rna(text)[0])
         check.require("signatory_name")
         check.require("signatory_title")
         if self.quality is BeneficiaryQuality.PUBLIC_UTILITY:
             check.require("decree")
+
         if self.version is None and not self.is_confirmed:
             check.add_error("is_confirmed", N_("Tick this box if the association may issue tax receipts."))
         check.finish()
@@ -77,11 +83,13 @@ class IssueTaxReceipt(DonorDetails):
         check.collapse_all_spaces()
         check.parse("country", parse_country_code)
         object.__setattr__(self, "country", self.country or "FR")
+
         if not self.is_company:
-            for field in ("legal_form", "siren"):
-                object.__setattr__(self, field, "")
+            object.__setattr__(self, "legal_form", "")
+            object.__setattr__(self, "siren", "")
         for field in self.list_missing_fields():
             check.require(field)
+
         if self.country == "FR":
             check.parse("postcode", check_postcode)
         check.parse("siren", _check_siren)
@@ -106,6 +114,7 @@ def _check_siren(text: str) -> str:
     from stdnum.fr import siren
 
     digits = siren.compact(text)
-    if len(digits) not in (9, 14) or not siren.is_valid(digits[:9]):
+    number = str(digits[:_SIREN_LENGTH])
+    if len(digits) not in (_SIREN_LENGTH, _SIRET_LENGTH) or not siren.is_valid(number):
         raise UserError(N_("This SIREN is not valid. Check its nine digits."))
-    return str(digits[:9])
+    return number

@@ -32,7 +32,10 @@ _PRINTED_COLUMNS = frozenset(
 
 
 def undo_receipts(unit: WriteUnit, values: Mapping[str, Any]) -> None:
-    """Undo the issue of receipts by cancelling them; being numbered, they are never deleted."""
+    """Undo the issue of receipts by cancelling them; being numbered, they are never deleted.
+
+    Raises ``NothingToUndoError`` if they are all cancelled already.
+    """
     query = select(TaxReceipt).where(TaxReceipt.id.in_(values["ids"]), TaxReceipt.cancelled_on.is_(None))
     if not (receipts := unit.session.scalars(query).all()):
         raise NothingToUndoError(N_("This tax receipt was already cancelled."))
@@ -89,6 +92,7 @@ def _iter_untrue_receipts(unit: WriteUnit) -> Iterator[tuple[str, bool]]:
     renamed_ids = unit.find_changed_rows(Transaction, "payer").keys()
     new_payer_ids = () if _is_merge(unit) else unit.find_changed_rows(Transaction, "payer_name").keys()
     moved_ids = () if _is_merge(unit) else unit.find_changed_rows(Transaction, "party_id").keys()
+
     for row in load_receipt_rows(unit.session, TaxReceipt.id.in_(receipt_ids), TaxReceipt.cancelled_on.is_(None)):
         ids = {gift.transaction_id for gift in row.gifts}
         has_left_child = any(gift.is_for_child and gift.transaction_id in moved_ids for gift in row.gifts)
@@ -96,11 +100,17 @@ def _iter_untrue_receipts(unit: WriteUnit) -> Iterator[tuple[str, bool]]:
             row.party_id is None or unit.get(Transaction, id_).guardian_id != row.party_id
             for id_ in ids.intersection(new_payer_ids)
         )
-        if row.must_be_cancelled or has_left_child or has_other_donor or (row.party_id is None and ids & renamed_ids):
-            refunded = select(Refund.payment_id).correlate(None)
-            has_gone_back = Transaction.ending.is_not(None) | Transaction.id.in_(refunded)
-            returned = select(Transaction.id).where(Transaction.id.in_(ids), has_gone_back)
-            yield row.number, unit.session.scalar(returned.limit(1)) is not None
+        has_renamed_donor = row.party_id is None and not ids.isdisjoint(renamed_ids)
+        if row.must_be_cancelled or has_left_child or has_other_donor or has_renamed_donor:
+            yield row.number, _has_payment_gone_back(unit, ids)
+
+
+def _has_payment_gone_back(unit: WriteUnit, payment_ids: set[int]) -> bool:
+    """Return whether one of the payments bounced or was refunded, wholly or in part."""
+    refunded = select(Refund.payment_id).correlate(None)
+    has_gone_back = Transaction.ending.is_not(None) | Transaction.id.in_(refunded)
+    query = select(Transaction.id).where(Transaction.id.in_(payment_ids), has_gone_back)
+    return unit.session.scalar(query.limit(1)) is not None
 
 
 def _find_concerned_receipt_ids(unit: WriteUnit) -> set[int]:
@@ -110,13 +120,18 @@ def _find_concerned_receipt_ids(unit: WriteUnit) -> set[int]:
     for change in unit.row_changes:
         if change.table not in (Split.__tablename__, Transaction.__tablename__, TaxReceipt.__tablename__):
             continue
-        values = {} if change.operation == "block" else change.after or change.before or {}
+        if change.operation == "block":
+            continue
+
+        values = change.after or change.before or {}
         if change.table == TaxReceipt.__tablename__:
-            receipt_ids |= {change.first_id} if change.operation == "update" and "cancelled_on" in values else set()
+            if change.operation == "update" and "cancelled_on" in values:
+                receipt_ids.add(change.first_id)
         elif change.table == Split.__tablename__:
             transaction_ids.add(values.get("transaction_id"))
         elif values.keys() & _PRINTED_COLUMNS:
             transaction_ids |= {change.first_id, values.get("payment_id")}
+
     for chunk in chunk_ids(transaction_ids - {None}):
         query = select(TaxReceiptLine.receipt_id).where(TaxReceiptLine.transaction_id.in_(chunk))
         receipt_ids.update(unit.session.scalars(query))

@@ -57,11 +57,13 @@ class TaxReceiptLetters(LetterCorrespondence):
         receipt = self.receipts[addressee.party_id]
         letter = super().build_letter(addressee, by_email=by_email)
         issuer = receipt.issuer
+
         parts = letter.parts
         if receipt.cancelled_on is not None:
             notice = _("Cancelled on {date}. This receipt gives no right to a tax reduction.")
             text = f"<b>{notice.format(date=format_date(receipt.cancelled_on))}</b>"
             parts = (LetterParagraphs(paragraphs=(text,), is_boxed=True),)
+
         signatory = DocumentSignatory(
             role=issuer.signatory_title, name=issuer.signatory_name, image=self._find_signature(receipt), must_sign=True
         )
@@ -92,6 +94,7 @@ def _format_nature(receipt: TaxReceiptRow) -> str:
         in_expenses = _(
             "Declaration of a manual gift. Expenses incurred by volunteers, who expressly waive their refund"
         )
+
     waived = sum((gift.amount for gift in receipt.gifts if gift.is_waived), ZERO)
     if not waived:
         return in_money
@@ -107,7 +110,8 @@ def _build_mentions(receipt: TaxReceiptRow) -> tuple[LetterPart, ...]:
     issuer = receipt.issuer
     donor = receipt.donor
     methods = dict.fromkeys(format_means(gift.method, gift.means_name) for gift in receipt.gifts if not gift.is_waived)
-    identity = (donor.name, donor.legal_form, donor.siren and f"SIREN {donor.siren}", donor.address)
+    siren = f"SIREN {donor.siren}" if donor.siren else ""
+    identity = (donor.name, donor.legal_form, siren, donor.address)
     lines = (
         (_("Beneficiary"), f"{issuer.name}, {issuer.address} ({issuer.identifier})"),
         (_("Purpose"), issuer.purpose),
@@ -118,14 +122,15 @@ def _build_mentions(receipt: TaxReceiptRow) -> tuple[LetterPart, ...]:
         (_("Form and nature"), _format_nature(receipt)),
         (pgettext("gift", "Paid by"), ", ".join(methods)),
     )
+
+    filled_lines = tuple((label, text) for label, text in lines if text)
+    mentions = PaymentInstructions(title=_("Receipt no. {number}", number=receipt.number), lines=filled_lines)
+    if receipt.cancelled_on:
+        return (mentions,)
+
     statement = _(
         "The beneficiary acknowledges receipt of this sum, and certifies on its honour that the gifts that it receives "
         "give the right to the tax reduction of article {article} of the tax code.",
         article="238 bis" if donor.is_company else "200",
     )
-    return (
-        PaymentInstructions(
-            title=_("Receipt no. {number}", number=receipt.number), lines=tuple(line for line in lines if line[1])
-        ),
-        *(() if receipt.cancelled_on else (LetterParagraphs(paragraphs=(statement,)),)),
-    )
+    return mentions, LetterParagraphs(paragraphs=(statement,))

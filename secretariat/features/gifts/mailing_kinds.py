@@ -27,12 +27,13 @@ if TYPE_CHECKING:
 
 def _iter_samples(app: Application, _template: TemplateType) -> Iterator[Correspondence]:
     service = app.service(GiftsService)
-    yield from (service.prepare_receipts([row.id]) for row in service.receipts()[-1:])
+    if receipts := service.receipts():
+        yield service.prepare_receipts([receipts[-1].id])
 
 
 def _has_void_receipt(outgoing: PendingMessage) -> bool:
-    is_own = Message.party_id.in_(outgoing.party_ids) | (Message.address == outgoing.address)
-    numbers = select(Message.paper).where(Message.mailing_id == outgoing.mailing.id, is_own)
+    is_to_recipient = Message.party_id.in_(outgoing.party_ids) | (Message.address == outgoing.address)
+    numbers = select(Message.paper).where(Message.mailing_id == outgoing.mailing.id, is_to_recipient)
     rows = load_receipt_rows(outgoing.session, TaxReceipt.number.in_(numbers))
     return any(row.cancelled_on or row.must_be_cancelled for row in rows)
 

@@ -7,8 +7,9 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
+from typing import Any
 
-from sqlalchemy import ColumnElement, func, select
+from sqlalchemy import ColumnElement, Select, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying import copy_fields
@@ -56,6 +57,23 @@ GiftsByKey = Mapping[tuple[int, date], Gift]
 
 def load_gifts(session: Session, *conditions: ColumnElement[bool]) -> GiftsByKey:
     """Load what remains of each gift, oldest first; ``conditions`` must keep a payment with what follows it."""
+    rows = session.execute(_select_gift_movements(session, *conditions)).all()
+    if not rows:
+        return {}
+
+    adults = PayingAdults(session)
+    by_payment: defaultdict[int, list[Gift]] = defaultdict(list)
+    for row in rows:
+        parts = by_payment[row.id]
+        if row.amount > 0:
+            parts.append(_build_gift(row, adults))
+        else:
+            _deduct_returned_amount(parts, -row.amount)
+    return {gift.key: gift for parts in by_payment.values() for gift in parts}
+
+
+def _select_gift_movements(session: Session, *conditions: ColumnElement[bool]) -> Select[Any]:
+    """Select what each payment added to the gifts, or took from them, on each day."""
     original = alias(Transaction, "original")
     total = func.sum(Split.amount, type_=Cents)
     keys = (
@@ -73,8 +91,14 @@ def load_gifts(session: Session, *conditions: ColumnElement[bool]) -> GiftsByKey
     online_receipt = (
         select(func.max(BankLine.receipt_number)).join(BankMatch).where(BankMatch.transaction_id == original.id)
     )
-    query = (
-        select_splits(*keys, build_means_name(original), online_receipt.scalar_subquery(), total)
+
+    return (
+        select_splits(
+            *keys,
+            build_means_name(original).label("means_name"),
+            online_receipt.scalar_subquery().label("online_receipt"),
+            total.label("amount"),
+        )
         .outerjoin(Receivable, Receivable.id == Split.receivable_id)
         .join(original, original.id == original_payment_id())
         .outerjoin(Party, Party.id == original.party_id)
@@ -83,36 +107,33 @@ def load_gifts(session: Session, *conditions: ColumnElement[bool]) -> GiftsByKey
         .group_by(*keys, original.account_id)
         .order_by(Transaction.booked_on, original.id)
     )
-    by_payment: defaultdict[int, list[Gift]] = defaultdict(list)
-    if not (rows := session.execute(query).all()):
-        return {}
-    adults = PayingAdults(session)
-    for id_, day, method, party_id, name, payer, payer_name, guardian_id, kind, means_name, receipt, amount in rows:
-        parts = by_payment[id_]
-        rest = amount
-        while rest < 0 and parts:  # what goes back comes off the latest part
-            last = parts.pop()
-            rest += last.amount
-            if rest > 0:
-                parts.append(last._replace(amount=rest))
-        if amount > 0:
-            is_waived = kind is TransactionKind.WAIVER
-            gift = Gift(
-                id_,
-                day,
-                amount,
-                method,
-                party_id,
-                name or payer,
-                record_id=party_id,
-                is_waived=is_waived,
-                means_name=means_name,
-                online_receipt=receipt or "",
-            )
-            if adult := adults.find_donor(party_id, day, payer_name, guardian_id):
-                gift = gift._replace(party_id=adult.party_id, name=adult.name, is_for_child=True)
-            parts.append(gift)
-    return {gift.key: gift for parts in by_payment.values() for gift in parts}
+
+
+def _build_gift(row: Any, adults: PayingAdults) -> Gift:
+    gift = Gift(
+        transaction_id=row.id,
+        given_on=row.booked_on,
+        amount=row.amount,
+        method=row.method,
+        party_id=row.party_id,
+        name=row.name or row.payer,
+        record_id=row.party_id,
+        is_waived=row.kind is TransactionKind.WAIVER,
+        means_name=row.means_name,
+        online_receipt=row.online_receipt or "",
+    )
+    if adult := adults.find_donor(row.party_id, row.booked_on, row.payer_name, row.guardian_id):
+        return gift._replace(party_id=adult.party_id, name=adult.name, is_for_child=True)
+    return gift
+
+
+def _deduct_returned_amount(parts: list[Gift], amount: Decimal) -> None:
+    """Take money that went back off the parts of one payment, the latest part first."""
+    while amount > 0 and parts:
+        last = parts.pop()
+        if last.amount > amount:
+            parts.append(last._replace(amount=last.amount - amount))
+        amount -= last.amount
 
 
 def load_receipt_rows(
@@ -122,6 +143,7 @@ def load_receipt_rows(
     receipts = session.scalars(select(TaxReceipt).where(*conditions).order_by(TaxReceipt.id)).all()
     if not receipts:
         return []
+
     lines: defaultdict[int, list[Gift]] = defaultdict(list)
     of_receipts = select(TaxReceiptLine).join(TaxReceipt).where(*conditions)
     for line in session.scalars(of_receipts.order_by(TaxReceiptLine.given_on, TaxReceiptLine.id)):
@@ -136,6 +158,7 @@ def load_receipt_rows(
                 means_name=line.means_name,
             )
         )
+
     transaction_ids = of_receipts.with_only_columns(TaxReceiptLine.transaction_id).correlate(None)
     if gifts is None:
         gifts = load_gifts(session, original_payment_id().in_(transaction_ids))
@@ -181,42 +204,55 @@ def load_pending_gifts(session: Session, gifts: GiftsByKey) -> GiftsByKey:
     """Load the parts of named donors' gifts that no receipt in force certifies, ours or HelloAsso's."""
     certified = _load_certified_amounts(session)
     pseudonyms = _load_pseudonyms(session)
-    rests = (
-        gift._replace(amount=gift.amount - certified.get(key, ZERO))
-        for key, gift in gifts.items()
-        if not gift.online_receipt
-    )
-    return {gift.key: gift for gift in rests if gift.amount > 0 and gift.donor_key and gift.name not in pseudonyms}
+
+    pending = {}
+    for key, gift in gifts.items():
+        if gift.online_receipt or not gift.donor_key or gift.name in pseudonyms:
+            continue
+        rest = gift.amount - certified.get(key, ZERO)
+        if rest > 0:
+            pending[key] = gift._replace(amount=rest)
+    return pending
 
 
 def load_donor_details(
     session: Session, gifts: GiftsByKey, transactions: Iterable[TransactionRow], receipts: Iterable[TaxReceiptRow]
 ) -> dict[DonorKey, DonorDetails]:
-    """Load what is known of each named donor: a complete record, else the last receipt, else what HelloAsso told."""
+    """Load what is known of each named donor: a complete record, else the last receipt, else what HelloAsso gave."""
     named: list[Gift | TransactionRow] = [*gifts.values(), *transactions]
     details = {build_donor_key(row.party_id, row.name): DonorDetails(name=row.name) for row in named if row.name}
-    in_force = (row for row in receipts if not (row.cancelled_on or row.must_be_cancelled))
-    last = {
-        gifts[row.gifts[0].key].donor_key: row.donor
-        for row in in_force
-        if gifts[row.gifts[0].key].party_id == row.party_id
-    }
-    details |= last
-    latest = {gift.party_id: gift for gift in gifts.values()}
+    on_last_receipt = _find_receipted_details(gifts, receipts)
+    details |= on_last_receipt
+
+    latest_gifts = {gift.party_id: gift for gift in gifts.values()}
     donor_ids = [key for key in details if isinstance(key, int)]
-    child_ids = [gift.record_id for gift in latest.values() if gift.is_for_child]
+    child_ids = [gift.record_id for gift in latest_gifts.values() if gift.is_for_child]
     parties = {party.id: party for party in session.scalars(select(Party).where(Party.id.in_(donor_ids + child_ids)))}
-    for party in (parties[id_] for id_ in donor_ids):
-        gift = latest.get(party.id)
-        own = _build_donor_details(party)
-        if own.list_missing_fields() and party.id in last:
-            own = last[party.id]
-        elif own.list_missing_fields() and gift and gift.record_id and gift.is_for_child:
-            # The address of a family is often on the child's record only.
-            own = replace(_build_donor_details(parties[gift.record_id]), name=own.name, email=own.email)
-        details[party.id] = replace(own, is_minor=gift is not None and is_minor(party.born_on, gift.given_on))
+    for donor_id in donor_ids:
+        party = parties[donor_id]
+        gift = latest_gifts.get(donor_id)
+        donor = _build_donor_details(party)
+        if donor.list_missing_fields():
+            if donor_id in on_last_receipt:
+                donor = on_last_receipt[donor_id]
+            elif gift and gift.record_id and gift.is_for_child:
+                # The address of a family is often on the child's record only.
+                donor = replace(_build_donor_details(parties[gift.record_id]), name=donor.name, email=donor.email)
+        details[donor_id] = replace(donor, is_minor=gift is not None and is_minor(party.born_on, gift.given_on))
 
     _add_online_addresses(session, gifts, details)
+    return details
+
+
+def _find_receipted_details(gifts: GiftsByKey, receipts: Iterable[TaxReceiptRow]) -> dict[DonorKey, DonorDetails]:
+    """Return what each donor's last valid receipt says about that donor."""
+    details = {}
+    for receipt in receipts:
+        if receipt.cancelled_on or receipt.must_be_cancelled:
+            continue
+        gift = gifts[receipt.gifts[0].key]
+        if gift.party_id == receipt.party_id:
+            details[gift.donor_key] = receipt.donor
     return details
 
 
@@ -261,14 +297,18 @@ def load_entitlement(session: Session) -> EntitlementRow | None:
     association = load_association_detail(session)
     if association.territory is not Territory.METROPOLE:
         return None
+
     missing = {} if association.siret or association.rna else {"rna": ""}
     if not association.has_address:
         missing |= {"street": association.street, "postcode": association.postcode, "city": association.city}
-    if (stored := session.scalar(select(TaxEntitlement))) is not None:
+
+    stored = session.scalar(select(TaxEntitlement))
+    if stored is not None:
         has_signature = find_signature(load_signatories(session), stored.signatory_name) is not None
         return copy_fields(
             EntitlementRow, stored, purpose=association.purpose, missing=missing, has_signature=has_signature
         )
+
     signer = max(load_signatories(session), key=lambda row: row.is_default, default=None)
     return EntitlementRow(
         purpose=association.purpose,
@@ -294,6 +334,7 @@ def load_declaration(session: Session, period: FinancialYear) -> GiftDeclaration
     query = select(func.count(TaxReceiptLine.receipt_id.distinct()), func.sum(TaxReceiptLine.amount, type_=Cents))
     query = query.join(TaxReceipt).where(TaxReceipt.cancelled_on.is_(None))
     count, total = session.execute(query.where(TaxReceiptLine.given_on.between(period.starts_on, period.ends_on))).one()
+
     online = [
         gift for gift in load_gifts_receipted_online(session) if period.starts_on <= gift.given_on <= period.ends_on
     ]
@@ -320,16 +361,20 @@ def load_gift_book(session: Session, today: date, year: int | None = None) -> Gi
     entered = [row for row in load_transaction_rows(session, chosen) if row.share]
     adults = PayingAdults(session)
     transactions = [_put_under_donor(row, adults) for row in entered]
-    record_ids = {row.party_id: own.party_id for row, own in zip(transactions, entered, strict=True)}
+    record_ids = {row.party_id: booked.party_id for row, booked in zip(transactions, entered, strict=True)}
+
     receipts = load_receipt_rows(session, gifts=gifts)
     pending = load_pending_gifts(session, gifts)
     details = load_donor_details(session, gifts, transactions, receipts)
     donors = _build_donor_rows(details, transactions, pending.values(), period, record_ids)
+
     in_force = {line.key: row for row in receipts if row.cancelled_on is None for line in row.gifts}
-    days = {today, period.starts_on, *(day for _id, day in gifts), *(row.gifts[0].given_on for row in receipts)}
     listed_keys = {build_donor_key(row.party_id, row.name) for row in transactions}
+    days = {today, period.starts_on}
+    days.update(gift.given_on for gift in gifts.values())
+    days.update(receipt.gifts[0].given_on for receipt in receipts)
     return GiftBook(
-        years=tuple(sorted({*map(years.find, days)}, key=lambda other: other.starts_on, reverse=True)),
+        years=tuple(sorted({years.find(day) for day in days}, key=lambda other: other.starts_on, reverse=True)),
         gifts=tuple(_build_gift_row(row, donors, gifts, pending, in_force) for row in transactions),
         donors=tuple(donor for key, donor in donors.items() if key in listed_keys),
         all_donors=tuple(donors.values()),
@@ -343,7 +388,8 @@ def load_gift_book(session: Session, today: date, year: int | None = None) -> Gi
 
 
 def _put_under_donor(row: TransactionRow, adults: PayingAdults) -> TransactionRow:
-    if (adult := adults.find_donor(row.party_id, row.booked_on, row.payer_name, row.guardian_id)) is None:
+    adult = adults.find_donor(row.party_id, row.booked_on, row.payer_name, row.guardian_id)
+    if adult is None:
         return row
     return replace(row, party_id=adult.party_id, name=adult.name, search_key=search_key(adult.name, row.search_key))
 
@@ -361,7 +407,7 @@ def _build_donor_rows(
     period: FinancialYear,
     record_ids: Mapping[int | None, int | None],
 ) -> dict[DonorKey, DonorRow]:
-    """Build the donors by name. The id of one who is no party is the opposite of the first transaction's."""
+    """Build the donors who have a gift in the period or one without a receipt, in the order of their names."""
     given: defaultdict[DonorKey, list[TransactionRow]] = defaultdict(list)
     for row in transactions:
         given[build_donor_key(row.party_id, row.name)].append(row)
@@ -372,28 +418,30 @@ def _build_donor_rows(
     def get_row_id(key: DonorKey) -> int:
         if isinstance(key, int):
             return key
-        # A donor known only by name gets a negative id, which cannot collide with a party's.
+        # The list needs a unique id. For a donor known only by name, a negative one cannot collide with a party's.
         if given[key]:
             return -given[key][-1].id
         return -waiting[key][0].transaction_id
 
-    return {
-        key: DonorRow(
+    rows = {}
+    for key in sorted(details, key=lambda key: sort_name(details[key].name)):
+        if not given[key] and not waiting[key]:
+            continue
+        donor = details[key]
+        party_id = key if isinstance(key, int) else None
+        waiting_in_period = [gift for gift in waiting[key] if period.starts_on <= gift.given_on <= period.ends_on]
+        rows[key] = DonorRow(
             id=get_row_id(key),
-            party_id=key if isinstance(key, int) else None,
-            record_id=record_ids.get(key) if isinstance(key, int) else None,
+            party_id=party_id,
+            record_id=None if party_id is None else record_ids.get(party_id),
             details=donor,
             count=sum(row.share > 0 for row in given[key]),
             total=sum((row.share for row in given[key]), ZERO),
             pending=tuple(waiting[key]),
-            need=_find_need(
-                donor, [gift for gift in waiting[key] if period.starts_on <= gift.given_on <= period.ends_on]
-            ),
+            need=_find_need(donor, waiting_in_period),
             search_key=search_key(donor.name, donor.city),
         )
-        for key, donor in sorted(details.items(), key=lambda item: sort_name(item[1].name))
-        if given[key] or waiting[key]
-    }
+    return rows
 
 
 def _build_gift_row(
@@ -403,10 +451,23 @@ def _build_gift_row(
     pending: GiftsByKey,
     receipts: Mapping[tuple[int, date], TaxReceiptRow],
 ) -> GiftRow:
-    key = (row.payment_id or row.id, row.booked_on)
+    gift = None
+    receipt = None
+    online_receipt = ""
+    if row.share > 0:  # money that went back has no receipt
+        key = (row.payment_id or row.id, row.booked_on)
+        gift = pending.get(key)
+        receipt = receipts.get(key)
+        online_receipt = gifts[key].online_receipt if key in gifts else ""
+
     donor = donors.get(build_donor_key(row.party_id, row.name))
-    gift, receipt = (pending.get(key), receipts.get(key)) if row.share > 0 else (None, None)
-    need = _find_need(donor.details, [gift]) if donor and gift else ReceiptNeed.NOTHING
+    if receipt and receipt.must_be_cancelled:
+        need = ReceiptNeed.CANCELLATION
+    elif donor and gift:
+        need = _find_need(donor.details, [gift])
+    else:
+        need = ReceiptNeed.NOTHING
+
     return GiftRow(
         id=row.id,
         given_on=row.booked_on,
@@ -418,8 +479,8 @@ def _build_gift_row(
         donor=donor,
         pending=gift,
         receipt=receipt,
-        online_receipt=gifts[key].online_receipt if row.share > 0 and key in gifts else "",
-        need=ReceiptNeed.CANCELLATION if receipt and receipt.must_be_cancelled else need,
+        online_receipt=online_receipt,
+        need=need,
         is_waived=row.kind is TransactionKind.WAIVER,
         is_plain=len(row.splits) == 1 and row.payment_id is None and not row.is_cancelled,
         search_key=row.search_key,
@@ -433,13 +494,19 @@ def _load_pseudonyms(session: Session) -> set[str]:
 def iter_external_donors(session: Session) -> Iterator[ExternalPerson]:
     """Yield the donors who have no record and are not anonymised, once for each gift and receipt."""
     pseudonyms = _load_pseudonyms(session)
+
     receipts = select(TaxReceiptLine.transaction_id, TaxReceipt).join(TaxReceipt).where(TaxReceipt.party_id.is_(None))
     by_transaction: defaultdict[int, list[TaxReceipt]] = defaultdict(list)
     for transaction_id, receipt in session.execute(receipts):
         by_transaction[transaction_id].append(receipt)
+
     for gift in load_gifts(session).values():
-        own = by_transaction[gift.transaction_id]
-        if gift.party_id is None and gift.name and gift.name not in pseudonyms and not any(r.is_company for r in own):
-            yield ExternalPerson(Transaction.__tablename__, gift.transaction_id, gift.name, "", gift.given_on)
-            for receipt in own:
-                yield ExternalPerson(receipt.__tablename__, receipt.id, gift.name, receipt.email, receipt.issued_on)
+        if gift.party_id is not None or not gift.name or gift.name in pseudonyms:
+            continue
+        gift_receipts = by_transaction[gift.transaction_id]
+        if any(receipt.is_company for receipt in gift_receipts):
+            continue
+
+        yield ExternalPerson(Transaction.__tablename__, gift.transaction_id, gift.name, "", gift.given_on)
+        for receipt in gift_receipts:
+            yield ExternalPerson(receipt.__tablename__, receipt.id, gift.name, receipt.email, receipt.issued_on)

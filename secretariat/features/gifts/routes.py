@@ -25,7 +25,7 @@ class NewGiftRoute(GiftsRoute):
 
 @dataclass(frozen=True)
 class TaxReceiptsRoute(GiftsRoute):
-    """List a year's tax receipts with the figures to declare, and select ``receipt_id``."""
+    """List the tax receipts of the financial year with the figures to declare, and select ``receipt_id``."""
 
     receipt_id: int | None = None
 

@@ -72,10 +72,14 @@ class DonorDetails:
 
     def list_missing_fields(self) -> list[str]:
         """List the empty fields that the cerfa form requires."""
-        is_french = self.country == "FR"
-        required = {"name": True, "street": True, "city": True, "postcode": is_french}
-        required |= {"legal_form": self.is_company, "siren": self.is_company and is_french}
-        return [name for name, is_required in required.items() if is_required and not getattr(self, name)]
+        required = {"name": self.name, "street": self.street, "city": self.city}
+        if self.country == "FR":
+            required["postcode"] = self.postcode
+        if self.is_company:
+            required["legal_form"] = self.legal_form
+            if self.country == "FR":
+                required["siren"] = self.siren
+        return [name for name, value in required.items() if not value]
 
     @property
     def address(self) -> str:
@@ -92,7 +96,7 @@ class DonorDetails:
 class DonorRow:
     """Hold a donor's gifts of the listed year. ``pending`` holds the gifts of any year that have no receipt."""
 
-    id: int
+    id: int  # only a key for lists
     party_id: int | None
     record_id: int | None  # the member whose record holds the gifts: the donor, or a child of theirs
     details: DonorDetails

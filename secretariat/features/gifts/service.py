@@ -89,23 +89,29 @@ class GiftsService(LetterServiceBase):
     def party_gifts(self, party_id: int) -> list[Gift]:
         """Load what remains of a party's gifts, latest first."""
         with self._store.read() as unit:
-            is_own = is_of_payments(select(Transaction.id).where(Transaction.party_id == party_id).correlate(None))
-            return list(reversed(list(queries.load_gifts(unit.session, is_own).values())))
+            of_party = is_of_payments(select(Transaction.id).where(Transaction.party_id == party_id).correlate(None))
+            gifts = list(queries.load_gifts(unit.session, of_party).values())
+            return gifts[::-1]
 
     def save_entitlement(self, command: SaveEntitlement) -> None:
-        """Switch tax receipts on or off, and set what the next ones say. Raises ``TaxReceiptError`` outside France."""
-        image = build_image_attachment(
-            "signature", read_attachment_file(command.signature) if command.signature else None
-        )
+        """Switch tax receipts on or off, and set what the next ones say.
+
+        Raises ``TaxReceiptError`` outside France, and ``StaleRecordError`` if somebody else saved the settings
+        meanwhile.
+        """
+        signature = read_attachment_file(command.signature) if command.signature else None
+        image = build_image_attachment("signature", signature)
         with self._store.write(N_("Settings of tax receipts saved")) as unit:
             if queries.load_entitlement(unit.session) is None:
                 raise TaxReceiptError(NOT_IN_NEW_CALEDONIA)
             stored_id = unit.session.scalar(select(TaxEntitlement.id))
             if stored_id is not None and command.version is None:
                 raise StaleRecordError
+
             unit.save(TaxEntitlement, stored_id, command)
             if image is not None:
                 _find_or_add_signatory(unit, command).signature_digest = store_attachment(unit.session, **image)
+
             association = load_association(unit.session)
             association.purpose = command.purpose or association.purpose
             association.street = command.street or association.street
@@ -123,12 +129,15 @@ class GiftsService(LetterServiceBase):
             gifts = [pending[key] for key in sorted(set(command.gift_keys))]
             if len({(gift.donor_key, gift.given_on.year) for gift in gifts}) > 1:
                 raise TaxReceiptError(N_("A tax receipt covers the gifts of one donor in one calendar year."))
+
             gifts = [
                 gift._replace(method=command.method) if command.method and gift.lacks_method else gift for gift in gifts
             ]
             if not is_ready_for_receipt(command, gifts):
                 raise ValidationError({"method": UserError(N_("This field is required."))})
-            return _label_issue(unit, [_add_receipt(unit, issuer, command, gifts)])[0]
+
+            (receipt_id,) = _label_issue(unit, [_add_receipt(unit, issuer, command, gifts)])
+            return receipt_id
 
     def issue_yearly_receipts(self, year: int) -> tuple[int, ...]:
         """Issue one receipt per donor for a calendar year's gifts that have none, and return the ids.
@@ -137,17 +146,21 @@ class GiftsService(LetterServiceBase):
         """
         with self._store.write() as unit:
             issuer = _load_and_hold_issuer(unit)
-            receipts = [
-                _add_receipt(unit, issuer, donor.details, gifts)
-                for donor in queries.load_gift_book(unit.session, self._today(unit)).all_donors
-                if (gifts := list_pending_in(donor, year)) and is_ready_for_receipt(donor.details, gifts)
-            ]
+            receipts = []
+            for donor in queries.load_gift_book(unit.session, self._today(unit)).all_donors:
+                gifts = list_pending_in(donor, year)
+                if gifts and is_ready_for_receipt(donor.details, gifts):
+                    receipts.append(_add_receipt(unit, issuer, donor.details, gifts))
+
             if not receipts:
                 raise TaxReceiptError(N_("No gift of {year} is ready for a tax receipt."), year=str(year))
             return _label_issue(unit, receipts)
 
     def cancel_receipt(self, command: CancelTaxReceipt) -> None:
-        """Cancel a receipt, which keeps its number; its gifts can then change or get another one."""
+        """Cancel a receipt, which keeps its number; its gifts can then change or get another one.
+
+        Raises ``TaxReceiptError`` if it is cancelled already.
+        """
         with self._store.write() as unit:
             receipt = unit.get(TaxReceipt, command.id)
             if receipt.cancelled_on is not None:
@@ -172,13 +185,20 @@ class GiftsService(LetterServiceBase):
             today = self._today(unit)
             if not (rows := queries.load_receipt_rows(session, TaxReceipt.id.in_(receipt_ids))):
                 raise NotFoundError(N_("This record no longer exists: it was deleted elsewhere."))
+
             party_ids = {row.party_id for row in rows if row.party_id}
             members = load_addressees(
                 session, today, DUES_RECIPIENT_ROLES, party_ids, is_private=True, with_non_members=True
             )
-            readers = [_build_reader(row, None if row.party_id is None else members.get(row.party_id)) for row in rows]
-            receipts = {reader.party_id: row for reader, row in zip(readers, rows, strict=True)}
-            people = sorted({reader.party_id: reader for reader in readers}.values(), key=lambda one: one.sort_key)
+
+            readers: dict[int, MemberAddressee] = {}
+            receipts: dict[int, TaxReceiptRow] = {}
+            for row in rows:
+                reader = _build_reader(row, None if row.party_id is None else members.get(row.party_id))
+                readers[reader.party_id] = reader
+                receipts[reader.party_id] = row
+            people = sorted(readers.values(), key=lambda person: person.sort_key)
+
             sent = load_messages_by_document(session, [row.number for row in rows], today)
             currency = load_currency(session)
             signatories = load_signatories(session)
@@ -251,6 +271,7 @@ def _load_and_hold_issuer(unit: WriteUnit) -> ReceiptIssuer:
     """Load what receipts say about the association, and keep other workstations from issuing until the commit."""
     unit.session.execute(select(TaxEntitlement.id).with_for_update())
     _offer_new_signatory(unit)
+
     association = load_association_detail(unit.session)
     entitlement = queries.load_entitlement(unit.session)
     if entitlement is None:
@@ -263,9 +284,12 @@ def _load_and_hold_issuer(unit: WriteUnit) -> ReceiptIssuer:
         raise TaxReceiptError(N_("A tax receipt gives the RNA number of the association. Add it in the settings."))
     if not association.purpose:
         raise TaxReceiptError(N_("A tax receipt gives the purpose of the association. Add it in the settings."))
+
     is_general = entitlement.quality is BeneficiaryQuality.GENERAL_INTEREST
     quality = _(GENERAL_INTEREST_WORDING if is_general else entitlement.quality.label)
     has_decree = entitlement.quality is BeneficiaryQuality.PUBLIC_UTILITY
+    siren = f"SIREN\N{NO-BREAK SPACE}{association.siret[:9]}" if association.siret else ""
+    rna = f"RNA\N{NO-BREAK SPACE}{association.rna}" if association.rna else ""
     return copy_fields(
         ReceiptIssuer,
         entitlement,
@@ -273,10 +297,7 @@ def _load_and_hold_issuer(unit: WriteUnit) -> ReceiptIssuer:
         address=format_registered_address(association),
         city=association.city,
         purpose=collapse_spaces(association.purpose),
-        identifier=join_details(
-            association.siret and f"SIREN\N{NO-BREAK SPACE}{association.siret[:9]}",
-            association.rna and f"RNA\N{NO-BREAK SPACE}{association.rna}",
-        ),
+        identifier=join_details(siren, rna),
         quality=join_details(quality, entitlement.decree if has_decree else ""),
     )
 
@@ -303,6 +324,7 @@ def _add_receipt(unit: WriteUnit, issuer: ReceiptIssuer, donor: DonorDetails, gi
             issuer=asdict(issuer),
         )
     )
+
     for gift in gifts:
         unit.add(
             TaxReceiptLine(

@@ -51,17 +51,19 @@ def iter_todo_items(session: Session, today: date) -> Iterator[TodoItem]:
     receipts = list(iter_routed_receipts(session))
     if not (receipts or load_gifts_receipted_online(session)):
         return
-    for row, route in (pair for pair in receipts if pair[0].must_be_cancelled):
-        yield TodoItem(
-            key=f"tax-receipt:{row.id}",
-            urgency=Urgency.TODAY,
-            icon="alert",
-            tone="warn",
-            title=_("Cancel the tax receipt {number}", number=row.number),
-            detail=_("The gift from {name} bounced, was refunded or was changed.", name=row.donor.name),
-            verb=_("Open"),
-            route=route,
-        )
+
+    for row, route in receipts:
+        if row.must_be_cancelled:
+            yield TodoItem(
+                key=f"tax-receipt:{row.id}",
+                urgency=Urgency.TODAY,
+                icon="alert",
+                tone="warn",
+                title=_("Cancel the tax receipt {number}", number=row.number),
+                detail=_("The gift from {name} bounced, was refunded or was changed.", name=row.donor.name),
+                verb=_("Open"),
+                route=route,
+            )
 
     years = load_association_detail(session).financial_years
     last = load_declaration(session, years.find_previous(years.find(today)))
@@ -97,8 +99,11 @@ def iter_receipt_timeline_entries(session: Session, party_id: int, currency: str
 
 def iter_routed_receipts(session: Session, party_id: int = 0) -> Iterator[tuple[TaxReceiptRow, TaxReceiptsRoute]]:
     """Yield each tax receipt, or those of one party, with the route that opens it."""
-    if rows := load_receipt_rows(session, *([TaxReceipt.party_id == party_id] if party_id else [])):
-        detail = load_association_detail(session)
-        for row in rows:
-            period = detail.financial_years.find(row.gifts[0].given_on)
-            yield row, TaxReceiptsRoute(period.key, row.id)
+    conditions = [TaxReceipt.party_id == party_id] if party_id else []
+    rows = load_receipt_rows(session, *conditions)
+    if not rows:
+        return
+
+    years = load_association_detail(session).financial_years
+    for row in rows:
+        yield row, TaxReceiptsRoute(years.find(row.gifts[0].given_on).key, row.id)
