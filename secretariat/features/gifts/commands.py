@@ -57,7 +57,7 @@ class SaveEntitlement:
                 check.require(field)
 
         check.parse("postcode", check_postcode)
-        check.parse("rna", lambda text: check_rna(text)[0])
+        check.parse("rna", _check_rna_number)
         check.require("signatory_name")
         check.require("signatory_title")
         if self.quality is BeneficiaryQuality.PUBLIC_UTILITY:
@@ -107,6 +107,11 @@ class CancelTaxReceipt:
         check.collapse_all_spaces()
         check.require("reason")
         check.finish()
+
+
+def _check_rna_number(text: str) -> str:
+    number, _warning = check_rna(text)
+    return number
 
 
 def _check_siren(text: str) -> str:

@@ -205,8 +205,11 @@ class GiftsService(LetterServiceBase):
 
             def to_addressee(reader: MemberAddressee) -> Addressee:
                 row = receipts[reader.party_id]
-                key = reader.party_id if reader.party_id > 0 else reader.email
-                reason = find_already_sent_reason({key: sent[row.number]} if row.number in sent else {}, reader)
+                reason = None
+                if message := sent.get(row.number):
+                    # The message is that of this very receipt, whether the reader is known by id or by e-mail.
+                    reason = find_already_sent_reason({reader.party_id: message, reader.email: message}, reader)
+
                 addressee = build_addressee(reader, format_money(row.amount, currency), reason)
                 if row.cancelled_on:
                     return addressee

@@ -35,6 +35,7 @@ def add_commands(commands: Subparsers) -> None:
         invoices, "list", list_invoices, _("all of them, in the order of their issue"), has_json=True
     )
     list_parser.add_argument("--year", type=parse_financial_year_argument, metavar="Y")
+
     issue_parser = add_command(
         invoices, "issue", issue_invoices, _("invoice dues, places or sales, dated today"), has_json=True
     )
@@ -43,11 +44,13 @@ def add_commands(commands: Subparsers) -> None:
         "--tax", choices=[taxation.value for taxation in Taxation], help=_("that of the last one by default")
     )
     issue_parser.add_argument("--order", default="", metavar="TEXT", help=_("Order number"))
+
     credit_parser = add_command(
         invoices, "credit", credit_invoice, _("cancel an invoice by a credit note"), has_json=True
     )
     credit_parser.add_argument("--reason", required=True, metavar="TEXT")
     credit_parser.add_argument("--cancel-debt", action="store_true", help=_("the amount is no longer owed"))
+
     print_parser = add_command(
         invoices, "print", print_invoice, _("write an invoice or a credit note as a PDF"), has_json=True
     )
@@ -60,23 +63,25 @@ def add_commands(commands: Subparsers) -> None:
 
 
 def list_invoices(context: CommandContext, arguments: Namespace) -> None:
-    """Print the invoices and credit notes, optionally of one year."""
+    """Print the invoices and credit notes, optionally of one financial year."""
     rows = _get_service(context.app).invoices().rows
     years = context.app.association.financial_years()
-    _echo_invoices(
-        context.app,
-        [row.id for row in rows if not arguments.year or years.find(row.issued_on) == years.get(arguments.year)],
-        arguments,
-    )
+    if arguments.year:
+        rows = tuple(row for row in rows if years.find(row.issued_on) == years.get(arguments.year))
+    _echo_invoices(context.app, [row.id for row in rows], arguments)
 
 
 def issue_invoices(context: CommandContext, arguments: Namespace) -> None:
-    """Issue invoices for the given receivables. One that is already invoiced keeps its invoice."""
+    """Issue invoices for the given receivables. One that is already invoiced keeps its invoice.
+
+    Raises ``UserError`` if no tax is given and no earlier invoice suggests one.
+    """
     from secretariat.features.invoices.rules import IBAN_MISSING, format_undeliverable_invoice_warning
 
     app = context.app
     service = _get_service(app)
     due_ids = tuple((service.find_debt(text) or find_due_by_reference(app, text)).id for text in arguments.references)
+
     debts = service.debts(due_ids)
     book = service.invoices()
     taxation = arguments.tax or book.find_last_taxation(is_for_dues=debts[0].is_due)
@@ -86,7 +91,7 @@ def issue_invoices(context: CommandContext, arguments: Namespace) -> None:
         echo_error(_(IBAN_MISSING))
 
     command = IssueInvoices(due_ids=due_ids, taxation=Taxation(taxation), order_reference=arguments.order)
-    _echo_invoices(app, _get_service(app).issue_invoices(command), arguments)
+    _echo_invoices(app, service.issue_invoices(command), arguments)
     if warning := format_undeliverable_invoice_warning(debts, book, command.taxation):
         echo_error(warning)
 
@@ -120,12 +125,14 @@ def _echo_invoices(app: Application, ids: Sequence[int], arguments: Namespace) -
     book = _get_service(app).invoices()
     wanted_ids = set(ids)
     rows = [row for row in book.rows if row.id in wanted_ids]
+
     if arguments.json:
         echo_json_rows(
             rows,
             "number issued_on due_on name taxation net tax total order=order_reference cancels cancelled_by reason",
         )
         return
+
     echo_table(
         (pgettext("books", "Voucher"), _("Date"), _("Member"), _("Total"), pgettext("books", "Cancels")),
         [

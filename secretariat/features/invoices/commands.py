@@ -24,6 +24,7 @@ class SaveDebtor(DebtorDetails):
         check.parse_choice("kind", PartyKind)
         check.require("street")
         check.require("city")
+
         check.parse("country", parse_country_code)
         object.__setattr__(self, "country", self.country or "FR")
         if self.country == "FR":

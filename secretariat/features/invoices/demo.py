@@ -18,13 +18,16 @@ _UNPAID_COUNT = 3
 def _issue_demo_invoices(demo: DemoContext) -> None:
     if not demo.is_full:
         return
+
     service = demo.app.service(InvoicesService)
     taxation = Taxation.OUTSIDE if demo.profile.territory is Territory.METROPOLE else Taxation.NO_TGC
     addressed_names = {member.name for member in demo.members if member.street and member.city}
     dues = [due for due in demo.app.dues.enrolled_dues() if due.name in addressed_names]
+
     # An invoiced due can no longer be changed, so the top of the list is left for the visitor to try things on.
     paid_ids = [due.id for due in dues if due.paid and not due.balance][-_PAID_COUNT:]
     corrected_id, *unpaid_ids = [due.id for due in dues if due.balance > 0][-_UNPAID_COUNT:]
+
     service.issue_invoices(IssueInvoices(due_ids=(*paid_ids, *unpaid_ids), taxation=taxation))
     (invoice_id,) = service.issue_invoices(IssueInvoices(due_ids=(corrected_id,), taxation=taxation))
     service.credit_invoice(CreditInvoice(id=invoice_id, reason="Numéro de bon de commande oublié"))

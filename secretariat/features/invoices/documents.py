@@ -64,6 +64,7 @@ class InvoiceLetters(LetterCorrespondence):
         """
         invoice = self.invoices[addressee.party_id]
         letter = super().build_letter(addressee, by_email=by_email)
+
         required_parts = (self._build_parties_block(invoice), self._build_amounts_table(invoice))
         city = self.stationery.association.city
         parts = letter.parts
@@ -85,6 +86,7 @@ class InvoiceLetters(LetterCorrespondence):
         debt = self.debts[addressee.party_id]
         if not (invoice.taxation.is_vat and invoice.traders) or invoice.cancelled_by:
             return b""
+
         seller, buyer = (FacturXParty(**values) for values in invoice.traders)
         day = invoice.cancelled_issue_on
         bill = FacturXInvoice(
@@ -99,6 +101,7 @@ class InvoiceLetters(LetterCorrespondence):
             tax=invoice.tax,
             order_reference=invoice.order_reference,
         )
+
         if day is not None:
             return build_facturx_xml(replace(bill, cancels=(invoice.cancels, day)))
         return build_facturx_xml(
@@ -110,14 +113,17 @@ class InvoiceLetters(LetterCorrespondence):
     @document_language()
     def prerender_attachments(self, addressees: Sequence[Addressee], keys: Collection[str]) -> None:
         """Render the PDFs in advance; those that embed Factur-X data are rendered separately."""
-        factur_x_ids = {
-            addressee.party_id for addressee in addressees if LETTER in keys and self.build_factur_x(addressee)
-        }
+        factur_x_ids: set[int] = set()
+        if LETTER in keys:
+            factur_x_ids = {addressee.party_id for addressee in addressees if self.build_factur_x(addressee)}
         if others := [addressee for addressee in addressees if addressee.party_id not in factur_x_ids]:
             super().prerender_attachments(others, keys)
-        for addressee in (addressee for addressee in addressees if addressee.party_id in factur_x_ids):
-            self._write(file := io.BytesIO(), (addressee,))
-            self._prerendered[addressee.party_id] = file.getvalue()
+
+        for addressee in addressees:
+            if addressee.party_id in factur_x_ids:
+                file = io.BytesIO()
+                self._write(file, (addressee,))
+                self._prerendered[addressee.party_id] = file.getvalue()
 
     def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
         """Build the parties block, the amounts table or, if money is owed, the payment instructions."""
@@ -125,7 +131,7 @@ class InvoiceLetters(LetterCorrespondence):
         debt = self.debts[addressee.party_id]
         if placeholder == PAYMENT_INSTRUCTIONS and invoice.total > debt.handed_in:
             # A bank cuts a long label, which would then name only some of the places.
-            reference = invoice.number if invoice.receivable_ids[1:] else f"{invoice.number} {debt.reference}"
+            reference = invoice.number if len(invoice.receivable_ids) > 1 else f"{invoice.number} {debt.reference}"
             return build_payment_instructions(self.stationery.association, invoice.total - debt.handed_in, reference)
         if placeholder == PARTIES:
             return self._build_parties_block(invoice)
@@ -135,14 +141,19 @@ class InvoiceLetters(LetterCorrespondence):
 
     def _build_parties_block(self, invoice: InvoiceRow) -> PaymentInstructions:
         title = N_("Credit note {number} of {date}") if invoice.cancels else N_("Invoice {number} of {date}")
-        order = ((_("Your reference"), invoice.order_reference),) if invoice.order_reference else ()
         heading = _(title, number=invoice.number, date=format_date(invoice.issued_on))
-        term = () if invoice.cancels else ((_("Due date"), format_date(invoice.due_on)),)
-        return PaymentInstructions(title=heading, lines=(*invoice.parties, *order, *term))
+
+        lines = list(invoice.parties)
+        if invoice.order_reference:
+            lines.append((_("Your reference"), invoice.order_reference))
+        if not invoice.cancels:
+            lines.append((_("Due date"), format_date(invoice.due_on)))
+        return PaymentInstructions(title=heading, lines=tuple(lines))
 
     def _build_amounts_table(self, invoice: InvoiceRow) -> LetterTable:
         sign = -1 if invoice.cancels else 1
         is_taxed = bool(invoice.taxation.rate)
+
         rows = [(text, "1", self._format_money(sign * amount)) for text, amount in invoice.lines]
         if is_taxed:
             rows.append((_("Total before tax"), "", self._format_money(sign * invoice.net)))

@@ -12,7 +12,7 @@ from secretariat.features.invoices.service import InvoicesService, load_invoice_
 def _export_invoices(archive: ExportArchive) -> None:
     folder = _("Invoices")
     invoices = load_invoice_book(archive.session).rows
-    # Each year's accounts hold the list, with its totals.
+    # The list of invoices, with its totals, is exported with each year's accounts.
     service = InvoicesService(archive.store)
     for invoice in invoices:
         write = partial(service.write_invoice, invoice.id, progress=archive.progress)

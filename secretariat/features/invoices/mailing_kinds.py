@@ -24,6 +24,7 @@ if TYPE_CHECKING:
 
 
 def _iter_samples(app: Application, _template: TemplateType) -> Iterator[Correspondence]:
+    """Yield the letters of the latest invoice and of the latest credit note, where there is one."""
     service = app.service(InvoicesService)
     latest = {bool(row.cancels): row.id for row in service.invoices().rows}
     yield from (service.prepare_invoices([invoice_id]) for invoice_id in latest.values())

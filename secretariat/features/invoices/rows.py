@@ -14,7 +14,7 @@ from secretariat.features.members.rules.members import PartyKind
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class InvoiceBook:
-    """All invoices and credit notes, in the order of their issue.
+    """Hold all invoices and credit notes, in the order of their issue.
 
     The Factur-X of the ``unaddressed`` parties would lack its buyer's electronic address (BR-FR-12): organisations
     with neither SIRET nor VAT number, persons without e-mail either.

@@ -16,6 +16,7 @@ from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import ZERO
 
 IBAN_MISSING = N_("The association’s IBAN is missing. Without it, invoices offer only payment by cheque.")
+_MAX_NAMES = 3
 
 
 def get_invoice_key(debt: InvoicedDebt) -> tuple[int | None, int | str]:
@@ -64,12 +65,14 @@ def compute_net_amounts(
         raise TaxMismatchError(N_("Tax was added to this due. Choose its rate."))
     if added_tax and compute_vat(sum(amounts, ZERO), taxation.rate, currency) == added_tax:
         return tuple(amounts)
-    gross = (sum(amounts, added_tax), *amounts[1:])
-    total, *others = (round_half_up(amount * 100 / (100 + taxation.rate), currency) for amount in gross)
+
+    # Take the tax out of the total and of every line but the first, which gets what is left.
+    def remove_tax(amount: Decimal) -> Decimal:
+        return round_half_up(amount * 100 / (100 + taxation.rate), currency)
+
+    total = remove_tax(sum(amounts, added_tax))
+    others = [remove_tax(amount) for amount in amounts[1:]]
     return (total - sum(others, ZERO), *others)
-
-
-_MAX_NAMES = 3
 
 
 def format_undeliverable_invoice_warning(debts: Iterable[InvoicedDebt], book: InvoiceBook, taxation: Taxation) -> str:

@@ -24,6 +24,7 @@ def iter_invoice_entries(session: Session, _now: datetime, _today: date) -> Iter
     query = select(
         Invoice.id, Invoice.number, Invoice.cancels_id, Invoice.net, Invoice.tax, Invoice.issued_on, Party.name
     ).join(Party, Party.id == Invoice.party_id)
+
     currency = load_currency(session)
     for id_, number, cancels_id, net, tax, day, name in session.execute(query):
         title = _("Credit note {number}", number=number) if cancels_id else _("Invoice {number}", number=number)

@@ -7,7 +7,7 @@ from dataclasses import asdict, replace
 from datetime import date
 from decimal import Decimal
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
@@ -88,6 +88,11 @@ _LINE_LABELS = {
 }
 
 
+class _InvoiceLine(NamedTuple):
+    text: str
+    amount: Decimal
+
+
 class CannotInvoiceError(UserError):
     """Raised when mandatory invoice data is missing or there is nothing to invoice."""
 
@@ -97,8 +102,10 @@ def load_invoice_book(session: Session) -> InvoiceBook:
     unnumbered = select(Party.id).where(Party.siret == "", Party.vat_number == "")
     unaddressed = session.scalars(unnumbered.where((Party.kind != PartyKind.PERSON) | (Party.email == "")))
     rows = load_invoice_rows(session)
-    # Reading the dues makes the screens load this book again after each payment.
+
+    # Reading the dues makes the screens load this book again after each payment, so it is avoided without invoices.
     due_ids = session.scalars(select(Due.id).join(InvoiceItem, InvoiceItem.receivable_id == Due.id)) if rows else ()
+
     association = load_association_detail(session)
     return InvoiceBook(
         unaddressed=frozenset(unaddressed),
@@ -191,7 +198,8 @@ def _save_debtor(unit: WriteUnit, debt: InvoicedDebt, command: SaveDebtor) -> in
     """Store a debtor's details in a record without a membership, and return that record's id."""
     values = asdict(command)
     if debt.party_id is None:
-        party = Party(name=debt.name, first_name="", last_name=debt.name * (command.kind is PartyKind.PERSON), **values)
+        last_name = debt.name if command.kind is PartyKind.PERSON else ""
+        party = Party(name=debt.name, first_name="", last_name=last_name, **values)
         update_party_names(party)
     else:
         party = unit.get(Party, debt.party_id)
@@ -210,19 +218,19 @@ class InvoicesService(LetterServiceBase):
         """Return the invoices and credit notes with the present state of their debts, latest first."""
         with self._store.read() as unit:
             session = unit.session
-            code = load_currency(unit.session).code
+            currency = load_currency(session).code
             rows = load_invoice_rows(session)
             debts = _load_debts_by_invoice(session, rows)
-            members = set(
-                session.scalars(select(Invoice.party_id).join(Membership, Membership.party_id == Invoice.party_id))
-            )
+            invoiced_members = select(Invoice.party_id).join(Membership, Membership.party_id == Invoice.party_id)
+            member_ids = set(session.scalars(invoiced_members))
+
             return tuple(
                 ListedInvoice(
                     id=row.id,
                     invoice=row,
                     debt=debts[row.id],
-                    currency=code,
-                    is_for_member=row.party_id in members,
+                    currency=currency,
+                    is_for_member=row.party_id in member_ids,
                 )
                 for row in reversed(rows)
             )
@@ -255,6 +263,7 @@ class InvoicesService(LetterServiceBase):
             today = self._today(unit)
             association = load_association_detail(session)
             _check_seller(association, command.taxation)
+
             concerned = select(Receivable.id).where(_match_with_other_places(command.due_ids))
             session.execute(concerned.order_by(Receivable.id).with_for_update())
             existing = [row.id for row in load_invoice_rows(session, receivable_ids=command.due_ids) if row.is_active]
@@ -262,16 +271,16 @@ class InvoicesService(LetterServiceBase):
             if command.debtor is not None and len(group_by_invoice(debts)) == 1:
                 party_id = _save_debtor(unit, debts[0], command.debtor)
                 debts = [replace(debt, party_id=party_id) for debt in debts]
+
             dues = {due.id: due for due in queries.load_due_rows(session, today, Due.id.in_(command.due_ids))}
-            people = load_addressees(
-                session, today, DUES_RECIPIENT_ROLES, {debt.party_id or 0 for debt in debts}, with_non_members=True
-            )
-            invoices = [
-                _issue_invoice(
-                    unit, command, association, group, dues.get(group[0].id), people.get(group[0].party_id or 0)
-                )
-                for group in group_by_invoice(debts)
-            ]
+            party_ids = {debt.party_id or 0 for debt in debts}
+            people = load_addressees(session, today, DUES_RECIPIENT_ROLES, party_ids, with_non_members=True)
+            invoices = []
+            for group in group_by_invoice(debts):
+                first = group[0]
+                reader = people.get(first.party_id or 0)
+                invoices.append(_issue_invoice(unit, command, association, group, dues.get(first.id), reader))
+
             if len(invoices) == 1:
                 unit.label(N_("Invoice {number} issued to {name}"), number=invoices[0].number, name=debts[0].name)
             elif invoices:
@@ -293,10 +302,12 @@ class InvoicesService(LetterServiceBase):
                 raise InvoiceImmutableError(
                     N_("{number} is already cancelled, or is itself a credit note."), number=invoice.number
                 )
+
             note = issue_credit_note(unit, invoice, command.reason, is_confirmed=True)
             if not command.is_still_owed:
                 for receivable_id in row.receivable_ids:
                     _end_debt(unit, unit.get(Receivable, receivable_id), command.reason, note.issued_on)
+
             unit.label(N_("{number} cancelled by the credit note {note}"), number=invoice.number, note=note.number)
             unit.is_undoable = False  # the credit note is numbered: issue a new invoice instead
             return note.id
@@ -305,21 +316,20 @@ class InvoicesService(LetterServiceBase):
     def prepare_invoices(self, invoice_ids: Collection[int]) -> InvoiceLetters:
         """Prepare the letters for invoices or credit notes, keeping the latest per member.
 
-        Fails if none of the ids exists.
+        Raises ``NotFoundError`` if none of the ids exists.
         """
         with self._store.read() as unit:
             session = unit.session
             if not (rows := load_invoice_rows(session, invoice_ids)):
                 raise NotFoundError(N_("This record no longer exists: it was deleted elsewhere."))
+
+            # One mailing holds either invoices or credit notes; the latest document decides.
             last = rows[-1]
             kind = DUES_CREDIT_NOTE if last.cancels else DUES_INVOICE
             by_party = {row.party_id: row for row in rows if bool(row.cancels) == bool(last.cancels)}
-            people = sorted(
-                load_addressees(
-                    session, self._today(unit), DUES_RECIPIENT_ROLES, by_party, with_non_members=True
-                ).values(),
-                key=lambda person: person.sort_key,
-            )
+            readers = load_addressees(session, self._today(unit), DUES_RECIPIENT_ROLES, by_party, with_non_members=True)
+            people = sorted(readers.values(), key=lambda person: person.sort_key)
+
             currency = load_currency(session)
             on = self._today(unit)
             sent = load_messages_by_document(session, [row.number for row in by_party.values()], on)
@@ -349,41 +359,49 @@ class InvoicesService(LetterServiceBase):
     def write_invoice(self, invoice_id: int, target: Path, progress: Progress, *, is_updated: bool = False) -> None:
         """Write a copy of an invoice: the PDF that was sent, or else one showing the payments at issue.
 
-        ``is_updated`` shows today's payments instead. A cancelled invoice is always marked as such. Fails if the
-        invoice does not exist.
+        ``is_updated`` shows today's payments instead. A cancelled invoice is always marked as such. Raises
+        ``NotFoundError`` if the invoice does not exist.
         """
         letters = self.prepare_invoices((invoice_id,))
         ((party_id, invoice),) = letters.invoices.items()
+
         if not (is_updated or invoice.cancelled_by):
-            with self._store.read() as unit:
-                message = load_messages_by_document(unit.session, (invoice.number,), self._today(unit)).get(
-                    invoice.number
-                )
-                sent = load_personal_document(unit.session, message.id) if message else None
-            if sent is not None:
-                write_untrusted_file(target, sent.content)
+            sent_copy = self._load_sent_copy(invoice.number)
+            if sent_copy is not None:
+                write_untrusted_file(target, sent_copy)
                 return
+
             if invoice.received is not None:
-                debt_at_issue = replace(
-                    letters.debts[party_id],
-                    paid=invoice.received[0],
-                    held=invoice.held,
-                    last_paid_on=invoice.received[1],
-                )
-                letters = replace(letters, debts={party_id: debt_at_issue})
+                paid, last_paid_on = invoice.received
+                at_issue = replace(letters.debts[party_id], paid=paid, held=invoice.held, last_paid_on=last_paid_on)
+                letters = replace(letters, debts={party_id: at_issue})
+
         letters.write_pages(target, letters.addressees, (), progress)
+
+    def _load_sent_copy(self, number: str) -> bytes | None:
+        """Load the PDF of an invoice as it was sent, or None if there is none."""
+        with self._store.read() as unit:
+            message = load_messages_by_document(unit.session, (number,), self._today(unit)).get(number)
+            document = load_personal_document(unit.session, message.id) if message else None
+        return None if document is None else document.content
 
 
 def _end_debt(unit: WriteUnit, receivable: Receivable, reason: str, today: date) -> None:
     """End a debt with its VAT. What was paid becomes a credit for dues, and is to be refunded otherwise."""
     if isinstance(receivable, TicketReceivable):  # a place is never cancelled, as it may come to be owed again
-        amount = -load_amount_and_paid(unit.session, receivable.id)[0]
-        kind = AdjustmentKind.REDUCTION
+        amount, _paid = load_amount_and_paid(unit.session, receivable.id)
         unit.add(
-            ReceivableAdjustment(receivable_id=receivable.id, kind=kind, amount=amount, reason=reason, noted_on=today)
+            ReceivableAdjustment(
+                receivable_id=receivable.id,
+                kind=AdjustmentKind.REDUCTION,
+                amount=-amount,
+                reason=reason,
+                noted_on=today,
+            )
         )
         unit.touch(receivable)
         return
+
     if isinstance(receivable, Due):
         for allocation in load_allocations(unit.session, Split.receivable_id == receivable.id):
             reallocate(unit, allocation, {}, today)
@@ -421,15 +439,12 @@ def _issue_invoice(
         raise CannotInvoiceError(
             N_("The invoice must show the address of {name}. Complete the record first."), name=debt.name
         )
+
     today = load_today(unit)
     lines = _list_due_lines(unit.session, due) if due else [_build_line(unit.session, part) for part in debts]
-    amounts = [amount for _text, amount in lines]
-    try:
-        nets = compute_net_amounts(
-            amounts, debt.amount - sum(amounts), command.taxation, get_currency(association.currency)
-        )
-    except TaxMismatchError as error:
-        raise ValidationError({"taxation": error}) from error
+    net_lines = _remove_tax(lines, debt.amount, command.taxation, association.currency)
+    nets = [line.amount for line in net_lines]
+
     party = unit.get(Party, reader.party_id)
     # The law asks for a company's head office, wherever its invoices are posted.
     address = copy_fields(PostalAddress, party) if reader.is_organisation and party.city else reader.address
@@ -437,10 +452,11 @@ def _issue_invoice(
         "name": party.name,
         "parties": _build_party_lines(association, command.taxation, party, address),
         "traders": _build_traders(association, party, address) if command.taxation.is_vat else [],
-        "lines": [[text, str(net)] for (text, _amount), net in zip(lines, nets, strict=True)],
+        "lines": [[line.text, str(line.amount)] for line in net_lines],
         "received": [str(debt.paid), debt.last_paid_on.isoformat() if debt.last_paid_on else None],
         "held": str(debt.held),
     }
+
     instalments = due.instalments if due else ()
     invoice = unit.add(
         Invoice(
@@ -455,36 +471,56 @@ def _issue_invoice(
             particulars=particulars,
         )
     )
-    for part, net in zip(debts, (invoice.net,) if due else nets, strict=True):
+
+    # A due is one item whatever its lines, whereas each place or sale has one line.
+    item_nets = [invoice.net] if due else nets
+    for part, net in zip(debts, item_nets, strict=True):
         unit.add(InvoiceItem(invoice_id=invoice.id, receivable_id=part.id, net=net, tax=part.amount - net))
         unit.touch(unit.get(Receivable, part.id))  # prevents undoing earlier changes to the debt
     return invoice
 
 
-def _build_line(session: Session, debt: InvoicedDebt) -> tuple[str, Decimal]:
+def _remove_tax(lines: Sequence[_InvoiceLine], owed: Decimal, taxation: Taxation, currency: str) -> list[_InvoiceLine]:
+    """Return the lines with net amounts that, with tax, add up to what is owed. Raises ``ValidationError``."""
+    amounts = [line.amount for line in lines]
+    try:
+        nets = compute_net_amounts(amounts, owed - sum(amounts), taxation, get_currency(currency))
+    except TaxMismatchError as error:
+        raise ValidationError({"taxation": error}) from error
+    return [_InvoiceLine(line.text, net) for line, net in zip(lines, nets, strict=True)]
+
+
+def _build_line(session: Session, debt: InvoicedDebt) -> _InvoiceLine:
     """Build the text and the amount of the line for a place or a sale, without any tax that was added to it."""
     added_tax = select(func.sum(ReceivableAdjustment.amount, type_=Cents))
     added_tax = added_tax.filter_by(receivable_id=debt.id, kind=AdjustmentKind.VAT)
+
     dates = format_date(debt.starts_on)
     if debt.ends_on > debt.starts_on:
         dates = _("from {first} to {last}", first=dates, last=format_date(debt.ends_on))
-    return f"{debt.description}, {dates} ({debt.reference})", debt.amount - (session.scalar(added_tax) or ZERO)
+    text = f"{debt.description}, {dates} ({debt.reference})"
+    return _InvoiceLine(text, debt.amount - (session.scalar(added_tax) or ZERO))
 
 
-def _list_due_lines(session: Session, due: DueRow) -> list[tuple[str, Decimal]]:
+def _list_due_lines(session: Session, due: DueRow) -> list[_InvoiceLine]:
     """List the text and the amount of each line for a due, without any tax that was added to it."""
     changes = [line for line in due.lines if line.kind is not AdjustmentKind.VAT]
     price = due.called - sum(line.amount for line in due.lines)
     title = _(
         "Dues {year}, {period} ({reference})", year=due.label, period=format_due_period(due), reference=due.reference
     )
+
     if details := _describe_enrolments(session, due):
         # The details are those of today, so the amount beside them includes what enrolments have changed since.
         title = " – ".join((title, *details))
         price += sum(line.amount for line in changes if line.is_automatic)
         changes = [line for line in changes if not line.is_automatic]
-    texts = [" – ".join(filter(None, (_(_LINE_LABELS[line.kind]), line.reason))) for line in changes]
-    return [(title, price), *zip(texts, (line.amount for line in changes), strict=True)]
+
+    lines = [_InvoiceLine(title, price)]
+    for change in changes:
+        label = _(_LINE_LABELS[change.kind])
+        lines.append(_InvoiceLine(f"{label} – {change.reason}" if change.reason else label, change.amount))
+    return lines
 
 
 def _describe_enrolments(session: Session, due: DueRow) -> list[str]:
@@ -492,6 +528,7 @@ def _describe_enrolments(session: Session, due: DueRow) -> list[str]:
     enrolments = session.scalars(select(Enrolment).where(Enrolment.due_id == due.id)).all()
     taken = select(EnrolmentActivity.activity_id).join(Enrolment).where(Enrolment.due_id == due.id)
     names = session.scalars(select(Activity.name).where(Activity.id.in_(taken)).order_by(Activity.position)).all()
+
     details = []
     if names:
         details.append(_("including {activities}", activities=locale_formatting.format_list(names)))
@@ -511,6 +548,7 @@ def _build_party_lines(
     seller = _format_registration_numbers(
         association.siret, association.ridet, f"FR{to_tva(association.siret)}" if has_vat else ""
     )
+
     town = f"{address.postcode} {address.city}".strip()
     lines = filter(None, (party.name, address.street, address.locality, town))
     buyer = _format_registration_numbers(party.siret, party.ridet, party.vat_number)
@@ -526,9 +564,11 @@ def _build_traders(association: AssociationDetail, party: Party, address: Postal
 
     if not association.siret or association.currency != "EUR":
         return []
+
     vat_number = f"FR{to_tva(association.siret)}"
     home = get_address_country(association.address)
     seller = copy_fields(FacturXParty, association, country=home, vat_number=vat_number, is_person=False)
+
     buyer = asdict(copy_fields(FacturXParty, party, is_person=party.kind is PartyKind.PERSON))
     buyer |= {key: value for key, value in asdict(address).items() if key in buyer and key != "name"}
     return [asdict(seller), buyer | {"country": get_address_country(address)}]

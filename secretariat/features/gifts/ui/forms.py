@@ -58,28 +58,12 @@ def build_entitlement_form(context: UiContext, entitlement: EntitlementRow) -> F
     quality = ComboField([(None, ""), *((kind, _(kind.label)) for kind in BeneficiaryQuality)])
     form.add("quality", _("Type of organisation"), quality, required=True)
     form.add_text("decree", _("Decree"), help=_("Its date, and that of its publication."))
-    form.add("purpose", _("Purpose, as in the statutes"), purpose := QPlainTextEdit(), required=True)
-    purpose.setFixedHeight(64)
-    if "city" in entitlement.missing:
-        form.add_text("street", _("Address of the association"), required=True)
-        form.add_text("postcode", _("Postcode"), span=4, required=True)
-        form.add_text("city", _("Town"), span=8, required=True)
-    if "rna" in entitlement.missing:
-        form.add_text("rna", _("RNA number"), required=True, help=_("W and nine digits"))
-    form.add_text("signatory_name", _("Signed by"), span=6, required=True)
-    form.add_text("signatory_title", _("Position"), span=6, required=True)
-    current = _("Replace the image…") if entitlement.has_signature else ""
-    signature = FileButton(context, _("Image of the signature"), current, [(_("Images"), "*.png *.jpg *.jpeg")])
-    form.add(
-        "signature",
-        _("Image of the signature"),
-        signature,
-        help=_("Without it, receipts are printed and signed by hand."),
-    )
+    _add_identity_fields(form, entitlement)
+    _add_signatory_fields(form, context, entitlement)
     form.add_checkbox("is_confirmed", _("Confirmation"), text=_("We may issue tax receipts"))
-    form.set_values(
-        {key: value for key, value in asdict(entitlement).items() if key in form.fields} | entitlement.missing
-    )
+
+    stored = {key: value for key, value in asdict(entitlement).items() if key in form.fields}
+    form.set_values(stored | entitlement.missing)
     _show_fields_for(form, quality, BeneficiaryQuality.PUBLIC_UTILITY, "decree")
     warning = _(
         "Only an association of general interest may issue tax receipts: it must be non-profit and not serve a small "
@@ -89,7 +73,7 @@ def build_entitlement_form(context: UiContext, entitlement: EntitlementRow) -> F
     def build_command(values: Mapping[str, Any]) -> SaveEntitlement:
         fields = dict(values)
         fields["signature"] = Path(values["signature"]) if values["signature"] else None
-        if fields["purpose"] == entitlement.purpose != "":
+        if entitlement.purpose and fields["purpose"] == entitlement.purpose:
             del fields["purpose"]  # it may have been changed in the settings meanwhile
         return SaveEntitlement(version=entitlement.version, **fields)
 
@@ -104,39 +88,49 @@ def build_entitlement_form(context: UiContext, entitlement: EntitlementRow) -> F
     )
 
 
+def _add_identity_fields(form: FormWidget, entitlement: EntitlementRow) -> None:
+    """Add the association's purpose, and its address and RNA number if they are missing."""
+    purpose = QPlainTextEdit()
+    form.add("purpose", _("Purpose, as in the statutes"), purpose, required=True)
+    purpose.setFixedHeight(64)
+
+    if "city" in entitlement.missing:
+        form.add_text("street", _("Address of the association"), required=True)
+        form.add_text("postcode", _("Postcode"), span=4, required=True)
+        form.add_text("city", _("Town"), span=8, required=True)
+    if "rna" in entitlement.missing:
+        form.add_text("rna", _("RNA number"), required=True, help=_("W and nine digits"))
+
+
+def _add_signatory_fields(form: FormWidget, context: UiContext, entitlement: EntitlementRow) -> None:
+    form.add_text("signatory_name", _("Signed by"), span=6, required=True)
+    form.add_text("signatory_title", _("Position"), span=6, required=True)
+
+    current = _("Replace the image…") if entitlement.has_signature else ""
+    signature = FileButton(context, _("Image of the signature"), current, [(_("Images"), "*.png *.jpg *.jpeg")])
+    hint = _("Without it, receipts are printed and signed by hand.")
+    form.add("signature", _("Image of the signature"), signature, help=hint)
+
+
 def build_tax_receipt_form(context: UiContext, donor: DonorRow, gift: Gift, *, is_yearly: bool) -> FormPanel:
     """Build the form that issues the receipt of a gift, or of all its donor's gifts of that calendar year."""
+    of_year = list_pending_in(donor, gift.given_on.year)
+
     form = FormWidget()
-    year = gift.given_on.year
-    of_year = list_pending_in(donor, year)
-    amount, total = (format_money(value, EUR) for value in (gift.amount, sum((one.amount for one in of_year), ZERO)))
-    scopes = [("gift", _("The gift of {date} ({amount})", date=format_short_date(gift.given_on), amount=amount))]
-    if len(of_year) > 1:
-        text = _("The {count} gifts of {year} ({amount})", count=len(of_year), year=str(year), amount=total)
-        scopes.insert(0 if is_yearly else 1, ("year", text))
     kind = ComboField([("person", _("An individual")), ("company", _("A business"))])
-    form.add("scope", _("Receipt for"), ComboField(scopes))
+    form.add("scope", _("Receipt for"), ComboField(_list_scopes(gift, of_year, is_yearly=is_yearly)))
     form.add("kind", _("Donor"), kind)
-    name_help = _("This member is a minor. Enter the adult who paid.") if donor.details.is_minor else ""
-    form.add_text("name", _("Full name"), required=True, help=name_help)
-    form.add_text("legal_form", _("Legal form"))
-    form.add_text("siren", _("SIREN"))
-    form.add_text("street", _("Address"), required=True)
-    form.add_text("postcode", _("Postcode"), span=6)
-    form.add_text("city", _("Town"), span=6, required=True)
-    country = QLineEdit()
-    form.add("country", _("Country"), country, help=_("Leave empty for France."))
-    if donor.party_id is None:
-        form.add_text("email", _("E-mail"), help=_("Optional. Used to send the receipt."))
-    if any(one.lacks_method for one in of_year):
+    country = _add_donor_fields(form, donor)
+    if any(other.lacks_method for other in of_year):
         form.add("method", pgettext("gift", "Paid by"), ComboField([(None, ""), *_list_methods()]))
+
     details = {key: value for key, value in asdict(donor.details).items() if key in form.fields}
+    details["kind"] = "company" if donor.details.is_company else "person"
+    details["country"] = donor.details.foreign_country
     if donor.details.is_minor:
         details["name"] = ""
-    form.set_values(
-        details
-        | {"kind": "company" if donor.details.is_company else "person", "country": donor.details.foreign_country}
-    )
+    form.set_values(details)
+
     _show_fields_for(form, kind, "company", "legal_form", "siren")
     _mark_required_fields(form, country.text())
     country.textChanged.connect(lambda text: _mark_required_fields(form, text))
@@ -144,7 +138,7 @@ def build_tax_receipt_form(context: UiContext, donor: DonorRow, gift: Gift, *, i
     def build_command(values: Mapping[str, Any]) -> IssueTaxReceipt:
         fields = dict(values)
         chosen = of_year if fields.pop("scope") == "year" else [gift]
-        keys = tuple(one.key for one in chosen)
+        keys = tuple(other.key for other in chosen)
         return IssueTaxReceipt(gift_keys=keys, is_company=fields.pop("kind") == "company", **fields)
 
     return FormPanel(
@@ -156,6 +150,36 @@ def build_tax_receipt_form(context: UiContext, donor: DonorRow, gift: Gift, *, i
         drafts=context.drafts,
         draft_name=f"tax-receipt:{gift.transaction_id}",
     )
+
+
+def _list_scopes(gift: Gift, of_year: list[Gift], *, is_yearly: bool) -> list[tuple[str, str]]:
+    """List what a receipt may cover, the proposed choice first: one gift, or all those of its calendar year."""
+    amount = format_money(gift.amount, EUR)
+    single = ("gift", _("The gift of {date} ({amount})", date=format_short_date(gift.given_on), amount=amount))
+    if len(of_year) <= 1:
+        return [single]
+
+    total = format_money(sum((other.amount for other in of_year), ZERO), EUR)
+    text = _("The {count} gifts of {year} ({amount})", count=len(of_year), year=str(gift.given_on.year), amount=total)
+    yearly = ("year", text)
+    return [yearly, single] if is_yearly else [single, yearly]
+
+
+def _add_donor_fields(form: FormWidget, donor: DonorRow) -> QLineEdit:
+    """Add the donor's name and address, and return the control of the country."""
+    name_help = _("This member is a minor. Enter the adult who paid.") if donor.details.is_minor else ""
+    form.add_text("name", _("Full name"), required=True, help=name_help)
+    form.add_text("legal_form", _("Legal form"))
+    form.add_text("siren", _("SIREN"))
+
+    form.add_text("street", _("Address"), required=True)
+    form.add_text("postcode", _("Postcode"), span=6)
+    form.add_text("city", _("Town"), span=6, required=True)
+    country = QLineEdit()
+    form.add("country", _("Country"), country, help=_("Leave empty for France."))
+    if donor.party_id is None:
+        form.add_text("email", _("E-mail"), help=_("Optional. Used to send the receipt."))
+    return country
 
 
 def _mark_required_fields(form: FormWidget, country: str) -> None:
@@ -170,32 +194,19 @@ def build_yearly_receipts_form(context: UiContext, book: GiftBook) -> FormPanel:
     """Build the form that issues one receipt per donor; its command is the calendar year."""
     shown_year = book.declaration.period.starts_on.year
     years = {gift.given_on.year for donor in book.all_donors for gift in donor.pending} or {shown_year}
+
     form = FormWidget()
     choice = ComboField([(year, str(year)) for year in sorted(years, reverse=True)])
     form.add("year", _("Gifts of the calendar year"), choice)
-    form.add_widget(summary := label("", wrap=True))
-    form.add_widget(warning := label("", "small", tone="warn", wrap=True))
+    summary = label("", wrap=True)
+    warning = label("", "small", tone="warn", wrap=True)
+    form.add_widget(summary)
+    form.add_widget(warning)
 
     def update_summary() -> None:
-        pending = [(donor.details, list_pending_in(donor, choice.value())) for donor in book.all_donors]
-        ready = [gifts for details, gifts in pending if gifts and is_ready_for_receipt(details, gifts)]
-        names = [details.name for details, gifts in pending if gifts and not is_ready_for_receipt(details, gifts)]
-        total = format_money(sum((gift.amount for gifts in ready for gift in gifts), ZERO), EUR)
-        summary.setText(
-            ngettext(
-                "{count} tax receipt for a total of {total}",
-                "{count} tax receipts for a total of {total}",
-                len(ready),
-                total=total,
-            )
-        )
-        text = ngettext(
-            "Details are missing for {count} donor ({names}). Issue that receipt from the list of donors.",
-            "Details are missing for {count} donors ({names}). Issue their receipts from the list of donors.",
-            len(names),
-            names=format_list(names) if len(names) <= _MAX_LISTED_NAMES else ", ".join(names[:_MAX_LISTED_NAMES]) + "…",
-        )
-        warning.setText(text if names else "")
+        summary_text, warning_text = _describe_yearly_receipts(book, choice.value())
+        summary.setText(summary_text)
+        warning.setText(warning_text)
 
     form.set_values({"year": shown_year if shown_year in years else max(years)})
     choice.currentIndexChanged.connect(lambda _index: update_summary())
@@ -209,6 +220,37 @@ def build_yearly_receipts_form(context: UiContext, book: GiftBook) -> FormPanel:
         drafts=context.drafts,
         draft_name="tax-receipts",
     )
+
+
+def _describe_yearly_receipts(book: GiftBook, calendar_year: int) -> tuple[str, str]:
+    """Return the number and total of the receipts that are ready, and a warning about the other donors, if any."""
+    ready_totals = []
+    names = []
+    for donor in book.all_donors:
+        gifts = list_pending_in(donor, calendar_year)
+        if not gifts:
+            continue
+        if is_ready_for_receipt(donor.details, gifts):
+            ready_totals.append(sum((gift.amount for gift in gifts), ZERO))
+        else:
+            names.append(donor.details.name)
+
+    summary = ngettext(
+        "{count} tax receipt for a total of {total}",
+        "{count} tax receipts for a total of {total}",
+        len(ready_totals),
+        total=format_money(sum(ready_totals, ZERO), EUR),
+    )
+    if not names:
+        return summary, ""
+
+    warning = ngettext(
+        "Details are missing for {count} donor ({names}). Issue that receipt from the list of donors.",
+        "Details are missing for {count} donors ({names}). Issue their receipts from the list of donors.",
+        len(names),
+        names=format_list(names) if len(names) <= _MAX_LISTED_NAMES else ", ".join(names[:_MAX_LISTED_NAMES]) + "…",
+    )
+    return summary, warning
 
 
 def build_receipt_cancellation_form(context: UiContext, receipt: TaxReceiptRow) -> FormPanel:

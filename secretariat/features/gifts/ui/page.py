@@ -107,6 +107,7 @@ class _BookList(ListPage[R]):
         preview = partial(preview_print, self.context, self, write, title=number, file_name=f"{number}.pdf")
         printing: MenuItem = (_("Print…"), preview, True)
         cancelling: MenuItem = (_("Cancel the receipt…"), cancel, self.permission)
+
         if receipt.cancelled_on is not None:
             return [printing]
         if receipt.must_be_cancelled:
@@ -153,12 +154,13 @@ class GiftList(_BookList[GiftRow]):
         )
 
     def list_actions(self, row: GiftRow) -> list[MenuItem]:
-        return [
-            *self.list_issue_actions(row.donor, row.pending, is_yearly=False),
-            *(self.list_receipt_actions(row.receipt) if row.receipt else ()),
-            (_("Open the transaction"), partial(self.edit, row), True),
-            *([self.get_delete_action(row)] if row.is_plain else []),
-        ]
+        actions = self.list_issue_actions(row.donor, row.pending, is_yearly=False)
+        if row.receipt:
+            actions += self.list_receipt_actions(row.receipt)
+        actions.append((_("Open the transaction"), partial(self.edit, row), True))
+        if row.is_plain:
+            actions.append(self.get_delete_action(row))
+        return actions
 
     def edit(self, row: GiftRow | None) -> None:
         super().edit(row)
@@ -266,14 +268,17 @@ class GiftsPage(ListGroupPage):
         self.receipts = TaxReceiptList(context, self._record_gift)
         super().__init__(context, _("Gifts"), {"gifts": self.gifts, "donors": self.donors, "receipts": self.receipts})
         self.book: GiftBook | None = None
+
         self.year = ComboField()
         self.year.setAccessibleName(_("Year"))
         self.year.setMinimumContentsLength(9)
         self.year.setSizeAdjustPolicy(ComboField.SizeAdjustPolicy.AdjustToContents)
+
         self.issue_button = button(_("Receipts of the year…"), on=self.issue_yearly_receipts)
         self.settings_button = icon_button("settings", _("Settings of tax receipts"), on=self.edit_entitlement)
         self.enable_button = button(_("Switch on tax receipts…"), on=self.edit_entitlement)
         self.declared_button = button(_("Mark as declared"), on=self._mark_declared)
+
         self.strip = ResultStrip()
         for action in (self.enable_button, self.declared_button, self.settings_button):
             self.strip.add_action(action)
@@ -281,19 +286,25 @@ class GiftsPage(ListGroupPage):
         layout = self.layout()
         assert isinstance(layout, QBoxLayout)
         layout.insertWidget(1, self._banner)
+
         self.header.add_filters(self.year)
         self.header.add_actions(self.issue_button)
         self._update_banner()
+
         self.live = LiveQuery(self, context)
         self._load(None)
         self.year.activated.connect(lambda _index: self._load(self.year.value()))
         self.choice.chosen.connect(lambda _key: self._update_banner())
 
     def _load(self, year: int | None) -> None:
+        """Load the financial year whose key is ``year``, by default the current one."""
         self.live.set_query(lambda app: app.service(GiftsService).book(year), self._show_book)
 
     def _show_book(self, book: GiftBook) -> None:
-        self.book = self.gifts.book = self.donors.book = self.receipts.book = book
+        self.book = book
+        for book_list in (self.gifts, self.donors, self.receipts):
+            book_list.book = book
+
         self.year.set_options([(period.key, period.title) for period in book.years])
         self.year.set_value(book.declaration.period.key)
         self.gifts.show_rows(book.gifts)
@@ -307,6 +318,7 @@ class GiftsPage(ListGroupPage):
         set_shown(self._banner, book is not None and self.current_list is self.receipts)
         if book is None:
             return
+
         declaration = book.declaration
         if book.entitlement is None:
             self.strip.set_result("info", _(NOT_IN_NEW_CALEDONIA))
@@ -315,6 +327,7 @@ class GiftsPage(ListGroupPage):
         else:
             detail = _("Not every association may issue them. You will be asked to confirm that yours may.")
             self.strip.set_result("info", _("Tax receipts are switched off."), detail)
+
         is_due = declaration.count and not declaration.is_declared and declaration.period.ends_on < self.context.today()
         set_shown(self.declared_button, bool(is_due))
         set_shown(self.enable_button, book.entitlement is not None and not book.can_issue)
