@@ -106,6 +106,7 @@ class InvoicesPage(ListPage[ListedInvoice]):
         context = self.context
         invoice = row.invoice
         print_copy = partial(_print_invoice, self, context, invoice)
+
         actions: list[MenuItem] = [
             (_("Send"), partial(_send_invoices, context, (row.id,)), self.permission),
             (_("Print…"), print_copy, True),
@@ -116,11 +117,13 @@ class InvoicesPage(ListPage[ListedInvoice]):
         if invoice.is_active and row.debt.paid:
             title = _("Print {number} with its payments…", number=invoice.number)
             actions.append((title, partial(print_copy, is_updated=True), True))
+
         if invoice.is_active:
             actions.append((_("Cancel the invoice by a credit note…"), partial(self._cancel, row), self.permission))
         elif row.debt.is_invoiceable:
             route = InvoiceReceivablesRoute(invoice.receivable_ids)
             actions.append((_("Invoice again…"), partial(self.go_to, route), self.permission))
+
         if row.is_for_member:
             actions.append((_("Open the record"), partial(context.go_to, MemberRoute(invoice.party_id)), True))
         return actions
@@ -189,59 +192,54 @@ class InvoiceMenu:
         self._show_form = show_form
         self._service = context.opened.service(InvoicesService)
         self._book: InvoiceBook | None = None
-        LiveQuery(view, context, lambda app: app.service(InvoicesService).invoices(), partial(setattr, self, "_book"))
+        LiveQuery(view, context, lambda app: app.service(InvoicesService).invoices(), self._keep_book)
+
+    def _keep_book(self, book: InvoiceBook) -> None:
+        self._book = book
 
     def build_actions(self, dues: Sequence[DueRow]) -> list[DueMenuAction]:
         """Build the actions on some dues. For a single due, each invoice and credit note can be sent or printed."""
-        if (book := self._book) is None:
+        book = self._book
+        if book is None:
             return []
-        context = self._context
+
         due_ids = {due.id for due in dues}
         documents = [row for row in book.rows if due_ids.intersection(row.receivable_ids)]
         active = [row for row in documents if row.is_active]
-        invoiced = {due_id for row in active for due_id in row.receivable_ids}
+        invoiced_ids = {due_id for row in active for due_id in row.receivable_ids}
+        uninvoiced = [due for due in dues if due.called and not due.is_cancelled and due.id not in invoiced_ids]
+
         actions: list[DueMenuAction] = []
-        if uninvoiced := [due for due in dues if due.called and not due.is_cancelled and due.id not in invoiced]:
+        if uninvoiced:
             text = ngettext("Issue the invoice…", "Issue the {count} invoices of this list…", len(uninvoiced))
             actions.append((text, partial(self._issue, uninvoiced, book)))
+
         if len(dues) > 1:
-            text = ngettext("Send or print the invoice", "Send or print {count} invoices", len(active))
-            send_all = partial(_send_invoices, context, tuple(row.id for row in active))
-            return [*actions, (text, send_all)] if active else actions
+            if active:
+                text = ngettext("Send or print the invoice", "Send or print {count} invoices", len(active))
+                actions.append((text, partial(_send_invoices, self._context, tuple(row.id for row in active))))
+            return actions
+
         for row in documents:
-            print_copy = partial(_print_invoice, self._view, context, row)
-            actions.append((_("Send {number}", number=row.number), partial(_send_invoices, context, (row.id,))))
-            actions.append((_("Print {number}…", number=row.number), print_copy))
-            if row.is_active and dues[0].paid:
-                title = _("Print {number} with its payments…", number=row.number)
-                actions.append((title, partial(print_copy, is_updated=True)))
-        title = _("Cancel the invoice by a credit note…")
-        return [*actions, *((title, partial(self._cancel, row, book.currency)) for row in active)]
+            actions += self._list_document_actions(row, dues[0])
+        for row in active:
+            actions.append((_("Cancel the invoice by a credit note…"), partial(self._cancel, row, book.currency)))
+        return actions
+
+    def _list_document_actions(self, invoice: InvoiceRow, due: DueRow) -> list[DueMenuAction]:
+        print_copy = partial(_print_invoice, self._view, self._context, invoice)
+        actions: list[DueMenuAction] = [
+            (_("Send {number}", number=invoice.number), partial(_send_invoices, self._context, (invoice.id,))),
+            (_("Print {number}…", number=invoice.number), print_copy),
+        ]
+        if invoice.is_active and due.paid:
+            title = _("Print {number} with its payments…", number=invoice.number)
+            actions.append((title, partial(print_copy, is_updated=True)))
+        return actions
 
     @needs(Permission.MONEY)
     def _issue(self, dues: Sequence[DueRow], book: InvoiceBook) -> None:
-        debts = [
-            InvoicedDebt(
-                id=due.id,
-                non_member=None,
-                is_due=True,
-                event_id=None,
-                reference=due.reference,
-                description="",
-                party_id=due.party_id,
-                name=due.name,
-                starts_on=due.starts_on,
-                ends_on=due.ends_on,
-                due_on=due.due_on,
-                amount=due.called,
-                paid=due.paid,
-                balance=due.balance,
-                held=due.held,
-                last_paid_on=due.last_paid_on,
-                is_invoiceable=True,
-            )
-            for due in dues
-        ]
+        debts = [_build_debt(due) for due in dues]
         self._open(build_invoice_form(debts, book, self._context), self._service.issue_invoices)
 
     @needs(Permission.MONEY)
@@ -262,6 +260,28 @@ class InvoiceMenu:
 
         self._show_form(panel)
         panel.recorded.connect(lambda command: panel.execute_command(context, command, save, on_saved))
+
+
+def _build_debt(due: DueRow) -> InvoicedDebt:
+    return InvoicedDebt(
+        id=due.id,
+        non_member=None,
+        is_due=True,
+        event_id=None,
+        reference=due.reference,
+        description="",
+        party_id=due.party_id,
+        name=due.name,
+        starts_on=due.starts_on,
+        ends_on=due.ends_on,
+        due_on=due.due_on,
+        amount=due.called,
+        paid=due.paid,
+        balance=due.balance,
+        held=due.held,
+        last_paid_on=due.last_paid_on,
+        is_invoiceable=True,
+    )
 
 
 @needs(Permission.MONEY)
@@ -304,10 +324,43 @@ def _add_debtor_fields(form: FormWidget, details: DebtorDetails, territory: Terr
 
 def build_invoice_form(offered: Sequence[InvoicedDebt], book: InvoiceBook, context: UiContext) -> FormPanel:
     """Build the form that issues invoices, preselecting the tax of the last one alike."""
-    form = FormWidget()
     debts = _list_addressed(offered)
     count = len(group_by_invoice(debts))
     non_member = debts[0].non_member if count == 1 else None
+
+    form = FormWidget()
+    _add_seller_warnings(form, book, context)
+    taxes = _add_tax_field(form, book, is_for_dues=debts[0].is_due)
+    if count == 1:
+        form.add_text("order_reference", _("Order number"), help=_("Optional"))
+    if non_member is not None:
+        _add_debtor_fields(form, non_member, book.territory, is_new=debts[0].party_id is None)
+
+    left_out = ", ".join(dict.fromkeys(debt.name for debt in offered if debt not in debts))
+    if left_out:
+        missing = _("Invoice these one by one, to type their address: {names}.", names=left_out)
+        form.add_widget(label(missing, "small", tone="warn", wrap=True))
+    _add_tax_notices(form, taxes, debts, book)
+
+    def build_command(values: Mapping[str, Any]) -> IssueInvoices:
+        debtor_keys = {field.name for field in fields(DebtorDetails)}
+        debtor_values = {key: value for key, value in values.items() if key in debtor_keys}
+        invoice_values = {key: value for key, value in values.items() if key not in debtor_keys}
+        debtor = None if non_member is None else SaveDebtor(**asdict(non_member) | debtor_values)
+        return IssueInvoices(due_ids=tuple(debt.id for debt in debts), debtor=debtor, **invoice_values)
+
+    return FormPanel(
+        form,
+        build_command,
+        title=_("Invoice") if count == 1 else _("Invoices"),
+        hint=_describe_invoices(debts, count, book.currency),
+        verb=ngettext("Issue the invoice", "Issue the invoices", count),
+        drafts=context.drafts,
+        draft_name=f"due-invoiced:{debts[0].id}:{len(debts)}",
+    )
+
+
+def _add_seller_warnings(form: FormWidget, book: InvoiceBook, context: UiContext) -> None:
     if not book.has_seller_address:
         form.add_widget(label(_("The address of the association is missing."), "small", tone="warn", wrap=True))
         form.add_widget(button(_("Give the address"), on=lambda: context.go_to(IdentitySettingsRoute())))
@@ -315,8 +368,10 @@ def build_invoice_form(offered: Sequence[InvoicedDebt], book: InvoiceBook, conte
         form.add_widget(label(_(IBAN_MISSING), "small", tone="warn", wrap=True))
         form.add_widget(button(_("Give the IBAN"), on=lambda: context.go_to(IdentitySettingsRoute())))
 
+
+def _add_tax_field(form: FormWidget, book: InvoiceBook, *, is_for_dues: bool) -> ComboField:
     taxes = ComboField([(regime, _(regime.label)) for regime in Taxation if regime.territory is book.territory])
-    last_taxation = book.find_last_taxation(is_for_dues=debts[0].is_due)
+    last_taxation = book.find_last_taxation(is_for_dues=is_for_dues)
     taxes.setCurrentIndex(taxes.findData(last_taxation) if last_taxation else -1)
     form.add(
         "taxation",
@@ -325,50 +380,35 @@ def build_invoice_form(offered: Sequence[InvoicedDebt], book: InvoiceBook, conte
         required=True,
         help=_("If in doubt, ask your accountant. The amount owed does not change: it includes the tax."),
     )
-    if count == 1:
-        form.add_text("order_reference", _("Order number"), help=_("Optional"))
-    if non_member is not None:
-        _add_debtor_fields(form, non_member, book.territory, is_new=debts[0].party_id is None)
-    if names := ", ".join(dict.fromkeys(debt.name for debt in offered if debt not in debts)):
-        missing = _("Invoice these one by one, to type their address: {names}.", names=names)
-        form.add_widget(label(missing, "small", tone="warn", wrap=True))
-    form.add_widget(reform := label("", "small", wrap=True))
-    form.add_widget(warning := label("", "small", tone="warn", wrap=True))
+    return taxes
+
+
+def _add_tax_notices(form: FormWidget, taxes: ComboField, debts: Sequence[InvoicedDebt], book: InvoiceBook) -> None:
+    """Add the notice and the warning about electronic invoicing, which follow the chosen tax."""
+    notice = label("", "small", wrap=True)
+    warning = label("", "small", tone="warn", wrap=True)
+    form.add_widget(notice)
+    form.add_widget(warning)
 
     def update_notices() -> None:
         taxation = Taxation(taxes.currentData()) if taxes.currentIndex() >= 0 else None
-        reform.setText(_(taxation.e_invoicing_notice) if taxation else "")
+        notice.setText(_(taxation.e_invoicing_notice) if taxation else "")
         warning.setText(format_undeliverable_invoice_warning(debts, book, taxation) if taxation else "")
 
     taxes.currentIndexChanged.connect(lambda _index: update_notices())
     update_notices()
-    total = format_money(sum((debt.amount for debt in debts), ZERO), book.currency)
+
+
+def _describe_invoices(debts: Sequence[InvoicedDebt], invoice_count: int, currency: str) -> str:
     name = debts[0].name
     if len(debts) > 1:
         name += ", " + ngettext("{count} place", "{count} places", len(debts))
-    sentence = ngettext(
+    return ngettext(
         "{name}, {total}. The invoice gets its number now. Only a credit note can cancel it.",
         "{count} invoices, {total}. They get their numbers now. Only credit notes can cancel them.",
-        count,
+        invoice_count,
         name=name,
-        total=total,
-    )
-
-    def build_command(values: Mapping[str, Any]) -> IssueInvoices:
-        own = dict(values)
-        typed = {field.name: own.pop(field.name) for field in fields(DebtorDetails) if field.name in own}
-        debtor = None if non_member is None else SaveDebtor(**asdict(non_member) | typed)
-        return IssueInvoices(due_ids=tuple(debt.id for debt in debts), debtor=debtor, **own)
-
-    verb = ngettext("Issue the invoice", "Issue the invoices", count)
-    return FormPanel(
-        form,
-        build_command,
-        title=_("Invoice") if count == 1 else _("Invoices"),
-        hint=sentence,
-        verb=verb,
-        drafts=context.drafts,
-        draft_name=f"due-invoiced:{debts[0].id}:{len(debts)}",
+        total=format_money(sum((debt.amount for debt in debts), ZERO), currency),
     )
 
 
@@ -376,6 +416,7 @@ def build_credit_note_form(invoice: InvoiceRow, currency_code: str, drafts: Form
     """Build the form that cancels an invoice by a credit note."""
     form = FormWidget()
     form.add_text("reason", pgettext("dues", "Reason"), required=True, help=_("Printed on the credit note."))
+
     answers = [
         (None, _("To choose")),
         ("no", _("No, it is no longer owed")),
@@ -387,6 +428,7 @@ def build_credit_note_form(invoice: InvoiceRow, currency_code: str, drafts: Form
     if len(invoice.receivable_ids) > 1:
         hint = _("To remove a single place, cancel that registration in the event instead.")
         form.add_widget(label(hint, "small", wrap=True))
+
     total = format_money(invoice.total, currency_code)
     sentence = _(
         "The credit note cancels all of invoice {number} of {total}, issued to {name}.",
