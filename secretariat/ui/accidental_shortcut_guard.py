@@ -37,7 +37,8 @@ class TypedNameDetector(QObject):
         super().__init__(parent)
         self._begins_name = begins_name
         self._typed = ""
-        self._is_counting = self._may_be_code = False
+        self._is_counting = False
+        self._may_be_code = False
         self._undo_callbacks: list[UndoCallback] = []
         self._deferred: Callable[[], object] | None = None
         self._timer = make_debounce_timer(self, GAP_MS, self.end)
@@ -48,25 +49,38 @@ class TypedNameDetector(QObject):
         In a roll call, shortcuts follow each other continuously, so only a non-shortcut letter makes a word. In doubt
         one key too many is undone: it can be pressed again, whereas one too few would leave a wrong answer.
         """
-        # a card code after a shortcut: words do not switch to capitals
+        # A word does not switch to capitals, so this is a card code that follows a shortcut.
         if letter.isupper() and self._typed[-1:].islower():
             self.end()
-        word = self._typed + letter
-        is_long = not (is_roll_call or self._is_counting) and len(word) >= _SHORTEST_NAME
-        is_name = is_long and (_is_pronounceable(word) or self._begins_name(word))
+
+        letters = self._typed + letter
+        is_long = not (is_roll_call or self._is_counting) and len(letters) >= _SHORTEST_NAME
+        is_name = is_long and (_is_pronounceable(letters) or self._begins_name(letters))
         if is_key and self._deferred is None and not is_name:
             return False
-        suffixes = [word[index:] for index in range(len(self._typed))]
-        codes = (end for end in suffixes if end.isupper() and is_code_or_prefix(end))
-        unknown = next((end for end in suffixes[1 - _LONGEST_UNKNOWN :] if _BEGINS_WORD.match(normalize(end))), letter)
-        name = max(next(filter(self._begins_name, suffixes), ""), unknown, key=len)
-        start = len(word) - len(next(codes, name))
-        for undo in reversed(self._undo_callbacks[start:]):
+
+        word = self._find_word(letter)
+        for undo in reversed(self._undo_callbacks[len(letters) - len(word) :]):
             undo()
+
         self._deferred = None
         self.end()
-        self.spelled.emit(word[start:])
+        self.spelled.emit(word)
         return True
+
+    def _find_word(self, letter: str) -> str:
+        """Return the last letters that begin a card code or a name. Those before them were real shortcuts."""
+        letters = self._typed + letter
+        suffixes = [letters[index:] for index in range(len(self._typed))]  # longest first
+
+        short_suffixes = suffixes[1 - _LONGEST_UNKNOWN :]
+        unknown_name = next((suffix for suffix in short_suffixes if _BEGINS_WORD.match(normalize(suffix))), letter)
+        known_name = next((suffix for suffix in suffixes if self._begins_name(suffix)), "")
+
+        for suffix in suffixes:
+            if suffix.isupper() and is_code_or_prefix(suffix):
+                return suffix
+        return max(known_name, unknown_name, key=len)
 
     def record_shortcut(self, letter: str, undo: UndoCallback) -> None:
         """Record that a letter acted as a shortcut, with the callback that undoes it."""
@@ -119,11 +133,11 @@ def _is_pronounceable(letters: str) -> bool:
 def make_undo_checkpoint(context: UiContext, owner: QObject) -> UndoCallback:
     """Return a function that undoes all of this workstation's actions from now on."""
     app = context.opened
-    before = list[int]()
-    act(context, lambda _progress: before.append(app.undo_log.next_undo() or 0), owner=owner)
+    last_action_ids: list[int] = []  # filled in the worker thread
+    act(context, lambda _progress: last_action_ids.append(app.undo_log.next_undo() or 0), owner=owner)
 
     def undo(_progress: object) -> None:
-        while before and (app.undo_log.next_undo() or 0) > before[0]:
+        while last_action_ids and (app.undo_log.next_undo() or 0) > last_action_ids[0]:
             app.undo()
 
     return lambda: act(context, undo, owner=owner)

@@ -71,6 +71,7 @@ class _RetryableAction:
             on_failed=self._on_job_failed,
         )
         job.obtain_answer = self._obtain_answer
+
         if self._lane == "database":
             block_pressed_button(job)
         if self._sending is not None and isValid(self._sending):
@@ -165,6 +166,7 @@ def act(
     if owner is None:
         bound = getattr(on_done, "__self__", None)
         owner = bound if isinstance(bound, QObject) else None
+
     operation = RetryableOperation()
     if is_quiet:
         context.notices.quiet_operations.add(operation.number)
@@ -196,6 +198,7 @@ def submit_form_command(
     sending = form.sending
     if sending.job is not None:
         return sending.job
+
     operation = sending.get_operation(command)
     if is_quiet:
         context.notices.quiet_operations.add(operation.number)

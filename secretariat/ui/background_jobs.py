@@ -65,6 +65,7 @@ class Job(QObject):
         self._listeners: tuple[object, ...] = ()
         self._send = _get_dispatcher().sent.emit
         self._progress = Progress(lambda *args: self._send(self._report, args))
+
         self._slow_timer = QTimer(self)
         self._slow_timer.setSingleShot(True)
         self._slow_timer.setInterval(SLOW_MS)
@@ -114,6 +115,7 @@ class Job(QObject):
                 self.start(self._pool)
                 return
             error = OperationCancelledError()
+
         self._work = None
         try:
             if error is None:
@@ -162,6 +164,7 @@ class JobRunner(QObject):
         """
         job = Job(work, lane=lane, title=title, parent=self)
         job.retain_listeners(on_done, on_failed, on_cancelled)
+
         if on_done is not None:
             job.finished.connect(on_done)
         if on_failed is not None:
@@ -169,6 +172,7 @@ class JobRunner(QObject):
         if on_cancelled is not None:
             job.cancelled.connect(on_cancelled)
         job.ended.connect(self._on_job_ended)
+
         self._jobs.append(job)
         self.submitted.emit(job)
         if lane != "background":
@@ -197,6 +201,7 @@ class JobRunner(QObject):
         """Process events until all jobs have ended; return False on timeout."""
         if not self._jobs:
             return True
+
         loop = QEventLoop()
         self.idle.connect(loop.quit)
         limit = QTimer()

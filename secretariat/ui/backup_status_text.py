@@ -38,6 +38,7 @@ def format_mirror_status(status: BackupStatus) -> str:
     """Describe the mirror's latest backup, or return "" if no mirror is configured."""
     if status.mirror is None:
         return ""
+
     name = status.mirror.name or str(status.mirror)  # a drive's root has no name, only its letter
     if status.is_mirror_synchronised and not (status.is_mirror_available and status.mirrored_at):
         return _("No backup was found in “{place}”. Choose the folder for the backups again.", place=name)
@@ -53,6 +54,6 @@ def format_mirror_status(status: BackupStatus) -> str:
     return _("Last backup in “{place}”: {when}.", place=name, when=format_backup_time(status.mirrored_at))
 
 
-def format_backup_time(at: datetime) -> str:
+def format_backup_time(instant: datetime) -> str:
     """Format a date and time to the minute, such as « samedi 12 juin 2027 à 18 h 02 »."""
-    return locale_formatting.format_date_and_time(at.date(), at.time().replace(second=0, microsecond=0))
+    return locale_formatting.format_date_and_time(instant.date(), instant.time().replace(second=0, microsecond=0))

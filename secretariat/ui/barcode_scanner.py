@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import deque
 from collections.abc import Callable
 from functools import cache
+from typing import NamedTuple
 
 from PySide6.QtCore import QEvent, QObject, Qt
 from PySide6.QtGui import QKeyEvent, QTextCursor, QWindow
@@ -18,6 +19,11 @@ _MODIFIER_KEYS = (Qt.Key.Key_Shift, Qt.Key.Key_CapsLock, Qt.Key.Key_AltGr, Qt.Ke
 
 FieldRestorer = Callable[[str], None]
 """Restores a field, given the text typed into it since."""
+
+
+class _TypedKey(NamedTuple):
+    character: str
+    restore_field: FieldRestorer  # puts the focused field back as it was before this key
 
 
 class ScanHandler:
@@ -44,7 +50,7 @@ def install_scan_filter() -> QObject:
 class _ScanFilter(QObject):
     def __init__(self, app: QApplication) -> None:
         super().__init__(app)
-        self._typed: deque[tuple[str, FieldRestorer]] = deque(maxlen=_MAX_BUFFERED_KEYS)
+        self._typed: deque[_TypedKey] = deque(maxlen=_MAX_BUFFERED_KEYS)
         app.focusWindowChanged.connect(self._on_focus_window_changed)
         self._on_focus_window_changed(app.focusWindow())
 
@@ -61,67 +67,86 @@ class _ScanFilter(QObject):
         focus = QApplication.focusWidget() or QApplication.activeWindow()
         text = event.text()
         if len(text) == 1 and text.isprintable():
-            self._typed.append((text, _snapshot_field(focus)))
+            self._typed.append(_TypedKey(text, _snapshot_field(focus)))
             return False
+
+        # Any other key ends the sequence, but only Enter ends a scan.
         typed = list(self._typed)
         self._typed.clear()
-        return (
-            event.key() in _ENTER
-            and focus is not None
-            and not focus.property(_ACCEPTS_SCANS_PROPERTY)
-            and _dispatch_scan(typed, focus)
-        )
+        if event.key() not in _ENTER or focus is None or focus.property(_ACCEPTS_SCANS_PROPERTY):
+            return False
+        return _dispatch_scan(typed, focus)
 
 
-def _dispatch_scan(typed: list[tuple[str, FieldRestorer]], focus: QWidget) -> bool:
+def _dispatch_scan(typed: list[_TypedKey], focus: QWidget) -> bool:
     """Pass the code that ends the typed keys to the nearest handler; return False if there is no code."""
     from secretariat.core.signed_qr_codes import split_scanned_code
 
-    before, code = split_scanned_code("".join(char for char, _restore in typed))
+    before, code = split_scanned_code("".join(key.character for key in typed))
     if not code:
         return False
-    typed[len(before)][1](code)
+
+    first_key_of_code = typed[len(before)]
+    first_key_of_code.restore_field(code)
+
     widget: QWidget | None = focus
-    while widget is not None and not (isinstance(widget, ScanHandler) and widget.handle_scan(code)):
+    while widget is not None:
+        if isinstance(widget, ScanHandler) and widget.handle_scan(code):
+            break
         widget = widget.parentWidget()
     return True
 
 
 def _snapshot_field(field: QWidget | None) -> FieldRestorer:
     """Return a function that restores a field's current content and selection."""
-    if field is not None and isinstance(owner := field.window().parentWidget(), QComboBox):
-        field = owner  # the combo box's popup is open
+    if field is not None:
+        window_owner = field.window().parentWidget()
+        if isinstance(window_owner, QComboBox):
+            field = window_owner  # the combo box's popup is open
+
     if isinstance(field, QLineEdit):
-        text = field.text()
-        length = field.selectionLength()
-        start = field.selectionStart() if length else field.cursorPosition()
-
-        def restore_line_edit(_typed: str) -> None:
-            if isValid(field):
-                field.selectAll()
-                field.insert(text)  # counts as typing, so that drafts are updated
-                field.setSelection(start, length)
-
-        return restore_line_edit
+        return _snapshot_line_edit(field)
     if isinstance(field, (QPlainTextEdit, QTextEdit)):
-        selected = field.textCursor().selection()
-
-        def restore_text_edit(typed: str) -> None:
-            if isValid(field):
-                cursor = field.textCursor()
-                cursor.movePosition(QTextCursor.MoveOperation.Left, QTextCursor.MoveMode.KeepAnchor, len(typed))
-                if cursor.selectedText() == typed:
-                    cursor.removeSelectedText()
-                    cursor.insertFragment(selected)
-
-        return restore_text_edit
+        return _snapshot_text_edit(field)
     if isinstance(field, QComboBox):
-        chosen = field.currentIndex()
-
-        def restore_combo_box(_typed: str) -> None:
-            if isValid(field) and field.currentIndex() != chosen:
-                field.setCurrentIndex(chosen)
-                field.activated.emit(chosen)
-
-        return restore_combo_box
+        return _snapshot_combo_box(field)
     return lambda _typed: None
+
+
+def _snapshot_line_edit(field: QLineEdit) -> FieldRestorer:
+    text = field.text()
+    length = field.selectionLength()
+    start = field.selectionStart() if length else field.cursorPosition()
+
+    def restore(_typed: str) -> None:
+        if isValid(field):
+            field.selectAll()
+            field.insert(text)  # counts as typing, so that drafts are updated
+            field.setSelection(start, length)
+
+    return restore
+
+
+def _snapshot_text_edit(field: QPlainTextEdit | QTextEdit) -> FieldRestorer:
+    selected = field.textCursor().selection()
+
+    def restore(typed: str) -> None:
+        if isValid(field):
+            cursor = field.textCursor()
+            cursor.movePosition(QTextCursor.MoveOperation.Left, QTextCursor.MoveMode.KeepAnchor, len(typed))
+            if cursor.selectedText() == typed:
+                cursor.removeSelectedText()
+                cursor.insertFragment(selected)
+
+    return restore
+
+
+def _snapshot_combo_box(field: QComboBox) -> FieldRestorer:
+    chosen = field.currentIndex()
+
+    def restore(_typed: str) -> None:
+        if isValid(field) and field.currentIndex() != chosen:
+            field.setCurrentIndex(chosen)
+            field.activated.emit(chosen)
+
+    return restore

@@ -132,7 +132,9 @@ class UiContext:
 
     def find_refusal(self, permission: Permission | None) -> str:
         """Return why the user may not do what needs a permission, or "" if she may."""
-        return self.app.store.find_refusal(permission) if self.app is not None and permission is not None else ""
+        if self.app is None or permission is None:
+            return ""
+        return self.app.store.find_refusal(permission)
 
     def find_lasting_refusal(self, permission: Permission) -> str:
         """Return a refusal for a text that stays on the screen, without saying who is working: she may leave."""
@@ -162,7 +164,8 @@ class UiContext:
 
     def today(self) -> date:
         """Return the current date in the association's time zone."""
-        return self.to_local_time(self.app.clock.now() if self.app is not None else read_system_time()).date()
+        now = self.app.clock.now() if self.app is not None else read_system_time()
+        return self.to_local_time(now).date()
 
     def notify(
         self,

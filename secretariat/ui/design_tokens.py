@@ -100,12 +100,17 @@ class ThemeValues(Protocol):
     def px(self, pixels: int) -> int: ...
 
 
+# The style sheet names each of these sizes, scaled by the theme, as ``$c18``, ``$c20``…
+_SCALED_SIZES = (18, 20, 22, 24, 26, 28, 30, 32, 34, 36, 38, 42, 44, 46)
+
+
 def build_stylesheet(theme: ThemeValues, icon_paths: dict[str, str]) -> str:
     """Build the Qt style sheet for a theme. ``icon_paths`` maps icon names to files."""
     colours = {name: theme.hex(name) for name in load_design_tokens().light}
     sizes = {name: str(theme.px(step.px)) for name, step in load_design_tokens().steps.items()}
-    heights = {f"c{n}": str(theme.px(n)) for n in (18, 20, 22, 24, 26, 28, 30, 32, 34, 36, 38, 42, 44, 46)}
+    heights = {f"c{pixels}": str(theme.px(pixels)) for pixels in _SCALED_SIZES}
     tiles = [f'QFrame[tile="{tone}"] {{ background: {theme.hex(tone + "_soft")}; }}' for tone in get_args(Tone)]
+
     template = Template(resource_path("theme", "style.qss").read_text(encoding="utf-8"))
     return template.substitute(
         **{**colours, **sizes, **heights},

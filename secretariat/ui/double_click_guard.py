@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections import deque
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from PySide6.QtCore import QEvent, QObject, QPoint, QRect
 from PySide6.QtGui import QGuiApplication, QMouseEvent, QWindow
@@ -20,7 +20,25 @@ if TYPE_CHECKING:
 
 _REPEATABLE_PROPERTY = "steps"
 _BUSY_PROPERTY = "under_way"
-_pressed: QWidget | None = None
+_pressed: QWidget | None = None  # the button or list whose handler is running
+
+
+class _PressTarget(NamedTuple):
+    """Hold the widget under the mouse at a press, with its geometry on the screen.
+
+    ``window`` only keeps the top-level widget referenced: Qt creates drop-down windows itself, and releasing the
+    Python wrapper invalidates those of its children.
+    """
+
+    widget: QWidget
+    geometry: QRect
+    window: QWidget
+
+
+class _Press(NamedTuple):
+    window: QObject
+    timestamp: int
+    screen_position: QPoint
 
 
 def allow_rapid_clicks(button: QAbstractButton) -> None:
@@ -64,10 +82,11 @@ class DoubleClickGuard(QObject):
 
     def __init__(self, parent: QObject) -> None:
         super().__init__(parent)
-        # Widget and geometry under the last two presses. A window receives both, then the double click.
-        self._press_targets: deque[tuple[QWidget, QRect, QWidget] | None] = deque([None, None], maxlen=2)
-        self._last_press: tuple[QObject, int, QPoint] | None = None  # (window, timestamp, screen position)
+        # The targets of the last two presses. A window receives both presses, then the double click.
+        self._press_targets: deque[_PressTarget | None] = deque([None, None], maxlen=2)
+        self._last_press: _Press | None = None
         self._is_stray_click = False
+
         application = QGuiApplication.instance()
         assert isinstance(application, QGuiApplication)
         application.focusWindowChanged.connect(self._watch)
@@ -84,24 +103,30 @@ class DoubleClickGuard(QObject):
             return self._is_stray_click
         if kind == QEvent.Type.MouseButtonPress and isinstance(event, QMouseEvent):
             self._is_stray_click = self._was_meant_for_closed_window(watched, event)
-            self._last_press = watched, event.timestamp(), event.globalPosition().toPoint()
+            self._last_press = _Press(watched, event.timestamp(), event.globalPosition().toPoint())
             self._press_targets.append(None if self._is_stray_click else _find_widget_under_mouse(watched, event))
             return self._is_stray_click
         if kind == QEvent.Type.MouseButtonDblClick:
-            first, second = self._press_targets
-            if first is None or second is None or first[0] is not second[0]:
-                return True
-            if isinstance(second[0], QAbstractButton):
-                return not _allows_rapid_clicks(second[0])
-            # If a list moved or a calendar shrank, another row or date is now under the mouse.
-            is_list = isinstance(second[0].parentWidget(), QAbstractItemView)
-            return first[1].topLeft() != second[1].topLeft() if is_list else first[1] != second[1]
+            return self._is_unwanted_double_click()
         return False
+
+    def _is_unwanted_double_click(self) -> bool:
+        first, second = self._press_targets
+        if first is None or second is None or first.widget is not second.widget:
+            return True
+        if isinstance(second.widget, QAbstractButton):
+            return not _allows_rapid_clicks(second.widget)
+
+        # If a list moved or a calendar shrank, another row or date is now under the mouse.
+        if isinstance(second.widget.parentWidget(), QAbstractItemView):
+            return first.geometry.topLeft() != second.geometry.topLeft()
+        return first.geometry != second.geometry
 
     def _was_meant_for_closed_window(self, window: QObject, event: QMouseEvent) -> bool:
         """Return whether a press is the second of a double click whose first click closed a window."""
-        if self._last_press is None or self._last_press[0] is window:
+        if self._last_press is None or self._last_press.window is window:
             return False
+
         last_window, timestamp, position = self._last_press
         hints = QGuiApplication.styleHints()
         is_closed = not isValid(last_window) or (isinstance(last_window, QWindow) and not last_window.isVisible())
@@ -110,14 +135,9 @@ class DoubleClickGuard(QObject):
         return is_closed and is_near and 0 < event.timestamp() - timestamp <= hints.mouseDoubleClickInterval()
 
 
-def _find_widget_under_mouse(window: QObject, event: QMouseEvent) -> tuple[QWidget, QRect, QWidget] | None:
-    """Return (widget, screen geometry, top-level widget) at the mouse position, or None.
-
-    Keep the top-level widget referenced: Qt creates drop-down windows itself, and releasing the Python wrapper
-    invalidates those of its children.
-    """
-    top = QWidget.find(window.winId()) if isinstance(window, QWindow) else None
-    if top is None:
+def _find_widget_under_mouse(window: QObject, event: QMouseEvent) -> _PressTarget | None:
+    top_level = QWidget.find(window.winId()) if isinstance(window, QWindow) else None
+    if top_level is None:
         return None
-    under = top.childAt(event.position().toPoint()) or top
-    return under, QRect(under.mapToGlobal(QPoint()), under.size()), top
+    widget = top_level.childAt(event.position().toPoint()) or top_level
+    return _PressTarget(widget, QRect(widget.mapToGlobal(QPoint()), widget.size()), top_level)

@@ -34,12 +34,12 @@ def scroll_into_view(widget: QWidget, *, even_if_tall: bool = False) -> None:
 
 def _scroll_to(widget: QWidget, *, minimal: bool = False, even_if_tall: bool = False) -> None:
     QCoreApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest)
-    holder = widget.parentWidget()
+    ancestor = widget.parentWidget()
     # a popup must not scroll the window behind it
-    while holder is not None and holder.window() is widget.window():
-        if isinstance(holder, QScrollArea) and (even_if_tall or widget.height() < holder.viewport().height()):
-            _scroll_area(widget, holder, minimal)
-        holder = holder.parentWidget()
+    while ancestor is not None and ancestor.window() is widget.window():
+        if isinstance(ancestor, QScrollArea) and (even_if_tall or widget.height() < ancestor.viewport().height()):
+            _scroll_area(widget, ancestor, minimal)
+        ancestor = ancestor.parentWidget()
 
 
 def _scroll_area(widget: QWidget, area: QScrollArea, minimal: bool) -> None:
@@ -48,8 +48,12 @@ def _scroll_area(widget: QWidget, area: QScrollArea, minimal: bool) -> None:
     bar = area.verticalScrollBar()
     content = area.widget()
     assert content is not None
+
     margin = min(_MARGIN, max(viewport_height - widget.height(), 0) // 2)
     top = widget.mapTo(content, QPoint()).y()
+    bottom = top + widget.height()
     # With ``minimal``, a fully visible widget gets no bottom margin, which could push a title out of view.
-    below = 0 if minimal and top + widget.height() <= bar.value() + viewport_height else margin
-    bar.setValue(min(max(bar.value(), top + widget.height() + below - viewport_height), top - margin))
+    bottom_margin = 0 if minimal and bottom <= bar.value() + viewport_height else margin
+
+    value_showing_bottom = max(bar.value(), bottom + bottom_margin - viewport_height)
+    bar.setValue(min(value_showing_bottom, top - margin))

@@ -30,6 +30,7 @@ class UndoKeyRouter(QObject):
         if previous is not None and isValid(previous):
             previous.removeEventFilter(self)
             self._is_typed = self._is_typed or _has_history(previous)
+
         if isinstance(focused, QLineEdit):
             self._connection = focused.textEdited.connect(self._on_text_edited)
         if isinstance(focused, (QLineEdit, QPlainTextEdit, QTextEdit)):

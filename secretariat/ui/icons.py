@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QAbstractButton, QApplication, QLineEdit, QWidget
 from secretariat.core.resources import read_icon_svg
 from secretariat.ui import theme
 
-_STROKES = {16: "1.6", 18: "1.55"}
+_STROKES = {16: "1.6", 18: "1.55"}  # stroke width by icon size
 _NO_GAPS = (0, 0)
 _HIGH_DPI_RATIO = 2.0
 _KIND_COLOURS = {
@@ -87,12 +87,14 @@ def refresh_icon(widget: QWidget) -> None:
     name = widget.property("icon_name")
     if not name or not isinstance(widget, QAbstractButton):
         return
+
     token = widget.property("icon_token") or _KIND_COLOURS.get(widget.property("kind") or "", "text2")
     size = int(widget.property("icon_size") or 16)
     # Qt styles leave four pixels between icon and text; we want eight.
     gap = 4 if widget.text() else 0
-    at_right = widget.layoutDirection() == Qt.LayoutDirection.RightToLeft
-    widget.setIcon(icon(name, token, size, widget.property("icon_on") or None, (gap, 0) if at_right else (0, gap)))
+    is_at_right = widget.layoutDirection() == Qt.LayoutDirection.RightToLeft
+    gaps = (gap, 0) if is_at_right else (0, gap)
+    widget.setIcon(icon(name, token, size, widget.property("icon_on") or None, gaps))
     widget.setIconSize(QSize(size + gap, size))
 
 
@@ -116,12 +118,15 @@ def _render(name: str, colour: str, size: int, ratio: float, gaps: tuple[int, in
         .replace("#000000", colour)
         .replace('stroke-width="1.5"', f'stroke-width="{_STROKES.get(size, "1.5")}"')
     )
+
     renderer = QSvgRenderer(QByteArray(drawing.encode()))
     pixels = round(size * ratio)
-    pixmap = QPixmap(round((size + sum(gaps)) * ratio), pixels)
+    left_gap, right_gap = gaps
+    pixmap = QPixmap(round((size + left_gap + right_gap) * ratio), pixels)
     pixmap.fill(Qt.GlobalColor.transparent)
+
     painter = QPainter(pixmap)
-    renderer.render(painter, QRectF(gaps[0] * ratio, 0, pixels, pixels))
+    renderer.render(painter, QRectF(left_gap * ratio, 0, pixels, pixels))
     painter.end()
     pixmap.setDevicePixelRatio(ratio)
     return pixmap

@@ -84,9 +84,11 @@ class ModalDialog(QDialog):
         self.setWindowModality(Qt.WindowModality.WindowModal)
         self.setWindowTitle(title)
         self.setAccessibleName(title)
+
         self._backdrop: DialogBackdrop | None = None
         self._preferred_size = size
         self._was_recentred = False
+
         self.title = label(title, "title", wrap=True)
         self.subtitle = label(subtitle, "small", wrap=True)
         set_shown(self.subtitle, bool(subtitle))
@@ -98,6 +100,7 @@ class ModalDialog(QDialog):
         if is_closable:
             close = icon_button("x", _("Close"), on=self.reject)
             self.head.addWidget(close, 0, Qt.AlignmentFlag.AlignTop)
+
         self.body = column(spacing=12, margins=(26, 4, 26, 20))
         self.form_footer = FormFooter(margins=(26, 14, 26, 16))
         self.footer = self.form_footer.buttons
@@ -154,6 +157,7 @@ class ModalDialog(QDialog):
         self.form_footer.follow_draft(draft, self.reject)
         draft.begin(name)
         self.accepted.connect(draft.discard)
+
         if (find := getattr(self.parentWidget(), "find_everywhere", None)) is not None:
 
             def close_and_search() -> None:
@@ -198,17 +202,20 @@ class ModalDialog(QDialog):
 
     def _fit_to_window(self) -> None:
         window = self.parentWidget()
-        if window is not None and window.isVisible():
-            is_low = window.height() < theme.current().px(SHORT_WINDOW_HEIGHT)
-            available = window.size() - QSize(48, 12 if is_low else 48)
-            hint = self._preferred_size or self.sizeHint().expandedTo(QSize(440, 0))
-            self.resize(hint.boundedTo(available).expandedTo(self.minimumSizeHint().boundedTo(available)))
-            self.move(window.mapToGlobal(window.rect().center()) - self.rect().center())
-            if self._backdrop is None:
-                self._backdrop = DialogBackdrop(window)
-                self._backdrop.window_resized.connect(self._follow_window)
-        elif self._preferred_size is not None:
-            self.resize(self._preferred_size)
+        if window is None or not window.isVisible():
+            if self._preferred_size is not None:
+                self.resize(self._preferred_size)
+            return
+
+        is_short_window = window.height() < theme.current().px(SHORT_WINDOW_HEIGHT)
+        available = window.size() - QSize(48, 12 if is_short_window else 48)
+        hint = self._preferred_size or self.sizeHint().expandedTo(QSize(440, 0))
+        self.resize(hint.boundedTo(available).expandedTo(self.minimumSizeHint().boundedTo(available)))
+        self.move(window.mapToGlobal(window.rect().center()) - self.rect().center())
+
+        if self._backdrop is None:
+            self._backdrop = DialogBackdrop(window)
+            self._backdrop.window_resized.connect(self._follow_window)
 
     def _follow_window(self) -> None:
         """Fit the dialog again, since at start-up it may open before the window has its full size."""

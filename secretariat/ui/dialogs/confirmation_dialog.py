@@ -24,7 +24,8 @@ class ConfirmationDialog(ModalDialog):
             self.body.addWidget(label(text, "muted", wrap=True))
         self.safe = self.add_button(safe or _("Close"), "secondary", on=self.reject, is_default=is_final)
         self.act = self.add_button(verb, "danger" if is_final else "primary", on=self.accept, is_default=not is_final)
-        (self.safe if is_final else self.act).setFocus()
+        default_button = self.safe if is_final else self.act
+        default_button.setFocus()
 
 
 def ask_question(

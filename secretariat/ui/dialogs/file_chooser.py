@@ -33,12 +33,11 @@ class NameOnlyIconProvider(QAbstractFileIconProvider):
         self._folder = style.standardIcon(QStyle.StandardPixmap.SP_DirIcon)
         self._file = style.standardIcon(QStyle.StandardPixmap.SP_FileIcon)
 
-    def icon(self, of: Any) -> QIcon:
-        """Return the generic folder or file icon, without reading the file."""
-        if isinstance(of, QFileInfo):
-            return self._folder if of.isDir() else self._file
-        icon_types = QAbstractFileIconProvider.IconType
-        return self._file if of is icon_types.File else self._folder
+    def icon(self, subject: Any) -> QIcon:
+        """Return the generic icon for a ``QFileInfo`` or an ``IconType``, without reading the file."""
+        if isinstance(subject, QFileInfo):
+            return self._folder if subject.isDir() else self._file
+        return self._file if subject is QAbstractFileIconProvider.IconType.File else self._folder
 
     def type(self, info: QFileInfo) -> str:
         return _("Folder") if info.isDir() else info.suffix().upper()
@@ -49,7 +48,7 @@ def ask_open_file(parent: QWidget | None, title: str, file_types: Sequence[tuple
 
     ``file_types`` holds (description, patterns such as ``*.csv *.xlsx``) pairs.
     """
-    chosen, _kind = choose_path(parent, title, _get_last_folder(), file_types, QFileDialog.FileMode.ExistingFile)
+    chosen, _name_filter = choose_path(parent, title, _get_last_folder(), file_types, QFileDialog.FileMode.ExistingFile)
     return _remember_folder(chosen)
 
 
@@ -66,14 +65,14 @@ def ask_save_file(
     added.
     """
     start = str(Path(folder or _get_last_folder()) / safe_file_name(name))
-    chosen, kind = choose_path(parent, title, start, file_types, QFileDialog.FileMode.AnyFile)
+    chosen, name_filter = choose_path(parent, title, start, file_types, QFileDialog.FileMode.AnyFile)
     path = _remember_folder(chosen)
-    return with_safe_name(_ensure_extension(path, kind, file_types)) if path is not None else None
+    return with_safe_name(_ensure_extension(path, name_filter, file_types)) if path is not None else None
 
 
 def ask_folder(parent: QWidget | None, title: str) -> Path | None:
     """Ask for a folder to write into; None if cancelled."""
-    chosen, _kind = choose_path(parent, title, _get_last_folder(), (), QFileDialog.FileMode.Directory)
+    chosen, _name_filter = choose_path(parent, title, _get_last_folder(), (), QFileDialog.FileMode.Directory)
     return Path(chosen) if chosen else None
 
 
@@ -107,9 +106,11 @@ def build_file_dialog(
     # Qt's own translations leave these two labels in English.
     dialog.setLabelText(QFileDialog.DialogLabel.LookIn, _("Folder:"))
     dialog.setLabelText(QFileDialog.DialogLabel.FileType, _("Kind:"))
+
     icons = NameOnlyIconProvider()
     dialog.setIconProvider(icons)
     dialog.destroyed.connect(lambda _dialog=None, provider=icons: None)  # Qt does not keep the provider alive
+
     dialog.setFileMode(mode)
     if mode is QFileDialog.FileMode.AnyFile:
         dialog.setAcceptMode(QFileDialog.AcceptMode.AcceptSave)
@@ -117,6 +118,7 @@ def build_file_dialog(
         dialog.setOption(QFileDialog.Option.ShowDirsOnly)
     elif file_types:
         dialog.setNameFilters([f"{description} ({patterns})" for description, patterns in file_types])
+
     start_path = Path(start)
     dialog.setDirectory(str(find_start_folder(start_path if start_path.is_dir() else start_path.parent)))
     if not start_path.is_dir():
@@ -129,13 +131,17 @@ def find_start_folder(preferred: Path) -> Path:
     return next((folder for folder in (preferred, documents_folder()) if folder.is_dir()), Path.home())
 
 
-def _ensure_extension(file: Path, kind: str, file_types: Sequence[tuple[str, str]]) -> Path:
+def _ensure_extension(file: Path, name_filter: str, file_types: Sequence[tuple[str, str]]) -> Path:
     extensions = [pattern.removeprefix("*") for _description, patterns in file_types for pattern in patterns.split()]
     if not extensions or file.suffix.lower() in extensions:
         return file
-    chosen = next((patterns for description, patterns in file_types if kind.startswith(description)), file_types[0][1])
+
+    selected = (patterns for description, patterns in file_types if name_filter.startswith(description))
+    _description, default_patterns = file_types[0]
+    first_pattern = next(selected, default_patterns).split()[0]
+
     # The overwrite confirmation was for a different name, so pick an unused one.
-    return find_unused_path(file.with_name(file.name.rstrip(" .") + chosen.split()[0].removeprefix("*")))
+    return find_unused_path(file.with_name(file.name.rstrip(" .") + first_pattern.removeprefix("*")))
 
 
 def _get_last_folder() -> str:

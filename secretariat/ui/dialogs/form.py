@@ -51,6 +51,7 @@ class FormDialog(ModalDialog, FormFrame):
         self.attach_form(form, make, lambda command: self.execute_command(page.context, command, send))
         self._draft_name = draft_name
         form.finish()
+
         body = Panel("surface", margins=(0, 0, 8, 0))
         body.add(form)
         self.body.addWidget(ScrollColumn(body), 1)
@@ -89,6 +90,11 @@ def open_record_dialog(
 ) -> FormDialog:
     """Show a form in a dialog. ``save`` runs in a worker thread; ``then`` receives the id that it returns."""
     saved_ids: list[int] = []
+
+    def pass_on_saved_id() -> None:
+        if saved_ids:
+            then(saved_ids[-1])
+
     dialog = FormDialog(
         page,
         form,
@@ -97,7 +103,7 @@ def open_record_dialog(
         size=size,
         make=lambda _values: build_command(),
         send=lambda command: saved_ids.append(save(command)),
-        then=lambda: saved_ids and then(saved_ids[-1]),
+        then=pass_on_saved_id,
         draft_name=form.draft_name,
         over=over,
     )

@@ -30,6 +30,7 @@ class ProblemReportDialog(ModalDialog):
         super().__init__(window, title, subtitle, size=QSize(640, 460))
         self._context = context
         self._report = build_report(window, context, trace)
+
         advice = _(
             "Save this report, then attach it to an e-mail to the person who helps you with Secrétariat. "
             "In your e-mail, say what you were doing."
@@ -65,6 +66,7 @@ def build_report(window: QWidget, context: UiContext, trace: str = "") -> str:
         f"Python {platform.python_version()}, Qt {qVersion()}, SQLite {sqlite3.sqlite_version}",
         f"Screen: {screen.size().width()} x {screen.size().height()} at {screen.devicePixelRatio():.0%}",
     ]
+
     if context.app is not None:
         store = context.app.store
         if store.is_server:
@@ -75,6 +77,7 @@ def build_report(window: QWidget, context: UiContext, trace: str = "") -> str:
             storage = "file"
         lines.append(f"Storage: {storage}{', read-only' if store.is_read_only else ''}")
         lines.append(f"Features: {', '.join(sorted(context.features))}")
+
     log = read_recent_log()
     if trace not in log:  # the log could not be written
         log = f"{log}\n{trace}".strip()
