@@ -14,6 +14,9 @@ from secretariat.ui import theme
 
 AVATAR_TONES = ("plum", "ok", "warn", "info", "bad", "neutral")
 
+_ANGLE_UNITS_PER_DEGREE = 16  # Qt measures arcs in sixteenths of a degree
+_SIGN_WIDTH = 14
+
 _pixmaps: dict[tuple[object, ...], QPixmap] = {}
 
 
@@ -51,8 +54,9 @@ def pill_size(spec: PillSpec, small: bool = False) -> QSize:
     look = theme.current()
     font = look.font("caption", 600) if small else look.font("small", 600)
     width = QFontMetrics(font).horizontalAdvance(spec.text)
-    sign = 14 if spec.sign else 0
-    return QSize(width + sign + (16 if small else 18), look.px(18 if small else 22))
+    sign_width = _SIGN_WIDTH if spec.sign else 0
+    padding = 16 if small else 18
+    return QSize(width + sign_width + padding, look.px(18 if small else 22))
 
 
 def pill_pixmap(spec: PillSpec, ratio: float, small: bool = False) -> QPixmap:
@@ -61,25 +65,30 @@ def pill_pixmap(spec: PillSpec, ratio: float, small: bool = False) -> QPixmap:
     cached = _pixmaps.get(key)
     if cached is not None:
         return cached
+
     size = pill_size(spec, small)
     pixmap = _create_transparent_pixmap(size, ratio)
     painter = QPainter(pixmap)
     painter.setRenderHint(QPainter.RenderHint.Antialiasing)
     look = theme.current()
+
     painter.setPen(Qt.PenStyle.NoPen)
     painter.setBrush(look.color(f"{spec.tone}_soft"))
     radius = size.height() / 2
     painter.drawRoundedRect(QRectF(0, 0, size.width(), size.height()), radius, radius)
+
     colour = look.color(get_tone_text_token(spec.tone))
     left = 8 if small else 9
     if spec.sign:
         draw_sign(painter, spec.sign, QPointF(left + 4, radius), colour)
-        left += 14
+        left += _SIGN_WIDTH
+
     painter.setPen(colour)
     painter.setFont(look.font("caption", 600) if small else look.font("small", 600))
     text = QRectF(left, 0, size.width() - left, size.height())
     painter.drawText(text, int(Qt.AlignmentFlag.AlignVCenter | Qt.AlignmentFlag.AlignLeft), spec.text)
     painter.end()
+
     _pixmaps[key] = pixmap
     return pixmap
 
@@ -91,13 +100,15 @@ def draw_sign(painter: QPainter, sign: str, centre: QPointF, colour: QColor) -> 
     pen = QPen(colour, 1.8, Qt.PenStyle.SolidLine, Qt.PenCapStyle.RoundCap, Qt.PenJoinStyle.RoundJoin)
     painter.setPen(pen)
     painter.setBrush(Qt.BrushStyle.NoBrush)
+
     if sign == "done":
         painter.drawPolyline([QPointF(x - 4, y + 0.3), QPointF(x - 1.2, y + 3.2), QPointF(x + 4.2, y - 3.4)])
     elif sign == "part":
         painter.drawEllipse(centre, 3.4, 3.4)
         painter.setBrush(colour)
         painter.setPen(Qt.PenStyle.NoPen)
-        painter.drawPie(QRectF(x - 3.6, y - 3.6, 7.2, 7.2), 90 * 16, -180 * 16)
+        disc = QRectF(x - 3.6, y - 3.6, 7.2, 7.2)
+        painter.drawPie(disc, 90 * _ANGLE_UNITS_PER_DEGREE, -180 * _ANGLE_UNITS_PER_DEGREE)
     elif sign == "act":
         painter.drawLine(QPointF(x, y - 4), QPointF(x, y + 0.8))
         painter.drawPoint(QPointF(x, y + 4))
@@ -113,15 +124,18 @@ def avatar_pixmap(name: str, size: int, ratio: float, square: bool = False) -> Q
     cached = _pixmaps.get(key)
     if cached is not None:
         return cached
+
     look = theme.current()
     tone = AVATAR_TONES[sum(name.encode()) % len(AVATAR_TONES)]
     pixmap = _create_transparent_pixmap(QSize(size, size), ratio)
     painter = QPainter(pixmap)
     painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+
     painter.setPen(Qt.PenStyle.NoPen)
     painter.setBrush(look.color(f"{tone}_soft"))
     radius = 8 if square else size / 2
     painter.drawRoundedRect(QRectF(0, 0, size, size), radius, radius)
+
     painter.setPen(look.color(tone))
     if size >= 40:
         font_step = "sub"
@@ -132,6 +146,7 @@ def avatar_pixmap(name: str, size: int, ratio: float, square: bool = False) -> Q
     painter.setFont(look.font(font_step, 600))
     painter.drawText(QRect(0, 0, size, size), Qt.AlignmentFlag.AlignCenter, build_avatar_initials(name))
     painter.end()
+
     _pixmaps[key] = pixmap
     return pixmap
 
@@ -142,10 +157,12 @@ def checkbox_pixmap(checked: bool, ratio: float) -> QPixmap:
     cached = _pixmaps.get(key)
     if cached is not None:
         return cached
+
     look = theme.current()
     pixmap = _create_transparent_pixmap(QSize(16, 16), ratio)
     painter = QPainter(pixmap)
     painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+
     if checked:
         painter.setPen(Qt.PenStyle.NoPen)
         painter.setBrush(look.color("accent"))
@@ -158,6 +175,7 @@ def checkbox_pixmap(checked: bool, ratio: float) -> QPixmap:
         painter.setPen(QPen(look.color("border_strong"), 1))
         painter.setBrush(look.color("surface"))
         painter.drawRoundedRect(QRectF(0.5, 0.5, 15, 15), 4, 4)
+
     painter.end()
     _pixmaps[key] = pixmap
     return pixmap
@@ -170,11 +188,13 @@ def draw_stack_bar(
     look = theme.current()
     painter.setRenderHint(QPainter.RenderHint.Antialiasing)
     full = total if total is not None else sum(part.value for part in parts)
+
     clip = QPainterPath()
     clip.addRoundedRect(rect, rect.height() / 2, rect.height() / 2)
     painter.save()
     painter.setClipPath(clip)
     painter.fillRect(rect, look.color("sunken"))
+
     left = rect.left()
     for index, part in enumerate(parts):
         width = rect.width() * part.value / full if full else 0.0
@@ -184,6 +204,7 @@ def draw_stack_bar(
             painter.fillRect(QRectF(left + width - gap, rect.top(), gap, rect.height()), look.color("surface"))
         left += width
     painter.restore()
+
     if mark is not None and full:
         mark_x = round(rect.left() + rect.width() * min(mark / full, 1.0))
         painter.fillRect(QRectF(mark_x - 3, rect.top() - 4, 6, rect.height() + 8), look.color("surface"))
@@ -203,7 +224,7 @@ def draw_gauge(
 
     def draw_arc(start: float, span: float, token: str) -> None:
         painter.setPen(QPen(look.color(token), thickness, Qt.PenStyle.SolidLine, Qt.PenCapStyle.FlatCap))
-        painter.drawArc(ring, round((180 - start) * 16), round(-span * 16))
+        painter.drawArc(ring, round((180 - start) * _ANGLE_UNITS_PER_DEGREE), round(-span * _ANGLE_UNITS_PER_DEGREE))
 
     draw_arc(0, 180, "sunken")
     start = 0.0
@@ -212,6 +233,7 @@ def draw_gauge(
         if span > 0:
             draw_arc(start, max(0.5, span - 0.8), part.token)
         start += span
+
     if total and threshold > 0:
         painter.save()
         painter.translate(centre)
@@ -230,21 +252,25 @@ def draw_sparkline(painter: QPainter, rect: QRectF, values: Sequence[float]) -> 
         return
     look = theme.current()
     painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+
     low = min(values)
     high = max(values)
     value_range = (high - low) or 1.0
     inner = rect.adjusted(1, 5, -5, -3)
     step = inner.width() / (len(values) - 1)
     points = [
-        QPointF(inner.left() + i * step, inner.bottom() - inner.height() * (v - low) / value_range)
-        for i, v in enumerate(values)
+        QPointF(inner.left() + index * step, inner.bottom() - inner.height() * (value - low) / value_range)
+        for index, value in enumerate(values)
     ]
+
     area = [*points, QPointF(inner.right(), rect.bottom()), QPointF(inner.left(), rect.bottom())]
     painter.setPen(Qt.PenStyle.NoPen)
     painter.setBrush(look.color("accent_soft"))
     painter.drawPolygon(area)
+
     painter.setPen(QPen(look.color("accent"), 2, Qt.PenStyle.SolidLine, Qt.PenCapStyle.RoundCap))
     painter.drawPolyline(points)
+
     painter.setBrush(look.color("accent"))
     painter.setPen(Qt.PenStyle.NoPen)
     painter.drawEllipse(points[-1], 4, 4)
@@ -257,15 +283,18 @@ def draw_mini_bars(painter: QPainter, rect: QRectF, values: Sequence[float], lab
     look = theme.current()
     painter.setRenderHint(QPainter.RenderHint.Antialiasing)
     painter.setFont(look.font("caption"))
+
     high = max(values) or 1.0
     step = rect.width() / len(values)
     chart_height = rect.height() - 16
+
     for index, value in enumerate(values):
         height = max(2.0, chart_height * value / high)
         column = QRectF(rect.left() + index * step, rect.top() + chart_height - height, step - 4, height)
         painter.setPen(Qt.PenStyle.NoPen)
         painter.setBrush(look.color("accent" if index < past else "border"))
         painter.drawRoundedRect(column, 2, 2)
+
         if index < len(labels):
             painter.setPen(look.color("text2"))
             painter.drawText(

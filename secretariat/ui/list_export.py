@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from itertools import chain
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -66,15 +65,20 @@ def export_list_to_file(
     target = context.ask_save(owner, _("Export the list"), table.file_name(context, ".xlsx"), kinds)
     if target is None:
         return
+
     if not target.suffix:
         target = target.with_suffix(".xlsx")
     extra_format = next((extra for extra in extra_formats if target.match(extra.pattern)), None)
+
+    def write(progress: Progress) -> int:
+        if extra_format:
+            return extra_format.write(target)
+        return write_list_spreadsheet(target, table, progress)
+
     write_file(
         context,
         target,
-        lambda progress: (
-            extra_format.write(target) if extra_format else write_list_spreadsheet(target, table, progress)
-        ),
+        write,
         title=_("Exporting the list"),
         owner=owner,
         format_message=lambda count: ngettext("{count} line exported", "{count} lines exported", count),
@@ -105,16 +109,27 @@ def write_list_spreadsheet(target: Path, table: ExportableList, progress: Progre
     from secretariat.formats.table_writer import write_table
 
     table = for_document(table)
-    columns: dict[str, TableColumn] = {}
-    export_columns = (column.written or (column,) for column in table.columns)
-    for export_column in chain(*export_columns, *map(TableColumn.build_detail_columns, table.columns)):
-        if export_column.title():  # an untitled icon column only repeats another column
-            columns.setdefault(export_column.key, export_column)
-    values = [column.value or column.text for column in columns.values()]
-    cells = [[value(row) for value in values] for row in table.rows]
-    headers = [column.title() for column in columns.values()]
+    columns = _list_spreadsheet_columns(table.columns)
+    readers = [column.value or column.text for column in columns]
+    cells = [[read(row) for read in readers] for row in table.rows]
+    headers = [column.title() for column in columns]
     write_table(target, for_document(headers), for_document(cells), title=table.title, progress=progress)
     return len(cells)
+
+
+def _list_spreadsheet_columns(shown_columns: Sequence[TableColumn]) -> list[TableColumn]:
+    """List the columns to write: the shown ones or their replacements, then their details. Each key appears once."""
+    candidates: list[TableColumn] = []
+    for column in shown_columns:
+        candidates += column.written or (column,)
+    for column in shown_columns:
+        candidates += column.build_detail_columns()
+
+    columns_by_key: dict[str, TableColumn] = {}
+    for column in candidates:
+        if column.title():  # an untitled icon column only repeats another column
+            columns_by_key.setdefault(column.key, column)
+    return list(columns_by_key.values())
 
 
 @document_language()

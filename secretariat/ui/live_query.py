@@ -49,19 +49,22 @@ class LiveQuery(QObject):
         self._read: Callable[[Application], Any] | None = read
         self._show: Callable[[Any], object] | None = show
         self._on_refused: Callable[[UserError], object] | None = None
+
         self._defer_timer: QTimer | None = None
         self._generation = 0  # only the result of the latest query is shown
         self._tables: frozenset[str] = frozenset()
         self._pending_callback: Callable[[], object] | None = None
         self._missed_changes: list[Changes] = []  # committed while the query was running
         self._is_stale = read is not None
+
         # Returns True for a change that the view has already displayed, and that needs no reload.
         self.is_already_shown: Callable[[Changes], bool] = lambda _changes: False
-        # after such a change, the view may depend on tables that the query did not read
+        # Set after such a change: the view may then depend on tables that the query did not read.
         self._is_ahead = False
         # Returns a cheaper query that updates the view after a change, or None.
         self.find_incremental_query: Callable[[Changes], Callable[[Application], Any] | None] = lambda _changes: None
         self.is_shown: Callable[[], bool] = view.isVisible
+
         context.feed.changed.connect(self._on_changed)
         view.installEventFilter(self)
 
@@ -115,8 +118,10 @@ class LiveQuery(QObject):
         read = incremental_query or self._read
         if app is None or read is None:
             return
+
         self._cancel_job()
-        self._is_stale = self._is_ahead = False
+        self._is_stale = False
+        self._is_ahead = False
         generation = self._generation
         tables = set(self._tables if incremental_query else ())
 
@@ -126,19 +131,15 @@ class LiveQuery(QObject):
 
         def deliver(show: Callable[[Any], object] | None, result: Any) -> None:
             # A result may already be on its way when the association is closed.
-            if generation == self._generation and app is self._context.app:
-                self._job = None
-                self._tables = frozenset(tables)
-                self._is_stale = False
-                if show is not None:
-                    show(result)
-                callback = self._pending_callback
-                self._pending_callback = None
-                if callback is not None and not isinstance(result, UserError):
-                    callback()
-                self._handle_missed_changes()
+            if generation != self._generation or app is not self._context.app:
+                return
+            self._job = None
+            self._tables = frozenset(tables)
+            self._is_stale = False
+            self._show_result(show, result)
 
         def on_ended() -> None:
+            # If the job is still set, no result was delivered: it was cancelled, or it failed.
             if generation == self._generation and self._job is not None:
                 self._job = None
                 self._tables = frozenset(tables)
@@ -157,6 +158,18 @@ class LiveQuery(QObject):
     def set_low_priority(self) -> None:
         """Reload after the other views on each change, for secondary data such as a count in a tab."""
         self._defer_timer = make_debounce_timer(self, 0, self.reload_if_stale)
+
+    def _show_result(self, show: Callable[[Any], object] | None, result: Any) -> None:
+        """Show a result or a ``UserError``, then handle what was waiting for the query to end."""
+        if show is not None:
+            show(result)
+
+        callback = self._pending_callback
+        self._pending_callback = None
+        if callback is not None and not isinstance(result, UserError):
+            callback()
+
+        self._handle_missed_changes()
 
     def _show_error(self, error: UserError) -> None:
         self._context.notify(str(error), kind="refused")
@@ -177,7 +190,10 @@ class LiveQuery(QObject):
         elif self._job is not None:
             self._missed_changes.append(changes)
         elif self._is_outdated_by(changes):
-            self._invalidate(None if self._is_stale or self._is_ahead else self.find_incremental_query(changes))
+            if self._is_stale or self._is_ahead:
+                self._invalidate()
+            else:
+                self._invalidate(self.find_incremental_query(changes))
 
     def _is_outdated_by(self, changes: Changes) -> bool:
         return self._is_ahead or changes.invalidates(self._tables)

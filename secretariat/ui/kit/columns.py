@@ -49,7 +49,8 @@ class Columns(list[TableColumn], Generic[R]):
         """Add a column that sorts and exports ``day``. It shows ``text``, or the short date."""
 
         def format_day(row: R) -> str:
-            return format_short_date(value) if (value := day(row)) else NOTHING
+            value = day(row)
+            return format_short_date(value) if value else NOTHING
 
         options.setdefault("width", 108)
         self.append(TableColumn(key=key, title=lambda: title, text=text or format_day, value=day, **options))

@@ -59,11 +59,13 @@ class FilteredListCard(CardPanel):
         self._filter_keys: dict[int, tuple[str, ...]] = {}  # keys of the matching filters, by row id
         self._total_counts = Counter[str]()
         self._count_timer = make_debounce_timer(self, _DEBOUNCE_MS, self._update_counts)
+
         self.search = SearchField(hint, widths=(216, 216))
         self.chips = ChipBar(wraps=True)
         for key, title, _predicate in filters:
             self.chips.add_state(key, title)
         self.columns = icon_button("columns", _("Choose the columns"), on=self._choose_columns)
+
         self.model = RowTableModel(columns)
         if is_ticked is None:
             self.table = RowTableView(self.model, row_height=32, name=name, several=several)
@@ -72,6 +74,7 @@ class FilteredListCard(CardPanel):
         self.footer = StatusFooter()
         self.empty = EmptyState("search", "")
         self._stack = make_stack(self.table, make_centred_panel(self.empty))
+
         self.bar = row(self.search, 4, (self.chips, 1), self.columns, margins=(12, 8, 12, 8), spacing=8)
         self.bar.setAlignment(self.chips, Qt.AlignmentFlag.AlignVCenter)
         self.add(self.bar)
@@ -97,15 +100,15 @@ class FilteredListCard(CardPanel):
             self._total_counts = Counter()
             self._classify_rows(rows)
             self.model.replace(rows)
+
         if self._count_timer.isActive() and len(rows) < _RELOAD_COUNT_LIMIT:  # nobody is typing
             self._count_timer.stop()
             self._update_counts()
 
     def _classify_rows(self, rows: Sequence[Any]) -> None:
         filters = self._filters.items()
-        self._filter_keys |= {
-            record.id: tuple(key for key, predicate in filters if predicate(record)) for record in rows
-        }
+        for record in rows:
+            self._filter_keys[record.id] = tuple(key for key, predicate in filters if predicate(record))
         self._total_counts += self._count_by_filter(rows)
 
     def select_filter(self, key: str) -> None:
@@ -123,25 +126,35 @@ class FilteredListCard(CardPanel):
     def clear_filters(self) -> None:
         """Clear the search and select the filter that shows all rows."""
         self.search.clear()
-        self.select_filter(next(iter(self._filters)))
+        self.select_filter(self._get_show_all_key())
         self.filters_cleared.emit()
 
     def get_total_if_filtered(self) -> int:
         """Return the total row count if the search or a filter hides some rows, else 0."""
-        everything = self._total_counts[next(iter(self._filters))]
+        everything = self._total_counts[self._get_show_all_key()]
         return everything if self.model.shown_count() < everything else 0
 
     def build_print_notes(self, *totals: str) -> tuple[str, ...]:
         """Build the notes for a printed list: the active filter and search, then the totals."""
-        text = self.search.text().strip()
-        state = self._get_filter_label()
-        criteria = ", ".join(filter(None, (state, _("“{text}”", text=text) if text else "")))
-        return (_("A filter is active: {name}.", name=criteria) if criteria else "", " · ".join(totals))
+        criteria: list[str] = []
+        if filter_label := self._get_filter_label():
+            criteria.append(filter_label)
+        if text := self.search.text().strip():
+            criteria.append(_("“{text}”", text=text))
+
+        filter_note = _("A filter is active: {name}.", name=", ".join(criteria)) if criteria else ""
+        return filter_note, " · ".join(totals)
+
+    def _get_show_all_key(self) -> str:
+        """Return the key of the first filter, which shows every row."""
+        return next(iter(self._filters))
 
     def _get_filter_label(self) -> str:
-        """Return the label of the selected chip; empty for the first one, which shows everything."""
+        """Return the label of the selected chip without its count; empty for the chip that shows everything."""
         key = self.chips.current()
-        return "" if key == next(iter(self._filters)) else self.chips.chip(key).text().rsplit(" ", 1)[0]
+        if key == self._get_show_all_key():
+            return ""
+        return self.chips.chip(key).text().rsplit(" ", 1)[0]
 
     def _choose_columns(self) -> None:
         self.table.show_columns_menu(self.columns)
@@ -170,14 +183,18 @@ class FilteredListCard(CardPanel):
     def _count_by_filter(self, rows: Iterable[Any]) -> Counter[str]:
         """Count the rows that match each filter."""
         counts = Counter[str]()
-        for chips, count in Counter([self._filter_keys[record.id] for record in rows]).items():
-            counts.update(dict.fromkeys(chips, count))
+        for keys, count in Counter([self._filter_keys[record.id] for record in rows]).items():
+            counts.update(dict.fromkeys(keys, count))
         return counts
 
     def _show_empty_state(self) -> None:
         text = self.search.text().strip()
         title = _("Nothing matches “{text}”", text=text) if text else self._empty_text
-        state = self._get_filter_label()
-        self.empty.set_texts(title, _("A filter is active: {name}.", name=state) if state else "")
+        filter_label = self._get_filter_label()
+        self.empty.set_texts(title, _("A filter is active: {name}.", name=filter_label) if filter_label else "")
         self.empty.suggest_similar_names(text, map(self.get_name, self.model.filtered_rows()), self.search.setText)
-        self.empty.set_actions([button(_("Show everything"), icon="x", on=self.clear_filters)] if state or text else [])
+
+        if filter_label or text:
+            self.empty.set_actions([button(_("Show everything"), icon="x", on=self.clear_filters)])
+        else:
+            self.empty.set_actions([])

@@ -68,6 +68,7 @@ class ListPage(Page, Generic[R]):
         self.context = context
         self.rows: Sequence[R] = ()
         self._row_to_select: int | None = None
+
         columns = Columns[R]()
         self.add_columns(columns)
         self.list = FilteredListCard(
@@ -78,7 +79,9 @@ class ListPage(Page, Generic[R]):
             nothing=_("The list is empty"),
             is_ticked=self.is_ticked if self.has_ticks else None,
         )
-        self.list.get_name = next((entry for entry in columns if entry.kind == "strong"), columns[0]).text
+        name_column = next((entry for entry in columns if entry.kind == "strong"), columns[0])
+        self.list.get_name = name_column.text
+
         self.inspector = RecordInspector()
         empty = EmptyState(self.empty_icon, _(self.empty_title), _(self.empty_hint), self.build_empty_actions())
         self.pane = ListPane(context, self.list, self.inspector, empty)
@@ -87,6 +90,7 @@ class ListPage(Page, Generic[R]):
         if self.new_label:
             self.new_button = button(_(self.new_label), "primary", icon="plus", on=self.new_record, tip="Ctrl+N")
             self.header.add_main_action(self.new_button)
+
         self._connect_table()
         self.live = LiveQuery(self, context, self.load, self.show_rows)
 
@@ -172,15 +176,17 @@ class ListPage(Page, Generic[R]):
 
     def show_rows(self, rows: Sequence[R]) -> None:
         """Show the loaded rows, and select the one that was just saved, or at first the top one."""
-        is_first = not self.rows
+        was_empty = not self.rows
         self.rows = rows
         self.list.set_rows(rows)
+
         if rows or self.pane.form() is None:
             self.pane.set_empty(not rows)
-        if rows and is_first and self.pane.form() is None:
+        if rows and was_empty and self.pane.form() is None:
             self.pane.select_row(rows[0].id)
         if self._row_to_select is not None:
             self.select_row(self._row_to_select)
+
         self.update_footer_and_inspector()
         self.loaded.emit()
 
@@ -236,11 +242,13 @@ class ListGroupPage(Page):
         self._lists = lists
         first = next(iter(lists.values()))
         self.permission = first.permission
+
         self.choice = SegmentedControl([(key, _(page.title)) for key, page in lists.items()], name=title)
         self.new_button = button(_(first.new_label), "primary", icon="plus", on=self.new_record, tip="Ctrl+N")
         self.header = PageHeader(title, export=self.export_rows)
         self.header.add_filters(self.choice)
         self.header.add_main_action(self.new_button)
+
         self._stack = make_stack()
         self.setLayout(column(self.header, (self._stack, 1), spacing=0))
         for page in lists.values():

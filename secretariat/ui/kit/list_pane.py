@@ -36,6 +36,7 @@ class ListPane(ListWithSidePanel):
         self._context = context
         self._list = rows
         self._inspector = inspector
+
         table = rows.table
         self.track_selection(table, lambda: self.form() is None)
         table.current_changed.connect(self._on_current_changed)
@@ -125,5 +126,6 @@ class ListPane(ListWithSidePanel):
     def _update_position(self) -> None:
         table = self._list.table
         count = self._list.model.shown_count()
-        self._inspector.set_position(table.currentIndex().row() + 1 if count and table.current_row() else 0, count)
+        position = table.currentIndex().row() + 1 if count and table.current_row() else 0
+        self._inspector.set_position(position, count)
         self.view_changed.emit()

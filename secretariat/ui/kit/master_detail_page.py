@@ -33,8 +33,9 @@ class DetailHeading(QWidget):
         super().__init__()
         self.title = ElidedLabel("", "title")
         self.subtitle = ElidedLabel("", "small")
-        first = row(self.title, *filter(None, (pill,)), None, spacing=10)
-        self.setLayout(row((column(first, self.subtitle, spacing=2), 1), *actions))
+        pills = [] if pill is None else [pill]
+        title_row = row(self.title, *pills, None, spacing=10)
+        self.setLayout(row((column(title_row, self.subtitle, spacing=2), 1), *actions))
 
     def set_texts(self, title: str, subtitle: str) -> None:
         self.title.setText(title)
@@ -62,10 +63,12 @@ class MasterDetailPage(Page):
         self.right = make_stack(detail_widget)
         table.setSelectionMode(RowTableView.SelectionMode.SingleSelection)
         table.horizontalHeader().hide()
+
         foot = Panel("surface", margins=(12, 4, 12, 4), spacing=0)
         foot.add(row(*links, None, spacing=4))
         self.side.add(top, divider_line(), (table, 1), divider_line(), foot)
         self.side.setFixedWidth(_NARROW_WIDTH)
+
         self.header = header
         body = row(self.side, divider_line(vertical=True), (self.right, 1), spacing=0)
         self.setLayout(column(header, (body, 1), spacing=0))
@@ -99,7 +102,9 @@ class MasterDetailPage(Page):
             self.leave_editor()
             self.right.removeWidget(self.editor)
             self.editor.deleteLater()
-        editor = self.editor = FormPanel(form, build_command, title=title, verb=_("Save"), drafts=self.context.drafts)
+
+        editor = FormPanel(form, build_command, title=title, verb=_("Save"), drafts=self.context.drafts)
+        self.editor = editor
 
         def on_done(result: Any) -> None:
             editor.close_after_save()
@@ -149,7 +154,8 @@ class MasterDetailPage(Page):
         if self.is_editing:
             list_has_focus = self._list.hasFocus()
             self.right.setCurrentIndex(0)
-            (self._list if list_has_focus else self.get_default_focus_widget()).setFocus()
+            focus_target = self._list if list_has_focus else self.get_default_focus_widget()
+            focus_target.setFocus()
 
 
 def build_identity_kwargs(key: str, record: Any) -> dict[str, Any]:

@@ -50,17 +50,19 @@ class RecordInspector(Inspector):
         self._subtitle = label("", "small", wrap=True)
         self.state = Pill()
         self.buttons = (
-            button("", "primary", on=lambda: self._actions[0][1]()),
-            button("", on=lambda: self._actions[1][1]()),
+            button("", "primary", on=lambda: self._run_action(0)),
+            button("", on=lambda: self._run_action(1)),
         )
         self.more = icon_button("more", _("Other actions"), kind="secondary", on=self._show_other_actions)
         self._button_layout = row(*self.buttons)
+
         top = Panel("surface", margins=(_MARGIN, 2, _MARGIN, 12), spacing=10)
         top.add(
             column(self.title, self._subtitle, spacing=2),
             row(self.state, None),
             row(self._button_layout, None, self.more),
         )
+
         self._sections = column(spacing=12)
         body = SidePanelSection()
         body.add(self._sections)
@@ -69,27 +71,39 @@ class RecordInspector(Inspector):
         self.panel.body.add(None)
 
     def show_summary(self, summary: RecordSummary, actions: Sequence[MenuItem]) -> None:
-        button_count = len(self.buttons)
-        menu_items = [(text, call, condition) for text, call, condition in actions[button_count:] if condition]
-        actions = [*actions[:button_count], *menu_items]
-        self._actions = actions
         self.title.setText(summary.title)
         self._subtitle.setText(join_details(*summary.subtitles))
         status = summary.status or PillSpec(text="")
         self.state.set_state(status.text, status.tone, status.sign)
-        for action_button, (text, call, condition) in zip(self.buttons, actions, strict=False):
+        self._show_actions(actions)
+        self._show_sections(summary.sections)
+
+    def _show_actions(self, actions: Sequence[MenuItem]) -> None:
+        """Show the actions. One that does not apply is disabled if it has a button, and otherwise left out."""
+        button_count = len(self.buttons)
+        menu_items = [(text, call, condition) for text, call, condition in actions[button_count:] if condition]
+        self._actions = [*actions[:button_count], *menu_items]
+
+        for action_button, (text, call, condition) in zip(self.buttons, self._actions, strict=False):
             action_button.setText(text)
             restrict(get_permission(call) if isinstance(condition, bool) else condition, action_button)
             action_button.setEnabled(bool(condition))
+
         for position, action_button in enumerate((*self.buttons, self.more)):
-            set_shown(action_button, position < len(actions))
+            set_shown(action_button, position < len(self._actions))
         self._stack_wide_buttons()
+
+    def _show_sections(self, sections: Mapping[str, str]) -> None:
         clear_layout(self._sections)
-        for heading, text in summary.sections.items():
+        for heading, text in sections.items():
             if text:
                 section = column(label(heading, "strong"), label(text, wrap=True), spacing=2)
                 self._sections.addWidget(wrap_layout(section))
         show_added_widgets(self._sections)
+
+    def _run_action(self, position: int) -> None:
+        _text, call, _condition = self._actions[position]
+        call()
 
     def _stack_wide_buttons(self) -> None:
         """Put the second button under the first if the panel cannot hold them side by side."""

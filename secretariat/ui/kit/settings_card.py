@@ -110,28 +110,41 @@ class CardList(QWidget):
 
     def show_rows(self, rows: Sequence[Any]) -> None:
         """Show a card for each record and for each unsaved draft of a new one."""
-        old = {self._key(card): card for card in self.cards}
-        new_prefix = f"{self._kind}:new:"
-        entries = {f"{self._kind}:{row.id}": (row, row.position) for row in rows}
-        entries |= {key: (None, card.position) for key, card in old.items() if card.record is None and not card.is_done}
-        for name in self._drafts.names():
-            if name.startswith(new_prefix):
-                entries.setdefault(name, (None, int(name.removeprefix(new_prefix))))
+        old_cards = {self._key(card): card for card in self.cards}
+
         self.cards = []
-        for index, (key, (record, position)) in enumerate(entries.items()):
-            card = old.get(key)
+        for index, (key, (record, position)) in enumerate(self._list_entries(rows, old_cards).items()):
+            card = old_cards.get(key)
             if card is None or card.is_done or card.record != record:
                 card = self._make(record, position, key)
             self.cards.append(card)
             self._column.insertWidget(index, card)
-            if key in old and card is not old[key]:
-                _inherit_tab_order(old[key], card)
-        for card in old.values():
+            if key in old_cards and card is not old_cards[key]:
+                _inherit_tab_order(old_cards[key], card)
+
+        for card in old_cards.values():
             if card not in self.cards:
                 self._column.removeWidget(card)
                 card.hide()
                 card.deleteLater()
         self._empty.setVisible(not self.cards)
+
+    def _list_entries(
+        self, rows: Sequence[Any], old_cards: Mapping[str, RecordEditCard]
+    ) -> dict[str, tuple[Any | None, int]]:
+        """Return the (record or None, position) of each card to show, by the name of its draft."""
+        entries = {f"{self._kind}:{row.id}": (row, row.position) for row in rows}
+
+        for key, card in old_cards.items():
+            if card.record is None and not card.is_done:
+                entries[key] = (None, card.position)
+
+        # The draft of a new record may have no card yet. Its name ends with its position.
+        new_prefix = f"{self._kind}:new:"
+        for name in self._drafts.names():
+            if name.startswith(new_prefix):
+                entries.setdefault(name, (None, int(name.removeprefix(new_prefix))))
+        return entries
 
     def add(self) -> None:
         """Add and focus an empty card for a new record."""
@@ -148,11 +161,8 @@ class CardList(QWidget):
 
 def _inherit_tab_order(old: RecordEditCard, new: RecordEditCard) -> None:
     """Give a card the tab order position of the card that it replaces."""
-    stops = [
-        child
-        for card in (old, new)
-        for child in card.findChildren(QWidget)
-        if child.focusPolicy() & Qt.FocusPolicy.TabFocus
-    ]
+    stops: list[QWidget] = []
+    for card in (old, new):
+        stops += [child for child in card.findChildren(QWidget) if child.focusPolicy() & Qt.FocusPolicy.TabFocus]
     for before, after in pairwise(stops):
         QWidget.setTabOrder(before, after)

@@ -45,6 +45,7 @@ class SettingsSection(QWidget):
         self.context = context
         self._live = LiveQuery(self, context)
         self._live.is_shown = lambda: self.isVisible() and not self._is_editing()
+
         self.body = Panel("surface", margins=(24, 16, 24, 20), spacing=12)
         self.strip = ResultStrip("bad")
         self.strip.hide()
@@ -53,10 +54,12 @@ class SettingsSection(QWidget):
         if text:
             self.body.add(label(text, "muted", wrap=True))
         self.body.add(self.strip)
+
         self.scroller = ScrollColumn(self.body)
         self.outer = column((self.scroller, 1), spacing=0)
         self.setLayout(self.outer)
         self.has_form_buttons = False
+
         if reason := context.find_refusal(self.permission):
             restrict(self.permission, self.body)
             self.outer.insertLayout(0, row(ResultStrip("info", reason), margins=(24, 12, 24, 0)))

@@ -22,11 +22,13 @@ class ListWithSidePanel(ListPanelSplitter):
     """Stack ``parts`` on the left, stretching the last one, and show ``record`` in a side panel on demand."""
 
     def __init__(self, *parts: QWidget, empty: EmptyState, record: QWidget) -> None:
-        content = self._list_panel = Panel("window")
+        content = Panel("window")
+        self._list_panel = content
         self.set_compact(False)
         lists = make_stack(content, make_centred_panel(empty, "window"))
         side = make_stack()
         super().__init__(lists, side)
+
         # Filled last, because each new ancestor would restyle the content.
         for part in parts:
             content.add((part, 1 if part is parts[-1] else 0))
@@ -37,11 +39,10 @@ class ListWithSidePanel(ListPanelSplitter):
 
     def set_compact(self, is_compact: bool) -> None:
         """Reduce the margins and spacing for a short window."""
-        set_layout_spacing(
-            self._list_panel.content,
-            *((16, 8, 16, 8) if is_compact else (16, 12, 16, 16)),
-            spacing=8 if is_compact else 12,
-        )
+        if is_compact:
+            set_layout_spacing(self._list_panel.content, 16, 8, 16, 8, spacing=8)
+        else:
+            set_layout_spacing(self._list_panel.content, 16, 12, 16, 16, spacing=12)
 
     def track_selection(self, table: RowTableView, is_record: Callable[[], bool] = lambda: True) -> None:
         """Keep the panel on a visible row: if its row is filtered out, select the first one or close.
@@ -52,7 +53,8 @@ class ListWithSidePanel(ListPanelSplitter):
         def on_current_changed(row: object) -> None:
             if row is None and self.is_panel_shown and is_record():
                 self.leave_form()
-                if (first := table.rows_model().row_at(0)) is None or self.is_narrow or not table.select_id(first.id):
+                first = table.rows_model().row_at(0)
+                if first is None or self.is_narrow or not table.select_id(first.id):
                     self.hide_panel()
 
         table.current_changed.connect(on_current_changed)
