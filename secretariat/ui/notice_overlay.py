@@ -30,6 +30,7 @@ MAX_BAR_WIDTH = 720
 _WRAPPED_WIDTH = 560
 _MAX_SIDE_HEIGHT = 84
 _REPOSITION_MS = 200
+_SEARCH_STEP = 4  # pixels between the heights at which a bar is tried
 _CONTROL_TYPES = (QAbstractButton, QLineEdit, QComboBox, QAbstractSpinBox, StatusFooter, BulkActionBar)
 
 
@@ -74,9 +75,11 @@ class NoticeOverlay(QObject):
         self.jobs = JobProgressCard(runner, host)
         self._bar_hosts: dict[QWidget, QWidget] = {self.notice: host, self.jobs: host}
         self._last_obstacles: dict[QWidget, list[QRect]] = {}  # per bar, at its last placement
+
         host.installEventFilter(self)
         self.notice.installEventFilter(self)
         self.jobs.installEventFilter(self)
+
         self._poll_timer = QTimer(self)  # polled, because a selection may add controls to the page
         self._poll_timer.setInterval(_REPOSITION_MS)
         self._poll_timer.timeout.connect(self.reposition)
@@ -87,14 +90,15 @@ class NoticeOverlay(QObject):
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         """Move the bars between the window and its dialogs, and reposition them on layout changes."""
         if event.type() == QEvent.Type.Hide and watched is not self._host:
-            for bar in [bar for bar, bar_host in self._bar_hosts.items() if bar_host is watched]:
-                # or it hides too
+            hosted_bars = [bar for bar, bar_host in self._bar_hosts.items() if bar_host is watched]
+            for bar in hosted_bars:  # they would be hidden with the dialog
                 self._move_bar(bar, self._find_host_below(watched) if bar is self.notice else self._host)
         elif event.type() == QEvent.Type.ShowToParent and watched is self.jobs:
             dialog = self.active_dialog()
             # some dialogs have their own progress bar
             if dialog is None or not dialog.findChildren(JobProgressBar):
                 self._move_bar(self.jobs, dialog or self._host)
+
         if event.type() in (QEvent.Type.Resize, QEvent.Type.Show, QEvent.Type.Hide, QEvent.Type.LayoutRequest):
             self._defer_timer.start(0)
         return False
@@ -120,6 +124,7 @@ class NoticeOverlay(QObject):
         if host is old_host:
             return
         self._bar_hosts[bar] = host
+
         is_shown = not bar.isHidden()
         if old_host is not self._host and old_host not in self._bar_hosts.values():
             old_host.removeEventFilter(self)
@@ -134,6 +139,7 @@ class NoticeOverlay(QObject):
         if not visible_bars:
             self._poll_timer.stop()
             return
+
         if not self._poll_timer.isActive():
             self._poll_timer.start()
         for host in {self._bar_hosts[bar] for bar in visible_bars}:
@@ -142,47 +148,59 @@ class NoticeOverlay(QObject):
     def _position_bars(self, host: QWidget, visible_bars: Sequence[QWidget]) -> None:
         obstacles = self._find_control_rects(host)
         bounds = host.rect()
-        widest = min(bounds.width() - 2 * MARGIN, MAX_BAR_WIDTH)
         for bar in visible_bars:
             if bar is self.notice and self._position_in_side_column(host):
                 obstacles.append(bar.geometry())
-                continue
-            width = min(widest, self.notice.compute_single_line_width()) if bar is self.notice else widest
-            widths = (
-                (width, min(width, _WRAPPED_WIDTH)) if bar is self.notice else (width,)
-            )  # on two lines it may fit lower
-            sizes = [
-                QSize(bar_width, max(bar.minimumHeight(), bar.heightForWidth(bar_width)))
-                for bar_width in dict.fromkeys(widths)
-            ]
-            geometry = bar.geometry()
-            is_kept = self._last_obstacles.get(bar) == obstacles or bar.underMouse()
-            self._last_obstacles[bar] = list(obstacles)
-            if (
-                not is_kept
-                or geometry.size() not in sizes
-                or not bounds.contains(geometry)
-                or any(map(geometry.intersects, obstacles))
-            ):
-                candidates = (find_free_rect(bounds, size, obstacles) for size in sizes)
-                geometry = max(candidates, key=lambda rect: (not any(map(rect.intersects, obstacles)), rect.bottom()))
-                bar.setGeometry(geometry)
-            bar.raise_()
-            obstacles.append(geometry.adjusted(0, -8, 0, 8))
+            else:
+                geometry = self._position_floating_bar(bar, bounds, obstacles)
+                obstacles.append(geometry.adjusted(0, -8, 0, 8))
+
+    def _position_floating_bar(self, bar: QWidget, bounds: QRect, obstacles: list[QRect]) -> QRect:
+        """Move a bar to the lowest free place, unless it can stay where it is, and return its rectangle."""
+
+        def is_free(rect: QRect) -> bool:
+            return not any(rect.intersects(obstacle) for obstacle in obstacles)
+
+        sizes = self._list_possible_sizes(bar, bounds)
+        geometry = bar.geometry()
+        should_stay = self._last_obstacles.get(bar) == obstacles or bar.underMouse()
+        self._last_obstacles[bar] = list(obstacles)
+
+        can_stay = geometry.size() in sizes and bounds.contains(geometry) and is_free(geometry)
+        if not (should_stay and can_stay):
+            candidates = (find_free_rect(bounds, size, obstacles) for size in sizes)
+            geometry = max(candidates, key=lambda rect: (is_free(rect), rect.bottom()))
+            bar.setGeometry(geometry)
+        bar.raise_()
+        return geometry
+
+    def _list_possible_sizes(self, bar: QWidget, bounds: QRect) -> list[QSize]:
+        widest = min(bounds.width() - 2 * MARGIN, MAX_BAR_WIDTH)
+        if bar is self.notice:
+            single_line_width = min(widest, self.notice.compute_single_line_width())
+            widths = [single_line_width]
+            if single_line_width > _WRAPPED_WIDTH:
+                widths.append(_WRAPPED_WIDTH)  # on two lines, the notice may fit lower
+        else:
+            widths = [widest]
+        return [QSize(width, max(bar.minimumHeight(), bar.heightForWidth(width))) for width in widths]
 
     def _position_in_side_column(self, host: QWidget) -> bool:
         """Put a short notice in the page's notice column, if there is one; return whether it fits there."""
         side = next((widget for widget in _iter_visible_children(host) if widget.property("holds_notices")), None)
         self.notice.set_brief(side is not None)
-        if side is not None:
-            width = side.width() - MARGIN
-            height = max(self.notice.minimumHeight(), self.notice.heightForWidth(width))
-            if height <= _MAX_SIDE_HEIGHT and self.notice.minimumSizeHint().width() <= width:
-                corner = side.mapTo(host, QPoint(MARGIN // 2, side.height() - MARGIN // 2 - height))
-                self.notice.setGeometry(QRect(corner, QSize(width, height)))
-                self.notice.raise_()
-                return True
-        return False
+        if side is None:
+            return False
+
+        width = side.width() - MARGIN
+        height = max(self.notice.minimumHeight(), self.notice.heightForWidth(width))
+        if height > _MAX_SIDE_HEIGHT or self.notice.minimumSizeHint().width() > width:
+            return False
+
+        corner = side.mapTo(host, QPoint(MARGIN // 2, side.height() - MARGIN // 2 - height))
+        self.notice.setGeometry(QRect(corner, QSize(width, height)))
+        self.notice.raise_()
+        return True
 
     def _find_control_rects(self, host: QWidget) -> list[QRect]:
         """Return the rectangles of the visible controls, which must not be covered."""
@@ -223,10 +241,12 @@ def find_free_rect(bounds: QRect, size: QSize, obstacles: Sequence[QRect]) -> QR
     """
     lefts = (MARGIN, bounds.width() - MARGIN - size.width(), (bounds.width() - size.width()) // 2)
     best = QRect(QPoint(MARGIN, bounds.height() - MARGIN - size.height()), size)
-    least = -1
+    least_covered: int | None = None
+
     # A crowded page tries every position five times per second, so precompute the obstacles as integers.
     strips = [(left, _find_strip_obstacles(QRect(left, 0, size.width(), bounds.height()), obstacles)) for left in lefts]
-    for top in range(bounds.height() - MARGIN - size.height(), MARGIN, -4):
+
+    for top in range(bounds.height() - MARGIN - size.height(), MARGIN, -_SEARCH_STEP):
         end = top + size.height()
         for left, spans in strips:
             covered = sum(
@@ -234,9 +254,9 @@ def find_free_rect(bounds: QRect, size: QSize, obstacles: Sequence[QRect]) -> QR
             )
             if not covered:
                 return QRect(QPoint(left, top), size)
-            if least < 0 or covered < least:
+            if least_covered is None or covered < least_covered:
                 best = QRect(QPoint(left, top), size)
-                least = covered
+                least_covered = covered
     return best
 
 

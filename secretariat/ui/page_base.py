@@ -82,7 +82,10 @@ class Page(QWidget):
         from secretariat.ui.list_export import build_exportable_list
         from secretariat.ui.widgets.table_view import RowTableView
 
-        return next((build_exportable_list(view) for view in self.findChildren(RowTableView) if view.isVisible()), None)
+        for view in self.findChildren(RowTableView):
+            if view.isVisible():
+                return build_exportable_list(view)
+        return None
 
     def get_import_handler(self) -> Callable[[], object] | None:
         """Return the page's own import, which Ctrl+I then starts instead of the member import."""

@@ -30,6 +30,7 @@ from secretariat.ui.widgets.job_progress_bar import JobProgressBar
 from secretariat.ui.widgets.pdf_preview import PdfPreview, rendered_page_to_image
 
 _DPI = 300
+_POINTS_PER_INCH = 72
 _SIZE = QSize(980, 760)
 _NO_ANSWER = N_("The printer does not answer. Check that it is on, or choose another one.")
 
@@ -62,10 +63,12 @@ class PrintPreview(ModalDialog):
         self._file_name = file_name
         self._content = content
         self._is_stored = is_stored
+
         self.preview = PdfPreview(context.runner)
         self.body.addWidget(self.preview, 1)
         self.progress = JobProgressBar()
         self.footer.insertWidget(0, self.progress, 1)
+
         self.save_button = self.add_button(_("Save as PDF…"), icon="download", on=self.save_as)
         self.close_button = self.add_button(_("Close"), on=self.reject)
         self.print_button = self.add_button(
@@ -247,7 +250,7 @@ def print_pdf(content: bytes, printer: QPrinter, progress: Progress) -> PrintRes
         )
 
     def render_print_page(number: int) -> RenderedPdfPage:
-        page = render_pdf_page(content, number - 1, _DPI / 72, progress)
+        page = render_pdf_page(content, number - 1, _DPI / _POINTS_PER_INCH, progress)
         if not page.pixels:
             message = N_(
                 "Printing stopped because page {page} is damaged or too large. Ask for another copy of this PDF."
@@ -304,7 +307,8 @@ def _list_chosen_pages(printer: QPrinter, page_count: int) -> list[int]:
 def _set_up_sides(printer: QPrinter, numbers: Sequence[int], front_pages: Sequence[int]) -> Sequence[int | None]:
     """Adapt the printer's two-sided setting to the document, and return the pages to send, with None for a blank."""
     two_sided = arrange_two_sided(numbers, front_pages)
-    if not any(two_sided[1::2]):
+    backs = two_sided[1::2]
+    if not any(backs):
         # Every back would be blank, and turning a sheet of cards or labels over can jam the printer.
         printer.setDuplex(QPrinter.DuplexMode.DuplexNone)
     if printer.duplex() == QPrinter.DuplexMode.DuplexNone:
@@ -322,7 +326,8 @@ def _fit_to_paper(printer: QPrinter, width: float, height: float) -> QRectF:
     """Return where to draw a page of this size in points, in printer pixels."""
     paper = printer.pageLayout().fullRect(QPageLayout.Unit.Point)
     # Qt rounds paper sizes to whole points, which must not shrink a sheet of labels.
-    scale = min(1, (paper.width() + 1) / width, (paper.height() + 1) / height) * printer.resolution() / 72
+    shrink_factor = min(1, (paper.width() + 1) / width, (paper.height() + 1) / height)
+    scale = shrink_factor * printer.resolution() / _POINTS_PER_INCH
     return QRectF(0, 0, width * scale, height * scale)
 
 

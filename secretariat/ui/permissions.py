@@ -45,14 +45,14 @@ def needs(permission: Permission | None = None) -> Callable[[Callable[P, T]], Ca
 
     def decorate(function: Callable[P, T]) -> Callable[P, T | None]:
         code = function.__code__
-        count = None if code.co_flags & CO_VARARGS else code.co_argcount
+        argument_count = None if code.co_flags & CO_VARARGS else code.co_argcount
 
         @wraps(function)
         def run_if_allowed(*args: Any, **options: Any) -> T | None:
             context = _find_context(args[0])
             if context is not None and not context.check_permission(permission or args[0].permission):
                 return None
-            return function(*args[:count], **options)  # Qt passes all of a signal's arguments to a wrapper
+            return function(*args[:argument_count], **options)  # Qt passes all of a signal's arguments to a wrapper
 
         run_if_allowed.__dict__["needed"] = permission
         return run_if_allowed
@@ -87,7 +87,7 @@ def restrict(permission: Permission | None, *controls: QWidget | QAction) -> Non
     for control in controls:
         set_refusal(control, "")
         if permission is not None or control.property(_PERMISSION):
-            control.setProperty(_PERMISSION, permission and permission.value)
+            control.setProperty(_PERMISSION, None if permission is None else permission.value)
             _apply_restriction(control)
 
 
@@ -96,15 +96,19 @@ def _apply_restriction(control: QWidget | QAction) -> None:
     permission = control.property(_PERMISSION)
     if permission and context is None:  # not in a window yet
         control.installEventFilter(_get_filter())
-    elif permission and context is not None and (reason := context.find_refusal(Permission(permission))):
-        set_refusal(control, reason)
-        control.installEventFilter(_get_filter())
-        if isinstance(control, QAction):
-            control.changed.connect(_get_filter().disable_sender)
-            if isinstance(menu := control.parent(), QMenu):
-                explain_disabled_actions(menu)
-    else:
+        return
+
+    reason = context.find_refusal(Permission(permission)) if permission and context is not None else ""
+    if not reason:
         control.removeEventFilter(_get_filter())
+        return
+
+    set_refusal(control, reason)
+    control.installEventFilter(_get_filter())
+    if isinstance(control, QAction):
+        control.changed.connect(_get_filter().disable_sender)
+        if isinstance(menu := control.parent(), QMenu):
+            explain_disabled_actions(menu)
 
 
 def explain_disabled_actions(menu: QMenu) -> None:
@@ -117,6 +121,7 @@ def set_refusal(control: QWidget | QAction, reason: str) -> None:
     """Disable a control and give it a reason. An empty one enables the control again, if it had a reason."""
     if not reason and not control.property(_REFUSAL):
         return
+
     if isinstance(control, QWidget) and not control.property(_REFUSAL):
         control.setProperty(_OWN_TOOLTIP, control.toolTip())
     control.setProperty(_REFUSAL, reason)
@@ -133,6 +138,7 @@ def _find_context(owner: Any) -> _Context | None:
         for candidate in (owner, attributes.get("context"), attributes.get("_context")):
             if hasattr(candidate, "check_permission"):
                 return cast("_Context", candidate)
+
         parent = QObject.parent(owner) if isinstance(owner, QObject) else None
         page = attributes.get("page") or attributes.get("_page")
         owner = page if parent is None and isinstance(page, QWidget) else parent
@@ -146,21 +152,36 @@ class _RestrictionFilter(QObject):
         kind = event.type()
         if kind not in _WATCHED_EVENTS or not isinstance(watched, QWidget):
             return False
+
         if watched.property(_REFUSAL) and kind in (QEvent.Type.ToolTip, QEvent.Type.MouseButtonPress):
             _apply_restriction(watched)  # the reason changes when somebody else takes over a shared file
+
         reason = watched.property(_REFUSAL)
         if isinstance(event, QMouseEvent):
-            if isinstance(watched, QMenu) and (action := watched.actionAt(event.position().toPoint())) is not None:
-                reason = action.property(_REFUSAL)
-            if reason and (context := _find_context(watched)) is not None:
-                context.notify(reason, kind="refused")
-                return True
-        elif reason:
+            return self._explain_click(watched, event, reason)
+
+        if reason:
+            # Other code may have enabled the control or replaced its tooltip.
             if watched.isEnabled() or watched.toolTip() != reason:
                 set_refusal(watched, reason)
         elif kind in (QEvent.Type.Polish, QEvent.Type.Show) and watched.property(_PERMISSION):
             _apply_restriction(watched)
         return False
+
+    def _explain_click(self, control: QWidget, event: QMouseEvent, reason: str | None) -> bool:
+        """Show why the clicked control or menu item is forbidden; return whether a reason was shown."""
+        if isinstance(control, QMenu):
+            action = control.actionAt(event.position().toPoint())
+            if action is not None:
+                reason = action.property(_REFUSAL)
+        if not reason:
+            return False
+
+        context = _find_context(control)
+        if context is None:
+            return False
+        context.notify(reason, kind="refused")
+        return True
 
     def disable_sender(self) -> None:
         action = self.sender()

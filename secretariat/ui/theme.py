@@ -113,7 +113,8 @@ class Theme(QObject):
         """Return the colour of a token. The object is shared and must not be modified."""
         colour = self._cache.get(name)
         if colour is None:
-            colour = self._cache[name] = QColor(self._colours[name])
+            colour = QColor(self._colours[name])
+            self._cache[name] = colour
         return colour
 
     def px(self, pixels: int) -> int:
@@ -125,7 +126,8 @@ class Theme(QObject):
         font = self._fonts.get((step, weight))
         if font is None:
             font_step = load_design_tokens().steps[step]
-            font = self._fonts[(step, weight)] = make_font(self.px(font_step.px), weight or font_step.weight)
+            font = make_font(self.px(font_step.px), weight or font_step.weight)
+            self._fonts[(step, weight)] = font
         return font
 
     def apply_minimal(self) -> None:
@@ -164,12 +166,14 @@ class Theme(QObject):
         self._choose_scheme()
         app.setFont(self.font("body"))
         app.setPalette(self._build_palette())
+
         qss = build_stylesheet(self, self._write_icon_files())
         # A sheet on each window would build pages faster. But on Windows a tooltip has no parent, so Qt would
         # lay its text out as HTML before the sheet's plain-text rule reached it.
         if qss != app.styleSheet():  # setting it restyles every widget, even if it is unchanged
             app.setStyleSheet("")  # replacing a sheet in one step takes Qt about five times as long
             app.setStyleSheet(qss)
+
         for callback in _restyle_callbacks:
             callback()
         for widget in app.allWidgets():
@@ -197,6 +201,7 @@ class Theme(QObject):
                 colours = load_design_tokens().dark if is_dark else load_design_tokens().light
             if hints.accessibility().contrastPreference() == Qt.ContrastPreference.HighContrast:
                 colours = high_contrast(colours)
+
         self._colours = colours
         self._cache.clear()
         self._fonts.clear()
@@ -227,12 +232,14 @@ class Theme(QObject):
             role.Dark: "border_strong",
             role.Shadow: "text",
         }
+
         faint = {role.WindowText, role.Text, role.ButtonText, role.PlaceholderText, role.Link, role.LinkVisited}
         palette = QPalette()
         for colour_role, name in role_tokens.items():
             palette.setColor(group.Active, colour_role, self.color(name))
             palette.setColor(group.Inactive, colour_role, self.color(name))
             palette.setColor(group.Disabled, colour_role, self.color("text3" if colour_role in faint else name))
+
         palette.setColor(group.Disabled, role.Base, self.color("window"))
         palette.setColor(group.Disabled, role.Highlight, self.color("sunken"))
         palette.setColor(group.Disabled, role.HighlightedText, self.color("text3"))
@@ -250,14 +257,16 @@ class Theme(QObject):
             "right": ("right", "text2"),
             "calendar": ("calendar", "text2"),
         }
+
         folder = self._get_icon_folder()
         paths: dict[str, str] = {}
         for sign, (name, token) in specs.items():
             colour = self.hex(token)
-            file = folder / f"{name}-{colour.lstrip('#')}-{'bold' if token == 'on_accent' else 'line'}.svg"
+            is_bold = token == "on_accent"
+            file = folder / f"{name}-{colour.lstrip('#')}-{'bold' if is_bold else 'line'}.svg"
             if not file.is_file():
                 drawing = read_icon_svg(name).replace("#000000", colour)
-                if token == "on_accent":
+                if is_bold:
                     drawing = drawing.replace('stroke-width="1.5"', 'stroke-width="2.4"')
                 file.write_text(drawing, encoding="utf-8")
             paths[sign] = file.as_posix()
@@ -289,11 +298,13 @@ def set_prop(
     """Change dynamic properties that the style sheet reads, and restyle the widget if one really changed."""
     typed = {"kind": kind, "role": role, "tone": tone}
     values.update({name: value for name, value in typed.items() if value is not None})
+
     changed = False
     for name, value in values.items():
         if widget.property(name) != value:
             widget.setProperty(name, value)
             changed = True
+
     if changed and widget.testAttribute(Qt.WidgetAttribute.WA_WState_Polished):  # else it is styled when first shown
         widget.style().unpolish(widget)
         widget.style().polish(widget)

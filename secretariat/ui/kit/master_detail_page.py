@@ -5,9 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from PySide6.QtCore import QPoint
 from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QMenu, QPushButton, QWidget
+from PySide6.QtWidgets import QPushButton, QWidget
 
 from secretariat.core.i18n import _
 from secretariat.ui.actions import act
@@ -164,8 +163,3 @@ def build_identity_kwargs(key: str, record: Any) -> dict[str, Any]:
     Return an empty dict for a new record (None).
     """
     return {} if record is None else {key: record.id, "version": record.version}
-
-
-def popup_below(menu: QMenu, anchor: QWidget) -> None:
-    """Open a menu just below the given widget."""
-    menu.popup(anchor.mapToGlobal(QPoint(0, anchor.height() + 4)))

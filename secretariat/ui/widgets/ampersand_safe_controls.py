@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any, cast
+from typing import Any
 
 from PySide6.QtCore import QEvent, Qt, QTimer
 from PySide6.QtGui import QActionEvent, QFocusEvent, QGuiApplication, QKeyEvent
@@ -21,7 +21,8 @@ class PlainButton(QPushButton):
 
     def __init__(self, text: str = "") -> None:
         super().__init__(_escape_ampersands(text))
-        self._accepts_enter = self._was_text_cleared = False
+        self._accepts_enter = False
+        self._was_text_cleared = False
         self._enter_timer: QTimer | None = None
 
     def setText(self, text: str) -> None:
@@ -38,7 +39,8 @@ class PlainButton(QPushButton):
     def keyReleaseEvent(self, event: QKeyEvent) -> None:
         """Let Enter click the button once it has been reached with Tab."""
         # The focus reason is unreliable: Qt also reports Tab when the focus leaves a widget that was hidden.
-        self._accepts_enter |= event.key() in (Qt.Key.Key_Tab, Qt.Key.Key_Backtab)
+        if event.key() in (Qt.Key.Key_Tab, Qt.Key.Key_Backtab):
+            self._accepts_enter = True
         super().keyReleaseEvent(event)
 
     def focusInEvent(self, event: QFocusEvent) -> None:
@@ -66,8 +68,8 @@ class PlainButton(QPushButton):
         In a dialog, Enter on « Annuler » cancels, where Qt would press the default button.
         """
         is_enter = event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter) and not event.isAutoRepeat()
-        is_meant = self._accepts_enter or isinstance(self.window(), QDialog)
-        if is_enter and is_meant and not event.modifiers() & ~_KEYPAD:
+        is_deliberate = self._accepts_enter or isinstance(self.window(), QDialog)
+        if is_enter and is_deliberate and not event.modifiers() & ~_KEYPAD:
             self.click()
         else:
             super().keyPressEvent(event)
@@ -78,8 +80,9 @@ def as_navigation_button(widget: QWidget | None) -> QAbstractButton | None:
 
     These only open something, so Enter may click them at once.
     """
-    is_line = isinstance(widget, QAbstractButton) and not isinstance(widget, PlainButton) and not widget.isCheckable()
-    return cast("QAbstractButton", widget) if is_line else None
+    if isinstance(widget, QAbstractButton) and not isinstance(widget, PlainButton) and not widget.isCheckable():
+        return widget
+    return None
 
 
 class PlainMenu(QMenu):

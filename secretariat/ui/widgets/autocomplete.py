@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any
+from typing import Any, NamedTuple
 
 from PySide6.QtCore import QEvent, QModelIndex, QObject, QPersistentModelIndex, QStringListModel, Qt
 from PySide6.QtGui import QKeyEvent
@@ -22,23 +22,30 @@ def _is_command(event: QKeyEvent) -> bool:
     return (has_modifier and event.key() not in _MODIFIER_KEYS) or Qt.Key.Key_F1 <= event.key() <= Qt.Key.Key_F12
 
 
+class _Choice(NamedTuple):
+    text: str
+    key: str
+
+
 class _CompletionModel(QStringListModel):
     """Hold the suggestions and their name comparison keys."""
 
     def __init__(self, choices: list[str], parent: QWidget) -> None:
         super().__init__(choices, parent)
-        self._choices = [(choice, name_key(choice)) for choice in choices]
-        self._keys = [key for _choice, key in self._choices]
+        self._choices = [_Choice(text, name_key(text)) for text in choices]
+        self._keys = [choice.key for choice in self._choices]
 
     def rank_choices(self, typed: str) -> None:
         """Move the choices with a word that starts with the typed text before the others."""
         sought = name_key(typed)
-        matches = [choice for choice, key in self._choices if sought in key][:MAX_RANKED_MATCHES]
+        matches = [text for text, key in self._choices if sought in key][:MAX_RANKED_MATCHES]
         best = {choice for choice in matches if starts_name_words(typed, choice)}
-        ranked = sorted(self._choices, key=lambda pair: pair[0] not in best)
-        if (keys := [key for _choice, key in ranked]) != self._keys:
+        ranked = sorted(self._choices, key=lambda choice: choice.text not in best)
+
+        keys = [choice.key for choice in ranked]
+        if keys != self._keys:
             self._keys = keys
-            self.setStringList([choice for choice, _key in ranked])
+            self.setStringList([choice.text for choice in ranked])
 
     def data(self, index: QModelIndex | QPersistentModelIndex, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
         return self._keys[index.row()] if role == _KEY else super().data(index, role)
@@ -47,27 +54,33 @@ class _CompletionModel(QStringListModel):
 class _Completer(QCompleter):
     """Close the popup for form and window shortcuts, such as Ctrl+Enter and Ctrl+K."""
 
-    is_closed = False
+    is_closed = False  # only the listed values are valid
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         # popup() creates the popup, which must not happen while the field is being destroyed.
         if not isinstance(event, QKeyEvent) or (popup := self.popup()) is None or watched is not popup:
             return super().eventFilter(watched, event)
+
         # A shortcut arrives as ShortcutOverride, and its KeyPress is then never sent.
         if event.type() in (QEvent.Type.ShortcutOverride, QEvent.Type.KeyPress) and _is_command(event):
             popup.hide()
             return QApplication.sendEvent(self.widget(), event)
+
         is_accept_key = event.type() == QEvent.Type.KeyPress and event.key() in _ACCEPT_KEYS
         if self.is_closed and is_accept_key and not popup.currentIndex().isValid():
-            model = self.completionModel()
-            typed = name_key(self.completionPrefix())
-            offered = [model.index(row, 0) for row in range(self.completionCount())]
-            matches = [index for index in offered if name_key(index.data()) == typed] or offered
+            matches = self._list_best_matches()
             if matches:
                 popup.setCurrentIndex(matches[0])
             if len(matches) > 1:
-                return True
+                return True  # the first match is only highlighted
         return super().eventFilter(watched, event)
+
+    def _list_best_matches(self) -> list[QModelIndex]:
+        """List the suggestions that equal the typed text, or all of them if none does."""
+        model = self.completionModel()
+        typed = name_key(self.completionPrefix())
+        offered = [model.index(row, 0) for row in range(self.completionCount())]
+        return [index for index in offered if name_key(index.data()) == typed] or offered
 
 
 class _NameCompleter(_Completer):
@@ -96,9 +109,11 @@ def make_completer(
             parent.textEdited.connect(model.rank_choices)  # emitted before the field updates its popup
         completer = _NameCompleter(model, parent)
         completer.setCompletionRole(_KEY)
+
     completer.is_closed = is_closed
     completer.setCaseSensitivity(Qt.CaseSensitivity.CaseInsensitive)
     completer.setFilterMode(Qt.MatchFlag.MatchContains)
+
     popup = completer.popup()
     if popup is not None:
         popup.setProperty("popup", True)

@@ -13,7 +13,7 @@ FRENCH_TOP_ROW = "&é\"'(-è_çà"
 """The characters of the keys 1 to 9 and 0 without Shift on a French keyboard."""
 
 _DIGITS = "1234567890"
-_X11_FIRST = 10
+_X11_SCAN_CODE_OF_ONE = 10
 _WINDOWS_DIGITS = range(0x30, 0x3A)
 
 
@@ -27,15 +27,18 @@ def get_key_digit(event: QKeyEvent, platform: str | None = None) -> str:
         return text
     if event.modifiers() != Qt.KeyboardModifier.NoModifier:
         return ""
+
     if (platform or QGuiApplication.platformName()) == "windows":
         key = event.nativeVirtualKey()
         if key:
             return chr(key) if key in _WINDOWS_DIGITS else ""
     elif event.nativeScanCode():
-        index = event.nativeScanCode() - _X11_FIRST
+        index = event.nativeScanCode() - _X11_SCAN_CODE_OF_ONE
         return _DIGITS[index] if 0 <= index < len(_DIGITS) else ""
-    index = FRENCH_TOP_ROW.find(text) if len(text) == 1 and text != "-" else -1
-    return _DIGITS[index] if index >= 0 else ""
+
+    if len(text) == 1 and text != "-" and text in FRENCH_TOP_ROW:
+        return _DIGITS[FRENCH_TOP_ROW.index(text)]
+    return ""
 
 
 def to_digit_event(event: QKeyEvent) -> QKeyEvent:

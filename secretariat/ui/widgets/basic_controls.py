@@ -115,6 +115,7 @@ def button(
     widget.setProperty("kind", kind)
     widget.setCursor(Qt.CursorShape.PointingHandCursor if kind in ("link", "undo") else Qt.CursorShape.ArrowCursor)
     widget.setAutoDefault(False)
+
     if compact:
         widget.setProperty("compact", True)
     if large:
@@ -123,6 +124,7 @@ def button(
         set_icon(widget, icon)
     if tip:
         widget.setToolTip(tip)
+
     if on is not None:
         widget.clicked.connect(lambda _checked=False: call_unless_busy(widget, on))
     widget.setSizePolicy(QSizePolicy.Policy.Minimum, QSizePolicy.Policy.Fixed)
@@ -148,6 +150,7 @@ def icon_button(
     widget = button("", kind, icon=icon, on=on, compact=compact, needs=needs)
     if repeatable:
         allow_rapid_clicks(widget)
+
     widget.setProperty("square", True)
     widget.setAccessibleName(name)
     shortcut = format_shortcut(key) if key else ""
@@ -178,9 +181,11 @@ def set_layout_spacing(layout: QLayout, *margins: int, spacing: int = 8) -> QLay
     ``margins`` is empty, (all), (horizontal, vertical) or (left, top, right, bottom).
     """
     if len(margins) == 1:
-        layout.setContentsMargins(margins[0], margins[0], margins[0], margins[0])
+        (margin,) = margins
+        layout.setContentsMargins(margin, margin, margin, margin)
     elif len(margins) == 2:
-        layout.setContentsMargins(margins[0], margins[1], margins[0], margins[1])
+        horizontal, vertical = margins
+        layout.setContentsMargins(horizontal, vertical, horizontal, vertical)
     elif len(margins) == 4:
         layout.setContentsMargins(*margins)
     else:

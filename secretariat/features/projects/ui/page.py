@@ -29,7 +29,8 @@ from secretariat.features.projects.ui.detail_view import ProjectsPageData, Proje
 from secretariat.features.projects.ui.workflow_display import ProjectPageAction
 from secretariat.features.projects.ui.workflow_step_forms import ProjectForms
 from secretariat.ui.context import UiContext
-from secretariat.ui.kit.master_detail_page import MasterDetailPage, popup_below
+from secretariat.ui.kit.master_detail_page import MasterDetailPage
+from secretariat.ui.kit.menus import popup_under_button
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.pdf_output import preview_print
 from secretariat.ui.permissions import needs
@@ -89,9 +90,9 @@ class ProjectsPage(MasterDetailPage):
         )
         self.view.action_requested.connect(lambda name, about: self.run_project_action(ProjectPageAction[name], about))
         self.view.news_removed.connect(self._remove_news)
-        self.view.more.clicked.connect(lambda: popup_below(self.build_actions_menu(), self.view.more))
+        self.view.more.clicked.connect(lambda: popup_under_button(self.build_actions_menu(), self.view.more))
         self.view.documents_button.clicked.connect(
-            lambda: popup_below(self.build_documents_menu(), self.view.documents_button)
+            lambda: popup_under_button(self.build_documents_menu(), self.view.documents_button)
         )
 
     # Page interface
