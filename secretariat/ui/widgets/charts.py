@@ -96,11 +96,13 @@ class Legend(QWidget):
         font = look.font("small")
         metrics = QFontMetrics(font)
         painter.setFont(font)
+
         left = 0
         for part in self._parts:
             painter.setPen(Qt.PenStyle.NoPen)
             painter.setBrush(look.color(part.token))
             painter.drawRoundedRect(QRectF(left, (self.height() - 10) / 2, 10, 10), 2, 2)
+
             painter.setPen(look.color("text"))
             width = metrics.horizontalAdvance(part.text)
             painter.drawText(
@@ -117,8 +119,10 @@ class Gauge(_DescribedChart):
         super().__init__("", parent)
         self._width = width
         self._parts: tuple[BarPart, ...] = ()
-        self._total = self._threshold = 0.0
-        self._figure = self._caption = ""
+        self._total = 0.0
+        self._threshold = 0.0
+        self._figure = ""
+        self._caption = ""
         self.setSizePolicy(QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Fixed)
 
     def set_gauge(
@@ -151,20 +155,24 @@ class Gauge(_DescribedChart):
         """Paint the half-circle gauge with its threshold, figure and caption."""
         look = theme.current()
         painter = QPainter(self)
+
         half = self._width / 2
         box = QRectF((self.width() - self._width) / 2, 8, self._width, half)
         thickness = max(12.0, self._width * 0.085)
         indicator_painting.draw_gauge(painter, box, self._parts, self._total, self._threshold, thickness)
+
         if self._width >= 220:
             step = "giant"
         elif self._width >= 140:
             step = "hero"
         else:
             step = "fig"
+
         painter.setPen(look.color("text"))
         painter.setFont(look.font(step))
         centre = int(Qt.AlignmentFlag.AlignHCenter | Qt.AlignmentFlag.AlignBottom)
         painter.drawText(box.adjusted(0, 0, 0, 4), centre, self._figure)
+
         painter.setPen(look.color("text2"))
         painter.setFont(look.font("small"))
         painter.drawText(
@@ -231,6 +239,7 @@ class KeyFigureButton(QPushButton):
         super().__init__(parent)
         self.setProperty("kind", "card")
         self.setAutoDefault(False)
+
         self.title = label(title, "small")
         self.figure = label("", "fig")
         self.sentence = label("", "small")
@@ -242,6 +251,7 @@ class KeyFigureButton(QPushButton):
             margins=(16, 14, 12, 12),
         )
         self.setLayout(layout)
+
         if graph is not None:
             fill_layout(layout, 4, graph)
         layout.addStretch(1)

@@ -13,6 +13,7 @@ from secretariat.core.text_normalization import name_key
 from secretariat.ui.widgets.autocomplete import make_completer
 
 _MAX_LISTED_TOWNS = 4
+_POSTCODE_LENGTH = 5
 
 
 class CommuneCompleter(QObject):
@@ -44,16 +45,24 @@ class CommuneCompleter(QObject):
     def get_hint(self) -> tuple[str, str] | None:
         """Return (state, message) listing the postcode's towns if the town is not among them, else None."""
         towns = self._towns()
-        town = self._town.text().strip()
-        if not towns or (matches_any_town(town, towns) if town else not self._cleared_town):
+        if not towns:
             return None
-        listed = ", ".join(towns[:_MAX_LISTED_TOWNS]) + ("…" if len(towns) > _MAX_LISTED_TOWNS else "")
-        code = self._postcode.text().strip()
-        return "warning" if town else "help", _("{postcode}: {towns}", postcode=code, towns=listed)
+
+        town = self._town.text().strip()
+        if town and matches_any_town(town, towns):
+            return None
+        if not town and not self._cleared_town:
+            return None
+
+        listed = ", ".join(towns[:_MAX_LISTED_TOWNS])
+        if len(towns) > _MAX_LISTED_TOWNS:
+            listed += "…"
+        state = "warning" if town else "help"
+        return state, _("{postcode}: {towns}", postcode=self._postcode.text().strip(), towns=listed)
 
     def _towns(self) -> Sequence[str]:
         code = "".join(self._postcode.text().split())
-        return self._towns_of(code) if len(code) == 5 and code.isdigit() else ()
+        return self._towns_of(code) if len(code) == _POSTCODE_LENGTH and code.isdigit() else ()
 
     def _on_postcode_edited(self) -> None:
         towns = self._towns()

@@ -17,6 +17,9 @@ from secretariat.ui.icons import FieldIcon
 from secretariat.ui.widgets.basic_controls import column
 from secretariat.ui.widgets.value_edits import ValueEdit
 
+_SUSPICIOUS_AGE_MONTHS = 90 * 12
+_TIME_STEP_MINUTES = 15
+
 
 class DateEdit(ValueEdit[date]):
     """Edit a date. ``tense`` decides whether a date typed without a year is past or future.
@@ -46,7 +49,9 @@ class DateEdit(ValueEdit[date]):
     def get_warning(self) -> str:
         """Return a warning if the date is valid but probably mistyped, else an empty string."""
         day = self.value()
-        if self._tense is not DateTense.ENTRY or day is None or day > add_months(self._today(), -12 * 90):
+        if self._tense is not DateTense.ENTRY or day is None:
+            return ""
+        if day > add_months(self._today(), -_SUSPICIOUS_AGE_MONTHS):
             return ""
         return _("This date is more than 90 years ago. Check the year.")
 
@@ -76,22 +81,25 @@ class DateEdit(ValueEdit[date]):
         frame = QFrame(self, Qt.WindowType.Popup)
         frame.setProperty("popup", True)
         frame.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        month = QCalendarWidget(frame)
-        month.setLocale(QLocale(get_language()))
-        month.setFirstDayOfWeek(Qt.DayOfWeek.Monday)
-        month.setVerticalHeaderFormat(QCalendarWidget.VerticalHeaderFormat.NoVerticalHeader)
-        month.setAccessibleName(_("Calendar"))
+
+        calendar = QCalendarWidget(frame)
+        calendar.setLocale(QLocale(get_language()))
+        calendar.setFirstDayOfWeek(Qt.DayOfWeek.Monday)
+        calendar.setVerticalHeaderFormat(QCalendarWidget.VerticalHeaderFormat.NoVerticalHeader)
+        calendar.setAccessibleName(_("Calendar"))
         day = self.value() or self._today()
-        month.setDateRange(_to_qdate(FIRST_DAY), _to_qdate(LAST_DAY))
-        month.setSelectedDate(_to_qdate(day))
-        month.activated.connect(self._on_date_picked)
-        month.clicked.connect(self._on_date_picked)
-        month.activated.connect(frame.close)
-        month.clicked.connect(frame.close)
-        frame.setLayout(column(month, spacing=0, margins=(4, 4, 4, 4)))
+        calendar.setDateRange(_to_qdate(FIRST_DAY), _to_qdate(LAST_DAY))
+        calendar.setSelectedDate(_to_qdate(day))
+
+        calendar.activated.connect(self._on_date_picked)
+        calendar.clicked.connect(self._on_date_picked)
+        calendar.activated.connect(frame.close)
+        calendar.clicked.connect(frame.close)
+
+        frame.setLayout(column(calendar, spacing=0, margins=(4, 4, 4, 4)))
         frame.move(self.mapToGlobal(QPoint(0, self.height() + 2)))
         frame.show()
-        month.setFocus()
+        calendar.setFocus()
 
     def _on_date_picked(self, day: QDate) -> None:
         self._choose(date(day.year(), day.month(), day.day()))
@@ -120,7 +128,9 @@ class TimeEdit(ValueEdit[time]):
         """Step by quarter hours on Up and Down."""
         current = self.value()
         if event.key() in (Qt.Key.Key_Up, Qt.Key.Key_Down) and current is not None and not self.isReadOnly():
-            minutes = (current.hour * 60 + current.minute) // 15 * 15 + (15 if event.key() == Qt.Key.Key_Up else -15)
+            quarters = (current.hour * 60 + current.minute) // _TIME_STEP_MINUTES
+            quarters += 1 if event.key() == Qt.Key.Key_Up else -1
+            minutes = quarters * _TIME_STEP_MINUTES
             moved = time(minutes // 60 % 24, minutes % 60)
             self.set_value(moved)
             self.value_changed.emit(moved)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from PySide6.QtCore import QObject
 from PySide6.QtWidgets import QApplication, QWidget
@@ -14,13 +14,18 @@ if TYPE_CHECKING:
     from secretariat.ui.background_jobs import Job
 
 
+class _SentCommand(NamedTuple):
+    command: Any
+    operation: RetryableOperation
+
+
 class FormSubmission(QObject):
     """Track the submission of a form. ``job`` is the pending job, if any."""
 
     def __init__(self, form: QWidget) -> None:
         super().__init__(form)
         self._form = form
-        self._sent: tuple[Any, RetryableOperation] | None = None
+        self._sent: _SentCommand | None = None
         self._focused: QWidget | None = None
         self.job: Job | None = None
         # Deletes the draft if the command succeeds after the form was closed.
@@ -28,9 +33,9 @@ class FormSubmission(QObject):
 
     def get_operation(self, command: Any) -> RetryableOperation:
         """Return the operation for a command, reusing the previous one if the same command got no result."""
-        if self._sent is None or self._sent[0] != command:
-            self._sent = command, RetryableOperation()
-        return self._sent[1]
+        if self._sent is None or self._sent.command != command:
+            self._sent = _SentCommand(command, RetryableOperation())
+        return self._sent.operation
 
     def finish(self) -> None:
         """End the submission, so that the form can be submitted again as a new operation."""

@@ -42,6 +42,7 @@ class FormDraft(QObject):
         self._name = ""  # restoring is not typing
         self._form.sending.forget_draft = partial(self._drafts.discard, name)
         self._saved_values = self._read_input()
+
         draft = self._drafts.get(name)
         if draft is not None and self._is_saved(draft):
             self._drafts.discard(name)
@@ -50,6 +51,7 @@ class FormDraft(QObject):
             self._form.restore_draft(draft)
             for key, box in self._boxes.items():
                 box.setChecked(bool(draft.get(key, box.isChecked())))
+
         self._name = name
         self.kept_changed.emit(draft is not None)
 

@@ -16,7 +16,7 @@ _ATTACH_MESSAGE = N_("Attach to the record of {name}")
 
 
 class FileDropFilter(QObject):
-    """Pass files with these extensions, dropped on a widget to ``on_drop``, while ``is_wanted`` returns true."""
+    """Pass the files dropped on a widget to ``on_drop``, if they have these extensions and ``is_wanted()`` is true."""
 
     def __init__(
         self,
@@ -36,9 +36,13 @@ class FileDropFilter(QObject):
         """Accept dragged files that all have an accepted extension, and pass them on when dropped."""
         if not isinstance(event, QDropEvent):
             return False
-        paths = [Path(url.toLocalFile()) for url in event.mimeData().urls() if url.isLocalFile()]
-        if not (paths and self._is_wanted() and all(path.name.lower().endswith(self._extensions) for path in paths)):
+
+        paths = _list_local_files(event)
+        if not paths or not self._is_wanted():
             return False
+        if not all(path.name.lower().endswith(self._extensions) for path in paths):
+            return False
+
         event.acceptProposedAction()
         if event.type() == QEvent.Type.Drop:
             self._on_drop(paths)
@@ -77,11 +81,17 @@ class FileDropOverlay(QWidget):
             self.hide()
         if not isinstance(event, QDropEvent):
             return False
-        paths = [Path(url.toLocalFile()) for url in event.mimeData().urls() if url.isLocalFile()]
-        if not self._accepts(paths) or not (name := self._get_name()):
+
+        paths = _list_local_files(event)
+        if not self._accepts(paths):
             return False
+        name = self._get_name()
+        if not name:
+            return False
+
         event.setDropAction(Qt.DropAction.CopyAction)  # never move the file, whatever modifier key is held
         event.accept()
+
         self.setAccessibleName(_(self._message, name=name))
         self.setGeometry(self._target.rect())
         self.raise_()
@@ -99,6 +109,7 @@ class FileDropOverlay(QWidget):
         painter.fillRect(self.rect(), soft)
         painter.setPen(QPen(look.color("accent"), 4))  # half of the pen width is clipped
         painter.drawRect(self.rect())
+
         painter.setPen(look.color("accent_text"))
         painter.setFont(look.font("title", 600))
         text_rect = QRect(24, 0, self.width() - 48, self.height())
@@ -106,3 +117,7 @@ class FileDropOverlay(QWidget):
             text_rect, int(Qt.AlignmentFlag.AlignCenter) | int(Qt.TextFlag.TextWordWrap), self.accessibleName()
         )
         painter.end()
+
+
+def _list_local_files(event: QDropEvent) -> list[Path]:
+    return [Path(url.toLocalFile()) for url in event.mimeData().urls() if url.isLocalFile()]

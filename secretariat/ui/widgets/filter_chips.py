@@ -42,6 +42,7 @@ class Chip(QPushButton):
         self._count = count
         self._kind = kind
         self._value = ""
+
         self.setProperty("chip", "state")
         self.setAutoDefault(False)
         self.setSizePolicy(QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Fixed)
@@ -71,10 +72,10 @@ class Chip(QPushButton):
 
     def paintEvent(self, event: QPaintEvent) -> None:
         """Paint the chip; a field chip also gets a cross when set and a down arrow when empty."""
-        if self._kind != "field":
-            super().paintEvent(event)
-            return
         super().paintEvent(event)
+        if self._kind != "field":
+            return
+
         painter = QPainter(self)
         name, token = ("x", "accent_text") if self._value else ("down", "text2")
         painter.drawPixmap(self._get_icon_rect().topLeft(), icon_pixmap(name, token, 14, self.devicePixelRatioF()))
@@ -101,8 +102,9 @@ class Chip(QPushButton):
     def _update_text(self) -> None:
         caption = self._value or format_counted_label(self._label, self._count)
         text = caption.replace("&", "&&")
-        # The spaces leave room for the icon painted at the right.
-        self.setText(text + ("     " if self._kind == "field" else ""))
+        if self._kind == "field":
+            text += "     "  # room for the icon painted at the right
+        self.setText(text)
         self.setAccessibleName(caption)
         if self._value:
             self.setAccessibleDescription(_("Active filter: {name}", name=self._label))
@@ -202,6 +204,7 @@ class SegmentedControl(QFrame):
         self._buttons: dict[str, QPushButton] = {}
         layout = row(spacing=0, margins=(2,))
         self.setLayout(layout)
+
         for key, text, *icon in options:
             part = QPushButton(text.replace("&", "&&"))
             part.setProperty("kind", "segment")
@@ -215,6 +218,7 @@ class SegmentedControl(QFrame):
             self._group.addButton(part)
             self._buttons[key] = part
             layout.addWidget(part)
+
         next(iter(self._buttons.values())).setChecked(True)
         self.setSizePolicy(
             QSizePolicy.Policy.Expanding if stretch else QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Fixed

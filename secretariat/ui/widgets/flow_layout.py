@@ -65,8 +65,10 @@ class FlowLayout(QLayout):
         return size + QSize(margins.left() + margins.right(), margins.top() + margins.bottom())
 
     def _arrange(self, rect: QRect, *, moves: bool) -> int:
+        """Return the height that the items need in ``rect``. With ``moves``, also put them in place."""
         margins = self.contentsMargins()
         inner = rect.adjusted(margins.left(), margins.top(), -margins.right(), -margins.bottom())
+
         x = inner.x()
         y = inner.y()
         line_height = 0
@@ -78,8 +80,9 @@ class FlowLayout(QLayout):
                 x = inner.x()
                 y = y + line_height + self.spacing()
                 line_height = 0
-            last = index == len(self._items) - 1
-            takes_rest = last and isinstance(item.widget(), QLineEdit)
+
+            is_last = index == len(self._items) - 1
+            takes_rest = is_last and isinstance(item.widget(), QLineEdit)
             width = max(hint.width(), inner.right() + 1 - x) if takes_rest else hint.width()
             if moves:
                 item.setGeometry(QRect(QPoint(x, y), QSize(min(width, inner.width()), hint.height())))

@@ -49,7 +49,10 @@ class FormFooter(QWidget):
 
     def add_secondary(self, widget: QWidget) -> None:
         """Add a widget at the right of the row, but before the form's two buttons."""
-        self.buttons.insertWidget(-1 if self.main_button is None else self.buttons.indexOf(self.close_button), widget)
+        if self.main_button is None:
+            self.buttons.insertWidget(-1, widget)  # at the end
+        else:
+            self.buttons.insertWidget(self.buttons.indexOf(self.close_button), widget)
 
     def press_main_button(self) -> bool:
         """Click the main button, as Ctrl+Enter does; return False if none is shown."""

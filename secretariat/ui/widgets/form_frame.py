@@ -27,6 +27,7 @@ from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _SUMMARY_PADDING = 100
 _LINK_PADDING = 28
+_MAX_UNWRAPPED_LENGTH = 40
 
 
 def format_edit_conflict_message() -> str:
@@ -52,8 +53,10 @@ class FormErrorSummary(QFrame):
         self.setVisible(bool(field_labels))
         if not field_labels:
             return
+
         heading = ngettext("{count} point to correct:", "{count} points to correct:", len(field_labels))
         self._add_heading(heading)
+
         # Only the links that fit: a longer line would widen a side panel.
         frame = self.parentWidget() or self
         room = frame.width() - _SUMMARY_PADDING - self.fontMetrics().horizontalAdvance(heading)
@@ -76,8 +79,9 @@ class FormErrorSummary(QFrame):
         self.show()
 
     def _add_heading(self, text: str) -> None:
-        heading = label(text, "strong", tone="bad", wrap=len(text) > 40)
-        fill_layout(self._row, ThemedIcon("errorc", "bad", 16), (heading, 1 if len(text) > 40 else 0))
+        is_long = len(text) > _MAX_UNWRAPPED_LENGTH
+        heading = label(text, "strong", tone="bad", wrap=is_long)
+        fill_layout(self._row, ThemedIcon("errorc", "bad", 16), (heading, 1 if is_long else 0))
         self.setAccessibleName(text)
 
     def _make_link_handler(self, key: str) -> Callable[[], None]:

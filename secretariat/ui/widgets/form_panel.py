@@ -56,6 +56,7 @@ class FormPanel(QFrame, FormFrame):
         self.attach_form(form, make, self.recorded.emit)
         self._draft = DelayedFormDraft(drafts or FormDrafts(), form)
         self._draft_name = draft_name
+
         self.title = label(title, "title", wrap=True)
         self.subtitle = label(subtitle, "small", wrap=True)
         set_shown(self.subtitle, bool(subtitle))
@@ -64,15 +65,18 @@ class FormPanel(QFrame, FormFrame):
             icon_button("x", _("Close and keep what was typed"), on=self.close_keeping, key="Esc"),
             margins=(16, 10, 12, 10),
         )
+
         body = Panel("surface", margins=(16, 14, 16, 16))
         if hint:
             body.add(label(hint, "small", wrap=True))
         body.add((form, 1))
         form.finish()
         self.scroller = ScrollColumn(body)
+
         self.form_footer = FormFooter(margins=(16, 6, 16, 12))
         self.record = self.form_footer.add_form_buttons(verb, on=self.submit, on_close=self.close_keeping)
         self.form_footer.follow_draft(self._draft, self.closed.emit)
+
         self._messages = column(self.problems, spacing=4, margins=(16, 0))
         self.setLayout(
             column(
@@ -108,11 +112,13 @@ class FormPanel(QFrame, FormFrame):
             self.title.setText(title)
         self.subtitle.setText(subtitle or self.subtitle.text())
         self.subtitle.setVisible(bool(self.subtitle.text()))
+
         self._draft_name = draft_name or self._draft_name
         self.form.set_values(values or {})
         self.problems.show_invalid_fields({})
         self._draft.keeps_all_fields = keeps_defaults and is_new_record_draft(self._draft_name)
         self._draft.begin(self._draft_name)
+
         self.scroller.verticalScrollBar().setValue(0)
         self.form.focus_first_empty()
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from typing import Any
 
 from PySide6.QtCore import Qt
@@ -29,6 +29,7 @@ def build_command_from_form(
         on_invalid()
         form.focus(invalid[0])
         return None
+
     try:
         return make(form.values())
     except UserError as error:
@@ -38,8 +39,14 @@ def build_command_from_form(
 
 def show_field_errors(form: FormWidget, user_error: UserError) -> bool:
     """Show a ``ValidationError`` next to the fields that it names; return whether any was shown."""
-    errors: Mapping[str, Any] = user_error.errors if isinstance(user_error, ValidationError) else {}
-    return bool([key for key, error in errors.items() if form.set_error(key, str(error))])
+    if not isinstance(user_error, ValidationError):
+        return False
+
+    is_any_shown = False
+    for key, error in user_error.errors.items():
+        if form.set_error(key, str(error)):
+            is_any_shown = True
+    return is_any_shown
 
 
 def is_submit_key(event: QKeyEvent) -> bool:

@@ -14,6 +14,7 @@ from secretariat.ui.icons import icon_pixmap
 
 _TEXT_LEFT = 26
 _AVATAR_TEXT_LEFT = 42
+_MIN_TITLE_WIDTH = 90
 _PADDING = 2  # above and below an entry, for its focus ring
 _WRAPPED = int(Qt.TextFlag.TextWordWrap)
 
@@ -57,14 +58,18 @@ class FactButton(QAbstractButton):
         look = theme.current()
         painter = QPainter(self)
         _draw_focus_ring(painter, self)
-        painter.translate(inset := 2 * _PADDING if self.hasFocus() else 0, 0)
-        first = look.px(19)
-        painter.drawPixmap(0, (first - 16) // 2 + 1, icon_pixmap(self._icon, "text2", 16, self.devicePixelRatioF()))
+        inset = 2 * _PADDING if self.hasFocus() else 0
+        painter.translate(inset, 0)
+
+        line_height = look.px(19)
+        icon_top = (line_height - 16) // 2 + 1
+        painter.drawPixmap(0, icon_top, icon_pixmap(self._icon, "text2", 16, self.devicePixelRatioF()))
+
         token = "accent_text" if self.underMouse() else "text"
         text_width = self.width() - _TEXT_LEFT - inset
-        draw_elided_text(painter, look.font("body"), token, self.text(), QRect(_TEXT_LEFT, 0, text_width, first))
+        draw_elided_text(painter, look.font("body"), token, self.text(), QRect(_TEXT_LEFT, 0, text_width, line_height))
         if self._second:
-            below = QRect(_TEXT_LEFT, first - 2, text_width, self.height() - first + 2)
+            below = QRect(_TEXT_LEFT, line_height - 2, text_width, self.height() - line_height + 2)
             draw_elided_text(painter, look.font("small"), "text2", self._second, below)
         painter.end()
 
@@ -119,50 +124,66 @@ class ListEntryButton(QAbstractButton):
         _draw_focus_ring(painter, self)
         inset = 3 * _PADDING if self.hasFocus() else 0
         painter.translate(inset, _PADDING // 2)  # the first line has its own space above the letters
-        left = 0
-        right = self.width() - 2 * inset
         height = self.height() - 2 * _PADDING
-        if entry.avatar:
-            painter.drawPixmap(0, (height - 32) // 2 + 1, indicator_painting.avatar_pixmap(entry.title, 32, ratio))
-            left = _AVATAR_TEXT_LEFT
-        elif entry.icon:
-            top = (look.px(19) - 16) // 2 + 1
-            painter.drawPixmap(0, top, icon_pixmap(entry.icon, entry.icon_tone, 16, ratio))
-            left = _TEXT_LEFT
-        pills = list(entry.pills)  # the last ones are dropped to fit the title; the tooltip lists all
-        title_width = QFontMetrics(look.font("bodym")).horizontalAdvance(entry.title) + 8
-        while pills and right - left - _measure_pills(pills) < (title_width if len(pills) > 1 else 90):
-            pills.pop()
+
+        left = self._draw_picture(painter, height)
+        full_right = self.width() - 2 * inset
+        pills = self._choose_pills(full_right - left)
+
         # Pills that would clip the second line move up beside the first.
-        end = right
-        detail = QFontMetrics(look.font("small")).horizontalAdvance(entry.detail) + 8
-        are_raised = bool(pills) and not entry.right and right - left - _measure_pills(pills) < detail
+        detail_width = QFontMetrics(look.font("small")).horizontalAdvance(entry.detail) + 8
+        are_raised = bool(pills) and not entry.right and full_right - left - _measure_pills(pills) < detail_width
+
+        right = full_right
         for pill in reversed(pills):
             size = indicator_painting.pill_size(pill, small=True)
             right -= size.width()
             top = -(_PADDING // 2) if are_raised else (height - size.height()) // 2
             painter.drawPixmap(QPoint(right, top), indicator_painting.pill_pixmap(pill, ratio, small=True))
             right -= 4
+
         if entry.right:
             font = look.font("bodym")
             width = QFontMetrics(font).horizontalAdvance(entry.right)
             right -= width
             draw_elided_text(painter, font, "text", entry.right, QRect(right, 0, width + 2, height))
             right -= 8
-        first = look.px(19)
-        token = "accent_text" if self.underMouse() else "text"
-        half = first if entry.detail else height
-        draw_elided_text(
-            painter,
-            look.font("bodym" if entry.avatar or entry.detail else "body"),
-            token,
-            entry.title,
-            QRect(left, 0, right - left - 4, half),
-        )
+
+        line_height = look.px(19)
+        title_font = look.font("bodym" if entry.avatar or entry.detail else "body")
+        title_rect = QRect(left, 0, right - left - 4, line_height if entry.detail else height)
+        draw_elided_text(painter, title_font, "accent_text" if self.underMouse() else "text", entry.title, title_rect)
+
         if entry.detail:
-            below = QRect(left, first - 2, (end if are_raised else right) - left - 4, height - first + 2)
-            draw_elided_text(painter, look.font("small"), "text2", entry.detail, below)
+            detail_right = full_right if are_raised else right
+            detail_rect = QRect(left, line_height - 2, detail_right - left - 4, height - line_height + 2)
+            draw_elided_text(painter, look.font("small"), "text2", entry.detail, detail_rect)
         painter.end()
+
+    def _draw_picture(self, painter: QPainter, height: int) -> int:
+        """Draw the entry's avatar or icon, if it has one, and return the left edge of the texts."""
+        entry = self._entry
+        ratio = self.devicePixelRatioF()
+        if entry.avatar:
+            painter.drawPixmap(0, (height - 32) // 2 + 1, indicator_painting.avatar_pixmap(entry.title, 32, ratio))
+            return _AVATAR_TEXT_LEFT
+        if entry.icon:
+            top = (theme.current().px(19) - 16) // 2 + 1
+            painter.drawPixmap(0, top, icon_pixmap(entry.icon, entry.icon_tone, 16, ratio))
+            return _TEXT_LEFT
+        return 0
+
+    def _choose_pills(self, width: int) -> list[indicator_painting.PillSpec]:
+        """Return the first badges that fit in ``width`` beside the title. The tooltip lists them all."""
+        pills = list(self._entry.pills)
+        title_width = QFontMetrics(theme.current().font("bodym")).horizontalAdvance(self._entry.title) + 8
+        while len(pills) > 1 and width - _measure_pills(pills) < title_width:
+            pills.pop()
+
+        # A single badge may shorten the title, down to a minimum.
+        if len(pills) == 1 and width - _measure_pills(pills) < _MIN_TITLE_WIDTH:
+            return []
+        return pills
 
 
 class WrappedEntryButton(ListEntryButton):
@@ -175,7 +196,8 @@ class WrappedEntryButton(ListEntryButton):
         self.setSizePolicy(policy)
 
     def heightForWidth(self, width: int) -> int:
-        return max(self.sizeHint().height(), self._compute_text_rects(width)[-1].bottom() + 1 + _PADDING)
+        _title_rect, detail_rect = self._compute_text_rects(width)
+        return max(self.sizeHint().height(), detail_rect.bottom() + 1 + _PADDING)
 
     def _compute_text_rects(self, width: int) -> tuple[QRect, QRect]:
         """Return the rectangles of the title (beside the pills) and of the detail (below), less the focus inset."""
@@ -185,14 +207,13 @@ class WrappedEntryButton(ListEntryButton):
         title_width = max(40, text_width - _measure_pills(entry.pills) - 4 - 3 * _PADDING)
 
         def measure_height(role: str, text: str, max_width: int) -> int:
-            return (
-                QFontMetrics(look.font(role)).boundingRect(0, 0, max_width, 0, _WRAPPED, text).height() if text else 0
-            )
+            if not text:
+                return 0
+            return QFontMetrics(look.font(role)).boundingRect(0, 0, max_width, 0, _WRAPPED, text).height()
 
         title = QRect(_TEXT_LEFT, 2 * _PADDING, title_width, measure_height("bodym", entry.title, title_width))
-        return title, QRect(
-            _TEXT_LEFT, title.bottom() + 1 + _PADDING, text_width, measure_height("small", entry.detail, text_width)
-        )
+        detail_top = title.bottom() + 1 + _PADDING
+        return title, QRect(_TEXT_LEFT, detail_top, text_width, measure_height("small", entry.detail, text_width))
 
     def paintEvent(self, event: QPaintEvent) -> None:
         """Paint the icon, the badges, and the word-wrapped title and detail."""
@@ -201,12 +222,15 @@ class WrappedEntryButton(ListEntryButton):
         ratio = self.devicePixelRatioF()
         painter = QPainter(self)
         _draw_focus_ring(painter, self)
-        painter.translate(inset := 3 * _PADDING if self.hasFocus() else 0, 0)
+        inset = 3 * _PADDING if self.hasFocus() else 0
+        painter.translate(inset, 0)
+
         painter.drawPixmap(0, 2 * _PADDING, icon_pixmap(entry.icon, entry.icon_tone, 16, ratio))
         left = self.width() - 2 * inset - _measure_pills(entry.pills)
         for pill in entry.pills:
             painter.drawPixmap(QPoint(left, _PADDING), indicator_painting.pill_pixmap(pill, ratio, small=True))
             left += indicator_painting.pill_size(pill, small=True).width() + 4
+
         title, detail = self._compute_text_rects(self.width())
         for role, token, text, rect in (
             ("bodym", "accent_text" if self.underMouse() else "text", entry.title, title),
@@ -287,7 +311,8 @@ class PillFlow(QWidget):
 
     def _compute_rects(self, width: int) -> list[QRect]:
         rects: list[QRect] = []
-        x = y = 0
+        x = 0
+        y = 0
         for pill in self._pills:
             size = indicator_painting.pill_size(pill)
             if x and x + size.width() > width:

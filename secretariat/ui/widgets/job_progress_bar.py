@@ -41,6 +41,7 @@ class JobProgressBar(QWidget):
         self.detail.setText("")
         self.bar.setRange(0, 0)
         self.stop.setEnabled(True)
+
         job.progressed.connect(self._on_progressed)
         job.slow.connect(self._on_slow)
         job.paused.connect(self.hide)
@@ -72,7 +73,9 @@ class JobProgressBar(QWidget):
         self.bar.setRange(0, total)
         self.bar.setValue(done)
         if self.stop.isEnabled():
-            detail = text or (_("{at} of {count}", at=done, count=total) if total else "")
+            detail = text
+            if not detail and total:
+                detail = _("{at} of {count}", at=done, count=total)
             self.detail.setText("" if detail == self.title.text() else detail)
 
     def _on_ended(self) -> None:
