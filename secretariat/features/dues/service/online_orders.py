@@ -59,6 +59,10 @@ _FORMER_REFERENCE_FIELD = "Référence commande"
 _MAX_MONTHS_BETWEEN_INSTALMENTS = 4
 """A term, and a month to import it. No list gives the dates to come, and a card may have expired."""
 
+# HelloAsso's types of campaign, normalised.
+_MEMBERSHIP_CAMPAIGN = "adhesion"
+_TICKET_CAMPAIGN = "billetterie"
+
 
 class OrderRecorder:
     """Record the money of online orders within one action. ``notes`` tell the user what she did not ask for."""
@@ -73,28 +77,29 @@ class OrderRecorder:
         self._gifts_id = load_category_id(unit.session, CategoryKey.GIFTS)
         self._orders = load_orders(unit.session)
         self.notes: list[str] = []
-        self.advice: list[str] = []  # about the whole list, where each note tells of one change
+        self.advice: list[str] = []  # about the whole list, whereas each note is about one change
         self.payment_count = 0
 
     def record_members_list(self, listed: Sequence[OnlineOrder], refunded_item_ids: Collection[int]) -> None:
-        """Record the unsaved items of some orders, whose members are enrolled already, and refund known items."""
+        """Record the unsaved items of some orders, whose members are enrolled already, and refund known items.
+
+        Raises ``UserError`` if another import has just recorded one of these items.
+        """
         orders = [self._orders.setdefault(new.reference, OnlineOrder(new.reference)) for new in listed]
         for order, new in zip(orders, listed, strict=True):
             if {item.party_id for item in order.items} & {item.party_id for item in new.items}:
                 raise UserError(N_("Somebody has just imported these orders. Import the file again."))
+
         recorded_ids = {item.payment_id for new in listed for item in new.items if item.payment_id}
         self._cover_former_payouts(recorded_ids)
-        for order in self._orders.values():
-            if items := [item for item in order.items if item.id in refunded_item_ids]:
-                self._refund_items(order, items)
+        self._refund_listed_items(refunded_item_ids)
+
         for order, new in zip(orders, listed, strict=True):
             order.payer = new.payer or order.payer
-            order.items += map(self._add_item, new.items)
+            order.items += [self._add_item(item) for item in new.items]
 
         # A payment that was matched by its payer's name may be on the due that another order pays.
-        displaced = self._list_displaced(orders)
-        released = [self._release_payments(order) for order in orders]
-        self._share_anew(displaced)
+        released = self._release_for_new_items(orders)
         for order, new, payments in zip(orders, listed, released, strict=True):
             if payments:
                 self._cancel_former_duplicates(new, recorded_ids)
@@ -111,9 +116,7 @@ class OrderRecorder:
         """Pay some saved tickets with the money of their orders, and refund others."""
         orders = [part for order in self._orders.values() for part in order.split_by_ticket()]
         orders = [order for order in orders if any(item.id in new_item_ids for item in order.items)]
-        displaced = self._list_displaced(orders)
-        released = [self._release_payments(order) for order in orders]
-        self._share_anew(displaced)
+        released = self._release_for_new_items(orders)
 
         for order, payments in zip(orders, released, strict=True):
             for payment in payments:
@@ -121,9 +124,7 @@ class OrderRecorder:
             self._follow_payments_list(order)
             self._assume_paid(order, [item for item in order.items if item.id in new_item_ids and not item.payment_id])
 
-        for order in self._orders.values():
-            if items := [item for item in order.items if item.id in refunded_item_ids]:
-                self._refund_items(order, items)
+        self._refund_listed_items(refunded_item_ids)
 
     def follow_season(self, references: Collection[str]) -> None:
         """Give the payments of some orders to the dues of the season to which their items were moved."""
@@ -131,9 +132,21 @@ class OrderRecorder:
         for order in orders:
             for item in order.items:
                 self._add_item(item)
-        self._share_anew(orders)
+        self._reallocate_payments(orders)
 
-    def _share_anew(self, orders: Sequence[OnlineOrder]) -> None:
+    def _release_for_new_items(self, orders: Sequence[OnlineOrder]) -> list[list[Payment]]:
+        """Return the released payments of each order, after reallocating the other orders that they had displaced."""
+        displaced = self._list_displaced(orders)
+        released = [self._release_payments(order) for order in orders]
+        self._reallocate_payments(displaced)
+        return released
+
+    def _refund_listed_items(self, item_ids: Collection[int]) -> None:
+        for order in self._orders.values():
+            if items := [item for item in order.items if item.id in item_ids]:
+                self._refund_items(order, items)
+
+    def _reallocate_payments(self, orders: Sequence[OnlineOrder]) -> None:
         payments = [(order, paid) for order in orders for paid in order.payments if paid.cancelled_on is None]
         for _order, payment in payments:
             self._release(payment)
@@ -150,6 +163,7 @@ class OrderRecorder:
             order = self._orders.setdefault(reference, OnlineOrder(reference))
             if reference and (paid_on, amount) not in [(known.paid_on, known.amount) for known in order.refunds]:
                 order.refunds.append(self._unit.add(OrderRefund(reference=reference, paid_on=paid_on, amount=amount)))
+
         self._recognise_former_imports()
         for order in self._orders.values():
             if order.place_ids:
@@ -170,9 +184,9 @@ class OrderRecorder:
     def note_unknown_members(self) -> None:
         """Advise those who use the list of members to import it, if memberships are waiting for it."""
         orders = self._orders.values()
+        has_members_list = any(order.items and not order.place_ids for order in orders)
         lines = (line for order in orders if not order.items for line in order.waiting_lines)
-        types = (normalize(parse_campaign_type(line.text)[0]) for line in lines if line.amount > 0)
-        if any(order.items and not order.place_ids for order in orders) and "adhesion" in types:
+        if has_members_list and any(line.amount > 0 and _is_of_campaign(line, _MEMBERSHIP_CAMPAIGN) for line in lines):
             self.advice.append(_("Import HelloAsso’s list of members too: it says whom the new orders are for."))
 
     def _recognise_former_imports(self) -> None:
@@ -180,6 +194,7 @@ class OrderRecorder:
         unknown = {key: order for key, order in self._orders.items() if order.waiting_lines and not order.items}
         if not unknown:
             return
+
         for party_id, extra in self._session.execute(select(Party.id, Party.extra).order_by(Party.id)).all():
             order = unknown.get(str(extra.get(_FORMER_REFERENCE_FIELD, "")))
             if order is None:
@@ -209,6 +224,7 @@ class OrderRecorder:
         online = find_record_by(self._session, Account.kind, AccountKind.ONLINE) if payments else None
         if online is None or load_account_balances(self._session)[online.id] >= 0:
             return
+
         first_on = online.opened_on or date.min
         moved = [payment for payment in payments if payment.account_id != online.id and payment.paid_on >= first_on]
         for payment in moved:
@@ -257,6 +273,7 @@ class OrderRecorder:
         days = [*(line.booked_on for line in order.lines), *(refund.paid_on for refund in order.refunds)]
         if order.is_online and min(days, default=date.max) <= order.ordered_on:
             return
+
         memberships = [item for item in items if not item.is_gift]
         amount = _sum_amounts(memberships)
         if order.is_online:
@@ -265,8 +282,9 @@ class OrderRecorder:
             payment = self._receive_dues(order, order.ordered_on, amount, memberships)
             for item in memberships:
                 item.payment_id = payment.id
+
         for item in items:
-            if item.is_gift and not any(map(self._sum_gifts, order.payments)):
+            if item.is_gift and not self._has_gift(order):
                 item.payment_id = self._receive_gift(order, order.ordered_on, item.amount).id
 
     def _list_displaced(self, listed: Sequence[OnlineOrder]) -> list[OnlineOrder]:
@@ -294,7 +312,7 @@ class OrderRecorder:
         """Turn into credit, gifts apart, the payments that an order's lines made before its items were known."""
         # Money that came and went back is left as the user recorded it.
         waiting = order.waiting_lines
-        refunded_ids = {-line.fingerprint for line in order.lines if line.amount < 0 and line not in waiting}
+        refunded_ids = {_get_refunded_line_id(line) for line in order.lines if line.amount < 0 and line not in waiting}
         matches = [match for match in order.matches if match.line_id not in refunded_ids]
         for match in matches:
             if match.is_recorded:
@@ -315,7 +333,7 @@ class OrderRecorder:
         allocate_anew(self._unit, payment, splits, self._open_on)
 
     def _replace_other_income(self, order: OnlineOrder, match: BankMatch) -> None:
-        """Replace by a payment the income from nobody as which a line was accepted, if it was."""
+        """Replace by a payment the anonymous income that the user recorded for a line, if she did."""
         income = self._unit.get(Transaction, match.transaction_id)
         if income.kind is not TransactionKind.OTHER or income.amount <= 0 or income.account_id is None:
             return
@@ -402,12 +420,15 @@ class OrderRecorder:
         if all(item.is_refunded for item in order.items) and all(is_imported_payment(order, paid) for paid in payments):
             self._reverse(order, payments, day)
             return
+
         for item in items:
             target = (None, self._gifts_id) if item.is_gift else (self._find_due_id(item), None)
             rest = item.amount
             for payment in reversed(payments):
                 allocations = self._load_allocations(payment)
-                parts = _take([paid for paid in allocations if (paid.receivable_id, paid.category_id) == target], rest)
+                parts = _take_parts(
+                    [paid for paid in allocations if (paid.receivable_id, paid.category_id) == target], rest
+                )
                 if parts:
                     rest += self._refund(payment, parts, day).amount
             self._note_refund(order, item.amount - rest, day)
@@ -421,22 +442,27 @@ class OrderRecorder:
             return
         if not (order.waiting_lines or order.refunds):
             return
+
         before = self._sum_received(order.payments)
         for line in order.waiting_lines:
             if line.amount > 0 and not self._is_ticket_paid_again(order):
-                gift = parse_campaign_type(line.text)[1]
+                _campaign_type, gift = parse_campaign_type(line.text)
                 payments = self._record_instalment(order, line.booked_on, line.amount, gift)
                 self._confirm(order, line, [*payments, *self._load_corrections(payments)])
+
         # A payment that was refunded before it was ever imported has no line.
         for refund in order.refunds:
             if not refund.is_recorded and all(line.booked_on != refund.paid_on for line in order.lines):
                 payments = self._record_instalment(order, refund.paid_on, refund.amount, ZERO)
                 self._reverse(order, payments, refund.paid_on)
             refund.is_recorded = True
+
         for line in order.waiting_lines:
             if line.amount < 0:
                 self._record_refund_line(order, line)
-        if (after := self._sum_received(order.payments)) < before:
+
+        after = self._sum_received(order.payments)
+        if after < before:
             note = _(
                 "HelloAsso has received {received} for order {order}, not {assumed}. Its payment was corrected.",
                 order=f"{order.reference} ({order.payer})" if order.payer else order.reference,
@@ -453,8 +479,9 @@ class OrderRecorder:
         """Note until when the rest of an order is left to HelloAsso to collect, so that nobody is reminded of it."""
         if not (order.is_online and order.lines):
             return
+
         memberships = [item for item in order.items if not (item.is_gift or item.is_refunded)]
-        received = self._sum_received(order.payments) - sum(map(self._sum_gifts, order.payments))
+        received = self._sum_received(order.payments) - sum(self._sum_gifts(payment) for payment in order.payments)
         until = None
         if received < _sum_amounts(memberships) and not order.refunds:
             until = add_months(order.lines[-1].booked_on, _MAX_MONTHS_BETWEEN_INSTALMENTS)
@@ -472,6 +499,7 @@ class OrderRecorder:
             return same_day
         if self._sum_received(assumed) == amount and (is_first or amount >= _sum_amounts(order.items)):
             return assumed
+
         gifts = [payment for payment in assumed if self._sum_gifts(payment) == payment.amount]
         dues = [payment for payment in assumed if payment not in gifts]
         if not is_first:
@@ -480,9 +508,11 @@ class OrderRecorder:
             if not self._reduce(order, dues, min(amount, self._sum_received(dues))):
                 return []
             return [self._receive_dues(order, day, amount, order.items)]
+
         new_gift = ZERO
-        if not any(map(self._sum_gifts, order.payments)):
+        if not self._has_gift(order):
             new_gift = min(gift or _sum_amounts(item for item in order.items if item.is_gift), amount)
+
         missing = amount - new_gift - self._sum_received(assumed)
         if missing < 0 and not self._reduce(order, dues, -missing):
             return []
@@ -499,13 +529,14 @@ class OrderRecorder:
             return False
 
         # Instalments pay the members in the order's own sequence, so the last one gives way first.
-        due_ids = dict.fromkeys(filter(None, map(self._find_due_id, order.items)))
-        ranks = {due_id: rank for rank, due_id in enumerate(due_ids)}
+        due_ids = [self._find_due_id(item) for item in order.items]
+        distinct_ids = dict.fromkeys(due_id for due_id in due_ids if due_id)
+        ranks = {due_id: rank for rank, due_id in enumerate(distinct_ids)}
 
         for payment in reversed(payments):
             allocations = self._load_allocations(payment)
             allocations.sort(key=lambda allocation: ranks.get(allocation.receivable_id or 0, len(ranks)))
-            parts = _take(allocations[::-1], excess)
+            parts = _take_parts(allocations[::-1], excess)
             taken = _sum_amounts(parts)
             if not taken:
                 continue
@@ -524,8 +555,7 @@ class OrderRecorder:
         return True
 
     def _record_refund_line(self, order: OnlineOrder, line: BankLine) -> None:
-        # The line of a refund has the opposite id of the line that it takes back as its fingerprint.
-        paid_ids = {match.transaction_id for match in order.matches if match.line_id == -line.fingerprint}
+        paid_ids = {match.transaction_id for match in order.matches if match.line_id == _get_refunded_line_id(line)}
         payments = [payment for payment in order.payments if payment.id in paid_ids]
         noted = self._load_place_refunds(order)
         self._reverse(order, payments, line.booked_on)
@@ -536,12 +566,12 @@ class OrderRecorder:
 
     def _refund_unlisted_tickets(self, order: OnlineOrder) -> None:
         """Take back what the user accepted for an order that was refunded before its tickets were imported."""
-        sold_ids = {line.id for line in order.lines if normalize(parse_campaign_type(line.text)[0]) == "billetterie"}
+        sold_ids = {line.id for line in order.lines if _is_of_campaign(line, _TICKET_CAMPAIGN)}
         for line in order.waiting_lines:
-            if line.amount >= 0 or -line.fingerprint not in sold_ids:
+            if line.amount >= 0 or _get_refunded_line_id(line) not in sold_ids:
                 continue
             for match in order.matches:
-                if match.line_id == -line.fingerprint and match.is_recorded:
+                if match.line_id == _get_refunded_line_id(line) and match.is_recorded:
                     self._replace_other_income(order, match)
             self._record_refund_line(order, line)
 
@@ -564,12 +594,14 @@ class OrderRecorder:
         is_taken = any(find_record_by(self._session, BankMatch.transaction_id, money.id) for money in transactions)
         if is_taken or _sum_amounts(transactions) != line.amount:
             return
+
         links = []
         for transaction in transactions:
             transaction.is_cleared = True
             links.append(BankMatch(transaction_id=transaction.id, is_recorded=False))
             if transfer := move_to_account(self._unit, transaction, line.account_id, self._get_date(line.booked_on)):
                 links.append(BankMatch(transaction_id=transfer.id, is_recorded=True))
+
         for rank, match in enumerate(links):
             match.line_id = line.id
             match.rank = rank
@@ -587,7 +619,7 @@ class OrderRecorder:
         party_id = self._find_debtor_id(order) if order.place_ids else self._find_payer_id(order)
         splits = self._split_among_dues(order, amount, items)
         if member_ids and party_id not in member_ids:
-            # A credit is its payment's party's, so that must be a member: one of the order if there is a credit now.
+            # A credit belongs to the payment's party, so that must be a member: one of the order if credit is left now.
             has_credit = any(split.receivable_id is None for split in splits)
             if has_credit or not self._is_active_member(party_id):
                 party_id = member_ids[0]
@@ -618,6 +650,7 @@ class OrderRecorder:
             note = _("Payments dated in a locked period are recorded on {day}.", day=format_short_date(self._open_on))
             if note not in self.notes:
                 self.notes.append(note)
+
         # An organisation pays in its own name, whoever places its order.
         is_for_person = party_id is not None and self._unit.get(Party, party_id).kind is PartyKind.PERSON
         names_payer = is_for_person and not (order.place_ids or self._has_erased_member(order))
@@ -630,6 +663,7 @@ class OrderRecorder:
             "method": order.method,
             "reference": order.reference,
         }
+
         # Unlike a typed payment's, these numbers are released if the import is undone.
         (payment_id,) = receive_money_in_bulk(self._unit, [IncomingMoney(values, splits, order.is_online)])
         self.payment_count += 1
@@ -641,7 +675,7 @@ class OrderRecorder:
 
     @cached_property
     def _erased_ids(self) -> set[int]:
-        return set(filter(None, self._session.scalars(select(Erasure.party_id))))
+        return {party_id for party_id in self._session.scalars(select(Erasure.party_id)) if party_id}
 
     def _split_among_dues(self, order: OnlineOrder, amount: Decimal, items: Sequence[OrderItem]) -> list[SplitDraft]:
         """Pay the items' dues in turn, each up to what was ordered for it. The rest is kept as credit."""
@@ -700,7 +734,9 @@ class OrderRecorder:
 
         total = ZERO
         for payment in payments:
-            if payment.cancelled_on is None and (rest := _sum_amounts([payment, *self._load_repayments([payment])])):
+            if payment.cancelled_on is not None:
+                continue
+            if rest := _sum_amounts([payment, *self._load_repayments([payment])]):
                 reverse_payment(self._unit, payment, _("Refunded"), self._today, day, PaymentReversal.REFUNDED)
                 total += rest
         self._note_refund(order, total, day)
@@ -717,7 +753,7 @@ class OrderRecorder:
             for paid in self._load_allocations(payment):
                 covered = min(paid.amount, refunded[paid.receivable_id])
                 refunded[paid.receivable_id] -= covered
-                parts += _take([paid], paid.amount - covered)
+                parts += _take_parts([paid], paid.amount - covered)
             if parts:
                 total -= self._refund(payment, parts, day).amount
         self._note_refund(order, total, day)
@@ -776,13 +812,15 @@ class OrderRecorder:
         splits = load_records_by(self._session, Split.transaction_id, payment.id) if payment.booked_on else []
         return _sum_amounts(split for split in splits if split.category_id == self._gifts_id)
 
+    def _has_gift(self, order: OnlineOrder) -> bool:
+        return any(self._sum_gifts(payment) for payment in order.payments)
+
     def _load_repayments(self, payments: Sequence[Payment]) -> list[Transaction]:
-        return [
-            later
-            for payment in payments
-            for later in load_records_by(self._session, Transaction.payment_id, payment.id)
-            if isinstance(later, Refund | Reversal)
-        ]
+        repayments: list[Transaction] = []
+        for payment in payments:
+            later = load_records_by(self._session, Transaction.payment_id, payment.id)
+            repayments += [transaction for transaction in later if isinstance(transaction, Refund | Reversal)]
+        return repayments
 
     def _load_corrections(self, payments: Sequence[Payment]) -> list[Transaction]:
         repayments = self._load_repayments(payments)
@@ -801,6 +839,16 @@ def is_imported_payment(order: OnlineOrder, payment: Payment) -> bool:
     return payment.reference == order.reference or (payment.operation or "").startswith(LIST_OPERATION_PREFIX)
 
 
+def _is_of_campaign(line: BankLine, wanted_type: str) -> bool:
+    campaign_type, _gift = parse_campaign_type(line.text)
+    return normalize(campaign_type) == wanted_type
+
+
+def _get_refunded_line_id(refund_line: BankLine) -> int:
+    """Return the id of the line that a refund takes back, whose opposite is stored as the refund's fingerprint."""
+    return -refund_line.fingerprint
+
+
 def _is_former_import(payment: Payment) -> bool:
     """Return whether a card payment that still counts came from a list that was read without its orders."""
     is_listed = (payment.operation or "").startswith(LIST_OPERATION_PREFIX)
@@ -815,7 +863,7 @@ def _negate(splits: Sequence[SplitDraft]) -> list[SplitDraft]:
     return [split._replace(amount=-split.amount) for split in splits]
 
 
-def _take(allocations: Sequence[Allocation], amount: Decimal) -> list[SplitDraft]:
+def _take_parts(allocations: Sequence[Allocation], amount: Decimal) -> list[SplitDraft]:
     """Return the first parts of some allocations that add up to an amount, or all of them if they fall short."""
     parts = []
     for allocation in allocations:

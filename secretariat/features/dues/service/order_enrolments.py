@@ -56,7 +56,7 @@ class SeasonPurchases:
 
 
 class OrderedSeason(ListedSeason):
-    """Lay orders over the enrolments of a season, whatever the members' records hold by now."""
+    """Apply orders to the enrolments of a season, whatever the members' records hold by now."""
 
     def __init__(
         self,
@@ -113,7 +113,7 @@ class OrderedEnrolments(ListedEnrolments):
         super()._plan(due)
 
     def _set_aside_codes(self, due: ListedDue) -> None:
-        """Leave out the discounts that the payments of these orders brought: the list says better whose they are."""
+        """Leave out the discounts that the payments of these orders brought, since this list says whose they are."""
         for state in due.states:
             codes = [line for line in state.lines if line.payment_id in self._purchases.payment_ids]
             state.lines = [line for line in state.lines if line not in codes]
@@ -213,9 +213,9 @@ class OrderedEnrolments(ListedEnrolments):
 
         if activity_id in member.activities:
             # The discount that an earlier order left is not one on this class.
-            plain = replace(member, discount=None) if self._purchases.list_known(due) else member
-            alone = replace(plain, activities={activity_id: member.activities[activity_id]})
-            usual = self._price(due, [alone]) - self._price(due, [replace(plain, activities={})])
+            priced_member = replace(member, discount=None) if self._purchases.list_known(due) else member
+            alone = replace(priced_member, activities={activity_id: member.activities[activity_id]})
+            usual = self._price(due, [alone]) - self._price(due, [replace(priced_member, activities={})])
             amount += self._choose_amount(purchase, purchase.price, usual) - purchase.price
 
             price = max(amount - sum(purchase.options.values()), ZERO)
@@ -238,9 +238,8 @@ class OrderedEnrolments(ListedEnrolments):
             after=self._format(ordered),
             before=self._format(usual),
         )
-        self.questions.setdefault(
-            key, DepositQuestion(rate=purchase.listed_rate, text=text, is_full_price=is_full_price)
-        )
+        question = DepositQuestion(rate=purchase.listed_rate, text=text, is_full_price=is_full_price)
+        self.questions.setdefault(key, question)
         return ordered if is_full_price else usual
 
     def date_back_dues(self, unit: WriteUnit) -> None:

@@ -65,10 +65,9 @@ class PurchaseMatcher:
             earlier.append(purchase)
 
     def _displaces(self, purchase: Purchase, rate: Purchase) -> bool:
-        """Return whether a membership comes after a class that was ordered, so that the order of files is no matter."""
-        is_class = bool(rate.listed_rate) and not (
-            is_membership_rate(rate.listed_rate) or is_membership_rate(rate.name)
-        )
+        """Return whether a membership replaces a class as the member's rate, whichever file came first."""
+        names_membership = is_membership_rate(rate.listed_rate) or is_membership_rate(rate.name)
+        is_class = bool(rate.listed_rate) and not names_membership
         return self._activities is not None and is_class and is_membership_rate(purchase.listed_rate)
 
     def _is_activity(self, purchase: Purchase, taken: Collection[str]) -> bool:
@@ -92,6 +91,7 @@ class PurchaseMatcher:
 
 
 def _rank(purchase: Purchase) -> tuple[bool, int, bool]:
+    """Return a sort key: memberships first, then by date, then whole prices before deposits and balances."""
     return (
         not is_membership_rate(purchase.listed_rate),
         purchase.ordered_on.toordinal(),

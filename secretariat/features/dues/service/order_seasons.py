@@ -17,8 +17,9 @@ from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.service.enrolment_upkeep import end_enrolments
 from secretariat.features.dues.service.online_orders import OrderRecorder
 from secretariat.features.dues.service.record_following import mark_followed
-from secretariat.features.dues.service.repricing import Repricing
+from secretariat.features.dues.service.repricing import Repricing, accept_changes
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
+from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.mutations.edit_member import load_latest_membership
 
 
@@ -44,7 +45,10 @@ def _takes_orders(session: Session, today: date, year: int) -> bool:
 
 
 def pass_on_rates(unit: WriteUnit, party_ids: Collection[int], year: int) -> None:
-    """Give their rate of a season to those who got the default one, because a class of the next had added them."""
+    """Copy members' rates from the season that starts in ``year`` to the next, where they got the default rate.
+
+    That happened to those whom only the order of a class had enrolled for the next season.
+    """
     if not party_ids:
         return
     session = unit.session
@@ -62,13 +66,16 @@ def pass_on_rates(unit: WriteUnit, party_ids: Collection[int], year: int) -> Non
             continue  # somebody may have chosen her rate since
 
         repricing.edit(replace(repricing.members[party_id], category_id=by_year[year].category_id))
-        repricing.apply(lambda _changes: True)
+        repricing.apply(accept_changes)
         load_latest_membership(unit, party_id).category_id = by_year[max(by_year)].category_id
         mark_followed(unit)
 
 
 def move_to_season(unit: WriteUnit, recorder: OrderRecorder, items: Sequence[OrderItem], year: int) -> None:
-    """Move items and their money to a season for which their members are enrolled; end the enrolments they made."""
+    """Move items and their money to the season that starts in ``year``, and end the enrolments that they made.
+
+    Their members must be enrolled for that season already.
+    """
     session = unit.session
     former_enrolments = {(item.party_id, item.year) for item in items if item.has_enrolled}
     for item in items:
@@ -81,6 +88,9 @@ def move_to_season(unit: WriteUnit, recorder: OrderRecorder, items: Sequence[Ord
         is_ordered = session.scalar(select(OrderItem.id).filter_by(party_id=party_id, year=former_year))
         if enrolment is None or is_ordered:
             continue
-        if enrolment.due_id is None or not load_amount_and_paid(session, enrolment.due_id)[1]:
+        paid = ZERO
+        if enrolment.due_id is not None:
+            _amount, paid = load_amount_and_paid(session, enrolment.due_id)
+        if not paid:
             ending.append(enrolment)
     end_enrolments(unit, ending)
