@@ -38,17 +38,20 @@ class FieldRow(QWidget):
         self.control = control
         self._help = help
         self._state = ""
+
         self.title = label(text, "field")
         if "&" not in text:  # with a buddy, Qt would treat the & of « R&D » as a mnemonic
             self.title.setBuddy(control)
         if not control.accessibleName():
             control.setAccessibleName(text.replace("&", ""))
+
         self._header_layout = row(self.title)
         self._header_layout.addStretch(1)
         self._layout = column(self._header_layout, control, spacing=4)
         self.message_layout = self._layout
         self.setLayout(self._layout)
         self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Maximum)
+
         self.set_state("")
         if required:
             self.mark_required(True)
@@ -83,7 +86,8 @@ class FieldRow(QWidget):
         self._state = state
         self.message = text
         set_prop(self.control, state=state if state in ("error", "warning") else "")
-        if text or "_foot" in self.__dict__:
+        has_message_widget = "_foot" in self.__dict__  # reading the cached property would create the widget
+        if text or has_message_widget:
             self._foot.show_message(state, text)
         self.control.setAccessibleDescription(text)
 
@@ -143,10 +147,12 @@ class SearchField(QLineEdit):
         super().__init__(parent)
         self.set_hint(hint)
         if widths is not None:
-            self.setMinimumWidth(widths[0])
-            self.setMaximumWidth(widths[1])
+            min_width, max_width = widths
+            self.setMinimumWidth(min_width)
+            self.setMaximumWidth(max_width)
         if quiet:
             self.setProperty("quiet", True)
+
         self._cap = KeyCap(key, parent=self) if key else None
         FieldIcon(self, "search")
         self._debounce = make_debounce_timer(self, delay, self._emit_search)
@@ -241,6 +247,7 @@ class ComboField(QComboBox):
         self._string_values = {value: value for value, _text in options if isinstance(value, str)}
         if list(options) == [(self.itemData(index), self.itemText(index)) for index in range(self.count())]:
             return  # do not disturb an open popup
+
         self.blockSignals(True)
         self.clear()
         for value, text in options:

@@ -168,10 +168,11 @@ class ScrollColumn(QScrollArea):
         # Defer measuring the content until the scroll area has its final parent; see add_page().
         if event.type() == QEvent.Type.Polish and self.widget() is None:
             self.setWidget(self._content)
+
         content = self.widget() if event.type() in (QEvent.Type.Polish, QEvent.Type.LayoutRequest) else None
         if content is not None and not self.has_own_height and content.minimumHeight() <= 1:
             # Otherwise Qt reserves the height that wrapped text needs at its narrowest, leaving a gap.
-            content.setMinimumHeight(int(content.hasHeightForWidth()))
+            content.setMinimumHeight(1 if content.hasHeightForWidth() else 0)
         return super().event(event)
 
 
@@ -237,6 +238,7 @@ class Inspector(QStackedWidget):
         enlarge = [icon_button("expand", _("Enlarge"), on=self.enlarge_requested.emit)] if can_enlarge else []
         self.panel.set_head(self.previous, self.next, self.position, None, *enlarge)
         self.panel.closed.connect(self.closed)
+
         self.empty = EmptyState("list", _("Choose a row"), _("Its details appear here."), has_help=False)
         add_page(self, make_centred_panel(self.empty))
         add_page(self, self.panel)
@@ -268,13 +270,14 @@ class EmptyState(QWidget):
         self.text = label(text, "small", wrap=True)
         for text_label in (self.title, self.text):
             text_label.setAlignment(Qt.AlignmentFlag.AlignHCenter)
+
         self.buttons = row(margins=(0, 6, 0, 0))
         self.set_actions(actions)
         self.suggestions = column(spacing=2)
+
         centred = Qt.AlignmentFlag.AlignHCenter
         self.tile = IconTile(icon, tone, 48)
-        items: list[LayoutItem] = [(self.tile, centred), 4, self.title, self.text]
-        items += [self.suggestions, self.buttons]
+        items: list[LayoutItem] = [(self.tile, centred), 4, self.title, self.text, self.suggestions, self.buttons]
         if has_help:
             self.help = button(_("Read the guide"), "link", icon="help", compact=True, on=lambda: request_help(self))
             items.append((self.help, centred))

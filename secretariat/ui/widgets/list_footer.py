@@ -51,7 +51,9 @@ class StatusFooter(QFrame):
 
     def _fit(self) -> None:
         """Fit the footer by moving figures to the tooltip."""
-        self.left.setText(full_text := " · ".join(self._parts))
+        full_text = " · ".join(self._parts)
+        self.left.setText(full_text)
+
         parts = self._parts[:]
         available = self.width() - self.right.sizeHint().width() - 48
         while self.isVisible() and len(parts) > 1 and self.left.sizeHint().width() > available:
@@ -76,9 +78,10 @@ class BulkActionBar(QFrame):
         self.setProperty("panel", "inverse")
         self.setFixedHeight(48)
         self.count = label("", "inverse")
-        self._actions = [self._button(text, name, call) for text, name, call in actions]
+        self._actions = [self._button(text, icon, call) for text, icon, call in actions]
         layout = row(self.count, 8, *self._actions, spacing=6, margins=(16, 0, 12, 0))
         self.setLayout(layout)
+
         more = QPushButton(_("Other actions"))
         more.setProperty("kind", "inverse")
         more.setLayoutDirection(Qt.LayoutDirection.RightToLeft)
@@ -90,6 +93,7 @@ class BulkActionBar(QFrame):
         more.setMenu(self._menu)
         layout.addWidget(more)
         layout.addStretch(1)
+
         clear = self._button(_("Deselect all"), "", self.clear_requested.emit)
         cap = KeyCap("Esc", inverse=True)
         fill_layout(layout, clear, cap)
@@ -126,8 +130,8 @@ class BulkActionBar(QFrame):
                 break
             widget.hide()
 
-    def _button(self, text: str, name: str, call: Callable[[], Any]) -> QPushButton:
-        return button(text, "inverse", icon=name, on=call)
+    def _button(self, text: str, icon: str, call: Callable[[], Any]) -> QPushButton:
+        return button(text, "inverse", icon=icon, on=call)
 
 
 class ListFooterStack(QStackedWidget):

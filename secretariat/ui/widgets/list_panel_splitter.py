@@ -24,11 +24,16 @@ class ListPanelSplitter(QWidget):
         super().__init__(parent)
         self._left = left
         self._right = right
-        self._requested_width = self._width = 0
-        self.list_width = self._min_panel_width = 0  # set while the panel takes the remaining width
-        self._is_narrow = self._is_beside = False
+        self._requested_width = 0
+        self._width = 0
+        # These two are set while the panel takes the remaining width.
+        self.list_width = 0
+        self._min_panel_width = 0
+        self._is_narrow = False
+        self._is_beside = False
         self._layout_name = ""
         self._is_list_hidden = False
+
         self._splitter = QSplitter(Qt.Orientation.Horizontal)
         self._splitter.setHandleWidth(1)
         self._splitter.setChildrenCollapsible(False)
@@ -40,6 +45,7 @@ class ListPanelSplitter(QWidget):
         self._splitter.setStretchFactor(0, 1)
         self._splitter.setStretchFactor(1, 0)
         self._splitter.splitterMoved.connect(self._on_splitter_moved)
+
         self._edge = divider_line(vertical=True)
         self._edge.setParent(self)
         self._edge.hide()
@@ -61,14 +67,16 @@ class ListPanelSplitter(QWidget):
     def show_panel(self, width: int, *, is_beside: bool = False) -> None:
         """Show the panel, ``width`` pixels wide if possible. With ``is_beside`` it never covers the list."""
         self._is_beside = is_beside
-        is_new = self._requested_width != width or self._right.isHidden() or self.list_width
+        needs_layout = self._requested_width != width or self._right.isHidden() or self.list_width != 0
         self.list_width = 0
         if self._requested_width != width:
-            self._requested_width = self._width = width
+            self._requested_width = width
+            self._width = width
+
         self._right.show()
         if self._is_narrow:
             self._lay_out_overlapping()
-        elif is_new:
+        elif needs_layout:
             self._lay_out_side_by_side()
 
     def widen_panel(self, list_width: int, min_width: int) -> None:
@@ -118,12 +126,14 @@ class ListPanelSplitter(QWidget):
                 self._splitter.addWidget(self._right)
                 self._splitter.setStretchFactor(1, 0)
             self._right.setVisible(is_shown)
+
         if is_narrow:
             self._lay_out_overlapping()
         elif event.oldSize().width() != self.width():
             self._edge.hide()
             self._set_right_margin(0)
             self._lay_out_side_by_side()
+
         if is_narrow:
             name = "narrow"
         elif self.is_wide:
@@ -135,10 +145,11 @@ class ListPanelSplitter(QWidget):
             self.layout_changed.emit()
 
     def _on_splitter_moved(self) -> None:
+        list_width, panel_width = self._splitter.sizes()
         if self.list_width:
-            self.list_width = self._splitter.sizes()[0]
+            self.list_width = list_width
         else:
-            self._width = self._splitter.sizes()[1]
+            self._width = panel_width
 
     def _lay_out_side_by_side(self) -> None:
         width = max(self.width() - self.list_width - 1, self._min_panel_width) if self.list_width else self._width
@@ -152,7 +163,9 @@ class ListPanelSplitter(QWidget):
         self._right.raise_()
         self._edge.raise_()
         self._edge.setVisible(self.is_panel_shown)
-        self._set_right_margin(width + 1 if self._is_beside and self.is_panel_shown and not self.list_width else 0)
+
+        keeps_list_clear = self._is_beside and self.is_panel_shown and not self.list_width
+        self._set_right_margin(width + 1 if keeps_list_clear else 0)
 
     def _set_right_margin(self, width: int) -> None:
         self._box.setContentsMargins(0, 0, width, 0)

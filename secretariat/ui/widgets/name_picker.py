@@ -65,6 +65,7 @@ class NamePicker(QLineEdit, Generic[T]):
         self._chosen: NameChoice[T] | str | None = None
         self._matches: NameMatches[T] | None = None
         self._offered: list[NameChoice[T] | str] = []
+
         # Not setCompleter(), with which Qt would write each highlighted line into the field.
         self._completer = make_completer(self.suggestions, self, _("Members found"))
         self._completer.setWidget(self)
@@ -74,6 +75,7 @@ class NamePicker(QLineEdit, Generic[T]):
         assert popup is not None
         self._popup = popup
         popup.installEventFilter(self)
+
         self.setPlaceholderText(hint or _("Type a name…"))
         self.textEdited.connect(self._on_edited)
         self.textChanged.connect(self._on_text_changed)
@@ -84,6 +86,7 @@ class NamePicker(QLineEdit, Generic[T]):
         listed = list(choices)
         counts = Counter(choice.label or choice.name for choice in listed)
         ranks: Counter[str] = Counter()
+
         self.choices = {}
         for choice in listed:
             label = choice.label or choice.name
@@ -91,6 +94,7 @@ class NamePicker(QLineEdit, Generic[T]):
                 ranks[label] += 1
                 label = f"{label} · {choice.number or ranks[label]}"
             self.choices[label] = choice if choice.label == label else choice._replace(label=label)
+
         self._matches = None
         if self.text() and self.isModified() and self.hasFocus():  # the user typed before the choices were loaded
             self._suggest()
@@ -123,7 +127,9 @@ class NamePicker(QLineEdit, Generic[T]):
     def value(self) -> T | str | None:
         """Return a choice's value, an outsider's name, or ``empty_value``."""
         named = self._resolve()
-        return named.value if isinstance(named, NameChoice) else named or self.empty_value
+        if isinstance(named, NameChoice):
+            return named.value
+        return named or self.empty_value
 
     def checked_value(self) -> T | str | None:
         """Return the value. Raises ``UserError`` if the text names nobody in particular."""
@@ -168,16 +174,17 @@ class NamePicker(QLineEdit, Generic[T]):
         return self._matches
 
     def _list_best_matches(self) -> Sequence[NameChoice[T]]:
-        """List those among whom Enter chooses."""
+        """List the choices among which Enter chooses."""
         exact, started, loose = self._match()
         # The supplier « Orange » is not the member whose address ends in orange.fr.
         return exact or started or (loose if self.outsiders is Outsiders.REFUSED else ())
 
     def _list_implied_matches(self) -> Sequence[NameChoice[T]]:
-        """List those whom the text names without Enter: the shop « Leclerc » is not Anne Leclerc."""
+        """List the choices that the text names without Enter: the shop « Leclerc » is not Anne Leclerc."""
         return self._match().exact if self.outsiders is Outsiders.AS_TYPED else self._list_best_matches()
 
     def _resolve(self) -> NameChoice[T] | str | None:
+        """Return the choice or the outsider's name that the field stands for, or None if it is empty or undecided."""
         text = collapse_spaces(self.text())
         if self._chosen is not None or not text:
             return self._chosen
@@ -225,25 +232,13 @@ class NamePicker(QLineEdit, Generic[T]):
         return ""
 
     def _suggest(self) -> None:
-        text = collapse_spaces(self.text()) if self._chosen is None else ""
-        exact, started, loose = self._match()
-        matches = [*exact, *started, *loose] if text else list(self.choices.values())
-        self._offered = [*matches[:_MAX_SUGGESTIONS]]
-        lines = [_format_suggestion(choice, text) for choice in matches[:_MAX_SUGGESTIONS]]
-        if text and (outsider_line := self.format_outsider_line(text)):
-            # Before the doubtful matches, so that a second Enter never takes the wrong person.
-            position = len(exact) + len(started)
-            self._offered.insert(position, text)
-            lines.insert(position, outsider_line)
-        if not matches and self.outsiders is not Outsiders.AS_TYPED:
-            names = find_similar_names(text, (choice.name for choice in self.choices.values()))
-            similar = [choice for choice in self.choices.values() if choice.name in names]
-            self._offered += similar
-            lines += [_("{name} (similar name)", name=choice.label) for choice in similar]
+        """Fill the list for the typed text and open it, or close it if there is nothing to show."""
+        lines = self._build_suggestions()
         if not lines and self.choices and self.outsiders is Outsiders.REFUSED:
             self.suggestions.set_texts([_("Nobody found")], headings={0})
         else:
             self.suggestions.set_texts(lines)
+
         if self.suggestions.rowCount() and self.isVisible():
             area = self.rect()
             area.setWidth(max(self.width(), self._popup.sizeHintForColumn(0) + _LIST_PADDING))
@@ -251,6 +246,28 @@ class NamePicker(QLineEdit, Generic[T]):
             self._completer.complete(area)
         else:
             self._popup.hide()
+
+    def _build_suggestions(self) -> list[str]:
+        """Return the lines of the list, and keep in ``_offered`` what each of them stands for."""
+        text = collapse_spaces(self.text()) if self._chosen is None else ""
+        exact, started, loose = self._match()
+        matches = [*exact, *started, *loose] if text else list(self.choices.values())
+        self._offered = [*matches[:_MAX_SUGGESTIONS]]
+        lines = [_format_suggestion(choice, text) for choice in matches[:_MAX_SUGGESTIONS]]
+
+        outsider_line = self.format_outsider_line(text) if text else ""
+        if outsider_line:
+            # Before the doubtful matches, so that a second Enter never takes the wrong person.
+            position = len(exact) + len(started)
+            self._offered.insert(position, text)
+            lines.insert(position, outsider_line)
+
+        if not matches and self.outsiders is not Outsiders.AS_TYPED:
+            names = find_similar_names(text, (choice.name for choice in self.choices.values()))
+            similar = [choice for choice in self.choices.values() if choice.name in names]
+            self._offered += similar
+            lines += [_("{name} (similar name)", name=choice.label) for choice in similar]
+        return lines
 
     def _on_clicked(self, index: QModelIndex) -> None:
         if 0 <= index.row() < len(self._offered):
@@ -301,9 +318,11 @@ class NamePicker(QLineEdit, Generic[T]):
             return self._click_button_outside(event)
         if not isinstance(event, QKeyEvent) or event.type() != QEvent.Type.KeyPress or event.key() != Qt.Key.Key_Tab:
             return False
+
         if self._get_highlighted() is None and self._resolve() is None and self.text() and self._offered:
             self._on_enter()
             return True
+
         chosen = self._get_highlighted() or self._resolve()
         self._popup.hide()
         if chosen is not None:
@@ -334,8 +353,10 @@ class NamePicker(QLineEdit, Generic[T]):
     def focusOutEvent(self, event: QFocusEvent) -> None:
         """Show the whole name of the single match."""
         is_left = event.reason() not in (Qt.FocusReason.PopupFocusReason, Qt.FocusReason.ActiveWindowFocusReason)
-        if is_left and self._chosen is None and isinstance(named := self._resolve(), NameChoice):
-            self._choose(named)
+        if is_left and self._chosen is None:
+            named = self._resolve()
+            if isinstance(named, NameChoice):
+                self._choose(named)
         super().focusOutEvent(event)
 
 
@@ -371,7 +392,9 @@ def build_text_picker(names: Iterable[str], hint: str = "") -> NamePicker[str]:
 
 
 def _get_label(chosen: NameChoice[T] | str | None) -> str:
-    return chosen.label if isinstance(chosen, NameChoice) else chosen or ""
+    if isinstance(chosen, NameChoice):
+        return chosen.label
+    return chosen or ""
 
 
 def _find_alias(choice: NameChoice[T], text: str) -> str:
@@ -379,8 +402,15 @@ def _find_alias(choice: NameChoice[T], text: str) -> str:
     terms = parse_search_terms(text)
     if all(term in name_key(choice.label) for term in terms):
         return ""
-    scores = {alias: count for alias in choice.aliases if (count := sum(term in name_key(alias) for term in terms))}
-    return max(scores, key=scores.__getitem__, default="")
+
+    best_alias = ""
+    best_score = 0
+    for alias in choice.aliases:
+        score = sum(term in name_key(alias) for term in terms)
+        if score > best_score:
+            best_alias = alias
+            best_score = score
+    return best_alias
 
 
 def _format_suggestion(choice: NameChoice[T], text: str) -> str:

@@ -47,12 +47,14 @@ class NoticeBar(QFrame):
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
         self._on_action: Callable[[], Any] | None = None
         self._stays = False
+
         self._sign = ThemedIcon("check", "on_inverse", 16)
         self.text = label("", "inverse")
         self.text.setWordWrap(True)
         policy = QSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
         policy.setHeightForWidth(True)  # never clip the message
         self.text.setSizePolicy(policy)
+
         self.action = button("", "undo", compact=True)
         self.action.clicked.connect(self._run_action)
         self.folder = button(_("Open the folder"), "undo", compact=True, on=self._show_folder)
@@ -60,6 +62,7 @@ class NoticeBar(QFrame):
         self._cap = KeyCap("Ctrl+Z", inverse=True)
         self._close = icon_button("x", _("Close the message"), on=self.dismiss, kind="inverse", compact=True)
         self._key = wrap_layout(row(self._cap, 8, spacing=0))
+
         self.setLayout(
             row(
                 self._sign,
@@ -72,11 +75,12 @@ class NoticeBar(QFrame):
                 margins=(16, 6, 8, 6),
             )
         )
+
         self._hide_timer = make_debounce_timer(self, NOTICE_MS, self._on_timeout)
         self._seconds = 0
         self._has_deadline = False
-        self._text_at = str
-        self._newer: Any = None
+        self._text_at = str  # formats the seconds that remain
+        self._newer: Any = None  # a notice that arrived during the countdown
         self._countdown_timer = QTimer(self)
         self._countdown_timer.setInterval(1000)
         self._countdown_timer.timeout.connect(self._count_down)
@@ -93,6 +97,7 @@ class NoticeBar(QFrame):
             self._show_countdown()
             announce(self, notice.text)
             return
+
         self.show_message(
             notice.text,
             kind=notice.kind,
@@ -101,6 +106,7 @@ class NoticeBar(QFrame):
             on_action=notice.on_action,
             written=notice.written,
         )
+
         if notice.text_at is not None:
             self._stays = True
             self._hide_timer.stop()
@@ -161,6 +167,7 @@ class NoticeBar(QFrame):
         self._on_action = on_action
         self._written = written
         self._newer = None
+
         self.folder.setVisible(written is not None)
         self._stays = kind == "warning"
         self._sign.set_picture("check" if kind == "done" else "alert", "on_inverse")
@@ -168,9 +175,11 @@ class NoticeBar(QFrame):
         self.action.setText(action or _("Undo"))
         self.action.setVisible(bool(action) or undo)
         self._cap.setVisible(undo and not action)
+
         self.show()
         self.raise_()
         announce(self, text)
+
         if self._stays:
             self._hide_timer.stop()
         else:

@@ -27,9 +27,11 @@ class PageHeader(QFrame):
         self.subtitle = label("", "small")
         self.subtitle.setWordWrap(True)
         self.subtitle.hide()
+
         self.export_button = button(_("Export"), icon="download", on=export)
         if export is None:
             self.export_button.hide()
+
         self._filters = row(self.title, 4, None)
         self._actions = row(self.export_button)
         self._action_area = wrap_layout(self._actions)

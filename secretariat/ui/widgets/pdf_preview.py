@@ -26,6 +26,11 @@ from secretariat.ui.widgets.basic_controls import (
 
 _READING_ZOOM = 1.15  # a screen is a little further from the eyes than a sheet of paper
 ZOOMS = (0.5, 0.75, 1.0, 1.25, 1.5, 2.0, 3.0)
+_ZOOM_TOLERANCE = 0.01
+_POINTS_PER_INCH = 72
+_PIXELS_PER_INCH = 96
+_A4_POINTS = (595.0, 842.0)
+_RESIZE_PAUSE_MS = 150
 
 
 def rendered_page_to_image(page: RenderedPdfPage) -> QImage:
@@ -74,12 +79,14 @@ class PdfPreview(QWidget):
         self._job: Job | None = None
         self._is_slow = False
         self._failed: dict[int, RenderedPdfPage] = {}  # pages that are not tried again
-        self._page = 0
+        self._page = 0  # counted from 0
         self._count = 0
-        self._zoom = 0.0
+        self._zoom = 0.0  # 0 fits the whole page in the view
         self._total_pages = 0
-        self._latest_request = self._running_request = 0
-        self._page_size: tuple[float, float] = (595.0, 842.0)
+        self._latest_request = 0
+        self._running_request = 0
+        self._page_size: tuple[float, float] = _A4_POINTS
+
         self._canvas = _PdfPageCanvas()
         self._canvas.setAccessibleName(_("Preview"))
         self._scroll = QScrollArea()
@@ -87,6 +94,7 @@ class PdfPreview(QWidget):
         self._scroll.setWidgetResizable(True)
         self._scroll.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
         self._scroll.setAccessibleName(_("Preview"))
+
         self.position_label = label("", "small")
         self._previous = icon_button("left", _("Previous page"), on=lambda: self.turn(-1), repeatable=True)
         self._next = icon_button("right", _("Next page"), on=lambda: self.turn(1), repeatable=True)
@@ -103,6 +111,7 @@ class PdfPreview(QWidget):
                 margins=(12, 6, 12, 6),
             )
         )
+
         layout = column(spacing=0)
         self.setLayout(layout)
         if has_bar:
@@ -111,7 +120,7 @@ class PdfPreview(QWidget):
             self._bar.setParent(self)
             self._bar.hide()
         layout.addWidget(self._scroll, 1)
-        self._delay = make_debounce_timer(self, 150, self._render)
+        self._delay = make_debounce_timer(self, _RESIZE_PAUSE_MS, self._render)
 
     @property
     def page_count(self) -> int:
@@ -152,14 +161,16 @@ class PdfPreview(QWidget):
     def zoom_to_reading_size(self) -> None:
         """Zoom to about the printed size, limited to the available width."""
         available = self._scroll.viewport().width() - 32 - self._scroll.verticalScrollBar().sizeHint().width()
-        self._zoom = max(0.5, min(_READING_ZOOM, available / self._page_size[0] * 72 / 96))
+        page_width, _page_height = self._page_size
+        full_width_zoom = available / page_width * _POINTS_PER_INCH / _PIXELS_PER_INCH
+        self._zoom = max(ZOOMS[0], min(_READING_ZOOM, full_width_zoom))
         self._render()
 
     def step_zoom(self, by: int) -> None:
         """Zoom in (1) or out (-1) by one level."""
-        current = self._scale() * 72 / 96
-        larger = [z for z in ZOOMS if z > current + 0.01]
-        smaller = [z for z in ZOOMS if z < current - 0.01]
+        current = self._scale() * _POINTS_PER_INCH / _PIXELS_PER_INCH
+        larger = [zoom for zoom in ZOOMS if zoom > current + _ZOOM_TOLERANCE]
+        smaller = [zoom for zoom in ZOOMS if zoom < current - _ZOOM_TOLERANCE]
         if by > 0:
             self._zoom = larger[0] if larger else ZOOMS[-1]
         else:
@@ -190,7 +201,7 @@ class PdfPreview(QWidget):
     def _scale(self) -> float:
         """Return the number of logical pixels per point."""
         if self._zoom:
-            return self._zoom * 96 / 72
+            return self._zoom * _PIXELS_PER_INCH / _POINTS_PER_INCH
         available = self._scroll.viewport().size() - QSize(24, 24)
         width, height = self._page_size
         return max(0.2, min(available.width() / width, available.height() / height))
@@ -202,25 +213,33 @@ class PdfPreview(QWidget):
         if self._job is not None:  # one at a time, so that a heavy page cannot fill the thread pool
             self._cancel_stale_job()
             return
+
         self._running_request = self._latest_request
         source = self._source
         page = self._page
-        ratio = self.devicePixelRatioF()
         failed = self._failed
-        available = self._scroll.viewport().size() - QSize(24, 24)
-        size = self._zoom * 96 / 72 * ratio or (available.width() * ratio, available.height() * ratio)
+        size = self._compute_render_size()
 
         def work(progress: Progress) -> tuple[RenderedPdfPage, QImage | None]:
             rendered_page = failed.get(page) or render_pdf_page(source, page, size, progress)
             if not rendered_page.pixels:
                 failed[rendered_page.page] = rendered_page
-            return rendered_page, rendered_page_to_image(rendered_page) if rendered_page.pixels else None
+                return rendered_page, None
+            return rendered_page, rendered_page_to_image(rendered_page)
 
         self._job = self._runner.submit(work, lane="files", title=_("Preview"), on_done=self._on_rendered)
         for end in (self._job.finished, self._job.failed, self._job.cancelled):  # before the runner says it is idle
             end.connect(self._on_job_ended)
         self._job.slow.connect(self._on_job_slow)
         self.destroyed.connect(self._job.cancel)
+
+    def _compute_render_size(self) -> float | tuple[float, float]:
+        """Return the device pixels per point, or without a zoom the (width, height) that the page must fit in."""
+        ratio = self.devicePixelRatioF()
+        if self._zoom:
+            return self._scale() * ratio
+        available = self._scroll.viewport().size() - QSize(24, 24)
+        return available.width() * ratio, available.height() * ratio
 
     def _on_job_slow(self) -> None:
         self._is_slow = True
@@ -243,14 +262,17 @@ class PdfPreview(QWidget):
         rendered_page, image = result
         page = rendered_page.page
         count = rendered_page.page_count or 1
+
         self._page = page
         self._count = count
         self._page_size = rendered_page.points
+
         self._canvas.image = image
         self._canvas.error_label.setVisible(image is None)
         self._canvas.display_size = QSize(rendered_page.width, rendered_page.height) / self.devicePixelRatioF()
         self._canvas.setMinimumSize(self._canvas.display_size + QSize(24, 24) if self._zoom else QSize(1, 1))
         self._canvas.update()
+
         text = _("page {page} of {count}", page=page + 1, count=max(count, self._total_pages))
         self.position_label.setText(text)
         self._canvas.setAccessibleDescription(text)

@@ -14,11 +14,12 @@ from secretariat.core.i18n import _
 from secretariat.ui import indicator_painting, theme
 
 StepState = Literal["done", "current", "later"]
-# In pixels: offset of a step's name, gap after it, and the step width needed to show its detail.
-_NAME_AT = 34
+
+# In pixels.
+_NAME_OFFSET = 34
 _NAME_GAP = 14
-_DETAILED_FROM = 130
-_DETAIL_AROUND = 40
+_MIN_WIDTH_WITH_DETAIL = 130
+_DETAIL_MARGINS = 40
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -49,11 +50,15 @@ class ProgressStepper(QWidget):
         """Replace the steps shown, and move the keyboard focus to the current one."""
         self._steps = tuple(steps)
         self._focus_index = next((index for index, step in enumerate(steps) if step.state == "current"), 0)
+
         state_labels = {"done": _("done"), "current": _("current step"), "later": _("upcoming")}
+        descriptions = []
+        for step in self._steps:
+            parts = (step.name, state_labels[step.state], step.detail)
+            descriptions.append(", ".join(part for part in parts if part))
         self.setAccessibleName(_("Steps"))
-        self.setAccessibleDescription(
-            "; ".join(", ".join(filter(None, (s.name, state_labels[s.state], s.detail))) for s in self._steps)
-        )
+        self.setAccessibleDescription("; ".join(descriptions))
+
         self.updateGeometry()
         self.update()
 
@@ -66,28 +71,24 @@ class ProgressStepper(QWidget):
 
     def paintEvent(self, event: QPaintEvent) -> None:
         """Paint the steps, with their details if the width allows."""
-        look = theme.current()
         painter = QPainter(self)
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
-        lefts = self._compute_offsets()
-        shows_detail = len(self._steps) * _DETAILED_FROM <= self.width()
+        offsets = self._compute_offsets()
         for index, step in enumerate(self._steps):
-            self._paint_step(painter, index, step, look, lefts, shows_detail)
+            left = offsets[index]
+            right = offsets[index + 1]
+            self._paint_disc(painter, step, index, left)
+            name_right = self._paint_name(painter, step, left)
+            if step.detail:
+                self._paint_detail(painter, step, left, right)
+            if index < len(self._steps) - 1:
+                self._paint_connector(painter, step, name_right + 8, right - 6)
         painter.end()
 
-    def _paint_step(
-        self,
-        painter: QPainter,
-        index: int,
-        step: ProgressStep,
-        look: theme.Theme,
-        lefts: tuple[int, ...],
-        shows_detail: bool,
-    ) -> None:
-        left = lefts[index]
-        after = lefts[index + 1]
+    def _paint_disc(self, painter: QPainter, step: ProgressStep, index: int, left: int) -> None:
+        """Paint a step's disc, with its number or a tick, and its focus ring."""
+        look = theme.current()
         disc = QRectF(left + 2, 2, 24, 24)
-        pen_text = {"done": "on_accent", "current": "on_accent", "later": "text2"}[step.state]
         if step.state == "later":
             painter.setBrush(Qt.BrushStyle.NoBrush)
             painter.setPen(QPen(look.color("border_strong"), 1))
@@ -96,49 +97,65 @@ class ProgressStepper(QWidget):
             painter.setPen(Qt.PenStyle.NoPen)
             painter.setBrush(look.color("ok_fill" if step.state == "done" else "accent"))
             painter.drawEllipse(disc)
+
         if step.state == "done":
             indicator_painting.draw_sign(painter, "done", disc.center(), look.color("surface"))
         else:
-            painter.setPen(look.color(pen_text))
+            painter.setPen(look.color("text2" if step.state == "later" else "on_accent"))
             painter.setFont(look.font("small", 600))
             painter.drawText(disc, int(Qt.AlignmentFlag.AlignCenter), str(index + 1))
+
         if self.hasFocus() and index == self._focus_index:
             painter.setBrush(Qt.BrushStyle.NoBrush)
             painter.setPen(QPen(look.color("focus"), 2))
             painter.drawEllipse(disc.adjusted(-1, -1, 1, 1))
+
+    def _paint_name(self, painter: QPainter, step: ProgressStep, left: int) -> int:
+        """Paint a step's name, and return the x at which it ends."""
+        look = theme.current()
         font = look.font("bodym")
         name_width = QFontMetrics(font).horizontalAdvance(step.name)
-        text_left = left + _NAME_AT
+        text_left = left + _NAME_OFFSET
         painter.setFont(font)
-        painter.setPen(look.color("text" if step.state != "later" else "text2"))
+        painter.setPen(look.color("text2" if step.state == "later" else "text"))
         painter.drawText(QRect(text_left, 2, name_width + 4, 24), int(Qt.AlignmentFlag.AlignVCenter), step.name)
-        is_alone = not shows_detail and step.state == "current" and self.height() >= self.sizeHint().height()
-        if (shows_detail or is_alone) and step.detail:
-            small = look.font("small")
-            painter.setFont(small)
-            painter.setPen(look.color("accent_text" if step.state == "current" else "text2"))
-            text_width = after - left - _DETAIL_AROUND
-            detail_left = text_left
-            if is_alone:  # a narrow rail shows only the current step's detail, on the whole line
-                text_width = min(self.width(), QFontMetrics(small).horizontalAdvance(step.detail) + 2)
-                detail_left = min(text_left, self.width() - text_width)
-            elided = QFontMetrics(small).elidedText(step.detail, Qt.TextElideMode.ElideRight, text_width)
-            painter.drawText(
-                QRect(detail_left, 26, text_width, look.px(18)), int(Qt.AlignmentFlag.AlignVCenter), elided
-            )
-        start = text_left + name_width + 8
-        end = after - 6
-        if index < len(self._steps) - 1 and end - start > 8:
-            if step.state == "done":
-                painter.setPen(QPen(look.color("ok_fill"), 2))
-            else:
-                painter.setPen(QPen(look.color("border_strong"), 1, Qt.PenStyle.DotLine))
-            painter.drawLine(QPointF(start, 14.5), QPointF(end, 14.5))
+        return text_left + name_width
+
+    def _paint_detail(self, painter: QPainter, step: ProgressStep, left: int, right: int) -> None:
+        """Paint a step's detail under its name. A narrow stepper shows only the current one, on the whole line."""
+        look = theme.current()
+        font = look.font("small")
+        metrics = QFontMetrics(font)
+        if len(self._steps) * _MIN_WIDTH_WITH_DETAIL <= self.width():
+            text_width = right - left - _DETAIL_MARGINS
+            text_left = left + _NAME_OFFSET
+        elif step.state == "current" and self.height() >= self.sizeHint().height():
+            text_width = min(self.width(), metrics.horizontalAdvance(step.detail) + 2)
+            text_left = min(left + _NAME_OFFSET, self.width() - text_width)
+        else:
+            return
+
+        painter.setFont(font)
+        painter.setPen(look.color("accent_text" if step.state == "current" else "text2"))
+        elided = metrics.elidedText(step.detail, Qt.TextElideMode.ElideRight, text_width)
+        painter.drawText(QRect(text_left, 26, text_width, look.px(18)), int(Qt.AlignmentFlag.AlignVCenter), elided)
+
+    def _paint_connector(self, painter: QPainter, step: ProgressStep, start: int, end: int) -> None:
+        """Paint the line that leads to the next step, if there is room for one."""
+        if end - start <= 8:
+            return
+        look = theme.current()
+        if step.state == "done":
+            painter.setPen(QPen(look.color("ok_fill"), 2))
+        else:
+            painter.setPen(QPen(look.color("border_strong"), 1, Qt.PenStyle.DotLine))
+        painter.drawLine(QPointF(start, 14.5), QPointF(end, 14.5))
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
         """Emit ``chosen`` for the clicked step."""
         x = int(event.position().x())
-        index = next((index for index, after in enumerate(self._compute_offsets()[1:]) if x < after), len(self._steps))
+        right_edges = self._compute_offsets()[1:]
+        index = next((index for index, right in enumerate(right_edges) if x < right), len(self._steps))
         if index < len(self._steps):
             self._focus_index = index
             self.update()
@@ -165,16 +182,20 @@ class ProgressStepper(QWidget):
         """Return each step's x offset, then the end. Widths are equal unless a text needs more."""
         count = max(1, len(self._steps))
         metrics = QFontMetrics(theme.current().font("bodym"))
-        needed = [_NAME_AT + metrics.horizontalAdvance(step.name) + _NAME_GAP for step in self._steps]
+        needed = [_NAME_OFFSET + metrics.horizontalAdvance(step.name) + _NAME_GAP for step in self._steps]
+
         small = QFontMetrics(theme.current().font("small"))
         detailed_widths = [
-            max(name, _DETAIL_AROUND + small.horizontalAdvance(step.detail) + 2)
-            for name, step in zip(needed, self._steps, strict=True)
+            max(name_width, _DETAIL_MARGINS + small.horizontalAdvance(step.detail) + 2)
+            for name_width, step in zip(needed, self._steps, strict=True)
         ]
-        if count * _DETAILED_FROM <= self.width() >= sum(detailed_widths):
+        if self.width() >= max(count * _MIN_WIDTH_WITH_DETAIL, sum(detailed_widths)):
             needed = detailed_widths
-        if not needed or max(needed) <= self.width() // count:
-            return tuple(index * (self.width() // count) for index in range(count + 1))
+
+        equal_width = self.width() // count
+        if not needed or max(needed) <= equal_width:
+            return tuple(index * equal_width for index in range(count + 1))
+
         spare = max(0, self.width() - sum(needed)) // count
         lefts = [0]
         for width in needed:
