@@ -55,32 +55,38 @@ class SaveMeeting:
         check = FieldValidator(self)
         if self.held_on is None:
             check.add_error("held_on", N_("Enter the date of the meeting."))
-        if self.held_on is not None and self.starts is not None and self.ends is not None:
-            length = compute_end_datetime(self.held_on, self.starts, self.ends) - datetime.combine(
-                self.held_on, self.starts
-            )
-            if length > _MAX_DURATION:
-                hours = round(length / timedelta(hours=1))
-                check.add_error(
-                    "ends", N_("The meeting would last {hours} hours. Check the start and end times."), hours=hours
-                )
-        if self.held_on is not None and self.proxies_due_on is not None and self.proxies_due_on > self.held_on:
-            check.add_error(
-                "proxies_due_on", N_("Proxies must be received before the meeting. Choose an earlier date.")
-            )
-        if self.held_on is not None and self.candidacies_due_on is not None and self.candidacies_due_on > self.held_on:
-            check.add_error(
-                "candidacies_due_on",
-                N_("The deadline for candidacies cannot be after the meeting. Choose an earlier date."),
-            )
-        if self.held_on is not None and self.roll_on is not None and self.roll_on > self.held_on:
-            check.add_error(
-                "roll_on", N_("The electoral roll must be drawn up before the meeting. Choose an earlier date.")
-            )
+        else:
+            self._check_duration(check, self.held_on)
+            self._check_deadlines(check, self.held_on)
         if self.rank not in (1, 2):
             check.add_error("rank", N_("Specify whether this is the first or the second convocation."))
         check.check_years()
         check.finish()
+
+    def _check_duration(self, check: FieldValidator, held_on: date) -> None:
+        if self.starts is None or self.ends is None:
+            return
+        length = compute_end_datetime(held_on, self.starts, self.ends) - datetime.combine(held_on, self.starts)
+        if length > _MAX_DURATION:
+            hours = round(length / timedelta(hours=1))
+            check.add_error(
+                "ends", N_("The meeting would last {hours} hours. Check the start and end times."), hours=hours
+            )
+
+    def _check_deadlines(self, check: FieldValidator, held_on: date) -> None:
+        if self.proxies_due_on is not None and self.proxies_due_on > held_on:
+            check.add_error(
+                "proxies_due_on", N_("Proxies must be received before the meeting. Choose an earlier date.")
+            )
+        if self.candidacies_due_on is not None and self.candidacies_due_on > held_on:
+            check.add_error(
+                "candidacies_due_on",
+                N_("The deadline for candidacies cannot be after the meeting. Choose an earlier date."),
+            )
+        if self.roll_on is not None and self.roll_on > held_on:
+            check.add_error(
+                "roll_on", N_("The electoral roll must be drawn up before the meeting. Choose an earlier date.")
+            )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

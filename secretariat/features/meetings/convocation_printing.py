@@ -38,6 +38,7 @@ def print_convocations(
         for recipient in letters.addressees
         if recipient.exclusion_reason is None or (recipient.may_be_included and not record)
     ]
+
     if record:
         channels = {
             recipient.party_id: (recipient.channel if recipient.channel.is_posted else Channel.PAPER,)
@@ -46,6 +47,7 @@ def print_convocations(
         queue_mailing(app, letters, channels, enclosures=(), letters_to=target, held_s=0, progress=progress)
     else:
         letters.write_pages(target, recipients, (), progress)
+
     left_out = {
         recipient.name: recipient.exclusion_reason
         for recipient in letters.addressees

@@ -44,6 +44,9 @@ _SOON_DAYS = 2
 _DEADLINE_AHEAD_DAYS = 7
 _CONVOCATION_AHEAD_DAYS = 60
 _MAX_MEETINGS_TO_CONVENE = 6
+_CONVOCATION_WEEK_DAYS = 7
+_RECENT_MINUTES_DAYS = 31
+_MAX_MINUTES_AGE = timedelta(days=365)
 _UPCOMING_STATES = (MeetingState.DRAFT, MeetingState.CONVENED)
 _DECLARATION_URGENT = timedelta(days=14)
 _MAX_OVERDUE = timedelta(days=92)  # after this, assume the change was declared outside the program
@@ -67,36 +70,47 @@ def load_meeting_todos(app: Application, today: date) -> Iterator[TodoItem]:
 
 def list_meetings_to_convene(meetings: tuple[MeetingRow, ...]) -> list[MeetingRow]:
     """Return the nearest meetings (six at most) for which somebody is still to be convened."""
-    waiting = [
-        meeting
-        for meeting in meetings
-        if meeting.shows_deadline
-        and (meeting.unconvened_count or (meeting.state is MeetingState.DRAFT and not meeting.is_past))
-    ]
+    waiting = [meeting for meeting in meetings if meeting.shows_deadline and _awaits_convocation(meeting)]
     return sorted(waiting, key=lambda meeting: meeting.held_on)[:_MAX_MEETINGS_TO_CONVENE]
+
+
+def _awaits_convocation(meeting: MeetingRow) -> bool:
+    is_upcoming_draft = meeting.state is MeetingState.DRAFT and not meeting.is_past
+    return bool(meeting.unconvened_count) or is_upcoming_draft
+
+
+def _format_place(meeting: MeetingRow) -> str:
+    if meeting.place:
+        return meeting.place
+    return _("by video") if meeting.has_video else ""
 
 
 def iter_live_meeting_todos(meetings: Iterable[MeetingRow], today: date) -> Iterator[TodoItem]:
     """Yield a to-do item for each meeting that is open or to be held today."""
     for meeting in meetings:
         is_open = meeting.state is MeetingState.OPEN
-        if not is_open and (meeting.held_on != today or meeting.is_past or meeting.state not in _UPCOMING_STATES):
+        is_planned_today = meeting.held_on == today and not meeting.is_past and meeting.state in _UPCOMING_STATES
+        if not (is_open or is_planned_today):
             continue
-        title = _("Resume the meeting: {title}") if is_open else _("Start the meeting: {title}")
-        route: Route = LiveMeetingRoute(meeting.id)
+
+        route: Route
         if meeting.has_short_minutes:
             title = _("Write the notes: {title}")
             route = MeetingRoute(meeting.id, MeetingStep.MINUTES)
         elif meeting.is_informal and not is_open:
             title = _("Write the minutes: {title}")
             route = MeetingRoute(meeting.id, MeetingStep.MINUTES)
+        else:
+            title = _("Resume the meeting: {title}") if is_open else _("Start the meeting: {title}")
+            route = LiveMeetingRoute(meeting.id)
+
         yield TodoItem(
             key=f"sitting:{meeting.id}",
             urgency=Urgency.TODAY,
             icon="vote",
             tone="info",
             title=title.format(title=meeting.title),
-            detail=meeting.place or (_("by video") if meeting.has_video else ""),
+            detail=_format_place(meeting),
             when=locale_formatting.format_time(meeting.starts),
             verb=_("Open"),
             route=route,
@@ -108,30 +122,9 @@ def build_convocation_todo(meeting: MeetingDetail, count: int, today: date) -> T
     days_left = meeting.sending.days_left
     if days_left > _CONVOCATION_AHEAD_DAYS or meeting.held_on < today or not meeting.shows_deadline:
         return None
-    if days_left < 0 and meeting.sending.is_advised:
-        when = _("as soon as possible")
-        urgency = Urgency.URGENT
-    elif days_left < 0:
-        when = _("too late since {day}", day=locale_formatting.format_short_day_month(meeting.sending.last_on))
-        urgency = Urgency.URGENT
-    elif days_left == 0:
-        when = _("last day")
-        urgency = Urgency.URGENT
-    else:
-        when = _("until {date}", date=locale_formatting.format_short_day_month(meeting.sending.last_on))
-        if days_left <= _SOON_DAYS:
-            urgency = Urgency.URGENT
-        elif days_left <= 7:
-            urgency = Urgency.TODAY
-        else:
-            urgency = Urgency.WEEK
-    if meeting.sending.is_clear:
-        notice = ngettext("{count} clear day", "{count} clear days", meeting.sending.notice_days)
-    else:
-        notice = ngettext("{count} day’s notice", "{count} days’ notice", meeting.sending.notice_days)
-    if meeting.sending.is_advised or meeting.sending.months:
-        notice = format_notice_period(meeting.sending)
-        notice = _("{text} (recommended)", text=notice) if meeting.sending.is_advised else notice
+
+    when, urgency = _describe_sending_deadline(meeting)
+    notice = _format_notice(meeting)
     recipients_text = ngettext("{count} member to convene", "{count} members to convene", count)
     is_late = urgency is Urgency.URGENT
     return TodoItem(
@@ -146,6 +139,35 @@ def build_convocation_todo(meeting: MeetingDetail, count: int, today: date) -> T
         verb=_("Convene"),
         route=ConveneMeetingRoute(meeting.id),
     )
+
+
+def _describe_sending_deadline(meeting: MeetingDetail) -> tuple[str, Urgency]:
+    """Return the text that says when the convocations must leave, and how urgent they are."""
+    sending = meeting.sending
+    if sending.days_left < 0 and sending.is_advised:
+        return _("as soon as possible"), Urgency.URGENT
+    if sending.days_left < 0:
+        return _("too late since {day}", day=locale_formatting.format_short_day_month(sending.last_on)), Urgency.URGENT
+    if sending.days_left == 0:
+        return _("last day"), Urgency.URGENT
+
+    when = _("until {date}", date=locale_formatting.format_short_day_month(sending.last_on))
+    if sending.days_left <= _SOON_DAYS:
+        return when, Urgency.URGENT
+    if sending.days_left <= _CONVOCATION_WEEK_DAYS:
+        return when, Urgency.TODAY
+    return when, Urgency.WEEK
+
+
+def _format_notice(meeting: MeetingDetail) -> str:
+    sending = meeting.sending
+    if sending.is_advised:
+        return _("{text} (recommended)", text=format_notice_period(sending))
+    if sending.months:
+        return format_notice_period(sending)
+    if sending.is_clear:
+        return ngettext("{count} clear day", "{count} clear days", sending.notice_days)
+    return ngettext("{count} day’s notice", "{count} days’ notice", sending.notice_days)
 
 
 def iter_preparation_todos(plans: Iterable[MeetingPlan]) -> Iterator[TodoItem]:
@@ -166,24 +188,25 @@ def _is_due(deadline: MeetingDeadline) -> bool:
 
 
 def _build_deadline_todo(plan: MeetingPlan, deadline: MeetingDeadline) -> TodoItem:
-    icon, title = _ICON_AND_TITLE_BY_STEP[deadline.step]
-    is_late = deadline.status is DeadlineStatus.LATE
-    is_soon = is_late or deadline.days_left <= _SOON_DAYS
+    icon, format_title = _ICON_AND_TITLE_BY_STEP[deadline.step]
     counts = {PlanningStep.CANDIDACIES: plan.candidate_count, PlanningStep.PROXIES: plan.proxy_count}
     count = counts.get(deadline.step)
     received = ngettext("{count} received", "{count} received", count) if count is not None else ""
+
+    is_late = deadline.status is DeadlineStatus.LATE
     if is_late:
         urgency = Urgency.URGENT
-    elif is_soon:
+    elif deadline.days_left <= _SOON_DAYS:
         urgency = Urgency.TODAY
     else:
         urgency = Urgency.WEEK
+
     return TodoItem(
         key=f"{deadline.step.value}:{plan.meeting_id}",
         urgency=urgency,
         icon=icon,
         tone="bad" if is_late else "warn",
-        title=title(plan.title),
+        title=format_title(plan.title),
         detail=join_details(received, format_deadline_rule(deadline, plan.held_on)),
         when=format_deadline_status(deadline),
         is_late=is_late,
@@ -198,21 +221,24 @@ def iter_minutes_todos(meetings: Iterable[MeetingRow], today: date) -> Iterator[
         MinutesState.NONE: (_("Write the minutes: {title}"), _("Not started yet"), _("Write")),
         MinutesState.DRAFT: (_("Finish the minutes: {title}"), _("A draft is saved"), _("Continue")),
     }
-    oldest = today - timedelta(days=365)
+    oldest = today - _MAX_MINUTES_AGE
+
     for meeting in meetings:
         is_moved = meeting.is_postponed and meeting.state is MeetingState.DRAFT
         was_convened = is_moved or meeting.state is MeetingState.CONVENED
         is_over = meeting.state is MeetingState.CLOSED or (meeting.is_past and was_convened)
         if not is_over or meeting.minutes_state not in steps or meeting.held_on < oldest:
             continue
+
         title, reason, verb = steps[meeting.minutes_state]
         if meeting.has_short_minutes:
             is_started = meeting.minutes_state is MinutesState.DRAFT
             title = _("Finish the notes: {title}") if is_started else _("Write the notes: {title}")
+
         days = (today - meeting.held_on).days
         yield TodoItem(
             key=f"minutes:{meeting.id}",
-            urgency=Urgency.TODAY if days <= 31 else Urgency.WEEK,
+            urgency=Urgency.TODAY if days <= _RECENT_MINUTES_DAYS else Urgency.WEEK,
             icon="sign",
             tone="warn",
             title=title.format(title=meeting.title),
@@ -263,6 +289,7 @@ def find_pending_declaration(
     amended = set(amended_on)
     declared_until = max((row.changed_on for row in rows if row.declared_on is not None), default=date.min)
     officer_change_dates = {row.changed_on for row in rows}
+
     for day in sorted(officer_change_dates | amended):
         deadline = compute_declaration_deadline(day, territory)
         if declared_until < day <= today <= deadline.rolled + _MAX_OVERDUE:
@@ -280,14 +307,22 @@ def load_prefecture_todos(app: Application, today: date) -> Iterator[TodoItem]:
     """Yield the to-do item for a pending declaration; it opens the meeting's minutes, or else the committees."""
     amended_on = (adoption.held_on for adoption in app.statutes.interview().adoptions if adoption.number is not None)
     territory = app.association.detail().territory
-    if (due := find_pending_declaration(app.committees.declarations(), amended_on, territory, today)) is None:
+    due = find_pending_declaration(app.committees.declarations(), amended_on, territory, today)
+    if due is None:
         return
+
     same_day_meetings = (
         row for row in app.meetings.meetings() if row.held_on == due.changed_on and not row.has_short_minutes
     )
     meeting = next((row for row in same_day_meetings if due.has_statutes or row.minutes_state in LOCKED_MINUTES), None)
-    change_text = _("New statutes") if not due.has_officers else _("Change of officers")
-    change_text = _("New statutes and change of officers") if due.has_officers and due.has_statutes else change_text
+
+    if due.has_officers and due.has_statutes:
+        change_text = _("New statutes and change of officers")
+    elif due.has_officers:
+        change_text = _("Change of officers")
+    else:
+        change_text = _("New statutes")
+
     day = locale_formatting.format_short_day_month(due.due_on, today)
     yield TodoItem(
         key="prefecture",
@@ -313,7 +348,7 @@ def iter_meeting_dates(meetings: Iterable[MeetingRow], today: date) -> Iterator[
                 title=meeting.title,
                 detail=join_details(
                     locale_formatting.format_time(meeting.starts),
-                    meeting.place or (_("by video") if meeting.has_video else ""),
+                    _format_place(meeting),
                     "" if meeting.agenda_count else _("agenda to be completed"),
                 ),
                 tone="plum",
@@ -362,19 +397,21 @@ def load_assembly_figure(app: Application, today: date) -> KeyFigure:
             chart=ShareChart(total=1, description=_("No general meeting planned")),
             route=MeetingsRoute(),
         )
+
     roll = app.meetings.roll(assembly.id)
-    figures = roll.quorum
     quorum = app.meetings.quorum(assembly.id, roll)
     present_count = quorum.room + (quorum.remote if quorum.counts_remote else 0)
     proxy_weight = quorum.represented if quorum.counts_represented else 0
     counted = quorum.counted
     needed = quorum.threshold
+
     if needed is None:
-        sentence = ngettext("{count} voter", "{count} voters", figures.voter_count)
+        sentence = ngettext("{count} voter", "{count} voters", roll.quorum.voter_count)
     elif roll.frozen_at is not None and app.live_meeting.detail(assembly.id).movements:
         sentence = format_counted_quorum(counted, needed)
     else:
         sentence = format_expected_quorum(counted, needed)
+
     days_left = (assembly.held_on - today).days
     shares = (
         ChartShare(
@@ -385,12 +422,14 @@ def load_assembly_figure(app: Application, today: date) -> KeyFigure:
         ),
     )
     total = max(quorum.base, 1)
+
     if needed is None:
         tone: OptionalTone = ""
     elif counted >= needed:
         tone = "ok"
     else:
         tone = "warn"
+
     return KeyFigure(
         title=_("General meeting of {day}", day=locale_formatting.format_short_day_month(assembly.held_on)),
         figure=ngettext("{count} day to go", "{count} days to go", days_left) if days_left else _("Today"),

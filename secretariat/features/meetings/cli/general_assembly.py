@@ -9,7 +9,7 @@ from secretariat.cli.console import ConsoleProgress, echo, echo_json, echo_json_
 from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_date_and_time, format_short_date
-from secretariat.features.meetings.cli.meetings import serialize_roll_entry
+from secretariat.features.meetings.cli.meetings import format_exclusion_reasons, serialize_roll_entry
 from secretariat.features.meetings.cli.minute_book import add_minute_book_commands
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.hookspecs.cli import Subparsers
@@ -46,11 +46,15 @@ def add_commands(commands: Subparsers) -> None:
 
 
 def parse_resolution_numbers(text: str) -> tuple[int, ...]:
-    """Parse a comma-separated list of resolution numbers, such as « 1,3 »."""
+    """Parse a comma-separated list of resolution numbers, such as « 1,3 ».
+
+    Raises ``ArgumentTypeError`` if the list is empty or holds anything but positive integers.
+    """
     try:
         numbers = tuple(int(part) for part in text.replace(" ", "").split(",") if part)
     except ValueError:
         numbers = ()
+
     if not numbers or min(numbers) < 1:
         raise argparse.ArgumentTypeError(
             _("“{text}” is not a list of resolutions. Enter their numbers, for example 1,3", text=text)
@@ -66,6 +70,7 @@ def show_roll(context: CommandContext, arguments: argparse.Namespace) -> None:
         meetings.freeze_roll(meeting_id)
     if arguments.complete:
         context.app.live_meeting.add_newcomers(meeting_id)
+
     roll = meetings.roll(meeting_id)
     if arguments.json:
         echo_json(
@@ -82,6 +87,7 @@ def show_roll(context: CommandContext, arguments: argparse.Namespace) -> None:
             }
         )
         return
+
     echo_table(
         (_("Number"), _("Name"), _("Votes"), _("Reason")),
         [
@@ -89,17 +95,17 @@ def show_roll(context: CommandContext, arguments: argparse.Namespace) -> None:
                 entry.number,
                 entry.name,
                 entry.votes,
-                ", ".join(_(message, **values) for message, values in entry.reasons),
+                format_exclusion_reasons(entry),
             )
             for entry in roll.entries
         ],
     )
+
     echo(ngettext("{count} voter on the roll", "{count} voters on the roll", roll.quorum.voter_count))
-    frozen = roll.frozen_at
-    if frozen is None:
+    if roll.frozen_at is None:
         echo(_("This roll is not frozen yet. It may change with memberships and payments."))
     else:
-        local_time = frozen.astimezone(context.app.zone)
+        local_time = roll.frozen_at.astimezone(context.app.zone)
         echo(_("Frozen: {when}.", when=format_date_and_time(local_time.date(), local_time.time())))
 
 
@@ -109,6 +115,7 @@ def list_proxies(context: CommandContext, arguments: argparse.Namespace) -> None
     if arguments.json:
         echo_json_rows(overview.rows, "giver_number giver votes=giver_votes holder dated_on received_at standing")
         return
+
     echo_table(
         (_("Number"), _("Giver"), _("Holder"), _("Dated"), _("State")),
         [
@@ -129,13 +136,12 @@ def record_proxy(context: CommandContext, arguments: argparse.Namespace) -> None
     """Record a proxy for a meeting and print its status."""
     app = context.app
     meeting_id = app.meetings.find(arguments.reference)
+    giver_id = app.live_meeting.find_party_by_code(meeting_id, arguments.giver)
+    holder_id = app.live_meeting.find_party_by_code(meeting_id, arguments.holder) if arguments.holder else None
+    dated_on = parse_date(arguments.dated, DateTense.PAST, app.today) if arguments.dated else None
+
     row = app.proxies.record(
-        RecordProxy(
-            meeting_id=meeting_id,
-            giver_id=app.live_meeting.find_party_by_code(meeting_id, arguments.giver),
-            holder_id=app.live_meeting.find_party_by_code(meeting_id, arguments.holder) if arguments.holder else None,
-            dated_on=parse_date(arguments.dated, DateTense.PAST, app.today) if arguments.dated else None,
-        )
+        RecordProxy(meeting_id=meeting_id, giver_id=giver_id, holder_id=holder_id, dated_on=dated_on)
     )
     echo(
         _(

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from argparse import Namespace
+from collections.abc import Sequence
 from datetime import date, datetime
 from typing import Any
 from zoneinfo import ZoneInfo
@@ -14,12 +15,14 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_date_and_time, format_long_date, format_short_date, format_time
 from secretariat.features.meetings.minutes.commands import RecordExternalConvocation
+from secretariat.features.meetings.planning.rows import MeetingPlan
 from secretariat.features.meetings.planning.text import (
     format_deadline_name,
     format_deadline_rule,
     format_deadline_status,
     format_late_warning,
 )
+from secretariat.features.meetings.rows import MeetingDetail, MeetingRow
 from secretariat.features.meetings.rules.convocation import CONVOCATION_WAYS, VERBAL_CONVOCATION
 from secretariat.features.meetings.rules.electoral_roll import RollEntry
 from secretariat.features.members.rules.members import Channel
@@ -88,6 +91,7 @@ def list_meetings(context: CommandContext, arguments: Namespace) -> None:
             ]
         )
         return
+
     echo_table(
         (_("Reference"), _("Date"), _("Time"), _("Title"), _("State"), _("Minutes")),
         [
@@ -104,10 +108,14 @@ def list_meetings(context: CommandContext, arguments: Namespace) -> None:
     )
 
 
-def _compute_start_time(row: Any, zone: ZoneInfo) -> datetime | date:
+def _compute_start_time(meeting: MeetingRow | MeetingDetail, zone: ZoneInfo) -> datetime | date:
     """Return the start of a meeting, or only its day if the hour is unknown."""
-    day: date = row.held_on
-    return day if row.starts is None else datetime.combine(day, row.starts, zone)
+    return meeting.held_on if meeting.starts is None else datetime.combine(meeting.held_on, meeting.starts, zone)
+
+
+def format_exclusion_reasons(entry: RollEntry) -> str:
+    """Join the reasons why a member on the electoral roll cannot vote."""
+    return ", ".join(_(message, **values) for message, values in entry.reasons)
 
 
 def serialize_roll_entry(entry: RollEntry) -> dict[str, Any]:
@@ -126,6 +134,7 @@ def show_meeting(context: CommandContext, arguments: Namespace) -> None:
     meeting_id = context.app.meetings.find(arguments.reference)
     detail, roll = context.app.meetings.detail_and_roll(meeting_id)
     voters = [entry for entry in roll.entries if entry.may_vote]
+
     if arguments.json:
         echo_json(
             {
@@ -148,16 +157,18 @@ def show_meeting(context: CommandContext, arguments: Namespace) -> None:
             }
         )
         return
+
     echo(f"{detail.title} ({detail.reference})")
     echo(f"{format_date_and_time(detail.held_on, detail.starts)}, {detail.place}")
     echo(_("Latest sending date: {date}", date=format_long_date(detail.sending.last_on)))
+
     for item in detail.agenda:
         echo(f"{item.position:>3}. {item.title}")
+
     echo(ngettext("{count} voter on the roll", "{count} voters on the roll", len(voters)))
     for entry in roll.entries:
         if not entry.may_vote:
-            reasons = ", ".join(_(message, **values) for message, values in entry.reasons)
-            echo(f"  {entry.number}  {entry.name}: {reasons}")
+            echo(f"  {entry.number}  {entry.name}: {format_exclusion_reasons(entry)}")
 
 
 def record_convocation(context: CommandContext, arguments: Namespace) -> None:
@@ -197,12 +208,15 @@ def print_minutes(context: CommandContext, arguments: Namespace) -> None:
     """Write a meeting's minutes as a PDF or a Word document, generating their text first with ``--draft``."""
     is_word = arguments.target.lower().endswith(".docx")
     target = check_document_path(arguments.target, ending=".docx" if is_word else ".pdf")
+
     if arguments.draft:
         _write_draft(context, context.app.meetings.find(arguments.reference))
+
     if is_word:
         context.app.minute_book.export_minutes_docx(context.app.meetings.find(arguments.reference), target)
         echo(_("“{name}” saved", name=target))
         return
+
     pages = context.app.print_minutes(arguments.reference, target, progress=ConsoleProgress())
     echo(ngettext("{count} page: {file}", "{count} pages: {file}", pages, file=target))
 
@@ -214,6 +228,7 @@ def _write_draft(context: CommandContext, meeting_id: int) -> None:
         raise MinutesAlreadyStartedError(
             N_("The minutes of this meeting have already been started. Print them without --draft.")
         )
+
     context.app.minutes.begin_minutes(meeting_id)
     for message, values in context.app.minutes.missing_content(meeting_id):
         echo_error(_("The minutes are incomplete. Missing: {what}.", what=_(message, **values)))
@@ -222,44 +237,42 @@ def _write_draft(context: CommandContext, meeting_id: int) -> None:
 def show_planning(context: CommandContext, arguments: Namespace) -> None:
     """Print the preparation deadlines of one meeting, or of all upcoming meetings."""
     planning = context.app.planning
-    plans = (
-        (planning.plan(context.app.meetings.find(arguments.reference)),) if arguments.reference else planning.plans()
-    )
+    if arguments.reference:
+        plans: Sequence[MeetingPlan] = [planning.plan(context.app.meetings.find(arguments.reference))]
+    else:
+        plans = planning.plans()
+
     if arguments.json:
-        echo_json(
-            [
-                {
-                    "reference": plan.reference,
-                    "title": plan.title,
-                    "held_on": plan.held_on,
-                    "deadlines": [
-                        {
-                            "step": str(deadline.step),
-                            "on": deadline.on,
-                            "standing": str(deadline.status),
-                            "days_left": deadline.days_left,
-                            "article": deadline.article,
-                            "advisory": deadline.is_advisory,
-                        }
-                        for deadline in plan.deadlines
-                    ],
-                }
-                for plan in plans
-            ]
-        )
+        echo_json([_serialize_plan(plan) for plan in plans])
         return
+
     for plan in plans:
         echo(f"{plan.title} ({plan.reference})")
         for deadline in plan.deadlines:
-            explanation = format_deadline_rule(deadline, plan.held_on)
-            echo(
-                f"  {format_short_date(deadline.on)}  {format_deadline_name(deadline)}, "
-                f"{format_deadline_status(deadline)}{f' ({explanation})' if explanation else ''}"
-            )
+            summary = f"{format_deadline_name(deadline)}, {format_deadline_status(deadline)}"
+            if explanation := format_deadline_rule(deadline, plan.held_on):
+                summary += f" ({explanation})"
+            echo(f"  {format_short_date(deadline.on)}  {summary}")
             if warning := format_late_warning(deadline):
                 echo(f"              {warning}")
+
     if not plans:
         echo(_("There are no upcoming meetings."))
+
+
+def _serialize_plan(plan: MeetingPlan) -> dict[str, Any]:
+    deadlines = [
+        {
+            "step": str(deadline.step),
+            "on": deadline.on,
+            "standing": str(deadline.status),
+            "days_left": deadline.days_left,
+            "article": deadline.article,
+            "advisory": deadline.is_advisory,
+        }
+        for deadline in plan.deadlines
+    ]
+    return {"reference": plan.reference, "title": plan.title, "held_on": plan.held_on, "deadlines": deadlines}
 
 
 def export_meeting_calendar(context: CommandContext, arguments: Namespace) -> None:

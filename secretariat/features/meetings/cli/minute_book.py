@@ -19,6 +19,8 @@ from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.hookspecs.cli import Subparsers
 
+_SHOWN_FINGERPRINT_LENGTH = 16
+
 
 class ApprovalDayMissingError(UserError):
     """Raised when an approval is recorded without its day or its meeting."""
@@ -74,10 +76,18 @@ def list_minute_book(context: CommandContext, arguments: Namespace) -> None:
     if arguments.json:
         echo_json_rows(rows, "number kind reference title held_on sealed_at previous fingerprint printed pdf_digest")
         return
+
     echo_table(
         (_("Number"), _("Kind"), _("Reference"), _("Title"), _("Date"), _("Printed fingerprint")),
         [
-            (row.number, _(row.kind.label), row.reference, row.title, format_short_date(row.held_on), row.printed[:16])
+            (
+                row.number,
+                _(row.kind.label),
+                row.reference,
+                row.title,
+                format_short_date(row.held_on),
+                row.printed[:_SHOWN_FINGERPRINT_LENGTH],
+            )
             for row in rows
         ],
     )
@@ -93,13 +103,15 @@ def print_minute_book(context: CommandContext, arguments: Namespace) -> None:
 def finish_minutes(context: CommandContext, arguments: Namespace) -> None:
     """Finish a meeting's minutes, formal or short, and print their number and fingerprint."""
     app = context.app
-    dated = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else None
+    dated_on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else None
     meeting = app.meetings.detail(app.meetings.find(arguments.reference))
+
     if meeting.has_short_minutes and meeting.minutes.version is not None:
         app.short_minutes.finish(meeting.id)
         document = app.short_minutes.page(meeting.id).versions[-1]
     else:
-        document = app.minute_book.finish(meeting.id, dated, place=arguments.place)
+        document = app.minute_book.finish(meeting.id, dated_on, place=arguments.place)
+
     echo(_("Minutes sealed as no. {number} in the minute book", number=document.number))
     echo(document.citation)
 
@@ -114,10 +126,14 @@ def correct_minutes(context: CommandContext, arguments: Namespace) -> None:
 
 
 def approve_minutes(context: CommandContext, arguments: Namespace) -> None:
-    """Record that a meeting's finished minutes were approved."""
+    """Record that a meeting's finished minutes were approved.
+
+    Raises ``ApprovalDayMissingError`` if neither ``--on`` nor ``--by`` is given.
+    """
     app = context.app
     if not (arguments.on or arguments.by):
         raise ApprovalDayMissingError(N_("Give the approval date with --on, or the meeting with --by."))
+
     approved_on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else None
     approving_meeting_id = app.meetings.find(arguments.by) if arguments.by else None
     app.minute_book.approve(app.meetings.find(arguments.reference), approving_meeting_id, approved_on)
@@ -146,8 +162,11 @@ def verify_minute_book(context: CommandContext, arguments: Namespace) -> None:
     if result.faults:
         echo_error(result.advice)
         raise CommandFailedError
-    for sentence in (result.verdict, *(testimony.text for testimony in result.evidence_checks), result.advice):
-        echo(sentence)
+
+    echo(result.verdict)
+    for check in result.evidence_checks:
+        echo(check.text)
+    echo(result.advice)
 
 
 def forget_fingerprints(context: CommandContext, _arguments: Namespace) -> None:

@@ -25,35 +25,51 @@ _OFFICES = tuple(office for office in MandateFunction if office is not MandateFu
 
 def add_commands(commands: Subparsers) -> None:
     """Register the ``resolutions``, ``elections`` and ``offices`` subcommands."""
-    again_help = _("clear the votes already counted")
+    _add_resolution_commands(commands)
+    _add_election_commands(commands)
+    _add_office_commands(commands)
+
+
+def _add_resolution_commands(commands: Subparsers) -> None:
     actions = _add_meeting_group(commands, "resolutions", _("manage the resolutions of a meeting"))
     add_command(actions, "list", list_resolutions, _("list the result of each resolution"), has_json=True)
+
     ballots_parser = add_command(actions, "ballots", print_resolution_ballots, _("print the ballots"))
     ballots_parser.add_argument("--resolutions", default=(), type=parse_resolution_numbers, metavar="1,3")
     ballots_parser.add_argument("target", metavar="TARGET.pdf")
 
+
+def _add_election_commands(commands: Subparsers) -> None:
     actions = _add_meeting_group(commands, "elections", _("manage the elections of a meeting"))
     add_command(
         actions, "list", list_elections, _("list the voting method and result of each resolution"), has_json=True
     )
-    election_parser = add_command(actions, "way", set_election_method, _("choose the voting method"))
-    election_parser.add_argument("number", type=int, metavar="N")
-    election_parser.add_argument("way", choices=[kind.value for kind in ElectionKind])
-    election_parser.add_argument("--again", action="store_true", help=again_help)
+
+    method_parser = add_command(actions, "way", set_election_method, _("choose the voting method"))
+    method_parser.add_argument("number", type=int, metavar="N")
+    method_parser.add_argument("way", choices=[kind.value for kind in ElectionKind])
+    method_parser.add_argument("--again", action="store_true", help=_("clear the votes already counted"))
+
     ballots_parser = add_command(actions, "ballots", print_election_ballots, _("print the ballots"))
     ballots_parser.add_argument("number", type=int, metavar="N")
     ballots_parser.add_argument("target", metavar="TARGET.pdf")
 
+
+def _add_office_commands(commands: Subparsers) -> None:
     actions = _add_meeting_group(commands, "offices", _("manage the election of officers"))
     add_command(actions, "list", list_offices, _("list the people elected and their offices"), has_json=True)
+
     elect_parser = add_command(actions, "elect", elect_officers, _("record or correct the election"))
     for office in _OFFICES:
-        elect_parser.add_argument(f"--{office.value.replace('_', '-')}", action="append", default=[], metavar="NAME")
+        option = "--" + office.value.replace("_", "-")
+        elect_parser.add_argument(option, dest=office.value, action="append", default=[], metavar="NAME")
     elect_parser.add_argument("--unanimous", action="store_true", help=_("the vote was unanimous"))
-    for option in ("for", "against", "abstention"):
-        elect_parser.add_argument(f"--{option}", dest=f"{option}_count", type=int, metavar="N")
+    elect_parser.add_argument("--for", dest="for_count", type=int, metavar="N")
+    elect_parser.add_argument("--against", dest="against_count", type=int, metavar="N")
+    elect_parser.add_argument("--abstention", dest="abstention_count", type=int, metavar="N")
     elect_parser.add_argument("--by-board", action="store_true", help=_("the board voted, during an assembly"))
     elect_parser.add_argument("--accepted", action="store_true", help=_("the people elected accept their offices"))
+
     add_command(actions, "remove", remove_offices, _("remove the election and restore the mandates"))
 
 
@@ -63,6 +79,7 @@ def _load_office_elections(context: CommandContext, meeting_id: int) -> list[Ele
 
 
 def list_offices(context: CommandContext, arguments: Namespace) -> None:
+    """Print the elections of a meeting that were entered as a result."""
     meeting_id = context.app.meetings.find(arguments.reference)
     if arguments.json:
         echo_json([asdict(election) for election in context.app.voting.elections(meeting_id) if election.stated])
@@ -72,7 +89,10 @@ def list_offices(context: CommandContext, arguments: Namespace) -> None:
 
 
 def elect_officers(context: CommandContext, arguments: Namespace) -> None:
-    """Record a meeting's election to offices, in place of its first one if there is any."""
+    """Record a meeting's election to offices, in place of its first one if there is any.
+
+    Raises ``UserError`` if a name matches nobody, or several people.
+    """
     meeting_id = context.app.meetings.find(arguments.reference)
     people = context.app.committees.person_choices()
 
@@ -86,6 +106,7 @@ def elect_officers(context: CommandContext, arguments: Namespace) -> None:
     for office in _OFFICES:
         for name in getattr(arguments, office.value):
             offices.setdefault(find_person(name), []).append(office)
+
     command = TypeUpElection(
         meeting_id=meeting_id,
         body_id=CommitteeKind.BUREAU,
@@ -98,12 +119,16 @@ def elect_officers(context: CommandContext, arguments: Namespace) -> None:
         abstention_count=arguments.abstention_count,
         is_accepted=arguments.accepted,
     )
+
     election_id = context.app.minutes.type_up_election(command)
     echo(context.app.minutes.election_statements(meeting_id)[election_id])
 
 
 def remove_offices(context: CommandContext, arguments: Namespace) -> None:
-    """Remove a meeting's latest election to offices."""
+    """Remove a meeting's latest election to offices.
+
+    Raises ``UserError`` if the meeting has none.
+    """
     elections = _load_office_elections(context, context.app.meetings.find(arguments.reference))
     if not elections:
         raise UserError(N_("No officer was elected at this meeting."))
@@ -117,16 +142,16 @@ def _add_meeting_group(commands: Subparsers, name: str, help_text: str) -> Subpa
     return parser.add_subparsers(dest="action", required=True)
 
 
-def _load_resolutions(context: CommandContext, arguments: Namespace) -> dict[int, ResolutionRow]:
-    rows = context.app.voting.resolutions(context.app.meetings.find(arguments.reference))
-    return {row.number: row for row in rows}
+def _load_resolutions(context: CommandContext, arguments: Namespace) -> tuple[ResolutionRow, ...]:
+    return context.app.voting.resolutions(context.app.meetings.find(arguments.reference))
 
 
 def _load_elections(context: CommandContext, arguments: Namespace) -> dict[int, ElectionRow]:
+    """Load a meeting's elections by the number that ``list`` shows, from 1."""
     return dict(enumerate(context.app.voting.elections(context.app.meetings.find(arguments.reference)), start=1))
 
 
-def _get_by_number(rows: dict[int, Any], number: int) -> Any:
+def _get_election(rows: dict[int, ElectionRow], number: int) -> ElectionRow:
     if number not in rows:
         raise UserError(N_("This meeting has no number {number}. Use “list” to see the numbers."), number=number)
     return rows[number]
@@ -134,7 +159,7 @@ def _get_by_number(rows: dict[int, Any], number: int) -> Any:
 
 def list_resolutions(context: CommandContext, arguments: Namespace) -> None:
     """Print a meeting's resolutions with their result."""
-    rows = _load_resolutions(context, arguments).values()
+    rows = _load_resolutions(context, arguments)
     if arguments.json:
         echo_json([_serialize_resolution(row) for row in rows])
         return
@@ -165,6 +190,7 @@ def list_elections(context: CommandContext, arguments: Namespace) -> None:
     elected = {
         number: [candidate.name for candidate in row.candidates if keeps_seat(candidate)] for number, row in rows
     }
+
     if arguments.json:
         echo_json(
             [
@@ -181,6 +207,7 @@ def list_elections(context: CommandContext, arguments: Namespace) -> None:
             ]
         )
         return
+
     echo_table(
         (_("Number"), _("Title"), _("Voting method"), _("Result")),
         [(number, row.title, _(row.kind.label), ", ".join(elected[number])) for number, row in rows],
@@ -188,15 +215,21 @@ def list_elections(context: CommandContext, arguments: Namespace) -> None:
 
 
 def set_election_method(context: CommandContext, arguments: Namespace) -> None:
-    """Change an election's voting method."""
-    row = _get_by_number(_load_elections(context, arguments), arguments.number)
+    """Change an election's voting method.
+
+    Raises ``UserError`` if no election has this number.
+    """
+    row = _get_election(_load_elections(context, arguments), arguments.number)
     context.app.voting.set_election_kind(row.id, ElectionKind(arguments.way), starts_again=arguments.again)
     echo(_("Voting method of “{title}” changed", title=row.title))
 
 
 def print_election_ballots(context: CommandContext, arguments: Namespace) -> None:
-    """Write the paper ballots for an election as a PDF."""
+    """Write the paper ballots for an election as a PDF.
+
+    Raises ``UserError`` if no election has this number.
+    """
     target = check_document_path(arguments.target, ending=".pdf")
-    row = _get_by_number(_load_elections(context, arguments), arguments.number)
+    row = _get_election(_load_elections(context, arguments), arguments.number)
     pages = context.app.minutes.print_ballots(row.id, target, ConsoleProgress())
     echo(ngettext("{count} page: {file}", "{count} pages: {file}", pages, file=target))

@@ -36,10 +36,12 @@ def unlink_tasks(unit: WriteUnit, meeting_id: int) -> None:
 
 
 def delete_unless_used(unit: WriteUnit, row: Record | None) -> None:
-    """Delete a row, unless another one refers to it, such as a grant: typing must never be refused."""
+    """Delete a row unless another one, such as a grant, refers to it. A row that is in use stays, without an error."""
     if row is None:
         return
     keys = (key for table in Base.metadata.tables.values() for key in table.foreign_keys)
-    columns = [key.parent for key in keys if key.column.table is row.__table__]
-    if all(unit.session.scalar(select(column).where(column == row.id).limit(1)) is None for column in columns):
-        unit.delete(row)
+    referring_columns = [key.parent for key in keys if key.column.table is row.__table__]
+    for column in referring_columns:
+        if unit.session.scalar(select(column).where(column == row.id).limit(1)) is not None:
+            return
+    unit.delete(row)

@@ -35,6 +35,7 @@ def load_decision_rows(
         query = query.where(MeetingDecision.body_id == body_id)
     if meeting_id is not None:
         query = query.where(MeetingDecision.meeting_id == meeting_id)
+
     return tuple(
         copy_fields(
             DecisionRow,

@@ -38,6 +38,7 @@ class DecisionsService(BaseService):
                 reference = old.reference
                 before = _build_task_values(unit, old)
             unit.label(message, reference=reference)
+
             body_id = command.body_id or meeting.body_id
             decision = unit.save(MeetingDecision, command.decision_id, command, reference=reference, body_id=body_id)
             _sync_task(unit, decision, before)

@@ -1,6 +1,4 @@
-"""Create the demo meetings: the last assembly and four board meetings in full, older ones briefly, and upcoming
-ones.
-"""
+"""Create the demo meetings: the last assembly and four board meetings in full, older ones briefly, and the next."""
 
 from __future__ import annotations
 
@@ -51,11 +49,12 @@ def create_older_meetings(demo: DemoContext) -> None:
     address = _build_address(demo)
     report_year = compute_report_year(today)
     held_on = compute_past_assembly_date(profile, today, report_year)
+
     create_demo_mandates(app, board, held_on, compute_next_assembly_date(today))
     if demo.is_full:
-        day = compute_past_assembly_date(profile, today, report_year - 1)
-        former = replace(_build_assembly(board, address, day, "", 1), with_typical_agenda=False)
-        simulate_older_assembly(_create_meeting(app, former), demo.random, board)
+        older_on = compute_past_assembly_date(profile, today, report_year - 1)
+        older = replace(_build_assembly(board, address, older_on, president="", rank=1), with_typical_agenda=False)
+        simulate_older_assembly(_create_meeting(app, older), demo.random, board)
     _record_boards(app, demo.random, board, address, [day for day in _list_quarterly_dates(demo) if day < held_on])
 
 
@@ -67,6 +66,7 @@ def prepare_last_assembly(demo: DemoContext) -> None:
     past = _create_meeting(
         app, _build_assembly(demo.board, _build_address(demo), held_on, demo.board.people[0].name, rank)
     )
+
     for title in (f"Comptes {held_on.year - 1}", "Rapport du commissaire aux comptes"):
         app.meetings.save_document(
             SaveDocument(
@@ -94,23 +94,43 @@ def create_latest_meetings(demo: DemoContext) -> None:
     board = demo.board
     address = _build_address(demo)
     random = demo.random
-    coming_on = compute_next_assembly_date(today)
     held_on = compute_past_assembly_date(profile, today, compute_report_year(today))
-    president = board.people[0].name
+
     past = LiveMeetingSimulator(app=app, meeting_id=find_last_assembly(app).id, held_on=held_on, zone=app.zone)
     simulate_assembly(past, random, board, held_on - timedelta(days=22))
     appoint_bureau_and_co_opt(app, board, today, held_on)
+
     _record_boards(app, random, board, address, [day for day in _list_quarterly_dates(demo) if day > held_on])
     _hold_boards(app, random, board, address, compute_board_dates(profile, today), past.meeting_id)
-    coming = app.meetings.save_meeting(_build_assembly(board, address, coming_on, president, 1))
+
+    _plan_next_assembly(demo, address)
+    _plan_next_committee_meetings(demo, address)
+
+
+def _plan_next_assembly(demo: DemoContext, address: Mapping[str, Any]) -> None:
+    app = demo.app
+    held_on = compute_next_assembly_date(demo.today)
+    president = demo.board.people[0].name
+    meeting_id = app.meetings.save_meeting(_build_assembly(demo.board, address, held_on, president, rank=1))
+
     # Drop the item on powers for formalities, so that the convocation (eleven items) fits on one page.
-    formalities = app.meetings.detail(coming).agenda[-2]
+    formalities = app.meetings.detail(meeting_id).agenda[-2]
     app.meetings.remove_agenda_item(formalities.id)
+
     for title in ("Rapport moral", "Rapport d’activité", "Comptes"):
-        app.meetings.save_document(SaveDocument(meeting_id=coming, title=title))
-    prepare_next_assembly(app, board, coming, today)
+        app.meetings.save_document(SaveDocument(meeting_id=meeting_id, title=title))
+    prepare_next_assembly(app, demo.board, meeting_id, demo.today)
+
+
+def _plan_next_committee_meetings(demo: DemoContext, address: Mapping[str, Any]) -> None:
+    app = demo.app
+    profile = demo.profile
+    today = demo.today
+    board = demo.board
+
     next_board = _find_board_date(profile, today + timedelta(days=24))
     app.meetings.save_meeting(_build_board_meeting(board, address, next_board))
+
     app.meetings.save_meeting(
         SaveMeeting(
             kind=MeetingKind.BUREAU,
@@ -128,8 +148,8 @@ def create_latest_meetings(demo: DemoContext) -> None:
 def compute_board_dates(profile: DemoProfile, today: date) -> list[date]:
     """Return the dates of the latest board meetings, oldest first."""
     return [
-        _find_board_date(profile, today - timedelta(days=21 + 49 * back))
-        for back in reversed(range(_BOARD_MEETING_COUNT))
+        _find_board_date(profile, today - timedelta(weeks=3 + 7 * meetings_ago))
+        for meetings_ago in reversed(range(_BOARD_MEETING_COUNT))
     ]
 
 
@@ -154,21 +174,18 @@ def _list_quarterly_dates(demo: DemoContext) -> list[date]:
     if not demo.is_full:
         return []
     profile = demo.profile
-    since = compute_report_year(demo.today) - 1
-    before = compute_board_dates(profile, demo.today)[0]
-    months = (date(year, month, 6) for year in range(since, before.year + 1) for month in (2, 4, 9, 12))
-    return [_find_board_date(profile, day) for day in months if day < before - timedelta(days=21)]
+    first_year = compute_report_year(demo.today) - 1
+    first_recent_on = compute_board_dates(profile, demo.today)[0]
+    days = (date(year, month, 6) for year in range(first_year, first_recent_on.year + 1) for month in (2, 4, 9, 12))
+    return [_find_board_date(profile, day) for day in days if day < first_recent_on - timedelta(weeks=3)]
 
 
 def _record_boards(
     app: Application, random: Random, board: DemoBoard, address: Mapping[str, Any], days: list[date]
 ) -> None:
     for day in days:
-        record_older_board_meeting(
-            _create_meeting(app, replace(_build_board_meeting(board, address, day), with_typical_agenda=False)),
-            random,
-            board,
-        )
+        meeting = replace(_build_board_meeting(board, address, day), with_typical_agenda=False)
+        record_older_board_meeting(_create_meeting(app, meeting), random, board)
 
 
 def _hold_boards(
@@ -185,12 +202,15 @@ def _hold_boards(
             app.meetings.detail(previous_id).held_on + timedelta(days=7),
             place=app.association.detail().city,
         )
+
         meeting = _create_meeting(app, _build_board_meeting(board, address, day))
         meeting_id = meeting.meeting_id
         simulate_board_meeting(meeting, random, board, rank)
+
         if previous_id == assembly_id:  # board minutes are approved by a vote at the next meeting
             app.minute_book.approve(previous_id, meeting_id)
         previous_id = meeting_id
+
         if rank == 1:
             tasks = [task for task in app.notes.tasks() if task.meeting_id is not None]
             app.notes.finish_task(tasks[-1].id)
