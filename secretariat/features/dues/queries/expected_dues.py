@@ -14,7 +14,7 @@ from secretariat.features.dues.queries.rates import find_open_next_season, load_
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rows.enrolment_plans import ExpectedDue, FullPaymentChoices, PlannedDue
 from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT, PaymentSeason, find_labelled_year
-from secretariat.features.dues.rules.settlement import Charge
+from secretariat.features.dues.rules.settlement import Charge, ExpectedDueId
 from secretariat.features.ledger.models import Split
 from secretariat.features.ledger.queries.allocations import (
     list_usable_credits,
@@ -24,13 +24,6 @@ from secretariat.features.ledger.queries.allocations import (
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import HouseholdMember
-
-_YEAR_FACTOR = 10_000
-
-
-def decode_expected_id(charge_id: int) -> tuple[int, int]:
-    """Return the (party id, year) that the negative id of an expected due stands for."""
-    return divmod(-charge_id, _YEAR_FACTOR)
 
 
 def load_payment_season(
@@ -106,7 +99,7 @@ def iter_past_expected_dues(session: Session, today: date, year: int) -> Iterato
 
 def price_expected_dues(session: Session, today: date, plans: Iterable[PlannedDue]) -> list[ExpectedDue]:
     """Work out what would be left to pay on planned dues, counting a household's once."""
-    by_id = {-(plan.party_id * _YEAR_FACTOR + plan.year): plan for plan in plans}
+    by_id = {ExpectedDueId.for_enrolment(plan.party_id, plan.year): plan for plan in plans}
     credits = load_credits(session) if by_id else {}
     expected = []
     for charge_id, plan in by_id.items():

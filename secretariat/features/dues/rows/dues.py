@@ -359,7 +359,7 @@ class Payer:
 class OpenDue:
     """Hold an unpaid due to which a payment can be allocated.
 
-    A due that paying would create has no reference yet, and a negative id.
+    A due that paying would create has no reference yet, and an ``ExpectedDueId``.
     """
 
     charge: Charge

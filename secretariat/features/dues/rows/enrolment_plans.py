@@ -132,9 +132,10 @@ class EnrolmentPlan:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ExpectedDue:
-    """Hold a planned due as a charge with a negative id, on which the credit that enrolling uses counts as paid.
+    """Hold a planned due as a charge with an ``ExpectedDueId``.
 
-    For those who join their household's due, the charge includes what is left to pay on it.
+    The credit that enrolling would use counts as paid on it. For those who join their household's due, the charge
+    includes what is left to pay on that due.
     """
 
     plan: PlannedDue

@@ -7,6 +7,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from decimal import Decimal
+from typing import Self
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
@@ -61,9 +62,29 @@ class OverAllocationError(UserError):
     """Raised when an allocation exceeds the balance of a due or the amount received."""
 
 
-def is_expected_id(charge_id: int) -> bool:
-    """Return whether an id stands for a due that will exist only once the member is enrolled."""
-    return charge_id < 0
+class ExpectedDueId(int):
+    """Identify a due that will exist only once its member is enrolled.
+
+    It is an ``int`` that no stored debt has, so that both kinds share the same sorts, mappings and SQL filters. Drafts
+    of the payment form store that number, so it must not change. Recognise it by its type, never by its value.
+    """
+
+    __slots__ = ()
+    _YEAR_FACTOR = 10_000
+
+    @classmethod
+    def for_enrolment(cls, party_id: int, year: int) -> Self:
+        """Return the id of a member's due for the season that starts in ``year``."""
+        return cls(-(party_id * cls._YEAR_FACTOR + year))
+
+    @property
+    def party_id(self) -> int:
+        return -self // self._YEAR_FACTOR
+
+    @property
+    def year(self) -> int:
+        """Return the starting year of the due's season."""
+        return -self % self._YEAR_FACTOR
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -85,11 +106,12 @@ class Charge:
 
     @property
     def is_expected(self) -> bool:
-        return is_expected_id(self.id)
+        """Return whether the due does not exist yet, and would be created by paying it."""
+        return isinstance(self.id, ExpectedDueId)
 
     @property
     def is_stored(self) -> bool:
-        return self.id > 0
+        return not self.is_expected
 
     @property
     def year_label(self) -> str:

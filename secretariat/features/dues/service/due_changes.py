@@ -247,18 +247,19 @@ def change_price_to_total(
     set_amount_by_hand(unit, due, total, on, changed_line)
 
 
-def _get_adjustment_kind(change: Decimal) -> AdjustmentKind:
+def get_adjustment_kind(change: Decimal) -> AdjustmentKind:
+    """Return the kind of the line that raises or lowers a due by a signed amount."""
     return AdjustmentKind.COMPLEMENT if change > 0 else AdjustmentKind.REDUCTION
 
 
 def _list_change_lines(change: Decimal, tax_change: Decimal) -> list[tuple[AdjustmentKind, Decimal]]:
     """List as (kind, amount) the adjustments that record a change of a due and of its tax, leaving out zeros."""
-    lines = [(_get_adjustment_kind(change), change), (AdjustmentKind.VAT, tax_change)]
+    lines = [(get_adjustment_kind(change), change), (AdjustmentKind.VAT, tax_change)]
     return [(kind, amount) for kind, amount in lines if amount]
 
 
 def _add_line(unit: WriteUnit, due: Due, amount: Decimal, on: date, *, is_automatic: bool) -> None:
-    kind = _get_adjustment_kind(amount)
+    kind = get_adjustment_kind(amount)
     reason = _("Enrolment changed")
     line = ReceivableAdjustment(
         receivable_id=due.id, kind=kind, amount=amount, reason=reason, noted_on=on, is_automatic=is_automatic

@@ -12,13 +12,12 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_today
 from secretariat.features.dues.models import Enrolment
 from secretariat.features.dues.queries.expected_dues import (
-    decode_expected_id,
     load_expected_charges,
     load_payment_season,
 )
 from secretariat.features.dues.queries.rates import load_season
 from secretariat.features.dues.queries.season_prices import load_season_terms
-from secretariat.features.dues.rules.settlement import Charge, is_expected_id
+from secretariat.features.dues.rules.settlement import Charge, ExpectedDueId
 from secretariat.features.dues.service.enrolling import check_can_enrol, enrol
 from secretariat.features.ledger.models import Split
 from secretariat.features.ledger.queries.allocations import original_payment_id, select_splits
@@ -46,10 +45,14 @@ class PayerEnrolment:
         with_household: bool = True,
         paid_amounts: Mapping[int, Decimal] | None = None,
     ) -> None:
-        """Enrol those who are not enrolled yet. Raises ``UserError`` for a season that is closed or too far ahead."""
+        """Enrol for the season that starts in ``year`` those who are not enrolled yet.
+
+        Raises ``UserError`` for a season that is closed or too far ahead.
+        """
         session = self._unit.session
         terms = load_season_terms(session, self._today, year, self._enrolled_on)
         check_can_enrol(session, terms)
+
         plan = enrol(
             self._unit, terms, party_ids, with_household=with_household, is_from_payment=True, paid_amounts=paid_amounts
         )
@@ -61,7 +64,7 @@ class PayerEnrolment:
         real_parts: dict[int, Decimal] = {}
         for charge_id, part in parts.items():
             if part > 0:
-                due_id = self._create_due(charge_id) if is_expected_id(charge_id) else charge_id
+                due_id = self._create_due(charge_id) if isinstance(charge_id, ExpectedDueId) else charge_id
                 real_parts[due_id] = real_parts.get(due_id, ZERO) + part
         return real_parts
 
@@ -71,7 +74,7 @@ class PayerEnrolment:
         """Return the ids of what an amount pays first, and enrol the member if that is a season to renew.
 
         That is the season's due, unless the amount is exactly that of a place, of a sale or, without ``year``, of
-        another due among her open ``debts``. Raises ``UserError`` if ``year`` cannot be paid.
+        another due among her open ``debts``. Raises ``UserError`` if the season that starts in ``year`` cannot be paid.
         """
         session = self._unit.session
         season = load_payment_season(session, self._today, year, self._paid_on)
@@ -85,6 +88,7 @@ class PayerEnrolment:
         """Note on each new enrolment which payment made it, and return the ids of those that needed none."""
         if not self._enrolments:
             return []
+
         query = select_splits(Split.receivable_id, original_payment_id()).where(original_payment_id().in_(payment_ids))
         by_due: dict[int, int] = dict(self._unit.session.execute(query.order_by(Split.id.desc())).all())
         for enrolment in self._enrolments:
@@ -96,9 +100,11 @@ class PayerEnrolment:
         """Name the enrolments, if any, in the label of the payments, each given as (payer, formatted amount)."""
         if not (self._enrolments and payments):
             return
+
         years = sorted({enrolment.year for enrolment in self._enrolments})
         year = format_list([load_season(self._unit.session, start).label for start in years])
         name, amount = payments[0]
+
         if len(payments) > 1:
             self._unit.label(N_("{count} payments recorded, with enrolment for {year}"), count=len(payments), year=year)
         elif len(self._enrolments) > 1:
@@ -108,10 +114,10 @@ class PayerEnrolment:
             message = N_("Payment of {amount} recorded for {name}, with enrolment for {year}")
             self._unit.label(message, amount=amount, name=name, year=year)
 
-    def _create_due(self, charge_id: int) -> int:
-        party_id, year = decode_expected_id(charge_id)
-        query = select(Enrolment.due_id).filter_by(party_id=party_id, year=year)
+    def _create_due(self, expected_id: ExpectedDueId) -> int:
+        query = select(Enrolment.due_id).filter_by(party_id=expected_id.party_id, year=expected_id.year)
         if self._unit.session.scalar(query) is None:
-            self.enrol([party_id], year)
-        # If she can no longer be enrolled, the unknown id has the allocation refused.
-        return self._unit.session.scalar(query) or charge_id
+            self.enrol([expected_id.party_id], expected_id.year)
+
+        # If she can no longer be enrolled, the id stays unknown, so that the allocation is refused.
+        return self._unit.session.scalar(query) or expected_id

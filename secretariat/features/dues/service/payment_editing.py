@@ -143,6 +143,7 @@ class _PaymentEditor:
         increase = self._amount - self._payment.amount
         former_basis = self._get_split_basis()
         debt_ids = [split.receivable_id or 0 for split in load_current_splits(unit, self._payment)]
+
         lock_debts(unit, self._party_id, ids=debt_ids)
         self._validate()
         self._warn_of_receipt()
@@ -160,10 +161,11 @@ class _PaymentEditor:
 
         end_unpaid_enrolments(unit)
         debtor_ids = unit.session.scalars(select(Due.party_id).where(Due.id.in_(debt_ids)))
-        party_ids = set(filter(None, (former_party_id, self._party_id, *debtor_ids)))
+        party_ids = {party_id for party_id in (former_party_id, self._party_id, *debtor_ids) if party_id}
         if self._get_split_basis() != former_basis:
             resplit_payments(unit, party_ids, min(former_on, self._paid_on), self._payment)
         self._offer_to_family(increase)
+
         redo_allocations(unit, party_ids)
         self._check_covers_later_uses()
         self._warn_of_other_season(former_on)
@@ -172,6 +174,7 @@ class _PaymentEditor:
         return self._payment
 
     def _get_split_basis(self) -> tuple[object, ...]:
+        """Return the values on which the split of the payment depends."""
         payment = self._payment
         return payment.amount, payment.paid_on, payment.booked_on, payment.party_id, payment.season_year
 
@@ -206,12 +209,12 @@ class _PaymentEditor:
         if self._payment.booked_on is not None and not self._is_locked:
             self._paid_on = find_correction_date(unit, self._paid_on)
         elif self._is_locked and self._paid_on < self._open_on:
-            raise _refuse("paid_on", N_("Both dates are in a locked period. Unlock the accounts first."))
+            raise _build_field_error("paid_on", N_("Both dates are in a locked period. Unlock the accounts first."))
 
         if self._slip is not None and self._method is PaymentMethod.CHEQUE:
             message = N_("This cheque was deposited on {date}. Enter that date at the latest.")
             self._check_date_until(self._slip.paid_on, message)
-        if self._line_on is not None and not self._leaves_line:
+        if self._line_on is not None and not self._loses_bank_match:
             message = N_("This payment is on the bank statement on {date}. Enter that date at the latest.")
             self._check_date_until(self._line_on, message)
         for refunded_on in unit.session.scalars(select(Refund.paid_on).filter_by(payment_id=self._payment.id)).all():
@@ -221,10 +224,10 @@ class _PaymentEditor:
 
     def _check_date_until(self, last_on: date, message: str) -> None:
         if self._paid_on > last_on:
-            raise _refuse("paid_on", message, date=format_short_date(last_on))
+            raise _build_field_error("paid_on", message, date=format_short_date(last_on))
 
     @property
-    def _leaves_line(self) -> bool:
+    def _loses_bank_match(self) -> bool:
         return (self._amount, self._account_id) != (self._payment.amount, self._payment.account_id)
 
     def _warn_of_receipt(self) -> None:
@@ -286,7 +289,9 @@ class _PaymentEditor:
         locked.cancelled_on = load_today(unit)
 
         values = _build_replacement_values(locked, on)
-        copy = unit.get(Payment, receive_money_in_bulk(unit, [IncomingMoney(values, splits)])[0])
+        (copy_id,) = receive_money_in_bulk(unit, [IncomingMoney(values, splits)])
+        copy = unit.get(Payment, copy_id)
+
         # A locked slip goes on listing the locked cheque.
         if locked.deposit_from is not None and (self._slip is None or self._slip.paid_on >= on):
             copy.deposit_from = on
@@ -315,18 +320,17 @@ class _PaymentEditor:
         """Correct the bank account too, if a locked cheque reached it by a transfer from the cheques in hand."""
         unit = self._unit
         payment = self._payment
-        if (
-            change
-            and payment.deposit_from is None
-            and unit.get(Account, payment.account_id).kind is AccountKind.CHEQUES
-        ):
+        if not change or payment.deposit_from is not None:
+            return
+
+        if unit.get(Account, payment.account_id).kind is AccountKind.CHEQUES:
             bank_id = load_default_account_id(unit.session)
             transfer = Transaction(account_id=bank_id, paid_on=self._paid_on, amount=change, description=payment.number)
             add_transaction(unit, transfer, [SplitDraft(change, account_id=payment.account_id)])
 
     def _update_match(self) -> None:
         unit = self._unit
-        if self._leaves_line:
+        if self._loses_bank_match:
             release_lines(unit, {self._payment.id})
             self._payment.is_cleared = False
         elif self._line_on is not None:
@@ -377,7 +381,7 @@ class _PaymentEditor:
         typed_on = self._command.deposit_from
         is_in_hand = payment.deposit_from is not None and payment.slip_id is None
         if typed_on is not None and typed_on > self._paid_on and not is_in_hand:
-            raise _refuse(
+            raise _build_field_error(
                 "deposit_from", N_("Payment {number} is not a cheque awaiting deposit."), number=payment.number
             )
 
@@ -431,7 +435,7 @@ class _PaymentEditor:
             return
 
         if self._party_id is None:
-            raise _refuse("party_id", N_("Choose the member who paid."))
+            raise _build_field_error("party_id", N_("Choose the member who paid."))
         if self._party_id == self._payment.party_id and self._is_resplit_around_refund():
             return
 
@@ -484,7 +488,7 @@ class _PaymentEditor:
         missing = -sum((part.amount for part in parts if part.amount < 0), ZERO)
         if missing and self._command.amount is not None:
             message = N_("Part of this payment has since been refunded or used. This amount is {missing} too low.")
-            raise _refuse("amount", message, missing=format_money(missing, load_currency(session)))
+            raise _build_field_error("amount", message, missing=format_money(missing, load_currency(session)))
 
 
 def _check_not_cancelled(payment: Payment) -> None:
@@ -492,7 +496,7 @@ def _check_not_cancelled(payment: Payment) -> None:
         raise PaymentCancelledError(N_("This payment was already cancelled."))
 
 
-def _refuse(field: str, message: str, **values: object) -> ValidationError:
+def _build_field_error(field: str, message: str, **values: object) -> ValidationError:
     return ValidationError({field: UserError(message, **values)})
 
 

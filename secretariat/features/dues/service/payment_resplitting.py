@@ -86,7 +86,10 @@ def resize_splits(unit: WriteUnit, payment: Payment, splits: Sequence[SplitDraft
 
 
 def _load_room(unit: WriteUnit, payment: Payment, receivable_id: int) -> Decimal:
-    """Load how much of a debt a payment can pay: of a due, what was left on its day, since later payments give way."""
+    """Load how much of a debt a payment can pay.
+
+    Of a due, that is what was left on the payment's day, since later payments are then allocated again.
+    """
     debt = unit.get(Receivable, receivable_id)
     on = LATEST
     if isinstance(debt, Due) and payment.booked_on is not None:
@@ -121,10 +124,11 @@ def hand_over(unit: WriteUnit, payment: Payment, party_id: int) -> None:
 
 
 def move_payment(unit: WriteUnit, payment: Payment, party_id: int, year: int | None) -> None:
-    """Make a payment pay a member's season, by default the same one, and enrol her if need be.
+    """Make a payment pay a member's season, and enrol her if need be.
 
-    Gifts stay, like the places that a user chose. What it pays for other members stays theirs, and moves to the season
-    ``year``. A locked payment keeps its party.
+    That season starts in ``year``; by default it is the one that the payment pays now. Gifts stay, like the places
+    that a user chose. What it pays for other members stays theirs, and moves to the season ``year``. A locked payment
+    keeps its party.
 
     Raises ``PartlyRefundedError``, or ``ValidationError`` if that party would keep a credit.
     """
@@ -240,7 +244,7 @@ def _is_unpaid_first_due(unit: WriteUnit, payment: Payment, due: Due, due_year: 
         party_id = enrolment.party_id
         years = list(session.scalars(select(Enrolment.year).filter_by(party_id=party_id).order_by(Enrolment.id)))
         if new_year < due_year:
-            # She was typed late, so her joining date tells nothing. What a payment enrolled ends by itself.
+            # She was entered late, so her joining date is no evidence. What a payment enrolled ends by itself.
             if years != [due_year, new_year] or enrolment.is_from_payment or due.origin is DuesOrigin.CALL:
                 return False
             continue

@@ -13,9 +13,10 @@ from secretariat.features.association.queries import load_first_unlocked_date
 from secretariat.features.dues.queries.enrolments import DueState
 from secretariat.features.dues.queries.season_prices import SeasonPrices
 from secretariat.features.dues.rules.pricing import Enrollee
+from secretariat.features.dues.service.due_changes import get_adjustment_kind
 from secretariat.features.ledger.corrections import load_first_changeable_date
 from secretariat.features.ledger.models import ReceivableAdjustment
-from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind
+from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.ledger.rules.periods import DAY
 from secretariat.features.members.models import FormerChoice
 
@@ -35,10 +36,11 @@ def backdate_price_change(unit: WriteUnit, state: DueState, former: SeasonPrices
         if not members or not all(_has_one_price(season, members[0]) for season in (former, prices)):
             continue
 
-        if part := _compute_price(prices, members) - _compute_price(former, members) - moved:
+        part = _compute_price(prices, members) - _compute_price(former, members) - moved
+        if part:
             line = ReceivableAdjustment(
                 receivable_id=state.due.id,
-                kind=_choose_kind(part),
+                kind=get_adjustment_kind(part),
                 amount=part,
                 reason=correction.reason,
                 noted_on=day,
@@ -51,7 +53,7 @@ def backdate_price_change(unit: WriteUnit, state: DueState, former: SeasonPrices
         unit.delete(correction)
     else:
         correction.amount -= moved
-        correction.kind = _choose_kind(correction.amount)
+        correction.kind = get_adjustment_kind(correction.amount)
 
 
 def _load_enrollees_on(unit: WriteUnit, state: DueState, season: int, day: date) -> list[Enrollee]:
@@ -75,13 +77,10 @@ def _load_enrollees_on(unit: WriteUnit, state: DueState, season: int, day: date)
 
 
 def _has_one_price(prices: SeasonPrices, member: Enrollee) -> bool:
-    return [line.bracket for line in prices.lines.get(member.category_id, ())] == [""]
+    lines = prices.lines.get(member.category_id, ())
+    return len(lines) == 1 and lines[0].is_flat
 
 
 def _compute_price(prices: SeasonPrices, members: Sequence[Enrollee]) -> Decimal:
     priced = [replace(member, activities=prices.price_activities(member.activities)) for member in members]
     return prices.plan_due(priced).owed
-
-
-def _choose_kind(amount: Decimal) -> AdjustmentKind:
-    return AdjustmentKind.COMPLEMENT if amount > 0 else AdjustmentKind.REDUCTION

@@ -52,17 +52,20 @@ def _follow_season(unit: WriteUnit, former: SeasonPrices, *, is_past: bool) -> N
     if campaign is not None and terms.scale_id is not None:
         campaign.scale_id = terms.scale_id
         campaign.prorata = terms.prorata
+
     repriced_ids = {id_ for id_ in prices.lines if _list_amounts(prices, id_) != _list_amounts(former, id_)}
     activities = dict(prices.activities.items() - former.activities.items())
     has_new_rules = (prices.late_joining, prices.reductions) != (former.late_joining, former.reductions)
     regrouped_ids = prices.household_rate_ids ^ former.household_rate_ids
-    has_new_marks = prices.never_reduced != former.never_reduced
-    if not (repriced_ids or activities or has_new_rules or regrouped_ids or has_new_marks):
+    has_new_never_reduced = prices.never_reduced != former.never_reduced
+    if not (repriced_ids or activities or has_new_rules or regrouped_ids or has_new_never_reduced):
         return
+
     repricing = Repricing(unit, terms.year, is_mistake=True)
     for party_id, member in list(repricing.members.items()):
         if not is_past and (member.has_left or prices.is_over_for(member)):
             continue
+
         state = repricing.find_state(party_id)
         follows_rules = has_new_rules and state is not None and not state.is_protected
         if member.category_id in repriced_ids or follows_rules:
@@ -75,23 +78,36 @@ def _follow_season(unit: WriteUnit, former: SeasonPrices, *, is_past: bool) -> N
         charged = {id_: activities.get(id_, price) for id_, price in member.activities.items()}
         repricing.edit(replace(member, activities=charged))
 
-    states = {state.due.id: state for state in map(repricing.find_state, repricing.members) if state is not None}
-    line_counts = {due_id: len(state.lines) for due_id, state in states.items()}
-    with _keeping_payment_links(unit, terms.year):
-        repricing.apply(partial(_ask_about_prices, terms.label))
-    for due_id, state in states.items():
-        if len(state.lines) > line_counts[due_id] and not regrouped_ids:
-            backdate_price_change(unit, state, former, prices)
+    _apply_new_prices(unit, repricing, former, prices, may_backdate=not regrouped_ids)
 
     # A payment that was exactly an older debt may now be exactly the renewal, which comes first.
     payers = select(Payment.party_id).where(Payment.is_split_automatic, Payment.paid_on >= terms.starts_on)
-    if unenrolled_ids := set(filter(None, unit.session.scalars(payers))) - repricing.members.keys():
+    payer_ids = {party_id for party_id in unit.session.scalars(payers) if party_id}
+    if unenrolled_ids := payer_ids - repricing.members.keys():
         resplit_payments(unit, unenrolled_ids, terms.starts_on)
+
+
+def _apply_new_prices(
+    unit: WriteUnit, repricing: Repricing, former: SeasonPrices, prices: SeasonPrices, *, may_backdate: bool
+) -> None:
+    """Save the repriced dues, after asking about the protected ones, and date the corrections that they get."""
+    states = {}
+    for party_id in repricing.members:
+        if (state := repricing.find_state(party_id)) is not None:
+            states[state.due.id] = state
+    line_counts = {due_id: len(state.lines) for due_id, state in states.items()}
+
+    with _keeping_payment_links(unit, prices.terms.year):
+        repricing.apply(partial(_ask_about_prices, prices.terms.label))
+
+    for due_id, state in states.items():
+        if may_backdate and len(state.lines) > line_counts[due_id]:
+            backdate_price_change(unit, state, former, prices)
 
 
 @contextmanager
 def _keeping_payment_links(unit: WriteUnit, year: int) -> Iterator[None]:
-    """Let enrolments still end with the payment that made them and pays them: new prices confirm nobody."""
+    """Keep the enrolments that a payment made and pays tied to it, since a change of prices does not confirm them."""
     linked_ids = set(unit.session.scalars(select(Enrolment.id).filter_by(year=year, is_from_payment=True)))
     yield
 

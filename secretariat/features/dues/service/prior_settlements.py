@@ -28,7 +28,8 @@ def settle_dues(unit: WriteUnit, rows: Collection[DueRow]) -> None:
         settled = Decimal(0)
         for day in sorted({first_on, *(line.noted_on for line in row.lines if line.noted_on > first_on)}):
             later_changes = sum(line.amount for line in row.lines if line.noted_on > day)
-            if part := max(row.unpaid - later_changes, Decimal(0)) - settled:
+            part = max(row.unpaid - later_changes, Decimal(0)) - settled
+            if part:
                 add_settlement_line(unit, due, part, day)
                 settled += part
 

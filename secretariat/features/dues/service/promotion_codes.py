@@ -1,4 +1,4 @@
-"""Make a discount of the promotion code in a list of payments, until the order's members are known (decision 080)."""
+"""Turn a listed payment's promotion code into a discount, until the order's members are known (decision 080)."""
 
 from collections.abc import Collection
 from decimal import Decimal
