@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
-from operator import attrgetter
 
 from sqlalchemy import func, select
 
@@ -72,21 +71,17 @@ class RateActions(BaseService):
             try:
                 _check_rates(unit, [rate], categories, set())
             except ValidationError as error:
-                raise ValidationError({"amount" if rate.amount < 0 else "name": error.errors["rates.0"]}) from error
+                field = "amount" if rate.amount < 0 else "name"
+                raise ValidationError({field: error.errors["rates.0"]}) from error
+
             position = max((category.position for category in categories.values()), default=0) + 1
             category = unit.add(Category(name=rate.name, position=position, is_per_household=rate.is_per_household))
             if scale_id is not None:
                 effective_on = unit.load(Scale, scale_id).effective_on
                 for scale in session.scalars(select(Scale).where(Scale.effective_on >= effective_on)).all():
-                    unit.add(
-                        ScaleLine(
-                            scale_id=scale.id,
-                            category_id=category.id,
-                            amount=rate.amount,
-                            is_never_reduced=rate.is_never_reduced,
-                        )
-                    )
+                    _add_rate_line(unit, scale.id, category.id, rate)
                     unit.touch(scale)
+            return category.id
             return category.id
 
     def current_season(self) -> SeasonDraft:
@@ -96,12 +91,18 @@ class RateActions(BaseService):
             return load_season_draft(unit.session, today, load_period(unit.session, today).year)
 
     def season_totals(self, year: int | None = None) -> SeasonTotals:
-        """Load what was asked, received and is owed for a season; by default a club's running one, or the last call."""
+        """Load what was asked, received and is owed for the season that starts in ``year``.
+
+        The default is a club's running season, or else that of the last call.
+        """
         with self._store.read() as unit:
             return load_season_totals(unit.session, year, self._today(unit))
 
     def season_list(self, year: int | None = None) -> SeasonList:
-        """Load each member's enrolment and payments for a season, chosen as in :meth:`season_totals`."""
+        """Load each member's enrolment and payments for the season that starts in ``year``.
+
+        The default is that of :meth:`season_totals`.
+        """
         with self._store.read() as unit:
             return load_season_list(unit.session, year, self._today(unit))
 
@@ -121,7 +122,10 @@ class RateActions(BaseService):
             return tuple(load_season_draft(unit.session, today, year) for year in years)
 
     def season_draft(self, year: int | None = None) -> SeasonDraft:
-        """Load the season to prepare: the next one, or the one that began recently with the former rates."""
+        """Load the season that starts in ``year``, for the user to prepare it.
+
+        The default is the next season, or the one that began recently with the former rates.
+        """
         with self._store.read() as unit:
             return load_season_draft(unit.session, self._today(unit), year)
 
@@ -135,9 +139,9 @@ class RateActions(BaseService):
             unit.label(N_("Rates of {year} saved"), year=period.label)
             _check_not_stale(unit, command)
 
-            kept = _write_season_rates(unit, period, command.rates)
+            unchanged_from = _write_season_rates(unit, period, command.rates)
             if command.activities is not None:
-                write_activities(unit, command.activities, period.year, kept)
+                write_activities(unit, command.activities, period.year, unchanged_from)
             if command.late_joining is not None:
                 _write_late_joining(_open_year_scale(unit, period), command.late_joining)
 
@@ -148,17 +152,20 @@ class RateActions(BaseService):
 
 
 def add_past_season(unit: WriteUnit, year: int, rates: Sequence[Rate]) -> None:
-    """Give its first rates to a season that is over. Raises like :func:`load_season_to_price` and ``write_rates``."""
+    """Give its first rates to the past season that starts in ``year``.
+
+    Raises like :func:`load_season_to_price` and :func:`write_rates`.
+    """
     with following_prices(unit, year):
         _write_season_rates(unit, load_season_to_price(unit, year), rates)
 
 
 def _write_season_rates(unit: WriteUnit, period: MembershipPeriod, rates: Sequence[Rate]) -> MembershipPeriod | None:
     """Save a season's rates, and return the first later season that keeps its own prices."""
-    kept = find_season_to_keep(unit, period)
-    _keep_dues_from(unit, period)
-    write_rates(unit, rates, period, kept)
-    return kept
+    unchanged_from = find_season_to_keep(unit, period)
+    _extend_automatic_dues(unit, period)
+    write_rates(unit, rates, period, unchanged_from)
+    return unchanged_from
 
 
 def load_season_to_price(unit: WriteUnit, year: int | None) -> MembershipPeriod:
@@ -186,7 +193,7 @@ def find_season_to_keep(unit: WriteUnit, period: MembershipPeriod) -> Membership
     return following if find_year_scale(unit.session, following) else None
 
 
-def _keep_dues_from(unit: WriteUnit, period: MembershipPeriod) -> None:
+def _extend_automatic_dues(unit: WriteUnit, period: MembershipPeriod) -> None:
     """Let a club's dues begin with a past season, if they began later."""
     if period.ends_on >= load_today(unit):
         return
@@ -200,11 +207,15 @@ def _check_not_stale(unit: WriteUnit, command: StartSeason) -> None:
     if command.shown is None:
         return
     current = load_season_draft(unit.session, load_today(unit), command.year)
-    get_prices = attrgetter("rates", "activities", "late_joining")
-    if get_prices(current) not in (get_prices(command.shown), get_prices(command)):
+    current_prices = _get_prices(current)
+    if current_prices not in (_get_prices(command.shown), _get_prices(command)):
         raise StaleRecordError(
             N_("These rates were changed in the meantime. Click “Cancel”, then make your change again.")
         )
+
+
+def _get_prices(season: SeasonDraft | StartSeason) -> tuple[object, ...]:
+    return season.rates, season.activities, season.late_joining
 
 
 def _write_late_joining(scale: Scale, rule: LateJoining) -> None:
@@ -214,19 +225,20 @@ def _write_late_joining(scale: Scale, rule: LateJoining) -> None:
         raise ValidationError({"late_joining": UserError(INVALID_PERCENT_MESSAGE)})
     elif rule.first_on is None:
         raise ValidationError({"late_joining": UserError(N_("Enter the date from which the price is reduced."))})
+
     scale.prorata = rule.prorata
     scale.late_percent = rule.percent
     scale.late_from = rule.first_on
 
 
 def write_rates(
-    unit: WriteUnit, rates: Sequence[Rate], period: MembershipPeriod, kept: MembershipPeriod | None = None
+    unit: WriteUnit, rates: Sequence[Rate], period: MembershipPeriod, unchanged_from: MembershipPeriod | None = None
 ) -> None:
     """Make ``rates`` the whole list of a year's rates; earlier years keep their amounts.
 
     A rate without ``category_id`` takes the category of its name, or a new one. Raises ``ValidationError`` with keys
     such as ``rates.2`` (third rate), or ``UserError`` if a rate that is left out is in use that year.
-    From the later season ``kept`` on, nothing changes but names.
+    From the later season ``unchanged_from`` on, nothing changes but names.
     """
     session = unit.session
     categories = {category.id: category for category in session.scalars(select(Category))}
@@ -234,19 +246,20 @@ def write_rates(
     by_name = {normalize(category.name): id_ for id_, category in categories.items() if id_ not in named_ids}
     rates = [replace(rate, name=" ".join(rate.name.split())) for rate in rates]
     rates = [replace(rate, category_id=rate.category_id or by_name.get(normalize(rate.name))) for rate in rates]
+
     members = select_current_memberships(Membership.category_id).where(Membership.state.not_in(ENDED))
     used_ids = set(session.scalars(members.distinct()))
     removed_ids = {rate.category_id for rate in load_rates(session, period.starts_on) if rate.category_id}
     removed_ids -= {rate.category_id for rate in rates}
     is_future = period.starts_on > load_today(unit)
 
-    if kept is None:
+    if unchanged_from is None:
         for category_id in sorted(removed_ids):
             _check_removal(unit, categories[category_id], period, is_future=is_future)
         _check_rates(unit, rates, categories, used_ids if is_future else set())
         later_ids = session.scalars(select(Scale.id).where(Scale.effective_on > period.ends_on)).all()
     else:
-        _open_year_scale(unit, kept)  # it may have shared this season's scale
+        _open_year_scale(unit, unchanged_from)  # it may have shared this season's scale
         _check_past_removals(unit, removed_ids, period)
         priced_later = select(ScaleLine.category_id).join(Scale).where(Scale.effective_on > period.ends_on)
         _check_rates(unit, rates, categories, set(session.scalars(priced_later)))
@@ -255,17 +268,9 @@ def write_rates(
     scale = _open_year_scale(unit, period)
     editable = select(ScaleLine).where(ScaleLine.scale_id.in_([scale.id, *later_ids]))
     lines = {(line.scale_id, line.category_id): line for line in session.scalars(editable)}
-    for line in [line for line in lines.values() if line.category_id in removed_ids]:
-        unit.delete(line)
-    for category_id in removed_ids - find_referenced_ids(unit, Category, sorted(removed_ids)):
-        unit.delete(categories[category_id])
-    renamed = [(unit.get(Category, rate.category_id), rate.name) for rate in rates if rate.category_id]
-    if any(category.name != name and name in (other.name for other, _name in renamed) for category, name in renamed):
-        for category, _name in renamed:  # names are unique, so two of them cannot be swapped directly
-            category.name = f"#{category.id}"
-        session.flush()
-    for category, name in renamed:
-        category.name = name
+    _delete_rates(unit, removed_ids, lines.values(), categories)
+    _rename_categories(unit, rates)
+
     position = session.scalar(select(func.max(Category.position))) or 0
     for rate in rates:
         if rate.category_id is None:
@@ -274,21 +279,49 @@ def write_rates(
         else:
             category = categories[rate.category_id]
         category.is_per_household = rate.is_per_household
-        category.is_honorary = category.is_honorary and (is_future or kept is not None or not rate.amount)
-        if (existing := lines.get((scale.id, category.id))) is not None:
+        category.is_honorary = category.is_honorary and (is_future or unchanged_from is not None or not rate.amount)
+
+        existing = lines.get((scale.id, category.id))
+        if existing is not None:
             existing.amount = rate.amount
             existing.is_never_reduced = rate.is_never_reduced
             continue
-        for scale_id in (id_ for id_ in (scale.id, *later_ids) if (id_, category.id) not in lines):
-            unit.add(
-                ScaleLine(
-                    scale_id=scale_id,
-                    category_id=category.id,
-                    amount=rate.amount,
-                    is_never_reduced=rate.is_never_reduced,
-                )
-            )
+        for scale_id in (scale.id, *later_ids):
+            if (scale_id, category.id) not in lines:
+                _add_rate_line(unit, scale_id, category.id, rate)
     session.flush()
+
+
+def _delete_rates(
+    unit: WriteUnit, category_ids: set[int], lines: Iterable[ScaleLine], categories: Mapping[int, Category]
+) -> None:
+    """Delete the lines of some rates, and those of their categories to which nothing refers any more."""
+    for line in lines:
+        if line.category_id in category_ids:
+            unit.delete(line)
+    for category_id in category_ids - find_referenced_ids(unit, Category, sorted(category_ids)):
+        unit.delete(categories[category_id])
+
+
+def _rename_categories(unit: WriteUnit, rates: Sequence[Rate]) -> None:
+    renamed = [(unit.get(Category, rate.category_id), rate.name) for rate in rates if rate.category_id]
+    current_names = {category.name for category, _name in renamed}
+
+    # Names are unique, so two of them cannot be swapped directly.
+    if any(category.name != name and name in current_names for category, name in renamed):
+        for category, _name in renamed:
+            category.name = f"#{category.id}"
+        unit.session.flush()
+
+    for category, name in renamed:
+        category.name = name
+
+
+def _add_rate_line(unit: WriteUnit, scale_id: int, category_id: int, rate: Rate) -> None:
+    line = ScaleLine(
+        scale_id=scale_id, category_id=category_id, amount=rate.amount, is_never_reduced=rate.is_never_reduced
+    )
+    unit.add(line)
 
 
 def retire_default_category(unit: WriteUnit) -> None:
@@ -316,6 +349,7 @@ def _check_removal(unit: WriteUnit, rate: Category, period: MembershipPeriod, *,
         raise UserError(
             N_("Some members have the rate “{name}”. Give them another rate before removing it."), name=rate.name
         )
+
     if holder_count:
         notice = ngettext(
             "{count} member has the rate “{name}” and will need another one to renew.",
@@ -340,10 +374,12 @@ def _check_rates(
     """Validate rates; those in ``running_ids`` price the running year and must stay per person or per household."""
     if not rates:
         raise UserError(N_("Add at least one rate."))
+
     listed_ids = {rate.category_id for rate in rates}
     names = {normalize(category.name) for id_, category in categories.items() if id_ not in listed_ids}
     currency = load_currency(unit.session)
     errors = {}
+
     for index, rate in enumerate(rates):
         try:
             if not rate.name:
@@ -351,6 +387,7 @@ def _check_rates(
             if normalize(rate.name) in names:
                 raise UserError(N_("The rate “{name}” already exists. Choose another name."), name=rate.name)
             names.add(normalize(rate.name))
+
             if check_amount(rate.amount, currency) < 0:
                 raise UserError(N_("Dues cannot be negative. Enter 0 if they are free."))
             if (
@@ -373,6 +410,7 @@ def _open_year_scale(unit: WriteUnit, period: MembershipPeriod) -> Scale:
     name = _("Rates {year}", year=period.label)
     if source is None:
         return unit.add(Scale(name=name, effective_on=period.starts_on))
+
     is_frozen = (Campaign.origin == DuesOrigin.CALL) | (Campaign.year < period.year)
     frozen_by = session.scalar(select(Campaign.id).where(Campaign.scale_id == source.id, is_frozen).limit(1))
     if source.effective_on >= period.starts_on and frozen_by is None:

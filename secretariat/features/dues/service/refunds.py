@@ -32,10 +32,12 @@ class RefundActions(DepositSlipActions):
         with self._store.write(N_("Credit refunded")) as unit:
             payment = unit.load(Payment, command.id, command.version)
             refund = refund_credit(unit, payment.id, command.amount, command.refunded_on, command.method)
-            if not refund.paid_on == command.refunded_on <= self._today(unit):
+            # ``refund_credit`` moves a date that is too early to the first day on which the credit existed.
+            if refund.paid_on != command.refunded_on or command.refunded_on > self._today(unit):
                 first = refund.paid_on if refund.paid_on > command.refunded_on else payment.paid_on
                 message = N_("This credit dates from {date}. Enter a date between then and today.")
                 raise ValidationError({"refunded_on": UserError(message, date=format_short_date(first))})
+
             unit.label(
                 N_("{amount} refunded to {name}"),
                 amount=format_money(command.amount, load_currency(unit.session)),
@@ -46,16 +48,19 @@ class RefundActions(DepositSlipActions):
     def withdraw_refund(self, refund_id: int) -> None:
         """Delete a refund entered by mistake and restore the credit retroactively.
 
-        Raises ``PaymentNotEditableError`` if the refund is matched with a bank line.
+        Raises ``PaymentNotEditableError`` if the refund is matched with a bank line, or its payment was reversed since.
         """
         with self._store.write(N_("Refund removed")) as unit:
             refund = unit.get(Refund, refund_id)
             if refund.is_cleared:
                 error = PaymentNotEditableError(N_("This refund is matched with a bank line. Unmatch it in “Bank”."))
                 raise add_switch_hint(unit.session, "bank", error)
-            if (payment := unit.get(Payment, refund.payment_id)).cancelled_on is not None:
+
+            payment = unit.get(Payment, refund.payment_id)
+            if payment.cancelled_on is not None:
                 raise PaymentNotEditableError(
                     N_("The rest of payment {number} has since been reversed. Undo that first."), number=payment.number
                 )
+
             unit.touch(payment)
             delete_transaction(unit, refund)

@@ -131,7 +131,8 @@ def _sum_changes(changes: Sequence[DuesChange]) -> DuesChange:
 class Repricing:
     """Collect changes to the enrolments of one season; :meth:`apply` then saves them with their dues.
 
-    ``members`` holds the enrollees by party id, as edited so far. Enrolments with a cancelled due are left out.
+    ``year`` is the season's starting year. ``members`` holds the enrollees by party id, as edited so far. Enrolments
+    with a cancelled due are left out.
     """
 
     def __init__(
@@ -156,21 +157,25 @@ class Repricing:
         self._on = min(on or today, today)
         self._is_mistake = is_mistake
         self._is_undated = on is None and not is_mistake
+
         # A due that follows a change is owed from the start of the season, like the one that it replaces.
         self.terms = load_season_terms(session, today, year, date.min if has_automatic_dues(session) else None)
         self.prices = SeasonPrices(session, self.terms)
+
         conditions = [Enrolment.year == year]
         if party_ids is not None and len(party_ids) <= MAX_FILTERED_PARTIES:
             related_ids = load_related_ids(session, year, party_ids)
             conditions.append(Enrolment.party_id.in_(related_ids))
         due_ids = select(Enrolment.due_id).where(*conditions).correlate(None)
         self._states = load_due_states(session, today, Due.id.in_(due_ids))
+
         self._enrolments: dict[int, Enrolment] = {}
         self._original: dict[int, Enrollee] = {}
         for enrolment, member in load_enrollees(session, today, *conditions).items():
             if enrolment.due_id is None or enrolment.due_id in self._states:
                 self._enrolments[member.party_id] = enrolment
                 self._original[member.party_id] = member
+
         self.members = dict(self._original)
         self._edited_ids: set[int] = set()
         self._regrouped_ids: set[int] = set()
@@ -246,16 +251,19 @@ class Repricing:
                 )
             else:
                 planned.append((self._describe(party_ids, groups), groups))
+
         refused = [change for change, _groups in planned if change.needs_approval]
         if refused and approve(refused):
             refused = []
             if needs_treasurer:
                 self._unit.require_permission(Permission.MONEY)
         accepted = [(change, groups) for change, groups in planned if not (refused and change.needs_approval)]
+
         if self._is_undated:
             self._is_mistake = self._ask_if_mistake([change for change, _groups in accepted])
         for change, groups in accepted:
             self._save(change, groups)
+
         self._unit.session.flush()
         if not is_quiet:
             self._announce([change for change, _groups in accepted if change.before != change.after], refused)
@@ -289,6 +297,7 @@ class Repricing:
                 group = by_due.setdefault(state.due.id, _Group())
                 group.members.append(member)
                 by_key.setdefault(self.prices.get_sharing_key(member), group)
+
         groups = list(by_due.values())
         for member in moving:
             key = self.prices.get_sharing_key(member)
@@ -296,6 +305,7 @@ class Repricing:
                 by_key[key] = _Group()
                 groups.append(by_key[key])
             by_key[key].members.append(member)
+
         # Those who have left are on a due only because it was paid. They must not keep it from those who stay.
         for member in moving:
             due_id = self._enrolments[member.party_id].due_id
@@ -313,6 +323,7 @@ class Repricing:
         for first_id in sorted(self._edited_ids | self._regrouped_ids):
             if first_id in seen:
                 continue
+
             party_ids: set[int] = set()
             groups: list[_Group] = []
             pending = {first_id}
@@ -325,6 +336,7 @@ class Repricing:
                     groups.append(group)
                     pending.update(member.party_id for member in group.members)
                 pending -= party_ids
+
             seen |= party_ids
             due_ids = {self._enrolments[party_id].due_id for party_id in party_ids}
             if party_ids & self._edited_ids or len(groups) > 1 or len(due_ids) > 1:
@@ -332,15 +344,16 @@ class Repricing:
 
     def _list_states(self, party_ids: Iterable[int]) -> list[DueState]:
         due_ids = {self._enrolments[party_id].due_id for party_id in party_ids}
-        return [self._states[due_id] for due_id in sorted(filter(None, due_ids))]
+        return [self._states[due_id] for due_id in sorted(due_id for due_id in due_ids if due_id)]
 
     def _price(self, groups: Sequence[_Group]) -> None:
-        """Hand the existing dues to the groups and price them. Raises ``UserError`` if a due would lose its price."""
+        """Give the existing dues to the groups and price them. Raises ``UserError`` if a due would lose its price."""
         states = self._list_states(member.party_id for group in groups for member in group.members)
         for state in sorted(states, key=lambda state: (state.is_protected, len(state.enrollees)), reverse=True):
-            heirs = [group for group in groups if group.kept is None and _list_common_ids(state, group)]
-            if heirs:
-                max(heirs, key=partial(_rank_heir, state)).kept = state
+            candidates = [group for group in groups if group.kept is None and _list_common_ids(state, group)]
+            if candidates:
+                max(candidates, key=partial(_rank_claim_to_due, state)).kept = state
+
         for group in groups:
             charged = group.kept.due if group.kept else None
             members = put_holder_first(group.members, charged.party_id if charged else None)
@@ -348,6 +361,7 @@ class Repricing:
                 # Another holder would bring another discount, and an invoice names its debtor.
                 holder_id = group.kept.due.party_id
                 members = tuple(sorted(members, key=lambda member: member.party_id != holder_id))
+
             party_ids = [member.party_id for member in members]
             if charged and (charged.category_id != members[0].category_id or self._new_rate_ids & set(party_ids)):
                 charged = None
@@ -360,9 +374,12 @@ class Repricing:
     def _compute_total(self, group: _Group) -> Decimal:
         """Return the total that a group will owe: the one set by hand, or else the one that follows from prices."""
         edited_ids = {member.party_id for member in group.members} & self._edited_ids
-        if group.price is not None and (typed_ids := edited_ids & self._typed_totals.keys()):
+        typed_ids = edited_ids & self._typed_totals.keys()
+        if group.price is not None and typed_ids:
             return self._typed_totals[min(typed_ids)]
-        if group.kept is not None and group.kept.is_set_by_hand and edited_ids and edited_ids <= self._stopping_ids:
+
+        only_stops_activities = bool(edited_ids) and edited_ids <= self._stopping_ids
+        if group.kept is not None and group.kept.is_set_by_hand and only_stops_activities:
             return group.kept.total
         return self._compute_priced_total(group)
 
@@ -395,7 +412,7 @@ class Repricing:
             party_ids=frozenset(party_ids),
             names=format_list([self._original[party_id].name for party_id in sorted(party_ids)]),
             before=sum((state.total for state in states), ZERO),
-            after=sum(map(self._compute_total, groups), ZERO),
+            after=sum((self._compute_total(group) for group in groups), ZERO),
             currency=self.prices.currency.code,
             needs_approval=bool(altered) or any(state.is_protected for state in covering),
             is_invoiced=any(state.is_invoiced for state in altered),
@@ -406,6 +423,7 @@ class Repricing:
         states = self._list_states(change.party_ids)
         for party_id in sorted(change.party_ids - self.members.keys()):
             delete_enrolment(unit, self._enrolments[party_id])
+
         party_ids_by_due: dict[int, list[int]] = {}
         for group in groups:
             due_id = self._save_due(group)
@@ -416,16 +434,17 @@ class Repricing:
                     self._save_enrolment(member, due_id)
             if due_id is not None:
                 party_ids_by_due[due_id] = [member.party_id for member in group.members]
+
         for state in states:
             if state.due.id in party_ids_by_due:
                 continue
-            heir_id = self._enrolments[state.enrollees[0].party_id].due_id
-            if (state.payer_ids or state.settled) and heir_id is not None and heir_id in party_ids_by_due:
-                merge_dues(unit, unit.get(Due, heir_id), state.due, self._changed_on)
+            new_due_id = self._enrolments[state.enrollees[0].party_id].due_id
+            if (state.payer_ids or state.settled) and new_due_id is not None and new_due_id in party_ids_by_due:
+                merge_dues(unit, unit.get(Due, new_due_id), state.due, self._changed_on)
             else:
-                withdraw_due(
-                    unit, state.due, _("Enrolment changed") if groups else _("No longer a member"), self._changed_on
-                )
+                reason = _("Enrolment changed") if groups else _("No longer a member")
+                withdraw_due(unit, state.due, reason, self._changed_on)
+
         if change.after > change.before or len(groups) > 1:
             use_credits(unit, party_ids_by_due)
 
@@ -469,6 +488,7 @@ class Repricing:
         self._keep_former_choice(enrolment, member)
         for name, value in build_enrolment_values(member, due_id).items():
             setattr(enrolment, name, value)
+
         # The user has confirmed it by changing it, and a lower price may turn its whole payment into credit.
         enrolment.is_from_payment = False
         if member.activities != self._original[member.party_id].activities:
@@ -503,10 +523,10 @@ class Repricing:
         if made:
             self._unit.notices.append(_("{season} dues, {change}.", season=season, change=_sum_changes(made).format()))
         if refused:
-            kept = _sum_changes(refused)
-            amount = format_money(kept.before, kept.currency)
+            total = _sum_changes(refused)
+            amount = format_money(total.before, total.currency)
             self._unit.notices.append(
-                _("{season} dues, {name}: the amount stays {amount}.", season=season, name=kept.names, amount=amount)
+                _("{season} dues, {name}: the amount stays {amount}.", season=season, name=total.names, amount=amount)
             )
 
 
@@ -514,7 +534,7 @@ def _list_common_ids(state: DueState, group: _Group) -> set[int]:
     return {member.party_id for member in state.enrollees} & {member.party_id for member in group.members}
 
 
-def _rank_heir(state: DueState, group: _Group) -> tuple[int, ...]:
+def _rank_claim_to_due(state: DueState, group: _Group) -> tuple[int, ...]:
     """Rank who keeps a due when its household splits: who is invoiced, most of those with its rate, then who paid."""
     common_ids = _list_common_ids(state, group)
     has_holder = state.due.party_id in common_ids
@@ -523,7 +543,10 @@ def _rank_heir(state: DueState, group: _Group) -> tuple[int, ...]:
 
 
 def load_related_ids(session: Session, year: int, party_ids: Collection[int]) -> set[int]:
-    """Return the parties with all who are linked to them by a household or by a due of the season."""
+    """Return the parties with all who are linked to them by a household or by a shared due.
+
+    Only the dues of the season that starts in ``year`` count.
+    """
     related_ids = set(party_ids)
     while True:
         households = select(HouseholdMember.household_id).where(HouseholdMember.party_id.in_(related_ids))

@@ -47,10 +47,12 @@ class ScaleActions(BaseService):
             if command.id is not None:
                 is_past = (Campaign.origin == DuesOrigin.AUTOMATIC) & (Campaign.ends_on < load_today(unit))
                 _check_unused(unit, unit.get(Scale, command.id), (Campaign.origin == DuesOrigin.CALL) | is_past)
+
             scale = _save_scale_record(unit, command)
             if command.id is not None:
                 _remove_lines(unit, scale.id)
                 unit.touch(scale)
+
             for line in command.lines:
                 add_scale_line(unit, scale.id, line)
             for rule in command.reductions:
