@@ -121,7 +121,7 @@ def _list_spreadsheet_columns(shown_columns: Sequence[TableColumn]) -> list[Tabl
     """List the columns to write: the shown ones or their replacements, then their details. Each key appears once."""
     candidates: list[TableColumn] = []
     for column in shown_columns:
-        candidates += column.written or (column,)
+        candidates += column.export_columns or (column,)
     for column in shown_columns:
         candidates += column.build_detail_columns()
 

@@ -68,7 +68,7 @@ def _read(cell: str) -> str:
 
 def _written(columns: Sequence[TableColumn]) -> list[TableColumn]:
     by_key: dict[str, TableColumn] = {}
-    for list_column in (list_column for column in columns for list_column in column.written or (column,)):
+    for list_column in (list_column for column in columns for list_column in column.export_columns or (column,)):
         by_key.setdefault(list_column.key, list_column)
     by_key |= {list_column.key: list_column for column in columns for list_column in column.build_detail_columns()}
     return [list_column for list_column in by_key.values() if list_column.title()]
@@ -122,7 +122,9 @@ def test_every_list_is_offered_and_written_as_it_is_shown(
                 continue
             table = read_table(target)
             for list_column in (
-                list_column for list_column in columns if list_column.second is not None and not list_column.written
+                list_column
+                for list_column in columns
+                if list_column.second is not None and not list_column.export_columns
             ):
                 assert _cell_text(list_column.second(rows[0])) in ("", *map(_cell_text, table.rows[0].cells)), (
                     "its second line too"

@@ -93,10 +93,9 @@ def get_char_format(
     run: MarkdownRun = MarkdownRun(""), look: RichLineStyle = FREE_TEXT_STYLE, heading: int = 0
 ) -> QTextCharFormat:
     """Return the cached Qt character format for a run, a line style and a heading level."""
-    face = run._replace(text="")
-    return _build_char_format(
-        face, _HEADINGS.get(heading, look.step), look.colour, theme.current().size, _get_colour_scheme_key()
-    )
+    textless_run = run._replace(text="")  # so that runs with the same style share one cached format
+    step = _HEADINGS.get(heading, look.step)
+    return _build_char_format(textless_run, step, look.colour, theme.current().size, _get_colour_scheme_key())
 
 
 def _get_colour_scheme_key() -> str:
@@ -107,16 +106,19 @@ def _get_colour_scheme_key() -> str:
 def _build_char_format(run: MarkdownRun, step: str, colour: str, _size: int, _scheme: str) -> QTextCharFormat:
     look = theme.current()
     text_format = QTextCharFormat()
+
     font = look.font(step)
     text_format.setProperty(QTextFormat.Property.FontPixelSize, font.pixelSize())
     text_format.setFontWeight(QFont.Weight.DemiBold if run.is_bold else font.weight())
     text_format.setFontItalic(run.is_italic)
+
     if run.link:
         text_format.setAnchor(True)
         text_format.setAnchorHref(run.link)
         text_format.setToolTip(run.link)
         text_format.setFontUnderline(True)
         text_format.setForeground(look.color("accent_text"))
+
     if run.tone == INVISIBLE_TONE:
         text_format.setForeground(Qt.GlobalColor.transparent)
     elif run.tone or colour:
@@ -135,16 +137,24 @@ def set_list_item(cursor: QTextCursor, number: int, depth: int = 0, *, continues
     above = cursor.document().findBlock(cursor.selectionStart()).previous()
     while get_list_depth(above) > depth:
         above = above.previous()
-    last = get_list_number(above) if get_list_depth(above) == depth else None
-    next_number = last + 1 if last else BULLET
-    if last is not None and (number == next_number or (continues and bool(number) == bool(last))):
-        joined = QTextBlockFormat()
-        joined.setObjectIndex(above.blockFormat().objectIndex())
-        cursor.mergeBlockFormat(joined)
-        return
-    styles = QTextListFormat.Style
+
+    number_above = get_list_number(above) if get_list_depth(above) == depth else None
+    if number_above is not None:
+        next_number = BULLET if number_above == BULLET else number_above + 1
+        is_same_kind = (number == BULLET) == (number_above == BULLET)
+        if number == next_number or (continues and is_same_kind):
+            joined = QTextBlockFormat()
+            joined.setObjectIndex(above.blockFormat().objectIndex())
+            cursor.mergeBlockFormat(joined)
+            return
+
     text_format = QTextListFormat()
-    text_format.setStyle(styles.ListDecimal if number else (styles.ListDisc, styles.ListCircle)[depth % 2])
+    if number != BULLET:
+        text_format.setStyle(QTextListFormat.Style.ListDecimal)
+    elif depth % 2 == 0:
+        text_format.setStyle(QTextListFormat.Style.ListDisc)
+    else:
+        text_format.setStyle(QTextListFormat.Style.ListCircle)
     text_format.setStart(number or 1)
     text_format.setIndent(depth + 1)
     cursor.createList(text_format)
@@ -155,6 +165,7 @@ def remove_list_item(cursor: QTextCursor) -> None:
     block = cursor.document().findBlock(cursor.selectionStart())
     unindented = QTextBlockFormat()
     unindented.setIndent(0)
+
     cursor.beginEditBlock()
     while block.isValid() and block.position() <= cursor.selectionEnd():
         if (text_list := block.textList()) is not None:
@@ -176,6 +187,7 @@ class RichTextWriter:
         if isinstance(part, MarkdownTable):
             self._write_table(part, look)
             return
+
         cursor = self.cursor
         paragraph_format = get_block_format(look, part.heading)
         character_format = get_char_format(look=look, heading=part.heading)
@@ -185,27 +197,17 @@ class RichTextWriter:
             cursor.setBlockFormat(paragraph_format)
             cursor.setBlockCharFormat(character_format)
         self._is_fresh = False
+
         if part.number is not None:
             set_list_item(cursor, part.number, part.depth)
         for run in part.runs:
             cursor.insertText(run.text, get_char_format(run, look, part.heading))
 
     def _write_table(self, grid: MarkdownTable, look: RichLineStyle) -> None:
-        colours = theme.current()
-        text_format = QTextTableFormat()
-        text_format.setHeaderRowCount(1)
-        text_format.setBorderCollapse(True)
-        text_format.setBorder(1)
-        text_format.setBorderBrush(colours.color("border"))
-        text_format.setCellPadding(5)
-        text_format.setWidth(QTextLength(QTextLength.Type.PercentageLength, 100))
-        text_format.setLeftMargin(colours.px(look.left))
-        text_format.setRightMargin(colours.px(look.right))
-        text_format.setTopMargin(colours.px(look.top))
-        text_format.setBottomMargin(colours.px(10))
-        table = self.cursor.insertTable(len(grid.rows), len(grid.right), text_format)
+        table = self.cursor.insertTable(len(grid.rows), len(grid.right), _build_table_format(look))
         head = QTextTableCellFormat()
-        head.setBackground(colours.color("window"))
+        head.setBackground(theme.current().color("window"))
+
         for row, cells in enumerate(grid.rows):
             for column, runs in enumerate(cells):
                 cell = table.cellAt(row, column)
@@ -220,8 +222,26 @@ class RichTextWriter:
                 cursor.setBlockFormat(paragraph_format)
                 for run in runs:
                     cursor.insertText(run.text, get_char_format(run))
+
         self.cursor.setPosition(table.lastPosition() + 1)
         self._is_fresh = True
+
+
+def _build_table_format(look: RichLineStyle) -> QTextTableFormat:
+    current_theme = theme.current()
+    text_format = QTextTableFormat()
+    text_format.setHeaderRowCount(1)
+    text_format.setBorderCollapse(True)
+    text_format.setBorder(1)
+    text_format.setBorderBrush(current_theme.color("border"))
+    text_format.setCellPadding(5)
+
+    text_format.setWidth(QTextLength(QTextLength.Type.PercentageLength, 100))
+    text_format.setLeftMargin(current_theme.px(look.left))
+    text_format.setRightMargin(current_theme.px(look.right))
+    text_format.setTopMargin(current_theme.px(look.top))
+    text_format.setBottomMargin(current_theme.px(10))
+    return text_format
 
 
 def get_list_number(block: QTextBlock) -> int | None:
@@ -259,6 +279,7 @@ def iter_spans(document: QTextDocument) -> Iterator[RichTextSpan]:
     tables = {
         frame.firstPosition(): frame for frame in document.rootFrame().childFrames() if isinstance(frame, QTextTable)
     }
+
     fact: RichTextSpan | None = None
     block = document.begin()
     while block.isValid():
@@ -266,14 +287,19 @@ def iter_spans(document: QTextDocument) -> Iterator[RichTextSpan]:
         start = block.position()
         table = tables.get(start)
         end = table.lastPosition() if table is not None else start + block.length() - 1
+
         if fact is not None and fact.key != key:
             yield fact
             fact = None
+
         part = _to_markdown_table(table) if table is not None else read_line(block)
-        if key:
-            fact = RichTextSpan(key, None, fact.start if fact else start, end, (*(fact.lines if fact else ()), part))
-        else:
+        if not key:
             yield RichTextSpan("", part, start, end)
+        elif fact is None:
+            fact = RichTextSpan(key, None, start, end, (part,))
+        else:
+            fact = fact._replace(end=end, lines=(*fact.lines, part))
+
         block = document.findBlock(end).next() if table is not None else block.next()
     if fact is not None:
         yield fact
@@ -289,9 +315,9 @@ def read_line(block: QTextBlock) -> MarkdownLine:
 def _iter_runs(block: QTextBlock, *, is_heading: bool = False) -> Iterator[MarkdownRun]:
     encoded = block.text().encode("utf-16-le", "surrogatepass")  # Qt positions count UTF-16 code units
     for format_range in block.textFormats():
-        text = encoded[2 * format_range.start : 2 * (format_range.start + format_range.length)].decode(
-            "utf-16-le", "replace"
-        )
+        start = 2 * format_range.start
+        end = start + 2 * format_range.length
+        text = encoded[start:end].decode("utf-16-le", "replace")
         character_format = format_range.format
         yield MarkdownRun(
             text,

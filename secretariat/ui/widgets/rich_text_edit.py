@@ -47,6 +47,7 @@ _BOLD = (Qt.Key.Key_G, Qt.Key.Key_B)
 _ITALIC = (Qt.Key.Key_I,)
 _TABS = (Qt.Key.Key_Tab, Qt.Key.Key_Backtab)
 ENTER = (Qt.Key.Key_Return, Qt.Key.Key_Enter)
+_SPACES = (" ", "\u00a0")
 
 
 class RichTextEdit(QTextEdit):
@@ -70,12 +71,14 @@ class RichTextEdit(QTextEdit):
         """Replace the text and clear the undo history."""
         self._is_loading = True
         self.clear()
+
         cursor = QTextCursor(self.document())
         cursor.beginEditBlock()
         writer = RichTextWriter(cursor)
         for part in parse_markdown(text) or (MarkdownLine(()),):
             writer.write(part)
         cursor.endEditBlock()
+
         self.document().clearUndoRedoStacks()
         self.moveCursor(QTextCursor.MoveOperation.Start)
         self._is_loading = False
@@ -125,6 +128,7 @@ class RichTextEdit(QTextEdit):
         if current is not None and bool(current) == bool(number):
             remove_list_item(cursor)
             return
+
         cursor.beginEditBlock()
         if cursor.blockFormat().headingLevel():
             self.set_heading(0)
@@ -140,9 +144,11 @@ class RichTextEdit(QTextEdit):
         cursor = self.textCursor()
         if cursor.currentTable() is not None:
             return
+
         runs = read_line(cursor.block()).runs
         start = cursor.block().position()
         offset = cursor.position() - start
+
         cursor.beginEditBlock()
         cursor.setPosition(start)
         cursor.movePosition(QTextCursor.MoveOperation.EndOfBlock, QTextCursor.MoveMode.KeepAnchor)
@@ -150,6 +156,7 @@ class RichTextEdit(QTextEdit):
         remove_list_item(cursor)
         RichTextWriter(cursor).write(MarkdownLine(runs, level))
         cursor.endEditBlock()
+
         cursor.setPosition(min(start + offset, cursor.position()))
         self.setTextCursor(cursor)
 
@@ -172,46 +179,52 @@ class RichTextEdit(QTextEdit):
         deepest = min(get_list_depth(above) + 1, MAX_LIST_DEPTH) if get_list_number(above) is not None else 0
         if number is None or depth < 0 or (step > 0 and depth > deepest):
             return False
+
         while get_list_depth(above) > depth:
             above = above.previous()
         sibling = get_list_number(above) if get_list_depth(above) == depth else None
-        set_list_item(cursor, min(1, number if sibling is None else sibling), depth, continues=True)
+        model_number = number if sibling is None else sibling  # the item takes the kind of the list that it joins
+        set_list_item(cursor, BULLET if model_number == BULLET else 1, depth, continues=True)
         return True
 
     def insert_table(self, rows: int = 3, columns: int = 3) -> None:
         """Insert an empty table with a header row below the current paragraph."""
         cursor = self.textCursor()
-        if cursor.currentTable() is None:
-            cursor.clearSelection()
-            cursor.movePosition(QTextCursor.MoveOperation.EndOfBlock)
-            first = cursor.position() + 1
-            cursor.beginEditBlock()
-            RichTextWriter(cursor).write(MarkdownTable((((),) * columns,) * rows, (False,) * columns))
-            cursor.setBlockFormat(get_block_format())
-            cursor.endEditBlock()
-            cursor.setPosition(first)
-            self.setTextCursor(cursor)
+        if cursor.currentTable() is not None:
+            return
+
+        cursor.clearSelection()
+        cursor.movePosition(QTextCursor.MoveOperation.EndOfBlock)
+        first_cell_position = cursor.position() + 1
+        empty_row = ((),) * columns
+        table = MarkdownTable(rows=(empty_row,) * rows, right=(False,) * columns)
+
+        cursor.beginEditBlock()
+        RichTextWriter(cursor).write(table)
+        cursor.setBlockFormat(get_block_format())
+        cursor.endEditBlock()
+
+        cursor.setPosition(first_cell_position)
+        self.setTextCursor(cursor)
 
     def insertFromMimeData(self, source: QMimeData) -> None:
         """Paste without colours, fonts and pictures, as one undo step."""
         plain = source.text()
-        parts = (read_pasted_html(source.html()) if source.hasHtml() else []) or read_pasted_text(plain)
+        parts = read_pasted_html(source.html()) if source.hasHtml() else []
+        if not parts:
+            parts = read_pasted_text(plain)
+
         cursor = self.textCursor()
         cursor.beginEditBlock()
         cursor.removeSelectedText()
-        if plain[:1] in (" ", "\u00a0") and not cursor.atBlockStart():  # parts are stripped
+
+        # The parts are stripped, so the spaces around the text are inserted apart.
+        if plain.startswith(_SPACES) and not cursor.atBlockStart():
             cursor.insertText(plain[0])
-        is_phrase = len(parts) == 1 and isinstance(parts[0], MarkdownLine)
-        if is_phrase and cursor.block().text() and not source.hasHtml():
-            parts = [MarkdownLine((MarkdownRun(plain.strip()),))] if parts[0] != _as_paragraph(parts[0]) else parts
-        if cursor.currentTable() is not None or (
-            is_phrase and (cursor.block().text() or parts[0] == _as_paragraph(parts[0]))
-        ):
-            _insert_inline(cursor, parts)
-        elif parts:
-            _insert_paragraphs(cursor, parts)
-        if plain[-1:] in (" ", "\u00a0") and parts:
+        _insert_pasted_parts(cursor, parts, source)
+        if plain.endswith(_SPACES) and parts:
             cursor.insertText(plain[-1])
+
         cursor.endEditBlock()
         self.setTextCursor(cursor)
         self.ensureCursorVisible()
@@ -240,14 +253,20 @@ class RichTextEdit(QTextEdit):
             self.toggle_bold()
         elif _is_ctrl_shortcut(event, _ITALIC):
             self.toggle_italic()
-        elif not (
-            (event.text() == " " and self._apply_typed_style())
-            or (event.key() in ENTER and self._handle_enter(event))
-            or (event.key() == Qt.Key.Key_Backspace and self.is_in_free_text() and self.remove_paragraph_style())
-        ):
+        elif not self._handle_structure_key(event):
             if event.text():
                 self._leave_link()
             super().keyPressEvent(event)
+
+    def _handle_structure_key(self, event: QKeyEvent) -> bool:
+        """Start or end a list, a heading or a table row on Space, Enter or Backspace. Return whether it did."""
+        if event.text() == " " and self._apply_typed_style():
+            return True
+        if event.key() in ENTER:
+            return self._handle_enter(event)
+        if event.key() == Qt.Key.Key_Backspace and self.is_in_free_text():
+            return self.remove_paragraph_style()
+        return False
 
     def _leave_link(self) -> None:
         """Keep what is typed after a link out of it."""
@@ -278,6 +297,7 @@ class RichTextEdit(QTextEdit):
             return False
         if cursor.blockFormat().headingLevel():  # « 1. » is the number of the heading
             return False
+
         cursor.beginEditBlock()
         cursor.movePosition(QTextCursor.MoveOperation.StartOfBlock, QTextCursor.MoveMode.KeepAnchor)
         cursor.removeSelectedText()
@@ -299,6 +319,7 @@ class RichTextEdit(QTextEdit):
             return False
         if not cursor.block().text() and self.remove_paragraph_style():
             return True
+
         if table is not None:
             cell = table.cellAt(cursor)
             row = cell.row() + 1
@@ -307,6 +328,7 @@ class RichTextEdit(QTextEdit):
                 table.appendRows(1)
             self.setTextCursor(table.cellAt(row, column).lastCursorPosition())
             return True
+
         if cursor.currentList() is not None or cursor.hasSelection() or not cursor.atBlockEnd():
             return False
         cursor.insertBlock(get_block_format(), get_char_format())
@@ -323,6 +345,7 @@ class RichTextToolbar(QWidget):
         row = QHBoxLayout(self)
         row.setContentsMargins(0, 0, 0, 0)
         row.setSpacing(theme.current().px(2))
+
         for text, action in (
             (_("Title"), RichTextEdit.toggle_heading),
             (_("Bold"), RichTextEdit.toggle_bold),
@@ -356,27 +379,49 @@ def _as_paragraph(part: MarkdownPart) -> MarkdownLine:
     return MarkdownLine(tuple(runs[1:]))
 
 
+def _is_plain_paragraph(part: MarkdownPart) -> bool:
+    """Return whether a part is neither a heading, a list item nor a table."""
+    return part == _as_paragraph(part)
+
+
+def _insert_pasted_parts(cursor: QTextCursor, parts: Sequence[MarkdownPart], source: QMimeData) -> None:
+    """Insert the parts read from ``source``, within the cursor's paragraph or as paragraphs of their own."""
+    is_single_line = len(parts) == 1 and isinstance(parts[0], MarkdownLine)
+    joins_text = is_single_line and bool(cursor.block().text())
+    if joins_text and not source.hasHtml() and not _is_plain_paragraph(parts[0]):
+        # Within a paragraph, a leading « - » or « 1. » stays as it was copied.
+        parts = [MarkdownLine((MarkdownRun(source.text().strip()),))]
+
+    if cursor.currentTable() is not None or joins_text or (is_single_line and _is_plain_paragraph(parts[0])):
+        _insert_inline(cursor, parts)
+    elif parts:
+        _insert_paragraphs(cursor, parts)
+
+
 def _insert_inline(cursor: QTextCursor, parts: Sequence[MarkdownPart]) -> None:
     """Insert text into the cursor's paragraph, which keeps its style."""
     heading = cursor.blockFormat().headingLevel()
     for rank, part in enumerate(parts):
-        number = part.number if isinstance(part, MarkdownLine) and len(parts) > 1 else None
-        start = LINE_BREAK * bool(rank) + {None: "", BULLET: "• "}.get(number, f"{number}. ")
-        for run in (MarkdownRun(start), *_as_paragraph(part).runs):
+        prefix = LINE_BREAK if rank else ""
+        if len(parts) > 1 and isinstance(part, MarkdownLine) and part.number is not None:
+            prefix += "• " if part.number == BULLET else f"{part.number}. "
+        for run in (MarkdownRun(prefix), *_as_paragraph(part).runs):
             cursor.insertText(run.text, get_char_format(run, heading=heading))
 
 
 def _insert_paragraphs(cursor: QTextCursor, parts: Sequence[MarkdownPart]) -> None:
     """Insert lines and tables. Only a plain paragraph joins the text before or after the cursor."""
-    if not cursor.atBlockEnd() and (parts[-1] != _as_paragraph(parts[-1]) or cursor.atBlockStart()):
+    if not cursor.atBlockEnd() and (not _is_plain_paragraph(parts[-1]) or cursor.atBlockStart()):
         # The text after the cursor keeps the style of its paragraph.
         cursor.insertBlock()
         cursor.movePosition(QTextCursor.MoveOperation.PreviousCharacter)
-    is_plain = not cursor.blockFormat().headingLevel() and parts[0] == _as_paragraph(parts[0])
+
+    is_plain = not cursor.blockFormat().headingLevel() and _is_plain_paragraph(parts[0])
     if not cursor.block().text():
         remove_list_item(cursor)
     elif not is_plain and isinstance(parts[0], MarkdownLine):
         cursor.insertBlock(get_block_format(), get_char_format())
+
     writer = RichTextWriter(cursor)
     for part in parts:
         writer.write(part)

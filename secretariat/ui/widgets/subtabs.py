@@ -32,6 +32,7 @@ class SubTabs(QFrame):
         self.setProperty("panel", "surface")
         self._group = QButtonGroup(self)
         self._tabs: dict[str, QPushButton] = {}
+
         bar = row(spacing=16, margins=(10, 0, 16, 0))
         for key, text in options:
             tab = _SubTabButton(text.replace("&", "&&"))
@@ -43,6 +44,7 @@ class SubTabs(QFrame):
             self._tabs[key] = tab
             bar.addWidget(tab)
         bar.addStretch(1)
+
         next(iter(self._tabs.values())).setChecked(True)
         self.setLayout(column(bar, divider_line(), spacing=0))
         self._group.buttonClicked.connect(lambda _tab: self.chosen.emit(self.current()))

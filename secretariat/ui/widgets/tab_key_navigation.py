@@ -25,8 +25,10 @@ def iter_tab_stops(widget: QWidget) -> Iterator[QWidget]:
         group = widget.group() if isinstance(widget, QAbstractButton) else None
         if group is None or not group.exclusive() or widget is _pick_group_stop(group.buttons()):
             yield widget
+
     children = sorted((candidate for candidate in widget.children() if isinstance(candidate, QWidget)), key=QWidget.x)
-    for child in dict.fromkeys((*_iter_in_layout_order(widget.layout(), children), *children)):
+    laid_out = list(_iter_in_layout_order(widget.layout(), children))
+    for child in dict.fromkeys(laid_out + children):  # without duplicates
         if child.isVisible() and child.isEnabled() and not child.isWindow():
             yield from iter_tab_stops(child)
 
@@ -40,17 +42,28 @@ def set_tab_order(owner: QWidget, stops: Iterable[QWidget]) -> None:
 
 def focus_next_tab_stop(window: QWidget, is_forward: bool) -> bool:
     """Focus the next or previous widget in reading order; return False to leave it to Qt."""
-    focused = ancestor = QApplication.focusWidget()
-    while ancestor is not None and not ancestor.property(_CUSTOM_ORDER_PROPERTY):
-        ancestor = ancestor.parentWidget()
-    if focused is None or ancestor is not None or focused not in (stops := list(iter_tab_stops(window))):
+    focused = QApplication.focusWidget()
+    if focused is None or _has_custom_tab_order(focused):
         return False
-    stop = stops[(stops.index(focused) + (1 if is_forward else -1)) % len(stops)]
+    stops = list(iter_tab_stops(window))
+    if focused not in stops:
+        return False
+
+    step = 1 if is_forward else -1
+    stop = stops[(stops.index(focused) + step) % len(stops)]
     window.setAttribute(Qt.WidgetAttribute.WA_KeyboardFocusChange)
     stop.setFocus(Qt.FocusReason.TabFocusReason if is_forward else Qt.FocusReason.BacktabFocusReason)
     if isinstance(stop, (QTableView, QScrollArea, QTextBrowser)) and stop.hasFocus():
         FocusRing(stop)
     return True
+
+
+def _has_custom_tab_order(widget: QWidget) -> bool:
+    """Return whether ``set_tab_order`` was called on a widget or on one of its ancestors."""
+    ancestor: QWidget | None = widget
+    while ancestor is not None and not ancestor.property(_CUSTOM_ORDER_PROPERTY):
+        ancestor = ancestor.parentWidget()
+    return ancestor is not None
 
 
 class TabKeyWatcher(QObject):
@@ -113,9 +126,14 @@ def _pick_group_stop(buttons: list[QAbstractButton]) -> QAbstractButton:
 
 def _iter_in_layout_order(layout: QLayout | None, widgets: list[QWidget]) -> Iterator[QWidget]:
     """Yield widgets in layout order. Avoids ``itemAt``, whose wrappers outlive the items that Qt deletes."""
-    if layout is not None:
-        inner = (child for child in layout.children() if isinstance(child, QLayout))
-        parts: dict[int, Iterable[QWidget]] = {layout.indexOf(widget): (widget,) for widget in widgets}
-        parts |= {layout.indexOf(sublayout): _iter_in_layout_order(sublayout, widgets) for sublayout in inner}
-        for index in sorted(parts.keys() - {-1}):
-            yield from parts[index]
+    if layout is None:
+        return
+
+    parts: dict[int, Iterable[QWidget]] = {layout.indexOf(widget): (widget,) for widget in widgets}
+    for child in layout.children():
+        if isinstance(child, QLayout):
+            parts[layout.indexOf(child)] = _iter_in_layout_order(child, widgets)
+    parts.pop(-1, None)  # the index of whatever is not directly in this layout
+
+    for index in sorted(parts):
+        yield from parts[index]

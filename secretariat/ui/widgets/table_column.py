@@ -36,7 +36,7 @@ class TableColumn:
     title: Callable[[], str]
     text: Callable[[Any], str] = str
     value: Callable[[Any], Any] | None = None
-    written: tuple[TableColumn, ...] = ()
+    export_columns: tuple[TableColumn, ...] = ()
     sort: Callable[[Any], Any] | None = None
     sort_text: Callable[[str], Any] | None = None
     align: ColumnAlign | None = None
@@ -65,7 +65,7 @@ class TableColumn:
 
     def build_detail_columns(self) -> tuple[TableColumn, ...]:
         """Return an extra export column for the second line; empty without one or with ``export_columns``."""
-        if self.written or self.second is None:
+        if self.export_columns or self.second is None:
             return ()
         return (
             TableColumn(
@@ -89,7 +89,8 @@ class SortKeyCache(dict[str, Any]):
         self._key_of = column.sort_text or _default_sort_key
 
     def __missing__(self, text: str) -> Any:
-        key = self[text] = self._key_of(text)
+        key = self._key_of(text)
+        self[text] = key
         return key
 
 

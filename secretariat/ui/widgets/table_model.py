@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from array import array
 from bisect import bisect_right
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
 from contextlib import suppress
 from itertools import accumulate, chain, compress
 from operator import and_, is_not
-from typing import Any
+from typing import Any, NamedTuple, cast
 
 from PySide6.QtCore import QAbstractTableModel, QModelIndex, QObject, QPersistentModelIndex, Qt, Signal
 
@@ -18,9 +18,12 @@ from secretariat.ui.widgets.table_column import SortKeyCache, TableColumn
 
 GroupFunction = Callable[[Any], tuple[Any, str]]
 
+TableLine = int | str
+"""A line of a table: the index of a row, or the title of a group's heading."""
+
 
 class TableGroups:
-    """Group table rows. A line is a row index, or a negative number (from -1 down) for a heading."""
+    """Group table rows under headings, which can be collapsed."""
 
     def __init__(self, group: GroupFunction | None) -> None:
         self.group = group
@@ -43,14 +46,13 @@ class TableGroups:
         """Collapse or expand a group, and return whether its state changed."""
         if (title in self._collapsed) == is_collapsed:
             return False
-        (self._collapsed.add if is_collapsed else self._collapsed.discard)(title)
+        if is_collapsed:
+            self._collapsed.add(title)
+        else:
+            self._collapsed.discard(title)
         return True
 
-    def title(self, line: int) -> str | None:
-        """Return the title of a heading line, or None for a row."""
-        return self.titles[-line - 1] if line < 0 else None
-
-    def build_lines(self, indices: list[int], rows: Sequence[Any]) -> list[int]:
+    def build_lines(self, indices: list[int], rows: Sequence[Any]) -> Sequence[TableLine]:
         """Return the table's lines: each heading, followed by its row indices unless it is collapsed.
 
         Without grouping, returns ``indices`` unchanged.
@@ -58,21 +60,27 @@ class TableGroups:
         self.titles = []
         if self.group is None:
             return indices
-        lines: list[int] = []
+
+        lines: list[TableLine] = []
         for title, members in self._group_indices(indices, rows):
             self.titles.append(title)
-            lines.append(-len(self.titles))
+            lines.append(title)
             if title not in self._collapsed:
                 lines.extend(members)
         return lines
 
     def _group_indices(self, indices: Iterable[int], rows: Sequence[Any]) -> list[tuple[str, list[int]]]:
+        """Return the (title, row indices) of each group, in the order of the groups."""
         assert self.group is not None
-        groups: dict[str, tuple[Any, list[int]]] = {}
+        orders: dict[str, Any] = {}
+        members: dict[str, list[int]] = {}
         for index in indices:
             order, title = self.group(rows[index])
-            groups.setdefault(title, (order, []))[1].append(index)
-        return [(title, members) for title, (_order, members) in sorted(groups.items(), key=lambda item: item[1][0])]
+            if title not in members:
+                orders[title] = order
+                members[title] = []
+            members[title].append(index)
+        return [(title, members[title]) for title in sorted(orders, key=orders.__getitem__)]
 
 
 FIRST_SCREEN = 60
@@ -86,8 +94,8 @@ class TableSearch:
     def __init__(self) -> None:
         self.keys: list[str] = []
         self.words: tuple[str, ...] = ()
-        self._text = b""
-        self._starts = array("Q")
+        self._text = b""  # the keys of a large table, one per line
+        self._starts = array("Q")  # the offset of each key in that text
 
     def set_keys(self, keys: list[str]) -> None:
         """Set the search keys of the rows.
@@ -95,17 +103,20 @@ class TableSearch:
         For a large table they are also joined into one text, in which a rare word is found without visiting each row.
         """
         self.keys = keys
-        is_large = len(keys) > LARGE_TABLE_ROWS
-        # Use bytes: one non-Latin character would make the whole string two or four times larger.
-        self._text = _to_ascii("\n".join(keys)) if is_large else b""
-        self._starts = array("Q", accumulate((len(key) + 1 for key in keys), initial=0) if is_large else ())
+        if len(keys) > LARGE_TABLE_ROWS:
+            # Use bytes: one non-Latin character would make the whole string two or four times larger.
+            self._text = _to_ascii("\n".join(keys))
+            self._starts = array("Q", accumulate((len(key) + 1 for key in keys), initial=0))
+        else:
+            self._text = b""
+            self._starts = array("Q")
 
     def set_query(self, text: str) -> tuple[bool, bool]:
         """Set the search text; return (whether the words changed, whether they can only match fewer rows)."""
-        words = parse_search_terms(text)
-        before = self.words
-        self.words = words
-        return words != before, bool(before) and all(any(old in new for new in words) for old in before)
+        old_words = self.words
+        self.words = parse_search_terms(text)
+        is_narrower = bool(old_words) and all(any(old in new for new in self.words) for old in old_words)
+        return self.words != old_words, is_narrower
 
     def find_matches(self, pool: Sequence[int]) -> list[int]:
         """Return the row indices in ``pool`` that contain every word, in the same order."""
@@ -121,6 +132,7 @@ class TableSearch:
         if rare is not None:
             wanted = set(self.find_matches(rare))
             return [index for index in pool if index in wanted] if wanted else []
+
         first: list[int] = []
         for start in range(0, len(pool), _SEARCH_STEP):
             first += self.find_matches(pool[start : start + _SEARCH_STEP])
@@ -149,6 +161,14 @@ def _to_ascii(text: str) -> bytes:
 
 
 _SORT_STEP = 10_000
+_MIN_ROWS_PER_BUCKET = 4
+
+
+class _SortOrder(NamedTuple):
+    """Hold the row indices in ascending order. The first ``keyed_count`` are those of the rows that have a key."""
+
+    indices: list[int]
+    keyed_count: int
 
 
 class TableSorter:
@@ -157,7 +177,7 @@ class TableSorter:
     def __init__(self, columns: Sequence[TableColumn]) -> None:
         self._columns = {column.key: column for column in columns}
         self._rows: Sequence[Any] = ()
-        self._orders: dict[str, tuple[list[int], int]] = {}
+        self._orders: dict[str, _SortOrder] = {}  # by column key
 
     def set_rows(self, rows: Sequence[Any]) -> None:
         """Replace the rows and clear the cached orders."""
@@ -172,8 +192,11 @@ class TableSorter:
         if key not in self._orders:
             for _step in self._sort_in_steps(self._columns[key]):
                 pass
-        order, filled = self._orders[key]
-        return [*order[filled - 1 :: -1], *order[filled:]] if descending and filled else order
+
+        indices, keyed_count = self._orders[key]
+        if descending and keyed_count:
+            return [*indices[keyed_count - 1 :: -1], *indices[keyed_count:]]
+        return indices
 
     def presort(self) -> Iterator[None]:
         """Precompute the orders of the columns visible by default, yielding after each short step."""
@@ -182,40 +205,61 @@ class TableSorter:
                 yield from self._sort_in_steps(column)
 
     def _sort_in_steps(self, column: TableColumn) -> Iterator[None]:
-        """Compute a column's ascending order, and the number of leading rows that have a key."""
-        rows = self._rows
-        orders = self._orders
-        keys = list[Any]()
-        key_of = column.sort or column.value
-        key_cache = SortKeyCache(column)
-        for start in range(0, len(rows), _SORT_STEP):
-            part = rows[start : start + _SORT_STEP]
-            keys += map(key_of, part) if key_of else map(key_cache.__getitem__, map(column.text, part))
-            yield
-        distinct = set(keys)
-        empty = [index for index, key in enumerate(keys) if key is None] if None in distinct else []
-        distinct.discard(None)
+        """Compute and cache a column's ascending order, yielding after each short step."""
+        orders = self._orders  # ``set_rows`` may replace the cache between two steps
+        keys = yield from _compute_sort_keys(column, self._rows)
+
+        distinct_keys = set(keys)
+        without_key = [index for index, key in enumerate(keys) if key is None] if None in distinct_keys else []
+        distinct_keys.discard(None)
         yield
-        if len(distinct) * 4 > len(keys):
-            filled = [index for index, key in enumerate(keys) if key is not None] if empty else list(range(len(keys)))
-            for start in range(0, len(filled), _SORT_STEP):
-                filled[start : start + _SORT_STEP] = sorted(filled[start : start + _SORT_STEP], key=keys.__getitem__)
-                yield
-            filled.sort(key=keys.__getitem__)  # only merges the sorted runs
+
+        if len(distinct_keys) * _MIN_ROWS_PER_BUCKET <= len(keys):
+            with_key = _sort_into_buckets(keys, distinct_keys)
         else:
-            # Few distinct keys (towns, statuses, years), so sort only the keys and bucket the rows.
-            buckets: dict[Any, list[int]] = {key: [] for key in sorted(distinct)}
-            buckets[None] = []
-            for index, key in enumerate(keys):
-                buckets[key].append(index)
-            filled = [*chain.from_iterable(buckets.values())][: len(keys) - len(empty)]
-        orders[column.key] = filled + empty, len(filled)
+            with_key = yield from _sort_in_runs(keys, has_none=bool(without_key))
+        orders[column.key] = _SortOrder(with_key + without_key, len(with_key))
+
+
+def _compute_sort_keys(column: TableColumn, rows: Sequence[Any]) -> Generator[None, None, list[Any]]:
+    """Return the sort key of each row, yielding after each short step."""
+    keys: list[Any] = []
+    key_of = column.sort or column.value
+    key_cache = SortKeyCache(column)
+    for start in range(0, len(rows), _SORT_STEP):
+        part = rows[start : start + _SORT_STEP]
+        if key_of:
+            keys += map(key_of, part)
+        else:
+            keys += map(key_cache.__getitem__, map(column.text, part))
+        yield
+    return keys
+
+
+def _sort_in_runs(keys: list[Any], *, has_none: bool) -> Generator[None, None, list[int]]:
+    """Return the sorted indices of the keys that are not None, yielding after each short step."""
+    indices = [index for index, key in enumerate(keys) if key is not None] if has_none else list(range(len(keys)))
+    for start in range(0, len(indices), _SORT_STEP):
+        indices[start : start + _SORT_STEP] = sorted(indices[start : start + _SORT_STEP], key=keys.__getitem__)
+        yield
+    indices.sort(key=keys.__getitem__)  # only merges the sorted runs
+    return indices
+
+
+def _sort_into_buckets(keys: list[Any], distinct_keys: set[Any]) -> list[int]:
+    """Return the sorted indices of the keys that are not None, when few are distinct (towns, statuses, years)."""
+    buckets: dict[Any, list[int]] = {key: [] for key in sorted(distinct_keys)}
+    buckets[None] = []
+    for index, key in enumerate(keys):
+        buckets[key].append(index)
+    del buckets[None]
+    return list(chain.from_iterable(buckets.values()))
 
 
 Predicate = Callable[[Any], bool]
 
-_FEW = 8
-_SLICE = 20_000
+_FEW_ROWS = 8
+_SEARCH_SLICE_ROWS = 20_000
 _PRESORT_DELAY_MS = 300  # the new rows are painted and counted first
 _DONE = object()
 _ROW_FLAGS = Qt.ItemFlag.ItemIsEnabled | Qt.ItemFlag.ItemIsSelectable | Qt.ItemFlag.ItemNeverHasChildren
@@ -244,17 +288,21 @@ class RowTableModel(QAbstractTableModel):
         self._groups = TableGroups(group)
         self._rows: tuple[Any, ...] = ()
         self._index_by_id: dict[object, int | None] = {}
+
         self._search = TableSearch()
         self._order = TableSorter(self.columns)
         self._sort: tuple[str, bool] | None = None
         self._filters: dict[str, Predicate] = {}
         self._filter_mask: bytearray | None = None  # for each row, whether it passes the filters
-        self._pool: list[int] | None = None
-        self._shown: list[int] = []
+        self._pool: list[int] | None = None  # cached result of ``_get_filtered_indices``
+        self._shown: Sequence[TableLine] = []
+
+        # The rows that an incremental search is going through, how far it is, and what it has found.
         self._pending: list[int] | None = None
         self._pending_offset = 0
         self._pending_matches: list[int] = []
         self._search_timer = make_debounce_timer(self, 0, self._search_next_slice)
+
         self._presort_steps: Iterator[None] = iter(())
         self._presort_timer = make_debounce_timer(self, 0, self._run_presort_step)
 
@@ -270,7 +318,7 @@ class RowTableModel(QAbstractTableModel):
         self.finish_search()
         if self._sort is None and not self._groups.titles and len(self._shown) == len(self._rows):
             return self._rows
-        return tuple(self._rows[row_index] for row_index in self._shown if row_index >= 0)
+        return tuple(self._rows[row_index] for row_index in self._get_shown_indices())
 
     def shown_count(self) -> int:
         """Return the number of displayed rows, without headings."""
@@ -279,24 +327,27 @@ class RowTableModel(QAbstractTableModel):
 
     def row_at(self, line: int) -> Any | None:
         """Return the row on a table line, or None for a heading or an invalid line."""
-        row_index = self._shown[line] if 0 <= line < len(self._shown) else -1
-        return self._rows[row_index] if row_index >= 0 else None
+        row_index = self._shown[line] if 0 <= line < len(self._shown) else None
+        return self._rows[row_index] if isinstance(row_index, int) else None
 
     def id_at(self, line: int) -> object | None:
         """Return the ``id`` of the row on a line, or None. Caches its index for a later lookup."""
         row = self.row_at(line)
         if row is None:
             return None
-        self._index_by_id[row.id] = self._shown[line]
+        self._index_by_id[row.id] = cast("int", self._shown[line])
         return row.id
 
     def heading_at(self, line: int) -> str | None:
         """Return the heading on a table line, or None for a row."""
-        return self._groups.title(self._shown[line])
+        content = self._shown[line]
+        return None if isinstance(content, int) else content
 
     def heading_lines(self) -> list[int]:
         """Return the numbers of the lines that hold group headings."""
-        return [line for line, row_index in enumerate(self._shown) if row_index < 0] if self._groups.titles else []
+        if not self._groups.titles:
+            return []
+        return [line for line, content in enumerate(self._shown) if not isinstance(content, int)]
 
     def line_of(self, row_id: object) -> int:
         """Return the line of the row with this ``id``, or -1 if it is not displayed."""
@@ -306,9 +357,10 @@ class RowTableModel(QAbstractTableModel):
     def lines_of(self, row_ids: set[object]) -> list[int]:
         """Return the sorted lines of the displayed rows with these ids."""
         indices = self._find_indices(row_ids)
-        if len(indices) > _FEW:
+        if len(indices) > _FEW_ROWS:
             wanted = set(indices)
             return [line for line, row_index in enumerate(self._shown) if row_index in wanted]
+
         lines = []
         for row_index in indices:
             with suppress(ValueError):
@@ -338,8 +390,10 @@ class RowTableModel(QAbstractTableModel):
         self.columns = tuple(columns)
         self._order = TableSorter(self.columns)
         self._order.set_rows(self._rows)
-        if self._sort is not None and all(column.key != self._sort[0] for column in self.columns):
-            self._sort = None
+        if self._sort is not None:
+            sorted_key, _descending = self._sort
+            if all(column.key != sorted_key for column in self.columns):
+                self._sort = None
         self._set_shown(self._search.find_matches(self._get_filtered_indices()))
         self.endResetModel()
 
@@ -356,9 +410,11 @@ class RowTableModel(QAbstractTableModel):
         """Replace the rows, reprocessing only those at ``indices``; see :func:`find_updated_rows`."""
         self.beginResetModel()
         self._rows = tuple(rows)
+
         keys = self._search.keys
         if self._search_keys([rows[row_index] for row_index in indices]) != [keys[row_index] for row_index in indices]:
             self._search.set_keys(self._search_keys(rows))
+
         if self._filter_mask is not None:
             for row_index in indices:
                 self._filter_mask[row_index] = all(test(rows[row_index]) for test in self._filters.values())
@@ -382,12 +438,14 @@ class RowTableModel(QAbstractTableModel):
         has_changed, is_narrower = self._search.set_query(text)
         if not has_changed:
             return
+
         if not is_narrower or self._groups.has_collapsed:
             pool = self._get_filtered_indices()
         elif self._pending is not None:
             pool = self._pending
         else:
-            pool = [row_index for row_index in self._shown if row_index >= 0] if self._groups.titles else self._shown
+            pool = self._get_shown_indices()
+
         if len(pool) > LARGE_TABLE_ROWS and self._search.words and self._groups.group is None:
             first = self._search.find_first_screenful(pool)
             self._publish(first)
@@ -406,7 +464,8 @@ class RowTableModel(QAbstractTableModel):
                 return
         else:
             self._filters[name] = predicate
-        self._filter_mask = self._pool = None
+        self._filter_mask = None
+        self._pool = None
         self._publish(self._search.find_matches(self._get_filtered_indices()))
 
     def filtered_rows(self) -> tuple[Any, ...]:
@@ -462,7 +521,7 @@ class RowTableModel(QAbstractTableModel):
         if self._pending is None:
             return
         start = self._pending_offset
-        self._pending_offset = self._pending_offset + _SLICE
+        self._pending_offset += _SEARCH_SLICE_ROWS
         self._pending_matches += self._search.find_matches(self._pending[start : self._pending_offset])
         if self._pending_offset < len(self._pending):
             self._search_timer.start()
@@ -492,6 +551,7 @@ class RowTableModel(QAbstractTableModel):
         """Return a cell's text, tooltip or accessible text, or a group's heading."""
         if role not in _SUPPORTED_ROLES or not index.isValid():
             return None
+
         column = self.columns[index.column()]
         row = self.row_at(index.row())
         if row is None:
@@ -535,18 +595,27 @@ class RowTableModel(QAbstractTableModel):
         self._pending = None
         self._shown = self._groups.build_lines(matches, self._rows)
 
+    def _get_shown_indices(self) -> list[int]:
+        """Return the indices of the displayed rows, without headings."""
+        if not self._groups.titles:
+            return cast("list[int]", self._shown)
+        return [content for content in self._shown if isinstance(content, int)]
+
     def _get_filtered_indices(self) -> list[int]:
         """Return the sorted indices of the rows that pass the filters, cached until filters or sort change."""
         if self._pool is None:
             order = self._order.get_order(self._sort)
-            if self._filter_mask is None:
-                self._filter_mask = bytearray(b"\1") * len(self._rows)
-                for test in self._filters.values():
-                    self._filter_mask = bytearray(map(and_, self._filter_mask, map(test, self._rows)))
-            self._pool = (
-                order if all(self._filter_mask) else list(compress(order, map(self._filter_mask.__getitem__, order)))
-            )
+            mask = self._get_filter_mask()
+            self._pool = order if all(mask) else list(compress(order, map(mask.__getitem__, order)))
         return self._pool
+
+    def _get_filter_mask(self) -> bytearray:
+        """Return one byte per row, which is 1 if the row passes all filters. It is cached until they change."""
+        if self._filter_mask is None:
+            self._filter_mask = bytearray(b"\1") * len(self._rows)
+            for test in self._filters.values():
+                self._filter_mask = bytearray(map(and_, self._filter_mask, map(test, self._rows)))
+        return self._filter_mask
 
     def _search_keys(self, rows: Sequence[Any]) -> list[str]:
         if self._search_of is not None:
@@ -564,7 +633,7 @@ def find_updated_rows(before: Sequence[Any], after: Sequence[Any]) -> list[int] 
     if len(before) != len(after):
         return None
     indices = list(compress(range(len(after)), map(is_not, before, after)))
-    if 0 < len(indices) <= _FEW and all(before[row_index].id == after[row_index].id for row_index in indices):
+    if 0 < len(indices) <= _FEW_ROWS and all(before[row_index].id == after[row_index].id for row_index in indices):
         return indices
     return None
 

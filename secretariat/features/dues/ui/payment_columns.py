@@ -94,7 +94,7 @@ def build_payment_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]
             min_width=156,
             stretch=1,
             tone=tone,
-            written=(number, name),
+            export_columns=(number, name),
         ),
         TableColumn(
             key="method",
@@ -105,7 +105,7 @@ def build_payment_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]
             min_width=128,
             stretch=1,
             is_brief=True,
-            written=(method, cheque, reference),
+            export_columns=(method, cheque, reference),
         ),
         TableColumn(key="bank", title=lambda: _("Bank"), width=120, kind="muted", is_hidden=True),
         TableColumn(
@@ -125,7 +125,7 @@ def build_payment_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]
             stretch=2,
             kind="muted",
             tip=allocated.text,
-            written=(allocated,),
+            export_columns=(allocated,),
             is_brief=True,
         ),
         TableColumn(
@@ -137,7 +137,7 @@ def build_payment_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]
             kind="amount",
             tone=tone,
             is_brief=True,
-            written=(received,),
+            export_columns=(received,),
         ),
         TableColumn(
             key="state",

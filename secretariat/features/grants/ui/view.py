@@ -175,7 +175,7 @@ class GrantList(QFrame):
                     paint=_paint_row,
                     stretch=1,
                     is_sortable=False,
-                    written=_build_export_columns(),
+                    export_columns=_build_export_columns(),
                 )
             ],
             search=lambda grant: search_key(grant.title, grant.funder, grant.reference),

@@ -96,7 +96,7 @@ def build_delivery_columns(local: mailing_text.ToLocalTime, today: Callable[[], 
             width=240,
             stretch=1,
             second=partial(_format_status, local, today),
-            written=_build_export_columns("name", _("Recipient"), local, today),
+            export_columns=_build_export_columns("name", _("Recipient"), local, today),
         ),
     )
 
@@ -112,7 +112,7 @@ def build_member_mail_columns(local: mailing_text.ToLocalTime, today: Callable[[
             width=240,
             stretch=1,
             second=partial(_format_status, local, today),
-            written=_build_export_columns("title", _("Mailing"), local, today),
+            export_columns=_build_export_columns("title", _("Mailing"), local, today),
         ),
         _build_date_column(local),
     )

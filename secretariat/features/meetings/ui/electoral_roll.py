@@ -106,7 +106,7 @@ def _build_columns(has_organisations: bool) -> tuple[TableColumn, ...]:
             tone=lambda line: meeting_labels.build_voting_right_pill(line.entry).tone,
             sign=lambda line: meeting_labels.build_voting_right_pill(line.entry).sign,
             sort=lambda line: (line.entry.may_vote, line.entry.votes),
-            written=_EXPORTED_VOTE_COLUMNS,
+            export_columns=_EXPORTED_VOTE_COLUMNS,
             tip=lambda line: "" if line.entry.may_vote else format_no_vote(line.entry.reasons),
         ),
     )

@@ -198,7 +198,7 @@ def _build_general_columns(setting: Callable[[], MemberPageSettings]) -> tuple[T
             stretch=1,
             min_width=96,
             sort=lambda row: _normalize_cached(row.city) or None,
-            written=_CITY,
+            export_columns=_CITY,
             is_brief=True,
         ),
         TableColumn(

@@ -258,7 +258,7 @@ def build_project_list_column() -> TableColumn:
         stretch=1,
         second=lambda row: f"{projects_text.format_project_state(row)} · {row.carrier}",
         tip=lambda row: f"{row.title}\n{row.carrier}",
-        written=_build_export_columns(),
+        export_columns=_build_export_columns(),
     )
 
 

@@ -73,7 +73,7 @@ def test_the_reference_of_a_payment_is_found_listed_and_shown(demo_window: MainW
     assert "VIR ALIZE 2026" in view.inspector.lines.text()
     (column,) = (column for column in view.list.table.shown_columns() if column.title() == "Moyen et référence")
     assert column.text(row) == "Virement · VIR ALIZE 2026"
-    assert [exported.text(row) for exported in column.written] == ["Virement", "", "VIR ALIZE 2026"]
+    assert [exported.text(row) for exported in column.export_columns] == ["Virement", "", "VIR ALIZE 2026"]
     demo_window.resize(1366, 728)
     user.wait(200)
     assert not view.list.table.horizontalScrollBar().maximum()
