@@ -40,6 +40,7 @@ def _export_lists(archive: ExportArchive) -> None:
             N_("State"): Meeting.state,
         },
     )
+
     archive.add_rows(
         (folder, _("Decisions")),
         load_decision_rows(archive.session),
@@ -52,6 +53,7 @@ def _export_lists(archive: ExportArchive) -> None:
             N_("Deadline"): lambda row: row.due_on,
         },
     )
+
     archive.add_records(
         (folder, _("Minute book")),
         {

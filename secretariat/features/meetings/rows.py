@@ -430,6 +430,7 @@ class MeetingAttendanceRow:
     presence: AttendanceStatus | None
     represented_by: str
     votes: int
+    is_on_roll: bool = False
     no_vote_reason: str = ""  # Empty for a voter or a guest.
     has_guardian: bool = False  # ``organisation`` then says who votes for this child.
     proxy: EvaluatedProxy | None = None  # The one that this member gave, if the list is ticked by hand.

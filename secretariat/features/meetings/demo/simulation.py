@@ -78,10 +78,12 @@ _OBJECTIVES_NOTE = (
     "Le rapport moral soumet au vote trois objectifs\u00a0: faire travailler les adhérents ensemble, aider les"
     " entreprises à grandir et à recruter, rendre la filière plus sobre."
 )
-_ROOM = 48
-_REMOTE = 12
-_PROXIES = 8
-_EXCUSED = 9
+_MAX_IN_ROOM = 48
+_MAX_REMOTE = 12
+_MAX_PROXIES = 8
+_MAX_EXCUSED = 9
+# (votes against, abstentions) of each resolution of the assembly.
+_DISSENT = ((0, 0), (0, 0), (0, 2), (1, 1), (0, 1), (0, 0), (3, 4), (5, 2), (0, 0))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -109,6 +111,11 @@ class LiveMeetingSimulator:
         ]
         self.app.live_meeting.check_in_all(self.meeting_id, arrivals)
 
+    def excuse(self, party_ids: Sequence[int]) -> None:
+        """Record the parties as excused."""
+        excused = RecordPresence(meeting_id=self.meeting_id, presence=AttendanceStatus.EXCUSED, name="—")
+        self.app.meetings.record_presences(tuple(party_ids), excused)
+
     def vote(self, resolution_id: int, at: datetime, against: int = 0, abstentions: int = 0, votes: int = 0) -> int:
         """Record a show of hands and return the number of votes present.
 
@@ -118,9 +125,11 @@ class LiveMeetingSimulator:
         voting = self.app.voting
         voting.open_vote(resolution_id, at)
         votes = votes or voting.vote_detail(resolution_id).votes_present
+
         against = min(against, votes // 4)
         abstentions = min(abstentions, votes // 4)
         tally = VoteTally(for_count=votes - against - abstentions, against_count=against, abstention_count=abstentions)
+
         voting.record_counts(RecordCounts(resolution_id=resolution_id, counts=(GroupTally(tally=tally),)))
         voting.proclaim(resolution_id, at + timedelta(minutes=1))
         return votes
@@ -130,6 +139,7 @@ class LiveMeetingSimulator:
         self.app.meetings.save_minutes(
             SaveMinutes(meeting_id=self.meeting_id, body="", chaired_by=chaired_by, secretary=SECRETARY)
         )
+
         sent_on = self.app.meetings.detail(self.meeting_id).convened_on
         assert sent_on is not None
         self.app.minutes.record_external_convocation(
@@ -146,33 +156,21 @@ def simulate_assembly(meeting: LiveMeetingSimulator, random: Random, board: Demo
     election_id, candidates = _prepare_election(meeting, board, convened_on)
     resolutions = app.voting.create_resolutions_from_agenda(meeting_id)
     app.meetings.convene(meeting_id, on=convened_on)
+
+    # The chair's organisation comes first, so that it is in the room.
     voters = [entry.party_id for entry in app.meetings.roll(meeting_id).entries if entry.may_vote]
     random.shuffle(voters)
     if chair.organisation_id in voters:
         voters.remove(chair.organisation_id)
         voters.insert(0, chair.organisation_id)
-    in_room_ids = voters[: min(_ROOM, len(voters) // 2)]
-    remote_count = min(_REMOTE, len(voters) // 10)
-    remote_ids = voters[len(in_room_ids) : len(in_room_ids) + remote_count]
-    rest = voters[len(in_room_ids) + remote_count :]
-    givers = rest[: min(_PROXIES, len(rest) // 3)]
-    for rank, giver in enumerate(givers):
-        app.proxies.record(
-            RecordProxy(
-                meeting_id=meeting_id,
-                giver_id=giver,
-                holder_id=in_room_ids[rank // 2],
-                dated_on=meeting.held_on - timedelta(days=6 + rank % 4),
-                received_at=meeting.time_at(10, 3 * rank) - timedelta(days=4),
-            )
-        )
-    excused = rest[len(givers) : len(givers) + _EXCUSED]
-    if excused:
-        app.meetings.record_presences(
-            tuple(excused), RecordPresence(meeting_id=meeting_id, presence=AttendanceStatus.EXCUSED, name="—")
-        )
+
+    room_count = min(_MAX_IN_ROOM, len(voters) // 2)
+    remote_count = min(_MAX_REMOTE, len(voters) // 10)
+    in_room_ids = voters[:room_count]
+    remote_ids = voters[room_count : room_count + remote_count]
+    _record_absences(meeting, voters[room_count + remote_count :], in_room_ids)
+
     meeting.check_in(remote_ids, meeting.time_at(18, 12), ParticipationMode.REMOTE)
-    late = in_room_ids[-2:]
     meeting.check_in(in_room_ids[:-2], meeting.time_at(18, 14))
     app.live_meeting.open_meeting(
         OpenLiveMeeting(
@@ -186,27 +184,53 @@ def simulate_assembly(meeting: LiveMeetingSimulator, random: Random, board: Demo
     )
     for text in (*ASSEMBLY_NOTES, _OBJECTIVES_NOTE):
         app.live_meeting.take_note(TakeNote(meeting_id=meeting_id, text=text))
-    meeting.check_in(late, meeting.time_at(18, 44))
-    dissent = ((0, 0), (0, 0), (0, 2), (1, 1), (0, 1), (0, 0), (3, 4), (5, 2), (0, 0))
-    votes = 0
-    for rank, resolution_id in enumerate(resolutions):
-        against, abstentions = dissent[rank % len(dissent)]
-        at = meeting.time_at(18, 50) + timedelta(minutes=7 * rank)
-        votes = meeting.vote(resolution_id, at, against, abstentions, votes)
-        if rank in (2, 4):
-            hour = at + timedelta(minutes=4)
-            votes = 0
-            leaver = in_room_ids[-3 - rank]
-            holder = in_room_ids[-4 - rank] if rank == 4 else None
-            app.live_meeting.check_out(
-                MeetingCheckOut(meeting_id=meeting_id, party_id=leaver, holder_id=holder, at=hour)
-            )
+    meeting.check_in(in_room_ids[-2:], meeting.time_at(18, 44))  # two latecomers
+
+    _simulate_resolutions(meeting, resolutions, in_room_ids)
     _simulate_election(meeting, election_id, candidates, meeting.time_at(19, 58))
+
     app.live_meeting.check_out(
         MeetingCheckOut(meeting_id=meeting_id, party_id=remote_ids[-1], at=meeting.time_at(20, 16))
     )
     app.live_meeting.close_meeting(meeting_id, meeting.time_at(20, 24))
     meeting.write_minutes(chair.name)
+
+
+def _record_absences(meeting: LiveMeetingSimulator, absent_ids: list[int], holder_ids: list[int]) -> None:
+    """Record a proxy for the first absent members, two per holder, and excuse the next ones."""
+    giver_ids = absent_ids[: min(_MAX_PROXIES, len(absent_ids) // 3)]
+    for rank, giver_id in enumerate(giver_ids):
+        meeting.app.proxies.record(
+            RecordProxy(
+                meeting_id=meeting.meeting_id,
+                giver_id=giver_id,
+                holder_id=holder_ids[rank // 2],
+                dated_on=meeting.held_on - timedelta(days=6 + rank % 4),
+                received_at=meeting.time_at(10, 3 * rank) - timedelta(days=4),
+            )
+        )
+
+    if excused_ids := absent_ids[len(giver_ids) : len(giver_ids) + _MAX_EXCUSED]:
+        meeting.excuse(excused_ids)
+
+
+def _simulate_resolutions(meeting: LiveMeetingSimulator, resolution_ids: Sequence[int], in_room_ids: list[int]) -> None:
+    """Vote on the resolutions. A member leaves after the third, and another, who gives a proxy, after the fifth."""
+    votes = 0
+    for rank, resolution_id in enumerate(resolution_ids):
+        against, abstentions = _DISSENT[rank % len(_DISSENT)]
+        opened_at = meeting.time_at(18, 50) + timedelta(minutes=7 * rank)
+        votes = meeting.vote(resolution_id, opened_at, against, abstentions, votes)
+
+        if rank in (2, 4):
+            departure = MeetingCheckOut(
+                meeting_id=meeting.meeting_id,
+                party_id=in_room_ids[-3 - rank],
+                holder_id=in_room_ids[-4 - rank] if rank == 4 else None,
+                at=opened_at + timedelta(minutes=4),
+            )
+            meeting.app.live_meeting.check_out(departure)
+            votes = 0  # the next vote counts those present again
 
 
 def simulate_board_meeting(meeting: LiveMeetingSimulator, random: Random, board: DemoBoard, rank: int) -> None:
@@ -215,6 +239,7 @@ def simulate_board_meeting(meeting: LiveMeetingSimulator, random: Random, board:
     meeting_id = meeting.meeting_id
     resolutions = app.voting.create_resolutions_from_agenda(meeting_id)
     app.meetings.convene(meeting_id, on=meeting.held_on - timedelta(days=10))
+
     member_ids = [entry.party_id for entry in app.meetings.roll(meeting_id).entries]
     chair_id = board.people[0].person_id
     absent = random.sample([member_id for member_id in member_ids if member_id != chair_id], k=5)
@@ -228,9 +253,8 @@ def simulate_board_meeting(meeting: LiveMeetingSimulator, random: Random, board:
             received_at=meeting.time_at(9, 30) - timedelta(days=1),
         )
     )
-    app.meetings.record_presences(
-        (absent[1],), RecordPresence(meeting_id=meeting_id, presence=AttendanceStatus.EXCUSED, name="—")
-    )
+    meeting.excuse([absent[1]])
+
     meeting.check_in(present, meeting.time_at(11, 52))
     app.live_meeting.open_meeting(
         OpenLiveMeeting(
@@ -242,10 +266,12 @@ def simulate_board_meeting(meeting: LiveMeetingSimulator, random: Random, board:
         )
     )
     app.live_meeting.take_note(TakeNote(meeting_id=meeting_id, text=BOARD_NOTES[rank % len(BOARD_NOTES)]))
+
     for position, resolution_id in enumerate(resolutions):
         meeting.vote(
             resolution_id, meeting.time_at(12, 20) + timedelta(minutes=15 * position), abstentions=(rank + position) % 2
         )
+
     for position, (text, days) in enumerate(DECISIONS[2 * rank : 2 * rank + 2]):
         app.decisions.save_decision(
             SaveDecision(
@@ -255,6 +281,7 @@ def simulate_board_meeting(meeting: LiveMeetingSimulator, random: Random, board:
                 due_on=meeting.held_on + timedelta(days=days),
             )
         )
+
     app.live_meeting.close_meeting(meeting_id, meeting.time_at(13, 50))
     meeting.write_minutes(board.people[0].name)
 
@@ -264,19 +291,23 @@ def simulate_older_assembly(meeting: LiveMeetingSimulator, random: Random, board
     app = meeting.app
     meeting_id = meeting.meeting_id
     chair = board.people[0].name
+
     for title in FORMER_AGENDA:
         text = get_standard_resolution_text(guess_subject(title), MeetingKind.ORDINARY)
         app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title=title, details=text))
     resolutions = app.voting.create_resolutions_from_agenda(meeting_id)
     app.meetings.convene(meeting_id, on=meeting.held_on - timedelta(days=22))
+
     voters = [entry.party_id for entry in app.meetings.roll(meeting_id).entries if entry.may_vote]
     meeting.check_in(random.sample(voters, k=len(voters) * 3 // 8), meeting.time_at(18, 10))
     app.live_meeting.open_meeting(
         OpenLiveMeeting(meeting_id=meeting_id, chaired_by=chair, secretary=SECRETARY, at=meeting.time_at(18, 35))
     )
+
     votes = 0
     for rank, resolution_id in enumerate(resolutions):
         votes = meeting.vote(resolution_id, meeting.time_at(19, 15 * rank), abstentions=rank, votes=votes)
+
     app.live_meeting.close_meeting(meeting_id, meeting.time_at(20, 5))
     meeting.write_minutes(chair)
     _finish_minutes(meeting)
@@ -288,12 +319,14 @@ def record_older_board_meeting(meeting: LiveMeetingSimulator, random: Random, bo
     meeting_id = meeting.meeting_id
     chair = board.people[0]
     meetings.convene(meeting_id, on=meeting.held_on - timedelta(days=10))
+
     others = [entry.party_id for entry in meetings.roll(meeting_id).entries if entry.party_id != chair.person_id]
     meeting.check_in((chair.person_id, *random.sample(others, k=random.randint(9, 12))), meeting.time_at(11, 52))
     meeting.app.live_meeting.open_meeting(
         OpenLiveMeeting(meeting_id=meeting_id, chaired_by=chair.name, secretary=SECRETARY, at=meeting.time_at(12, 0))
     )
     meeting.app.live_meeting.close_meeting(meeting_id, meeting.time_at(14, 0))
+
     text = SHORT_MINUTES.format(subject=QUARTERLY_TOPICS[(meeting.held_on.month - 1) // 3])
     meetings.save_minutes(SaveMinutes(meeting_id=meeting_id, body=text, chaired_by=chair.name, secretary=SECRETARY))
     _finish_minutes(meeting)
@@ -310,7 +343,7 @@ def _finish_minutes(meeting: LiveMeetingSimulator) -> None:
 def prepare_next_assembly(app: Application, board: DemoBoard, meeting_id: int, today: date) -> None:
     """Add resolutions, the election of the outgoing third and the first proxies to the next assembly."""
     detail = app.meetings.detail(meeting_id)
-    item = next((row.id for row in detail.agenda if row.ballot is Ballot.SECRET), None)
+    agenda_item_id = next((row.id for row in detail.agenda if row.ballot is Ballot.SECRET), None)
     outgoing = board.get_lot_members(1)
     election_id = app.voting.save_election(
         SaveElection(
@@ -318,12 +351,13 @@ def prepare_next_assembly(app: Application, board: DemoBoard, meeting_id: int, t
             body_id=board.id,
             seats=len(outgoing),
             title="Élection au conseil d’administration",
-            agenda_item_id=item,
+            agenda_item_id=agenda_item_id,
             lot=2,
         )
     )
     for rank, person in enumerate((*outgoing[:3], *board.others[-4:])):
         _add_candidate(app, election_id, person, today - timedelta(days=2 + rank))
+
     app.voting.create_resolutions_from_agenda(meeting_id)
     voters = [entry.party_id for entry in app.meetings.roll(meeting_id).entries if entry.may_vote]
     for rank, giver in enumerate(voters[5:8]):
@@ -349,6 +383,7 @@ def _prepare_election(meeting: LiveMeetingSimulator, board: DemoBoard, convened_
             mandate_ends_on=date(meeting.held_on.year + TERM_YEARS, 6, 12),
         )
     )
+
     people = (*elected, *board.others[-2:])
     return election_id, [
         _add_candidate(app, election_id, person, convened_on + timedelta(days=rank))
@@ -374,16 +409,24 @@ def _simulate_election(meeting: LiveMeetingSimulator, election_id: int, candidat
     voting = meeting.app.voting
     seats = len(candidates) - 2
     ballots = meeting.app.live_meeting.snapshot(meeting.meeting_id).votes
-    expressed = ballots - 2
-    shares = [*(expressed * (88 - 5 * rank) // 100 for rank in range(seats - 1)), expressed * 44 // 100]
-    votes = dict(zip(candidates, (*shares, expressed * 31 // 100, expressed * 12 // 100), strict=True))
+    votes_cast = ballots - 2
+
+    # Candidates get a falling percentage of the votes cast. The last three miss the absolute majority.
+    percentages = [88 - 5 * rank for rank in range(seats - 1)] + [44, 31, 12]
+    votes = {
+        candidate_id: votes_cast * percentage // 100
+        for candidate_id, percentage in zip(candidates, percentages, strict=True)
+    }
+
     first = voting.open_round(election_id, at)
     voting.record_round(RecordRound(round_id=first, ballot_count=ballots, blank_count=1, null_count=1, votes=votes))
     voting.close_round(first, at + timedelta(minutes=8))
+
     voting.withdraw_candidate(candidates[-1])
     second = voting.open_round(election_id, at + timedelta(minutes=9))
-    votes = {candidates[-3]: expressed * 58 // 100, candidates[-2]: expressed * 39 // 100}
+    votes = {candidates[-3]: votes_cast * 58 // 100, candidates[-2]: votes_cast * 39 // 100}
     blank = ballots - sum(votes.values())
     voting.record_round(RecordRound(round_id=second, ballot_count=ballots, blank_count=blank, votes=votes))
     voting.close_round(second, at + timedelta(minutes=16))
+
     voting.close_election(election_id)

@@ -48,6 +48,8 @@ CUSTOMARY_RULES: Mapping[MeetingKind, Mapping[str, Any]] = {
     MeetingKind.COMMISSION: _COMMITTEE_RULES,
 }
 """The rules found in most statutes, by kind of meeting."""
+
+# (kind of meeting, rule, value, article of the statutes)
 _DEMO_RULES: tuple[tuple[MeetingKind, str, Any, str], ...] = (
     (MeetingKind.ORDINARY, "notice_days", 15, "art. 11"),
     (MeetingKind.ORDINARY, "requires_up_to_date", True, "art. 7"),

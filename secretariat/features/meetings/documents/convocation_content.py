@@ -36,6 +36,7 @@ from secretariat.features.meetings.rows import AgendaRow, ConvocationDraft, Meet
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, guess_subject, omit_standard_text
 from secretariat.features.meetings.rules.convocation import compute_proxy_due_date
 from secretariat.features.meetings.rules.electoral_roll import find_guardian_note, is_too_young_to_vote
+from secretariat.features.meetings.rules.quorum import QuorumFigures
 from secretariat.features.meetings.rules.states import AssemblyPart, Ballot, DocumentState
 from secretariat.features.meetings.text.letter_templates import PROXY, get_convocation_template
 from secretariat.features.meetings.text.meeting_phrases import (
@@ -69,6 +70,7 @@ def format_candidacy_paragraphs(draft: ConvocationDraft) -> tuple[str, ...]:
     is_written = bool(paragraphs)
     if is_written and len(draft.elections) == 1:
         return tuple(paragraphs)
+
     for election in draft.elections:
         seats = ngettext("{count} seat to fill", "{count} seats to fill", election.seats)
         text = _("{title}: {seats}.", title=election.title, seats=seats)
@@ -81,6 +83,7 @@ def format_candidacy_paragraphs(draft: ConvocationDraft) -> tuple[str, ...]:
                 names=format_list(election.candidates),
             )
         paragraphs.append(text)
+
     if not is_written and (call := _format_call_for_candidates(draft)):
         paragraphs.append(call)
     return tuple(paragraphs)
@@ -92,9 +95,11 @@ def _format_call_for_candidates(draft: ConvocationDraft) -> str:
     has_election = draft.elections or any(item.subject is AgendaSubject.ELECTION for item in meeting.agenda)
     if meeting.kind not in ASSEMBLIES or not has_election:
         return ""
+
     due_on = meeting.candidacies_due_on
     if due_on is None and (days := meeting.statutes.compute_candidacy_closing_days(meeting.held_on)):
         due_on = meeting.held_on - timedelta(days=days)
+
     if due_on is None:
         return _("To stand for election, contact the association.")
     if due_on < draft.issued_on:
@@ -104,12 +109,16 @@ def _format_call_for_candidates(draft: ConvocationDraft) -> str:
 
 def format_advance_voting_paragraphs(statutes: Statutes) -> tuple[str, ...]:
     """Explain online and postal voting; return an empty tuple if the statutes allow neither."""
-    methods = {"electronic_vote_allowed": _("online"), "postal_vote_allowed": _("by correspondence")}
-    methods = {name: method for name, method in methods.items() if getattr(statutes, name)}
+    methods: dict[str, str] = {}  # by the name of the rule that allows each
+    if statutes.electronic_vote_allowed:
+        methods["electronic_vote_allowed"] = _("online")
+    if statutes.postal_vote_allowed:
+        methods["postal_vote_allowed"] = _("by correspondence")
     if not methods:
         return ()
+
     articles = ", ".join(dict.fromkeys(statutes.articles[name] for name in methods if name in statutes.articles))
-    values = {"ways": format_list(list(methods.values())), "article": f"{NO_BREAK}({articles})" if articles else ""}
+    values = {"ways": format_list(list(methods.values())), "article": _format_article(articles)}
     if statutes.advance_for_elections_only:
         allowed = _("The statutes allow you to vote {ways} in elections{article}.", **values)
     else:
@@ -145,23 +154,30 @@ class ConvocationOptions:
 
 
 class ConvocationBuilder:
-    """Build the letters of a convocation draft. The constructor compiles and validates the templates."""
+    """Build the letters of a convocation draft.
+
+    The constructor compiles the templates, and raises ``InvalidTemplateError`` if one is faulty or omits a required
+    field.
+    """
 
     def __init__(
         self, draft: ConvocationDraft, options: ConvocationOptions, templates: Mapping[str, str] | None = None
     ) -> None:
         texts = templates or draft.templates
         self.draft = draft
+
         # Format only the member fields that the templates use: there may be thousands of letters.
         self._facts = [field for field in MEMBER_FACT_FIELDS if any(field in text for text in texts.values())]
         template = get_convocation_template(is_informal=draft.meeting.is_informal)
         self._letter = compile_template(template, texts[template.name])
         self._proxy = compile_template(PROXY, texts["proxy"])
+
         self._allows_proxies = draft.meeting.kind in ASSEMBLIES and draft.meeting.statutes.proxies_allowed
         self._is_erratum = options.is_erratum
         self._by_email = options.by_email
         # An e-mail has the proxy form as an attachment.
         self._has_codes = self._allows_proxies and not options.by_email
+
         self._common = build_common_values(draft, options, allows_proxies=self._allows_proxies)
         self._letter.check_required_fields({**self._common, **build_member_values(_BLANK_RECIPIENT)})
 
@@ -169,34 +185,19 @@ class ConvocationBuilder:
     def shared_content(self) -> Convocation:
         """Return the content common to all convocations of the meeting."""
         draft = self.draft
-        meeting = self.draft.meeting
+        meeting = draft.meeting
         neutral = {**self._common, **build_member_values(_BLANK_RECIPIENT)}
-        is_assembly = meeting.kind in ASSEMBLIES
-        rank = _("On first convocation") if meeting.rank == 1 else _("On second convocation")
-        if draft.failed_on is not None and not self._is_erratum:
-            rank = _(
-                "On second convocation, as the quorum was not reached on {date}", date=format_date(draft.failed_on)
-            )
-        subtitle = rank if is_assembly else meeting.title
-        if self._is_erratum:
-            subtitle = _("Corrected convocation, which replaces the previous one · {subtitle}", subtitle=subtitle)
         title = _("Convocation {to_meeting}", to_meeting=_(TO_MEETING[meeting.kind]))
         if meeting.postponements:
             title = _("New date: {subject}", subject=title)
+
         content = Convocation(
             letterhead=build_letterhead(draft.association, draft.logo),
             title=title,
-            subtitle=subtitle,
+            subtitle=self._format_subtitle(),
             place_and_date=_("{city}, {date}", city=draft.association.city, date=format_date(draft.issued_on)),
             case_line=_("Handled by {name}", name=draft.actor) if draft.actor else "",
-            agenda=tuple(
-                LetterListItem(
-                    title=item.title,
-                    details=_format_item_details(item),
-                    heading=_format_part_heading(meeting.agenda, rank),
-                )
-                for rank, item in enumerate(meeting.agenda)
-            ),
+            agenda=_build_agenda(meeting.agenda),
             notices=() if meeting.is_informal else self._letter.render_part("notices", neutral),
             signatories=tuple(
                 DocumentSignatory(role=signatory.title, name=signatory.name, image=signatory.signature)
@@ -205,85 +206,117 @@ class ConvocationBuilder:
             ),
             participation=self._build_participation(neutral),
         )
+
         if meeting.is_informal:
-            dated = content.place_and_date if draft.association.city else format_date(draft.issued_on)
-            subtitle = subtitle if self._is_erratum or meeting.kind is MeetingKind.COMMISSION else ""
-            return replace(
-                content,
-                subtitle=subtitle,
-                place_and_date=dated,
-                case_line="",
-                has_reply_page=False,
-            )
+            return self._simplify(content)
         if not self._allows_proxies or meeting.statutes.guardian_votes:
             return content
+
+        # A child who is too young to vote gets no proxy form, so these pages must not mention one.
         neutral |= {"allows_proxies": False, "max_proxies": "", "blank_rule": ""}
         notices = self._letter.render_part("notices", neutral)
         participation = self._build_participation(neutral)
         return replace(content, without_proxy=replace(content, notices=notices, participation=participation))
 
+    def _format_subtitle(self) -> str:
+        meeting = self.draft.meeting
+        failed_on = self.draft.failed_on
+        if meeting.kind not in ASSEMBLIES:
+            subtitle = meeting.title
+        elif failed_on is not None and not self._is_erratum:
+            subtitle = _("On second convocation, as the quorum was not reached on {date}", date=format_date(failed_on))
+        else:
+            subtitle = _("On first convocation") if meeting.rank == 1 else _("On second convocation")
+
+        if self._is_erratum:
+            return _("Corrected convocation, which replaces the previous one · {subtitle}", subtitle=subtitle)
+        return subtitle
+
+    def _simplify(self, content: Convocation) -> Convocation:
+        """Reduce a convocation to the short letter of an informal meeting."""
+        draft = self.draft
+        keeps_subtitle = self._is_erratum or draft.meeting.kind is MeetingKind.COMMISSION
+        return replace(
+            content,
+            subtitle=content.subtitle if keeps_subtitle else "",
+            place_and_date=content.place_and_date if draft.association.city else format_date(draft.issued_on),
+            case_line="",
+            has_reply_page=False,
+        )
+
     def build_letter(self, row: RecipientRow, *notes: str) -> ConvocationRecipient:
-        """Build the personal part of a convocation, with its proxy token (decision 25).
+        """Build the personal part of a convocation, with its proxy token (decision 025).
 
         ``notes`` are added to the reference lines.
         """
         values = self.build_values(row)
-        votes = format_vote_count(row.votes)
-        number = _("No. {number}", number=row.number) if row.number else ""
-        opening = self._letter.render_part("opening", values)
-        if not self._by_email and (children_note := format_children_note(row.family)):
-            opening = (*opening[:1], children_note, *opening[1:])
-        if announcement := format_postponement_announcement(self.draft.meeting):
-            replacement = _("This convocation replaces the previous one.")
-            # It follows the greeting, unless the template has none.
-            index = int(bool(opening) and opening[0].rstrip().endswith(","))
-            opening = (*opening[:index], f"<b>{announcement}</b> {replacement}", *opening[index:])
+        opening = self._render_opening(row, values)
         closing = self._letter.render_part("closing", values)
-        values = {**values, "e": format_gender_ending([row.civility])}  # the member signs the proxy form
-        if (note := find_guardian_note(row.reasons)) is not None:
-            name = note[1].get("name")
-            guardian = name or _DOTTED_LINE
-            signer = _("{guardian}, legal guardian of {child}", guardian=guardian, child=row.name)
+
+        # The member signs the proxy form, or else the child's guardian does.
+        values = {**values, "e": format_gender_ending([row.civility])}
+        if (guardian_note := find_guardian_note(row.reasons)) is not None:
+            _message, note_values = guardian_note
+            guardian = note_values.get("name")
+            signer = _("{guardian}, legal guardian of {child}", guardian=guardian or _DOTTED_LINE, child=row.name)
             values = {**values, "giver": signer, "e": "(e)"}
             if row.may_vote:
-                sentence = _(
-                    "{child} is under {age}: {guardian} votes on the child’s behalf, without needing a proxy.",
-                    child=row.name,
-                    age=self.draft.meeting.statutes.voting_age,
-                    guardian=_("the legal guardian, {name},", name=name) if name else _("the legal guardian"),
-                )
-                if self._allows_proxies:
-                    sentence += " " + _("The proxy form is only for a guardian who cannot come.")
-                closing = (sentence, *closing)
+                closing = (self._format_guardian_vote(row.name, guardian), *closing)
         giver = self._proxy.render_part("giver", values) if self._allows_proxies else ()
-        member_lines = []
+
+        votes = format_vote_count(row.votes)
+        reference_lines = []
         if row.number and not self.draft.meeting.is_informal:
-            member_lines.append(_("Member no. {number} · {votes}", number=row.number, votes=votes))
+            reference_lines.append(_("Member no. {number} · {votes}", number=row.number, votes=votes))
+        reference_lines.extend(filter(None, notes))
+
         proxy_token = ""
         if self._has_codes and (row.may_vote or row.counts_without_vote) and row.number:
             proxy_token = self.build_proxy_token(row)
+
         return ConvocationRecipient(
             address_lines=row.address_lines or (row.name,),
             salutation=opening[0] if opening else "",
             opening=opening[1:],
             closing=closing,
             has_proxy_form=not is_too_young_to_vote(row.reasons),
-            reference_lines=(
-                *member_lines,
-                *filter(None, notes),
-            ),
+            reference_lines=tuple(reference_lines),
             giver="\n".join(giver),
-            number_text=number,
+            number_text=_("No. {number}", number=row.number) if row.number else "",
             votes_text=votes,
             proxy_token=proxy_token,
         )
+
+    def _render_opening(self, row: RecipientRow, values: Mapping[str, Any]) -> tuple[str, ...]:
+        """Render the first paragraphs, with the notes on a family's children and on a postponement."""
+        opening = self._letter.render_part("opening", values)
+        if not self._by_email and (children_note := format_children_note(row.family)):
+            opening = (*opening[:1], children_note, *opening[1:])
+
+        if announcement := format_postponement_announcement(self.draft.meeting):
+            replacement = _("This convocation replaces the previous one.")
+            has_greeting = bool(opening) and opening[0].rstrip().endswith(",")
+            index = 1 if has_greeting else 0
+            opening = (*opening[:index], f"<b>{announcement}</b> {replacement}", *opening[index:])
+        return opening
+
+    def _format_guardian_vote(self, child: str, guardian: object) -> str:
+        sentence = _(
+            "{child} is under {age}: {guardian} votes on the child’s behalf, without needing a proxy.",
+            child=child,
+            age=self.draft.meeting.statutes.voting_age,
+            guardian=_("the legal guardian, {name},", name=guardian) if guardian else _("the legal guardian"),
+        )
+        if self._allows_proxies:
+            sentence += " " + _("The proxy form is only for a guardian who cannot come.")
+        return sentence
 
     def build_values(self, row: RecipientRow) -> dict[str, Any]:
         """Return the merge field values for one recipient."""
         return {**self._common, **build_member_values(row, self._facts)}
 
     def build_proxy_token(self, row: RecipientRow) -> str:
-        """Build the scannable code of a proxy form, e.g. ``POUV1|2027-AGO-01|0003|…`` (decision 25)."""
+        """Build the scannable code of a proxy form, e.g. ``POUV1|2027-AGO-01|0003|…`` (decision 025)."""
         return build_proxy_code(self.draft.association.card_key, self.draft.meeting.reference, row.number)
 
     def build_receipt_list(self, rows: Sequence[RecipientRow]) -> AttendanceSheetContent:
@@ -307,35 +340,19 @@ class ConvocationBuilder:
         meeting = self.draft.meeting
         due = values["proxies_due"]
         allows_proxies = values["allows_proxies"]
-        ways: list[ParticipationOption] = []
-        if meeting.place:
-            town = ", ".join(part for part in (meeting.street, meeting.city) if part)
-            lines = [part for part in (meeting.room, town) if part]
-            if meeting.starts:
-                lines.append(_("At {hour}", hour=format_time(meeting.starts)))
-            ways.append(ParticipationOption(mode=ReplyChoice.ROOM, title=_("In the room"), lines=tuple(lines)))
-        if meeting.video_link:
-            lines = [_("Using the link below")]
-            if meeting.video_opens:
-                lines.append(_("Opens at {hour}", hour=format_time(meeting.video_opens)))
-            ways.append(ParticipationOption(mode=ReplyChoice.REMOTE, title=_("Remotely"), lines=tuple(lines)))
+        ways = _list_attendance_options(meeting)
         if allows_proxies:
             text = _("Fill in the proxy form and return it by {when}", when=due)
             ways.append(ParticipationOption(mode=ReplyChoice.PROXY, title=_("By proxy"), lines=(text,)))
+
+        meeting_and_time = _(
+            "{meeting} on {when}",
+            meeting=capitalise_first(format_meeting_kind(meeting.kind)),
+            when=format_meeting_time(meeting.held_on, meeting.starts),
+        )
         return ReplyPageContent(
             meeting_label=format_short_meeting_label(meeting.kind, meeting.held_on),
-            meeting_line=", ".join(
-                part
-                for part in (
-                    _(
-                        "{meeting} on {when}",
-                        meeting=capitalise_first(format_meeting_kind(meeting.kind)),
-                        when=format_meeting_time(meeting.held_on, meeting.starts),
-                    ),
-                    meeting.city,
-                )
-                if part
-            ),
+            meeting_line=", ".join(part for part in (meeting_and_time, meeting.city) if part),
             ways=tuple(ways),
             video_link=meeting.video_link,
             return_before=due,
@@ -348,6 +365,24 @@ class ConvocationBuilder:
             scope="\n".join(self._proxy.render_part("scope", values)),
             return_text=" ".join(self._proxy.render_part("return", values)),
         )
+
+
+def _list_attendance_options(meeting: MeetingDetail) -> list[ParticipationOption]:
+    """List the ways of attending in person: in the room, and by video."""
+    options = []
+    if meeting.place:
+        address = ", ".join(part for part in (meeting.street, meeting.city) if part)
+        lines = [part for part in (meeting.room, address) if part]
+        if meeting.starts:
+            lines.append(_("At {hour}", hour=format_time(meeting.starts)))
+        options.append(ParticipationOption(mode=ReplyChoice.ROOM, title=_("In the room"), lines=tuple(lines)))
+
+    if meeting.video_link:
+        lines = [_("Using the link below")]
+        if meeting.video_opens:
+            lines.append(_("Opens at {hour}", hour=format_time(meeting.video_opens)))
+        options.append(ParticipationOption(mode=ReplyChoice.REMOTE, title=_("Remotely"), lines=tuple(lines)))
+    return options
 
 
 def build_meeting_values(meeting: MeetingDetail) -> dict[str, Any]:
@@ -368,32 +403,33 @@ def build_common_values(
 ) -> dict[str, Any]:
     """Return the convocation merge field values that are the same for every member."""
     meeting = draft.meeting
-    association = draft.association
-    quorum = draft.quorum
     statutes = meeting.statutes
-    proxies = statutes.max_proxies if allows_proxies else None
-    forbids_proxies = not statutes.proxies_allowed
-    dissolves = any(item.subject is AgendaSubject.DISSOLUTION for item in meeting.agenda)
-    dissolving = (draft.extraordinary or statutes).for_dissolution() if dissolves else None
-    due_on = compute_proxy_due_date(meeting.held_on, statutes, meeting.proxies_due_on) if allows_proxies else None
-    proxies_article = statutes.articles.get("proxies_allowed", "")
-    if allows_proxies:
-        proxies_article = statutes.articles.get("max_proxies", "") or proxies_article
-    if proxies is None:
-        max_proxies = ""
-    else:
-        max_proxies = capitalise_first(
-            ngettext("{count} proxy", "{count} proxies", proxies, shown=translate_small_number(proxies))
-        )
     return {
-        **build_association_values(association, draft.issued_on, by_email=options.by_email),
+        **build_association_values(draft.association, draft.issued_on, by_email=options.by_email),
         **build_meeting_values(meeting),
+        **_build_quorum_values(draft.quorum, statutes),
+        **_build_proxy_values(meeting, allows_proxies=allows_proxies),
+        **_build_document_values(meeting),
+        **_build_majority_values(draft),
+        **_build_second_meeting_values(meeting),
         "has_video": bool(meeting.video_link),
         "video_link": meeting.video_link,
         "video_opens": format_time(meeting.video_opens) if meeting.video_opens else "",
         "is_first": meeting.rank == 1,
+        "requires_up_to_date": statutes.requires_up_to_date,
+        "reference_day": format_date(draft.reference_on),
+        "vote_article": statutes.articles.get("requires_up_to_date", ""),
+        "joins_files": options.joins_files,
+        "agenda_right": _format_agenda_right(statutes, meeting.held_on) if meeting.rank == 1 else "",
+        "own_clause": statutes.own_clause,
+    }
+
+
+def _build_quorum_values(quorum: QuorumFigures, statutes: Statutes) -> dict[str, Any]:
+    share = _format_share(quorum.fraction, is_strict=quorum.is_strict, is_plus_one=quorum.is_plus_one)
+    return {
         "has_quorum": quorum.threshold is not None,
-        "quorum": capitalise_first(_format_share(quorum.fraction, quorum.is_strict, quorum.is_plus_one)),
+        "quorum": capitalise_first(share),
         "quorum_bounds": format_quorum_bounds(quorum.floor, quorum.cap),
         "quorum_base": _(_QUORUM_BASE_LABELS[statutes.quorum_base]),
         "quorum_count": quorum.threshold or 0,
@@ -401,64 +437,99 @@ def build_common_values(
         "quorum_article": quorum.article,
         "counts_represented": quorum.counts_represented,
         "counts_advance": statutes.quorum_counts_advance,
-        "requires_up_to_date": statutes.requires_up_to_date,
-        "reference_day": format_date(draft.reference_on),
+    }
+
+
+def _build_proxy_values(meeting: MeetingDetail, *, allows_proxies: bool) -> dict[str, Any]:
+    statutes = meeting.statutes
+    article = statutes.articles.get("proxies_allowed", "")
+    due_on = None
+    max_proxies = ""
+    if allows_proxies:
+        article = statutes.articles.get("max_proxies", "") or article
+        due_on = compute_proxy_due_date(meeting.held_on, statutes, meeting.proxies_due_on)
+        if (limit := statutes.max_proxies) is not None:
+            max_proxies = capitalise_first(
+                ngettext("{count} proxy", "{count} proxies", limit, shown=translate_small_number(limit))
+            )
+
+    return {
         "allows_proxies": allows_proxies,
-        "forbids_proxies": forbids_proxies,
+        "forbids_proxies": not statutes.proxies_allowed,
         "keeps_proxies": statutes.keeps_proxies,
         "members_only": statutes.proxies_members_only,
         "proxies_due": format_deadline(due_on, meeting.proxies_due_at) or _("the day of the meeting"),
         "max_proxies": max_proxies,
         "blank_rule": _format_blank_proxy_rule(
-            statutes.with_blank_proxies(meeting.blank_proxies), proxies_article, allows_proxies=allows_proxies
+            statutes.with_blank_proxies(meeting.blank_proxies), article, allows_proxies=allows_proxies
         ),
-        "documents": ", ".join(
-            document.title for document in meeting.documents if document.state is DocumentState.ATTACHED
-        ),
-        "coming_documents": ", ".join(
-            document.title for document in meeting.documents if document.state is DocumentState.EXPECTED
-        ),
-        "lacks_accounts": any(item.subject is AgendaSubject.ACCOUNTS for item in meeting.agenda)
-        and not any(guess_subject(document.title) is AgendaSubject.ACCOUNTS for document in meeting.documents),
-        "joins_files": options.joins_files,
-        "has_majority": any(
-            rules and rules.specifies_majority for rules in (statutes, draft.extraordinary, dissolving)
-        ),
-        "majority": format_majorities(statutes, None if draft.extraordinary else dissolving),
+        "proxies_article": article,
+    }
+
+
+def _build_document_values(meeting: MeetingDetail) -> dict[str, Any]:
+    documents = meeting.documents
+    lacks_accounts = False
+    if any(item.subject is AgendaSubject.ACCOUNTS for item in meeting.agenda):
+        lacks_accounts = not any(guess_subject(document.title) is AgendaSubject.ACCOUNTS for document in documents)
+
+    attached = [document.title for document in documents if document.state is DocumentState.ATTACHED]
+    expected = [document.title for document in documents if document.state is DocumentState.EXPECTED]
+    return {"documents": ", ".join(attached), "coming_documents": ", ".join(expected), "lacks_accounts": lacks_accounts}
+
+
+def _build_majority_values(draft: ConvocationDraft) -> dict[str, Any]:
+    statutes = draft.meeting.statutes
+    extraordinary = draft.extraordinary
+    dissolution = None
+    if any(item.subject is AgendaSubject.DISSOLUTION for item in draft.meeting.agenda):
+        dissolution = (extraordinary or statutes).for_dissolution()
+
+    return {
+        "has_majority": any(rules and rules.specifies_majority for rules in (statutes, extraordinary, dissolution)),
+        "majority": format_majorities(statutes, None if extraordinary else dissolution),
         "majority_article": statutes.articles.get("majority", ""),
-        "extraordinary_majority": format_majorities(draft.extraordinary, dissolving) if draft.extraordinary else "",
-        "proxies_article": proxies_article,
-        "vote_article": statutes.articles.get("requires_up_to_date", ""),
+        "extraordinary_majority": format_majorities(extraordinary, dissolution) if extraordinary else "",
+    }
+
+
+def _build_second_meeting_values(meeting: MeetingDetail) -> dict[str, Any]:
+    statutes = meeting.statutes
+    share = _format_share(statutes.second_quorum, is_strict=False, is_plus_one=False)
+    return {
         "second_meeting": _("a second assembly") if meeting.kind in ASSEMBLIES else _("a second meeting"),
         "second_gap": format_second_meeting_delay(statutes),
         "second_article": statutes.articles.get("second_gap_days", ""),
         "second_without_quorum": statutes.second_without_quorum,
         "has_second": statutes.specifies("second_gap_days", "second_without_quorum"),
         "second_within": format_day_count(statutes.second_within_days) if statutes.second_within_days else "",
-        "second_quorum": _format_share(statutes.second_quorum, False, False)
-        + format_quorum_bounds(statutes.second_quorum_floor, statutes.second_quorum_cap),
-        "agenda_right": _format_agenda_right(statutes, meeting.held_on) if meeting.rank == 1 else "",
-        "own_clause": statutes.own_clause,
+        "second_quorum": share + format_quorum_bounds(statutes.second_quorum_floor, statutes.second_quorum_cap),
     }
 
 
-def _format_share(fraction: Fraction | None, is_strict: bool, is_plus_one: bool) -> str:
+def _format_share(fraction: Fraction | None, *, is_strict: bool, is_plus_one: bool) -> str:
     if fraction is None or is_plus_one:
         return _("half plus one") if fraction else ""
     return _("more than {fraction}", fraction=format_fraction(fraction)) if is_strict else format_fraction(fraction)
+
+
+def _format_article(article: str) -> str:
+    """Put an article of the statutes in brackets, to follow a phrase; return "" without an article."""
+    return f"{NO_BREAK}({article})" if article else ""
 
 
 def _format_agenda_right(statutes: Statutes, held_on: date) -> str:
     """State the members' right to add an agenda item; empty if the statutes give none."""
     if statutes.agenda_share is None and not statutes.agenda_days:
         return ""
+
     text = _("Any member may have an item added")
     if statutes.agenda_share is not None:
         text = _("{share} of the members may have an item added", share=format_fraction(statutes.agenda_share))
     if statutes.agenda_days:
         text = _("{said} until {date}", said=text, date=format_date(held_on - timedelta(days=statutes.agenda_days)))
-    article = statutes.articles.get("agenda_share", "")
-    return capitalise_first(f"{text}{NO_BREAK}({article})." if article else f"{text}.")
+    article = _format_article(statutes.articles.get("agenda_share", ""))
+    return capitalise_first(f"{text}{article}.")
 
 
 def _format_blank_proxy_rule(statutes: Statutes, article: str, *, allows_proxies: bool) -> str:
@@ -467,7 +538,16 @@ def _format_blank_proxy_rule(statutes: Statutes, article: str, *, allows_proxies
         return _(_BLANK_PROXY_TEXTS[statutes.blank_proxies]) if statutes.specifies("blank_proxies") else ""
     if statutes.proxies_allowed:
         return ""
-    return _("Proxies are not allowed{article}.", article=f"{NO_BREAK}({article})" if article else "")
+    return _("Proxies are not allowed{article}.", article=_format_article(article))
+
+
+def _build_agenda(agenda: Sequence[AgendaRow]) -> tuple[LetterListItem, ...]:
+    return tuple(
+        LetterListItem(
+            title=item.title, details=_format_item_details(item), heading=_format_part_heading(agenda, index)
+        )
+        for index, item in enumerate(agenda)
+    )
 
 
 def _format_item_details(item: AgendaRow) -> tuple[str, ...]:

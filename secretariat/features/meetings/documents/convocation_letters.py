@@ -59,6 +59,7 @@ def build_meeting_calendar_event(
         ends_at = starts_at + _DEFAULT_DURATION
         if meeting.ends:
             ends_at = compute_end_datetime(meeting.held_on, meeting.starts, meeting.ends)
+
     town = f"{meeting.postcode} {meeting.city}".strip()
     return CalendarEvent(
         uid=build_calendar_uid(association_key, meeting.reference, "meeting"),
@@ -110,7 +111,10 @@ class ConvocationLetters(Correspondence):
         return CONVOCATION.name
 
     def with_body(self, body: str) -> Self:
-        """Return a copy that uses ``body`` as the template of this kind of convocation."""
+        """Return a copy that uses ``body`` as the template of this kind of convocation.
+
+        Raises ``InvalidTemplateError`` if ``body`` is faulty or omits a required field.
+        """
         draft = replace(self.draft, templates={**self.draft.templates, self.kind: body})
         updated = replace(self, body=body, draft=draft)
         # Compile now, so that an invalid template is rejected at once.
@@ -171,17 +175,18 @@ class ConvocationLetters(Correspondence):
         letter = build_convocation_letter(shared, letters.build_letter(row))
         if not by_email:
             return letter
+
         subject = render_subject(self.subject, letters.build_values(row))
-        link: tuple[LetterLink, ...] = ()
-        if meeting.video_link:
-            link = (LetterLink(label=_("Join the meeting by video"), address=meeting.video_link),)
-        opening, *others = letter.parts
         if self.is_erratum:
             subject = _("Corrected: {subject}", subject=subject)
         elif meeting.postponements:
             subject = _("New date: {subject}", subject=subject)
+
+        opening, *others = letter.parts
+        if meeting.video_link:
+            others.insert(0, LetterLink(label=_("Join the meeting by video"), address=meeting.video_link))
         sender_lines = (shared.letterhead.name, *shared.letterhead.address_lines)
-        return replace(letter, subject=subject, parts=(opening, *link, *others), sender_lines=sender_lines)
+        return replace(letter, subject=subject, parts=(opening, *others), sender_lines=sender_lines)
 
     @document_language()
     def build_enclosures(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
@@ -229,24 +234,31 @@ class ConvocationLetters(Correspondence):
         posted = [row for row in rows if not (by_hand[row.id] or mentions[row.id])]
         # Each recipient signs for their own letter.
         registered = [(row,) for row in rows if mentions[row.id]]
+
         titles = {enclosure.key: for_document(enclosure.label) for enclosure in self.enclosures}
         files = {**self.documents, **{file.name: file for file in self.attached_files}}
         attachments = [
             (titles.get(key, key), file.content) for key, file in files.items() if key in keys and is_pdf(file.content)
         ]
+
+        envelopes = (*group_by_envelope(posted), *registered, *group_by_envelope(handed))
+
         recipients = []
         attachments_per_letter = []
-        for rank, envelope in enumerate((*group_by_envelope(posted), *registered, *group_by_envelope(handed)), start=1):
+        for rank, envelope in enumerate(envelopes, start=1):
             group = [by_id[row.id] for row in envelope]
-            group = group if envelope[0].family is None else self.address_envelope(group)
+            if envelope[0].family is not None:
+                group = self.address_envelope(group)
             for addressee in number_envelope_letters(group, rank):
                 row = self._address_row(addressee)
                 recipients.append(letters.build_letter(row, mentions[row.id], addressee.envelope_note))
                 attachments_per_letter.append(attachments if row.id == envelope[-1].id else [])
+
         if handed:
             receipts = io.BytesIO()
             write_attendance_sheet(receipts, letters.build_receipt_list(handed))
             attachments_per_letter[-1] = [*attachments_per_letter[-1], (_("Receipts to sign"), receipts.getvalue())]
+
         write_with_enclosures(
             target,
             lambda file, pages_of: write_convocations(
@@ -258,9 +270,9 @@ class ConvocationLetters(Correspondence):
     def _address_row(self, addressee: Addressee) -> RecipientRow:
         """Return a member's row, addressed and greeted as in this e-mail or envelope."""
         row = self._rows[addressee.party_id]
-        return (
-            row if row.family is None else replace(row, family=addressee.family, address_lines=addressee.address_lines)
-        )
+        if row.family is None:
+            return row
+        return replace(row, family=addressee.family, address_lines=addressee.address_lines)
 
     @cached_property
     def _prerendered(self) -> dict[int, bytes]:
@@ -292,64 +304,74 @@ def build_convocation_letters(
     ``documents`` maps the ids of the meeting documents to their files.
     """
     meeting = draft.meeting
-    to_meeting = _(TO_MEETING[meeting.kind])
-    titles = {document.id: document.title for document in meeting.documents}
-    files = {f"document-{id_}": file for id_, file in documents.items()}
-    allows_proxies = meeting.kind in ASSEMBLIES and meeting.statutes.proxies_allowed
-    letter_label = _("Convocation and proxy form") if allows_proxies else _("Convocation")
     template = get_convocation_template(is_informal=meeting.is_informal)
-    if is_erratum:
-        title = _("Send a corrected convocation {to_meeting}", to_meeting=to_meeting)
-    elif meeting.has_unannounced_date:
-        title = _("Announce the new date")
-    else:
-        title = _("Convene {to_meeting}", to_meeting=to_meeting)
-    when = format_meeting_time(meeting.held_on, meeting.starts)
-    if not meeting.shows_deadline:
-        subtitle = when
-    elif meeting.sending.is_advised:
-        subtitle = _(
-            "{when} · recommended sending date: {last} at the latest",
-            when=when,
-            last=format_long_date(meeting.sending.last_on),
-        )
-    else:
-        subtitle = _("{when} · send by {last}", when=when, last=format_long_date(meeting.sending.last_on))
+    outbox_title = _("Convocation {to_meeting}", to_meeting=_(TO_MEETING[meeting.kind]))
+    addressees = [*(_build_addressee(row, is_erratum) for row in draft.recipients), *draft.departing]
+
     obstacle = ""
     if meeting.gaps:
         obstacle = _(
             "The convocation is missing {what}. Add this information, then try again.",
             what=format_convocation_gaps(meeting.gaps),
         )
+
     return ConvocationLetters(
         template=template,
         subject=subject,
         body=draft.templates[template.name],
-        title=title,
-        outbox_title=join_details(
-            _("Convocation {to_meeting}", to_meeting=to_meeting), _("corrected") if is_erratum else ""
-        ),
-        subtitle=subtitle,
+        title=_format_mailing_title(meeting, is_erratum),
+        outbox_title=join_details(outbox_title, _("corrected") if is_erratum else ""),
+        subtitle=_format_mailing_subtitle(meeting),
         about_table=Meeting.__tablename__,
         about_id=meeting.id,
         is_erratum=is_erratum,
         stamp=draft.stamp,
-        addressees=tuple(
-            sorted(
-                (*(_build_addressee(row, is_erratum) for row in draft.recipients), *draft.departing),
-                key=_addressee_sort_key,
-            )
-        ),
-        enclosures=(
-            *(() if meeting.is_informal else (Enclosure(key=_CONVOCATION_KEY, label=letter_label),)),
-            *(Enclosure(key=f"document-{id_}", label=titles[id_], is_personal=False) for id_ in documents),
-            _build_calendar_enclosure(draft, now),
-        ),
+        addressees=tuple(sorted(addressees, key=_addressee_sort_key)),
+        enclosures=_list_enclosures(draft, documents, now),
         obstacle=obstacle,
         remedy=_find_remedy(draft),
         draft=draft,
-        documents=files,
+        documents={_format_document_key(document_id): file for document_id, file in documents.items()},
     )
+
+
+def _format_mailing_title(meeting: MeetingDetail, is_erratum: bool) -> str:
+    to_meeting = _(TO_MEETING[meeting.kind])
+    if is_erratum:
+        return _("Send a corrected convocation {to_meeting}", to_meeting=to_meeting)
+    if meeting.has_unannounced_date:
+        return _("Announce the new date")
+    return _("Convene {to_meeting}", to_meeting=to_meeting)
+
+
+def _format_mailing_subtitle(meeting: MeetingDetail) -> str:
+    when = format_meeting_time(meeting.held_on, meeting.starts)
+    if not meeting.shows_deadline:
+        return when
+    last_day = format_long_date(meeting.sending.last_on)
+    if meeting.sending.is_advised:
+        return _("{when} · recommended sending date: {last} at the latest", when=when, last=last_day)
+    return _("{when} · send by {last}", when=when, last=last_day)
+
+
+def _format_document_key(document_id: int) -> str:
+    return f"document-{document_id}"
+
+
+def _list_enclosures(draft: ConvocationDraft, document_ids: Collection[int], now: datetime) -> tuple[Enclosure, ...]:
+    meeting = draft.meeting
+    enclosures = []
+    if not meeting.is_informal:
+        allows_proxies = meeting.kind in ASSEMBLIES and meeting.statutes.proxies_allowed
+        label = _("Convocation and proxy form") if allows_proxies else _("Convocation")
+        enclosures.append(Enclosure(key=_CONVOCATION_KEY, label=label))
+
+    titles = {document.id: document.title for document in meeting.documents}
+    for document_id in document_ids:
+        enclosures.append(
+            Enclosure(key=_format_document_key(document_id), label=titles[document_id], is_personal=False)
+        )
+    return (*enclosures, _build_calendar_enclosure(draft, now))
 
 
 def _build_calendar_enclosure(draft: ConvocationDraft, now: datetime) -> Enclosure:
@@ -385,17 +407,22 @@ def _addressee_sort_key(addressee: Addressee) -> tuple[str, str]:
     return addressee.sort_key, addressee.number
 
 
+def _find_exclusion_reason(row: RecipientRow, is_erratum: bool) -> Reason | None:
+    """Return why a recipient is left out by default: unreachable, not concerned, or already convened."""
+    if row.address_problem is not None:
+        return row.address_problem
+    if row.is_candidate:
+        return row.reasons[0]
+    if is_erratum:
+        return (N_("was sent no convocation"), {}) if row.issued_on is None else None
+    if row.sent_on is not None:
+        return N_("convened on {date}"), {"date": format_short_date(row.sent_on)}
+    if row.issued_on is not None:
+        return N_("convocation of {date} not sent yet"), {"date": format_short_date(row.issued_on)}
+    return None
+
+
 def _build_addressee(row: RecipientRow, is_erratum: bool) -> Addressee:
-    """Build an addressee, excluded by default if already convened, not concerned or unreachable."""
-    exclusion_reason: Reason | None = row.address_problem
-    if exclusion_reason is None and row.is_candidate:
-        exclusion_reason = row.reasons[0]
-    elif exclusion_reason is None and is_erratum and row.issued_on is None:
-        exclusion_reason = N_("was sent no convocation"), {}
-    elif exclusion_reason is None and not is_erratum and row.sent_on is not None:
-        exclusion_reason = N_("convened on {date}"), {"date": format_short_date(row.sent_on)}
-    elif exclusion_reason is None and not is_erratum and row.issued_on is not None:
-        exclusion_reason = N_("convocation of {date} not sent yet"), {"date": format_short_date(row.issued_on)}
     return Addressee(
         party_id=row.id,
         name=row.name,
@@ -406,6 +433,6 @@ def _build_addressee(row: RecipientRow, is_erratum: bool) -> Addressee:
         address_lines=row.address_lines,
         channel=row.channel,
         family=row.family,
-        exclusion_reason=exclusion_reason,
+        exclusion_reason=_find_exclusion_reason(row, is_erratum),
         may_be_included=row.address_problem is None,
     )

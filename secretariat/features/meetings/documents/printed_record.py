@@ -26,7 +26,7 @@ from secretariat.features.meetings.text.postponement import format_postponement_
 from secretariat.pdf.attendance_sheet import AttendanceSheetContent
 from secretariat.pdf.signature_blocks import DocumentSignatory
 
-_MODES = {
+_GROUP_BY_STATUS = {
     AttendanceStatus.PRESENT: AttendeeGroup.PRESENT,
     AttendanceStatus.REMOTE: AttendeeGroup.REMOTE,
     AttendanceStatus.REPRESENTED: AttendeeGroup.REPRESENTED,
@@ -60,6 +60,12 @@ def build_attendance_document(draft: MinutesDraft) -> AttendanceSheetContent:
         headings = None
     else:
         headings = (_("First name and surname"), _("Votes held"), _("Signature, or represented by"))
+
+    total_labels = [pgettext("total", "Present")]
+    if meeting.shows_remote:
+        total_labels.append(pgettext("total", "Remote"))
+    total_labels += [pgettext("total", "Represented"), _("Votes")]
+
     return AttendanceSheetContent(
         letterhead=build_letterhead(draft.association, draft.logo),
         title=_("Attendance sheet {of_meeting}", of_meeting=format_of_meeting(meeting.kind, meeting.title)),
@@ -71,17 +77,9 @@ def build_attendance_document(draft: MinutesDraft) -> AttendanceSheetContent:
         rows=(),
         headings=headings,
         spare_line_count=_SPARE_LINES,
-        totals=(
-            (pgettext("total", "Present"), ""),
-            *([(pgettext("total", "Remote"), "")] if meeting.shows_remote else []),
-            (pgettext("total", "Represented"), ""),
-            (_("Votes"), ""),
-        ),
+        totals=tuple((label, "") for label in total_labels),
         certification=_("This attendance sheet is certified true by the officers of the meeting."),
-        signatories=(
-            DocumentSignatory(role=_("Chair of the meeting"), name=meeting.minutes.chaired_by),
-            DocumentSignatory(role=_("Secretary of the meeting"), name=meeting.minutes.secretary),
-        ),
+        signatories=_build_signatories(draft),
     )
 
 
@@ -100,17 +98,16 @@ def _list_attendees(draft: MinutesDraft) -> tuple[Attendee, ...]:
 
 def _build_facts(draft: MinutesDraft) -> tuple[tuple[str, str], ...]:
     meeting = draft.meeting
+    association = ", ".join(
+        part for part in (draft.association.name, format_registered_address(draft.association)) if part
+    )
+    place = join_clauses((meeting.place, _("by video link") if meeting.video_link else ""))
+
     facts = [
-        (
-            _("Association"),
-            ", ".join(part for part in (draft.association.name, format_registered_address(draft.association)) if part),
-        ),
+        (_("Association"), association),
         (_("Meeting"), _(meeting.kind.label)),
         (_("Date and time"), _format_times(meeting)),
-        (
-            _("Place"),
-            join_clauses((meeting.place, _("by video link") if meeting.video_link else "")),
-        ),
+        (_("Place"), place),
         (_("Convocation"), _format_convocation(draft)),
         (_("Chair"), meeting.minutes.chaired_by),
         (_("Secretary"), meeting.minutes.secretary),
@@ -136,10 +133,12 @@ def _format_convocation(draft: MinutesDraft) -> str:
         return format_postponement_history(meeting.postponements, meeting.held_on, meeting.convened_on)
     if meeting.convened_on is None:
         return _(CONVOCATION_WAYS[meeting.convened_way]) if meeting.convened_way else ""
+
     when = format_date(meeting.convened_on)
     sent = _("sent on {date} by e-mail", date=when) if draft.is_by_email else _("sent on {date}", date=when)
     if meeting.convened_way and not draft.is_by_email:
-        sent = f"{sent} {_(CONVOCATION_WAYS[meeting.convened_way])}"
+        way = _(CONVOCATION_WAYS[meeting.convened_way])
+        sent = f"{sent} {way}"
     return f"{sent}, {meeting.convened_by}" if meeting.convened_by else sent
 
 
@@ -160,9 +159,8 @@ def format_quorum_result(figures: QuorumFigures, quorum: QuorumCount) -> str:
 
 def _find_group(row: MeetingAttendanceRow, presence: AttendanceStatus) -> AttendeeGroup:
     is_attending = presence in (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE)
-    return (
-        AttendeeGroup.NON_VOTING if is_attending and not (row.votes and row.key.startswith("p")) else _MODES[presence]
-    )
+    is_voter = row.is_on_roll and bool(row.votes)
+    return AttendeeGroup.NON_VOTING if is_attending and not is_voter else _GROUP_BY_STATUS[presence]
 
 
 def _format_attendee_detail(row: MeetingAttendanceRow) -> str:
@@ -174,10 +172,7 @@ def _format_attendee_detail(row: MeetingAttendanceRow) -> str:
 
 def _build_signatories(draft: MinutesDraft) -> tuple[DocumentSignatory, ...]:
     minutes = draft.meeting.minutes
-    return tuple(
-        DocumentSignatory(role=role, name=name)
-        for role, name in (
-            (_("Chair of the meeting"), minutes.chaired_by),
-            (_("Secretary of the meeting"), minutes.secretary),
-        )
+    return (
+        DocumentSignatory(role=_("Chair of the meeting"), name=minutes.chaired_by),
+        DocumentSignatory(role=_("Secretary of the meeting"), name=minutes.secretary),
     )

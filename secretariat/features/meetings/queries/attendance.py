@@ -110,6 +110,7 @@ def _build_roll_row(entry: RollEntry, attendance: Attendance | None, is_assembly
         presence=attendance.presence if attendance else None,
         represented_by=attendance.represented_by if attendance else "",
         votes=entry.votes,
+        is_on_roll=True,
         no_vote_reason="" if entry.may_vote else format_reasons(entry.reasons[:1]),
     )
 
