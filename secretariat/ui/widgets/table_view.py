@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from functools import partial
+from itertools import pairwise
 from math import ceil
-from typing import Any
+from typing import Any, NamedTuple
 
 from PySide6.QtCore import (
     QEvent,
@@ -58,6 +59,14 @@ from secretariat.ui.widgets.table_model import RowTableModel
 
 _CHOOSER_ROWS = 10
 _CHOOSER_COLUMNS = 4
+_KEYPAD = Qt.KeyboardModifier.KeypadModifier
+_ACTION_KEYS = (Qt.Key.Key_Delete, Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_F2)
+
+
+class _SavedSelection(NamedTuple):
+    selected_ids: set[object]
+    current_id: object
+    scroll_position: int
 
 
 class TableSelectionState:
@@ -65,7 +74,7 @@ class TableSelectionState:
 
     def __init__(self, view: RowTableView) -> None:
         self._view = view
-        self._saved: tuple[set[object], object, int] | None = None
+        self._saved: _SavedSelection | None = None
         self.is_moving = False
 
     def handle_input(self, handler: Callable[[Any], None], event: object) -> None:
@@ -82,50 +91,76 @@ class TableSelectionState:
     def save(self) -> None:
         """Save the selection, current row and scroll position before the rows change."""
         view = self._view
-        self._saved = (
-            {selected.id for selected in view.selected_rows()},
-            view.rows_model().id_at(view.currentIndex().row()),
-            view.verticalScrollBar().value(),
+        self._saved = _SavedSelection(
+            selected_ids={selected.id for selected in view.selected_rows()},
+            current_id=view.rows_model().id_at(view.currentIndex().row()),
+            scroll_position=view.verticalScrollBar().value(),
         )
 
     def restore(self) -> None:
         """Restore the selection, current row and scroll position after the rows changed."""
         view = self._view
-        selected, current, scroll = self._saved or (set(), None, 0)
+        selected_ids, current_id, scroll_position = self._saved or _SavedSelection(set(), None, 0)
         self._saved = None
-        if selected or current is not None:
-            self._select(view.rows_model().lines_of({*selected, current}), selected, current)
+
+        if selected_ids or current_id is not None:
+            self._select(selected_ids, current_id)
         view.executeDelayedItemsLayout()
-        view.verticalScrollBar().setValue(scroll)
-        if current is not None and not view.currentIndex().isValid():
+        view.verticalScrollBar().setValue(scroll_position)
+
+        # Report the rows that have disappeared.
+        if current_id is not None and not view.currentIndex().isValid():
             view.current_changed.emit(None)
-        if selected and len(view.selected_rows()) != len(selected):
+        if selected_ids and len(view.selected_rows()) != len(selected_ids):
             view.emit_selection_count()
 
-    def _select(self, lines: Sequence[int], selected: set[object], current: object) -> None:
+    def _select(self, selected_ids: set[object], current_id: object) -> None:
+        """Select the displayed rows that have these ids and set the current one, without emitting signals."""
         view = self._view
         model = view.rows_model()
-        last = view.model().columnCount() - 1
+        lines = model.lines_of({*selected_ids, current_id})
+        selected_lines = [line for line in lines if model.row_at(line).id in selected_ids]  # type: ignore[union-attr]
+
+        last_column = model.columnCount() - 1
         selection = QItemSelection()
-        start = previous = -2
-        selected_lines = [line for line in lines if model.row_at(line).id in selected]  # type: ignore[union-attr]
-        for line in [*selected_lines, -2]:
-            if line != previous + 1:
-                if start >= 0:
-                    selection.select(model.index(start, 0), model.index(previous, last))
-                start = line
-            previous = line
+        for first_line, last_line in _list_consecutive_ranges(selected_lines):
+            selection.select(model.index(first_line, 0), model.index(last_line, last_column))
+
         view.selectionModel().blockSignals(True)
         flags = QItemSelectionModel.SelectionFlag
         for line in lines:
-            if model.row_at(line).id == current:  # type: ignore[union-attr]
+            if model.row_at(line).id == current_id:  # type: ignore[union-attr]
                 view.selectionModel().setCurrentIndex(model.index(line, 0), flags.NoUpdate)
         view.selectionModel().select(selection, flags.ClearAndSelect)
         view.selectionModel().blockSignals(False)
 
 
+def _list_consecutive_ranges(lines: Sequence[int]) -> list[tuple[int, int]]:
+    """Return the (first, last) line of each run of consecutive lines, which must be sorted."""
+    if not lines:
+        return []
+
+    ranges = []
+    first = lines[0]
+    for previous, line in pairwise(lines):
+        if line != previous + 1:
+            ranges.append((first, previous))
+            first = line
+    ranges.append((first, lines[-1]))
+    return ranges
+
+
 _MARKER_WIDTH = 3
 _FOCUS_WIDTH = 2
+
+
+class _PaintedColumn(NamedTuple):
+    """Hold a column with its position in the viewport and its left padding, in pixels."""
+
+    column: TableColumn
+    left: int
+    width: int
+    lead: int
 
 
 class TablePainter:
@@ -156,64 +191,70 @@ class TablePainter:
     def paint(self, clip: QRect) -> None:
         """Paint the lines that intersect the viewport rectangle ``clip``."""
         view = self._view
-        cells = self._cells
-        look = theme.current()
-        model = view.rows_model()
-        header = view.horizontalHeader()
-        cells.ratio = view.devicePixelRatioF()
+        self._cells.ratio = view.devicePixelRatioF()
         painter = QPainter(view.viewport())
-        painter.fillRect(clip, look.color("surface"))
-        spans = [
-            (
-                model.columns[logical],
-                header.sectionViewportPosition(logical),
-                header.sectionSize(logical),
-                view.left_padding(logical),
-            )
-            for logical in range(header.count())
-            if not header.isSectionHidden(logical)
-        ]
+        painter.fillRect(clip, theme.current().color("surface"))
+
+        self._paint_lines(painter, clip)
+        if view.hasFocus() and view.currentIndex().row() < 0:
+            self._paint_focus_frame(painter, view.viewport().width(), view.viewport().height())
+        painter.end()
+
+    def _paint_lines(self, painter: QPainter, clip: QRect) -> None:
+        view = self._view
+        model = view.rows_model()
+        columns = self._list_columns_within(clip)
         width = view.viewport().width()
-        line = view.rowAt(max(clip.top(), 0))
-        count = model.rowCount()
-        current = view.currentIndex().row()
-        has_focus = view.hasFocus()
-        border = look.color("border")
-        selected = look.color("selected")
-        hover = look.color("hover")
+        current_line = view.currentIndex().row()
         # Only whole lines are selected, so avoid Qt's slower check of every column.
         selected_ranges = [range(span.top(), span.bottom() + 1) for span in view.selectionModel().selection().toList()]
         has_ticks = not view.is_selection_unticked()
-        while 0 <= line < count:
+
+        first_line = view.rowAt(max(clip.top(), 0))
+        if first_line < 0:
+            return
+
+        for line in range(first_line, model.rowCount()):
             top = view.rowViewportPosition(line)
-            height = view.rowHeight(line)
             if top > clip.bottom():
                 break
+            rect = QRect(0, top, width, view.rowHeight(line))
+
             row = model.row_at(line)
             if row is None:
                 title = model.heading_at(line) or ""
-                cells.paint_heading(painter, QRect(0, top, width, height), title, self._lead, model.is_collapsed(title))
-                if line == current and has_focus:
-                    painter.fillRect(0, top, _MARKER_WIDTH, height, look.color("accent"))
-                line += 1
+                self._cells.paint_heading(painter, rect, title, self._lead, model.is_collapsed(title))
+            else:
+                is_selected = any(line in span for span in selected_ranges)
+                if is_selected or line == self.hovered:
+                    painter.fillRect(rect, theme.current().color("selected" if is_selected else "hover"))
+                self._paint_row(painter, rect, row, columns, is_ticked=is_selected and has_ticks)
+
+            if line == current_line and (row is not None or view.hasFocus()):
+                painter.fillRect(0, top, _MARKER_WIDTH, rect.height(), theme.current().color("accent"))
+
+    def _list_columns_within(self, clip: QRect) -> list[_PaintedColumn]:
+        header = self._view.horizontalHeader()
+        model = self._view.rows_model()
+        columns = []
+        for logical in range(header.count()):
+            if header.isSectionHidden(logical):
                 continue
-            is_selected = any(line in span for span in selected_ranges)
-            if is_selected:
-                painter.fillRect(0, top, width, height, selected)
-            elif line == self.hovered:
-                painter.fillRect(0, top, width, height, hover)
-            for table_column, left, cell_width, lead in spans:
-                if left < clip.right() and left + cell_width > clip.left():
-                    cells.paint_cell(
-                        painter, table_column, row, left, top, cell_width, height - 1, lead, is_selected and has_ticks
-                    )
-            painter.fillRect(0, top + height - 1, width, 1, border)
-            if line == current:
-                painter.fillRect(0, top, _MARKER_WIDTH, height, look.color("accent"))
-            line += 1
-        if has_focus and current < 0:
-            self._paint_focus_frame(painter, width, view.viewport().height())
-        painter.end()
+            left = header.sectionViewportPosition(logical)
+            width = header.sectionSize(logical)
+            if left < clip.right() and left + width > clip.left():
+                columns.append(_PaintedColumn(model.columns[logical], left, width, self._view.left_padding(logical)))
+        return columns
+
+    def _paint_row(
+        self, painter: QPainter, rect: QRect, row: Any, columns: Sequence[_PaintedColumn], *, is_ticked: bool
+    ) -> None:
+        """Paint the cells of a row, and the rule below them."""
+        top = rect.top()
+        cell_height = rect.height() - 1
+        for table_column, left, width, lead in columns:
+            self._cells.paint_cell(painter, table_column, row, left, top, width, cell_height, lead, is_ticked)
+        painter.fillRect(0, top + cell_height, rect.width(), 1, theme.current().color("border"))
 
     def _paint_focus_frame(self, painter: QPainter, width: int, height: int) -> None:
         colour = theme.current().color("focus")
@@ -249,9 +290,15 @@ class TableKeyboardSearch:
         main = next((column for column in columns if column.kind in ("strong", "two_lines")), columns[0])
         self.text += chars
         self._pause.start()
-        start = max(self._view.currentIndex().row(), 0) + (len(self.text) == 1)
+
+        # A first letter moves on to another row; the following ones may still match the current row.
+        start = max(self._view.currentIndex().row(), 0)
+        if len(self.text) == 1:
+            start += 1
+
         count = model.rowCount()
-        for line in ((start + offset) % count for offset in range(count)):
+        for offset in range(count):
+            line = (start + offset) % count
             row = model.row_at(line)
             if row is not None and name_key(main.text(row)).startswith(name_key(self.text) or self.text):
                 self._view.selectRow(line)
@@ -301,48 +348,58 @@ class ColumnLayout(QObject):
 
     def set_shown(self, key: str, is_shown: bool) -> None:
         """Show or hide a column. The last visible column cannot be hidden."""
-        if self._header.isSectionHidden(self._get_logical_index(key)) == is_shown and (
-            is_shown or len(self.visible_columns()) > 1
-        ):
-            self._header.setSectionHidden(self._get_logical_index(key), not is_shown)
+        logical = self._get_logical_index(key)
+        was_shown = not self._header.isSectionHidden(logical)
+        if is_shown == was_shown:
+            return
+        if is_shown or len(self.visible_columns()) > 1:
+            self._header.setSectionHidden(logical, not is_shown)
             self.fit()
 
     def fit(self) -> None:
         """Set every column's width, distributing the spare or missing space among the stretching ones."""
         look = theme.current()
-        widths = {}
+        widths: dict[int, int] = {}  # by logical index
         for logical, table_column in enumerate(self._columns):
             if not self._header.isSectionHidden(logical):
                 widths[logical] = self._user_widths.get(table_column.key) or look.px(table_column.width)
+        self._share_spare_width(widths)
+
+        self._is_fitting = True
+        for logical, width in widths.items():
+            self._header.resizeSection(logical, width)
+        self._is_fitting = False
+
+    def _share_spare_width(self, widths: dict[int, int]) -> None:
+        """Change ``widths`` so that they fill the viewport. A column that the user resized does not stretch."""
+        look = theme.current()
         spare = self._view.viewport().width() - sum(widths.values())
         stretching = [
             index
             for index in widths
             if self._columns[index].stretch and self._columns[index].key not in self._user_widths
         ]
+
+        # What a column cannot take, because of its limits, is shared among the others in the next round.
         while spare and stretching:
             total = sum(self._columns[index].stretch for index in stretching)
-            share = {index: int(spare * self._columns[index].stretch / total) for index in stretching}
-            share[stretching[0]] += spare - sum(share.values())
+            shares = {index: int(spare * self._columns[index].stretch / total) for index in stretching}
+            shares[stretching[0]] += spare - sum(shares.values())  # the rounding remainder
+
             spare = 0
-            unclamped = []
-            for index, more in share.items():
+            stretching = []
+            for index, share in shares.items():
                 table_column = self._columns[index]
-                wanted = widths[index] + more
+                wanted = widths[index] + share
                 widths[index] = max(look.px(table_column.min_width), min(look.px(table_column.max_width), wanted))
                 spare += wanted - widths[index]
                 if widths[index] == wanted:
-                    unclamped.append(index)
-            stretching = unclamped
-        self._is_fitting = True
-        for logical, width in widths.items():
-            self._header.resizeSection(logical, width)
-        self._is_fitting = False
+                    stretching.append(index)
 
     def state(self) -> dict[str, Any]:
         """Return the column order, user widths, hidden columns and sort as JSON-compatible values."""
         order = [self._columns[self._header.logicalIndex(visual)].key for visual in range(len(self._columns))]
-        hidden = [c.key for index, c in enumerate(self._columns) if self._header.isSectionHidden(index)]
+        hidden = [column.key for index, column in enumerate(self._columns) if self._header.isSectionHidden(index)]
         sort = self._view.rows_model().sorted_by
         saved: dict[str, Any] = {"order": order, "hidden": hidden, "widths": dict(self._user_widths)}
         if sort is not None:
@@ -355,14 +412,18 @@ class ColumnLayout(QObject):
         order = [key for key in state.get("order", []) if key in keys]
         for visual, key in enumerate(order):
             self._header.moveSection(self._header.visualIndex(self._get_logical_index(key)), visual)
+
         hidden = set(state.get("hidden", []))
         for logical, table_column in enumerate(self._columns):
             is_new = bool(order) and table_column.key not in order
             self._header.setSectionHidden(logical, table_column.is_hidden if is_new else table_column.key in hidden)
+
         self._user_widths = {key: int(width) for key, width in state.get("widths", {}).items() if key in keys}
-        sort = state.get("sort")
-        if sort and sort[0] in keys:
-            self._view.rows_model().sort_by(sort[0], bool(sort[1]))
+
+        if sort := state.get("sort"):
+            sort_key, is_descending = sort
+            if sort_key in keys:
+                self._view.rows_model().sort_by(sort_key, bool(is_descending))
         self.fit()
 
     def reset(self) -> None:
@@ -392,12 +453,15 @@ class ColumnChooser(QFrame):
         self.setAccessibleName(_("Columns"))
         self._view = view
         self.boxes: dict[str, QCheckBox] = {}
+
         self._body = Panel("surface", margins=(10, 6), spacing=0)
         for table_column in view.rows_model().columns:
             if table_column.kind != "tick":
-                box = self.boxes[table_column.key] = QCheckBox(table_column.title().replace("&", "&&"))
+                box = QCheckBox(table_column.title().replace("&", "&&"))
+                self.boxes[table_column.key] = box
                 box.toggled.connect(partial(self._on_toggled, table_column.key))
         self._body.add(self._arrange_boxes())
+
         self._scroller = ScrollColumn(self._body)
         self.restore_button = button(_("Restore the columns"), "link", on=self._restore)
         self.setLayout(column((self._scroller, 1), divider_line(), self.restore_button, spacing=0, margins=(1,)))
@@ -420,9 +484,11 @@ class ColumnChooser(QFrame):
         assert parent is not None
         window = parent.window().geometry().intersected(parent.screen().availableGeometry())
         self.ensurePolished()  # the theme changes the size of the boxes
+
         bar = self._scroller.verticalScrollBar().sizeHint().width()
         full_height = self._body.sizeHint().height() + self.restore_button.sizeHint().height() + 4
         self.resize(self._body.sizeHint().width() + bar + 4, min(full_height, window.height() * 55 // 100))
+
         left = min(position.x(), window.right() - self.width() - 8)
         top = min(position.y(), window.bottom() - self.height() - 8)
         self.move(max(left, window.left()), max(top, window.top()))
@@ -485,23 +551,29 @@ class TableHeader(QHeaderView):
                     indicator_painting.checkbox_pixmap(self._view.is_all_selected(), self.devicePixelRatioF()),
                 )
             return
+
         font = look.font("small", 500)
-        sort = model.sorted_by
-        is_sorted = sort is not None and sort[0] == column.key
+        sorted_key, is_descending = model.sorted_by or (None, False)
+        is_sorted = sorted_key == column.key
         lead = self._view.left_padding(logical)
         inner = rect.adjusted(lead, 0, -PADDING, 0)
-        arrow = 16 if is_sorted else 0
+        arrow_width = 16 if is_sorted else 0
         metrics = QFontMetrics(font)
-        title = metrics.elidedText(column.title(), Qt.TextElideMode.ElideRight, inner.width() - arrow)
+        title = metrics.elidedText(column.title(), Qt.TextElideMode.ElideRight, inner.width() - arrow_width)
         width = metrics.horizontalAdvance(title)
+
         painter.setFont(font)
         painter.setPen(look.color("text" if is_sorted else "text2"))
-        left = inner.right() + 1 - width - arrow if column.alignment == "right" else inner.left()
-        if column.alignment == "center":
-            left = inner.left() + (inner.width() - width - arrow) // 2
+        if column.alignment == "right":
+            left = inner.right() + 1 - width - arrow_width
+        elif column.alignment == "center":
+            left = inner.left() + (inner.width() - width - arrow_width) // 2
+        else:
+            left = inner.left()
         painter.drawText(QRect(left, 0, width + 2, rect.height()), int(Qt.AlignmentFlag.AlignVCenter), title)
-        if is_sorted and sort is not None:
-            sign = icon_pixmap("down" if sort[1] else "up", "text2", 12, self.devicePixelRatioF())
+
+        if is_sorted:
+            sign = icon_pixmap("down" if is_descending else "up", "text2", 12, self.devicePixelRatioF())
             painter.drawPixmap(left + width + 4, (rect.height() - 12) // 2, sign)
 
     def contextMenuEvent(self, event: QContextMenuEvent) -> None:
@@ -541,6 +613,7 @@ class RowTableView(QTableView):
         parent: QWidget | None = None,
     ) -> None:
         super().__init__(parent)
+
         self._lead = lead
         self._keeps_ticks = keeps_ticks
         self._several = several
@@ -552,6 +625,7 @@ class RowTableView(QTableView):
         self._ticked_alone: object = None  # the id of the only row whose box was ticked
         # Returns the lines printed under the title of the list.
         self.notes: Callable[[Sequence[Any]], tuple[str, ...]] = lambda _rows: ()
+
         self.set_title(name)
         self.setHorizontalHeader(TableHeader(self))
         self.setShowGrid(False)
@@ -565,10 +639,12 @@ class RowTableView(QTableView):
         self.setVerticalScrollMode(QAbstractItemView.ScrollMode.ScrollPerPixel)
         self.setHorizontalScrollMode(QAbstractItemView.ScrollMode.ScrollPerPixel)
         self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOn)
+
         row_header = self.verticalHeader()
         row_header.hide()
         row_header.setMinimumSectionSize(24)
         row_header.setSectionResizeMode(QHeaderView.ResizeMode.Fixed)
+
         self.setModel(model)
         self.column_layout = ColumnLayout(self, model.columns)
         self._connect(model)
@@ -608,8 +684,10 @@ class RowTableView(QTableView):
 
         The selection is first reduced to the current row, unless the table allows ``several``.
         """
-        if self.current_row() and (count := len(self.selected_rows())) != 1 and not (self._several and count):
-            self.selectRow(self.currentIndex().row())
+        if self.current_row():
+            count = len(self.selected_rows())
+            if count == 0 or (count > 1 and not self._several):
+                self.selectRow(self.currentIndex().row())
         return self.selected_rows()
 
     def select_action_row(self) -> Any | None:
@@ -696,8 +774,7 @@ class RowTableView(QTableView):
         columns = self.shown_columns()
         lines = ["\t".join(for_document(column.title()) for column in columns)]
         for row in for_document(self.selected_rows()):
-            cells = (" ".join(filter(None, (c.text(row), c.second(row) if c.second else ""))) for c in columns)
-            lines.append("\t".join(" ".join(cell.split("\t")) for cell in cells))
+            lines.append("\t".join(_format_copied_cell(column, row) for column in columns))
         QGuiApplication.clipboard().setText("\r\n".join(lines) + "\r\n")
 
     def left_padding(self, logical: int) -> int:
@@ -715,7 +792,9 @@ class RowTableView(QTableView):
 
     def _get_single_selected_id(self) -> object:
         spans = self.selectionModel().selection().toList()
-        return self.rows_model().id_at(spans[0].top()) if [span.height() for span in spans] == [1] else None
+        if len(spans) != 1 or spans[0].height() != 1:
+            return None
+        return self.rows_model().id_at(spans[0].top())
 
     def is_all_selected(self) -> bool:
         """Return whether every displayed row is checked."""
@@ -771,8 +850,10 @@ class RowTableView(QTableView):
         row = self.current_row()
         line = self.currentIndex().row()
         is_heading = line >= 0 and row is None
+
         if event.isAutoRepeat() and key in _ACTION_KEYS:
             return  # held down, it would act on one row after the other
+
         if event.matches(QKeySequence.StandardKey.Copy):
             self.copy_selection()
         elif event.matches(QKeySequence.StandardKey.SelectAll) and self.has_ticks():
@@ -808,13 +889,11 @@ class RowTableView(QTableView):
     ) -> QItemSelectionModel.SelectionFlag:
         """Leave the selection unchanged on plain clicks and moves while ticks are being kept."""
         command = super().selectionCommand(index, event)
-        if (
-            event is None
-            and self.selectionMode() is self.SelectionMode.ExtendedSelection
-            and not self._selection_state.is_moving
-        ):
-            # Selected by the program: Qt would apply the Ctrl key of a shortcut that is still held.
+        is_set_by_program = event is None and not self._selection_state.is_moving
+        if is_set_by_program and self.selectionMode() is self.SelectionMode.ExtendedSelection:
+            # Qt would apply the Ctrl key of a shortcut that is still held.
             command = QItemSelectionModel.SelectionFlag.ClearAndSelect | QItemSelectionModel.SelectionFlag.Rows
+
         is_plain = not isinstance(event, QInputEvent) or not event.modifiers() & ~_KEYPAD
         return QItemSelectionModel.SelectionFlag.NoUpdate if self._keeps_ticks and is_plain else command
 
@@ -822,12 +901,16 @@ class RowTableView(QTableView):
         model = self.rows_model()
         model.finish_search()
         if line == 0 and model.rowCount() > 1 and model.row_at(0) is None:
-            line = 1
-        index = model.index(line if line else 0, 0)
+            line = 1  # the first line is a heading
+
         flags = QItemSelectionModel.SelectionFlag
-        is_span = bool(event.modifiers() & Qt.KeyboardModifier.ShiftModifier)
-        alone = flags.NoUpdate if self._keeps_ticks else flags.ClearAndSelect
-        self.selectionModel().setCurrentIndex(index, flags.Rows | (flags.SelectCurrent if is_span else alone))
+        if event.modifiers() & Qt.KeyboardModifier.ShiftModifier:
+            command = flags.SelectCurrent
+        elif self._keeps_ticks:
+            command = flags.NoUpdate
+        else:
+            command = flags.ClearAndSelect
+        self.selectionModel().setCurrentIndex(model.index(line, 0), flags.Rows | command)
 
     def keyboardSearch(self, search: str) -> None:
         self._keyboard_search.add(search)
@@ -897,7 +980,8 @@ class RowTableView(QTableView):
                 model.finish_search()
                 self.selectAll()
         elif column.is_sortable:
-            model.sort_by(column.key, model.sorted_by == (column.key, False))
+            is_ascending = model.sorted_by == (column.key, False)
+            model.sort_by(column.key, descending=is_ascending)
             self.horizontalHeader().viewport().update()
             self.columns_changed.emit()
 
@@ -919,5 +1003,8 @@ class RowTableView(QTableView):
         self.horizontalHeader().viewport().update()
 
 
-_KEYPAD = Qt.KeyboardModifier.KeypadModifier
-_ACTION_KEYS = (Qt.Key.Key_Delete, Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_F2)
+def _format_copied_cell(table_column: TableColumn, row: Any) -> str:
+    """Return both lines of a cell as one, without the tabs that would start another cell."""
+    first = table_column.text(row)
+    second = table_column.second(row) if table_column.second else ""
+    return " ".join(part for part in (first, second) if part).replace("\t", " ")

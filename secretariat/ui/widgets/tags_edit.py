@@ -42,6 +42,7 @@ class TagsEdit(QFrame):
         self._suggestions = suggestions
         self._tags: list[str] = []
         self._boxes: list[QPushButton] = []
+
         self._field = field or QLineEdit()
         self._field.setProperty("bare", True)
         self._field.setMinimumWidth(90)
@@ -50,12 +51,15 @@ class TagsEdit(QFrame):
         self._field.installEventFilter(self)
         self._field.returnPressed.connect(self.add_typed)
         self._field.textEdited.connect(self._on_text_edited)
+
         self._flow = FlowLayout(self, 6, (5, 4, 5, 4))
         self._flow.addWidget(self._field)
         self.setFocusProxy(self._field)
+
         if field is None:
             self.set_suggestions(suggestions)
         self.set_value(tags)
+
         policy = QSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Minimum)
         policy.setHeightForWidth(True)
         self.setSizePolicy(policy)
@@ -124,6 +128,7 @@ class TagsEdit(QFrame):
         box.setToolTip(_("Remove {name}", name=tag))
         set_icon(box, "x", "text2", 12)
         box.clicked.connect(lambda _checked=False: self._remove(tag))
+
         self._tags.append(tag)
         self._boxes.append(box)
         self._flow.insert_widget(len(self._boxes) - 1, box)
@@ -157,7 +162,7 @@ class NamesEdit(TagsEdit):
         return self.value()
 
     def add_typed(self) -> None:
-        """Add whom the picker names; a doubtful text stays in the field."""
+        """Add the person that the picker names. An ambiguous text stays in the field."""
         if person := self._picker.value():
             self._picker.set_value(person)
             super().add_typed()

@@ -14,6 +14,11 @@ from secretariat.core.tones import Tone
 from secretariat.ui import theme
 from secretariat.ui.widgets.basic_controls import button, column
 
+# In pixels from the left edge.
+_DATE_WIDTH = 72
+_RAIL_LEFT = 79
+_TEXT_LEFT = 94
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TimelineItem:
@@ -35,43 +40,40 @@ class _TimelineCanvas(QWidget):
         return QSize(200, theme.current().px(44) * len(self.items))
 
     def paintEvent(self, event: QPaintEvent) -> None:
-        look = theme.current()
         painter = QPainter(self)
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
-        body = look.font("bodym")
-        small = look.font("small")
-        whens = QFontMetrics(small)
-        bodies = QFontMetrics(body)
-        smalls = QFontMetrics(small)
-        row_height = look.px(44)
         for index, item in enumerate(self.items):
-            top = index * row_height
-            first = look.px(20)
-            painter.setFont(small)
-            painter.setPen(look.color("text2"))
-            elided = whens.elidedText(item.when, Qt.TextElideMode.ElideRight, 72)
-            painter.drawText(QRect(0, top, 74, first), int(Qt.AlignmentFlag.AlignVCenter), elided)
-            if index < len(self.items) - 1:
-                painter.fillRect(79, top + first // 2, 1, row_height, look.color("border"))
-            painter.setPen(Qt.PenStyle.NoPen)
-            painter.setBrush(look.color("accent" if item.tone == "accent" else f"{item.tone}_fill"))
-            painter.drawEllipse(QPointF(79.5, top + first / 2), 4, 4)
-            text_width = self.width() - 94
-            painter.setFont(body)
-            painter.setPen(look.color("text"))
-            painter.drawText(
-                QRect(94, top, text_width, first),
-                int(Qt.AlignmentFlag.AlignVCenter),
-                bodies.elidedText(item.title, Qt.TextElideMode.ElideRight, text_width),
-            )
-            painter.setFont(small)
-            painter.setPen(look.color("text2"))
-            painter.drawText(
-                QRect(94, top + first - 1, text_width, look.px(17)),
-                int(Qt.AlignmentFlag.AlignVCenter),
-                smalls.elidedText(item.detail, Qt.TextElideMode.ElideRight, text_width),
-            )
+            self._paint_item(painter, item, index)
         painter.end()
+
+    def _paint_item(self, painter: QPainter, item: TimelineItem, index: int) -> None:
+        look = theme.current()
+        row_height = look.px(44)
+        line_height = look.px(20)
+        top = index * row_height
+
+        date_rect = QRect(0, top, _DATE_WIDTH + 2, line_height)
+        _draw_text(painter, "small", "text2", item.when, date_rect, _DATE_WIDTH)
+
+        if index < len(self.items) - 1:
+            painter.fillRect(_RAIL_LEFT, top + line_height // 2, 1, row_height, look.color("border"))
+        painter.setPen(Qt.PenStyle.NoPen)
+        painter.setBrush(look.color("accent" if item.tone == "accent" else f"{item.tone}_fill"))
+        painter.drawEllipse(QPointF(_RAIL_LEFT + 0.5, top + line_height / 2), 4, 4)
+
+        text_width = self.width() - _TEXT_LEFT
+        title_rect = QRect(_TEXT_LEFT, top, text_width, line_height)
+        detail_rect = QRect(_TEXT_LEFT, top + line_height - 1, text_width, look.px(17))
+        _draw_text(painter, "bodym", "text", item.title, title_rect, text_width)
+        _draw_text(painter, "small", "text2", item.detail, detail_rect, text_width)
+
+
+def _draw_text(painter: QPainter, font_step: str, token: str, text: str, rect: QRect, max_width: int) -> None:
+    font = theme.current().font(font_step)
+    painter.setFont(font)
+    painter.setPen(theme.current().color(token))
+    elided = QFontMetrics(font).elidedText(text, Qt.TextElideMode.ElideRight, max_width)
+    painter.drawText(rect, int(Qt.AlignmentFlag.AlignVCenter), elided)
 
 
 class TimelineWidget(QWidget):
@@ -81,9 +83,9 @@ class TimelineWidget(QWidget):
         super().__init__(parent)
         self._initial_count = initial_count
         self._all: tuple[TimelineItem, ...] = ()
-        self._paint = _TimelineCanvas()
+        self._canvas = _TimelineCanvas()
         self.more = button(_("See all"), "link", on=self.show_all, compact=True)
-        self.setLayout(column(self._paint, (self.more, Qt.AlignmentFlag.AlignLeft), spacing=4))
+        self.setLayout(column(self._canvas, (self.more, Qt.AlignmentFlag.AlignLeft), spacing=4))
 
     def set_items(self, items: Sequence[TimelineItem]) -> None:
         """Replace the timeline's entries, given most recent first."""
@@ -95,8 +97,8 @@ class TimelineWidget(QWidget):
         self._show(self._all)
 
     def _show(self, items: tuple[TimelineItem, ...]) -> None:
-        self._paint.items = items
+        self._canvas.items = items
         self.more.setVisible(len(items) < len(self._all))
-        self._paint.setAccessibleName("; ".join(f"{i.when}, {i.title}, {i.detail}" for i in items))
-        self._paint.updateGeometry()
-        self._paint.update()
+        self._canvas.setAccessibleName("; ".join(f"{item.when}, {item.title}, {item.detail}" for item in items))
+        self._canvas.updateGeometry()
+        self._canvas.update()

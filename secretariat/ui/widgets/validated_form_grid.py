@@ -40,6 +40,8 @@ ORIGINAL_VALUES_KEY = "before"
 _NOTE_HEIGHT = 104
 _NARROW_SPAN = 2
 _NOT_GIVEN = object()  # None is a value: it empties a control
+_EMPTY_VALUES = (None, "", ())
+_ENTER_KEYS = (Qt.Key.Key_Return, Qt.Key.Key_Enter)
 
 T = TypeVar("T")
 W = TypeVar("W", bound=QWidget)
@@ -130,7 +132,9 @@ def build_draft_diff(initial: Mapping[str, Any], typed: Mapping[str, Any]) -> di
     Unchanged fields are left out, so that they keep following the record. Empty if nothing changed.
     """
     changed = {key: value for key, value in typed.items() if value != initial.get(key)}
-    return changed | {ORIGINAL_VALUES_KEY: {key: initial.get(key) for key in changed}} if changed else {}
+    if not changed:
+        return {}
+    return changed | {ORIGINAL_VALUES_KEY: {key: initial.get(key) for key in changed}}
 
 
 def make_field_validator(
@@ -180,6 +184,7 @@ class FormWidget(QWidget):
         self.record_id = row.id if row else None
         self.version = row.version if row else None
         self.draft_name = f"{name}:{row.id if row else 'new'}"
+
         self.fields: dict[str, FieldRow] = {}
         self._checks: dict[str, FieldCheck] = {}
         self._required: dict[str, str] = {}
@@ -188,6 +193,7 @@ class FormWidget(QWidget):
         self._conflict_messages: dict[str, str] = {}
         self._unconfirmed_conflicts: dict[str, Any] = {}  # values of those fields when the draft was made
         self._towns: dict[str, CommuneCompleter] = {}
+
         self._grid = QGridLayout(self)
         set_layout_spacing(self._grid, spacing=12)
         self._grid.setHorizontalSpacing(16)
@@ -197,6 +203,7 @@ class FormWidget(QWidget):
         self._grid_row = 0
         self._grid_column = 0
         self._line_messages: QVBoxLayout | None = None
+
         self.sending = FormSubmission(self)
 
     def set_required(self, key: str, is_required: bool, missing: str = "") -> None:
@@ -240,19 +247,13 @@ class FormWidget(QWidget):
             control.setTabChangesFocus(True)
             if control.maximumHeight() > _NOTE_HEIGHT * 4:
                 control.setFixedHeight(_NOTE_HEIGHT)
-        if self._grid_column + span > COLUMNS:
-            self._next_line()
-        self._grid.addWidget(field, self._grid_row, self._grid_column, 1, span, Qt.AlignmentFlag.AlignTop)
-        self._grid_column += span
-        if span <= _NARROW_SPAN:  # Its message would be one word wide, so it goes under the whole line.
-            if self._line_messages is None:
-                self._line_messages = column()
-                self._grid.addLayout(self._line_messages, self._grid_row + 1, 0, 1, COLUMNS)
-            field.message_layout = self._line_messages
+        self._place_field(field, span)
+
         self.fields[key] = field
         if check is not None:
             self._checks[key] = check
         self.set_required(key, required or bool(missing), missing)
+
         for watched in {control, control.focusProxy() or control}:
             self._keys[watched] = key
             watched.installEventFilter(self)
@@ -262,6 +263,19 @@ class FormWidget(QWidget):
         if key.endswith("city"):
             self._link_town_to_postcode(key)
         return field
+
+    def _place_field(self, field: FieldRow, span: int) -> None:
+        if self._grid_column + span > COLUMNS:
+            self._next_line()
+        self._grid.addWidget(field, self._grid_row, self._grid_column, 1, span, Qt.AlignmentFlag.AlignTop)
+        self._grid_column += span
+
+        # The message of a narrow field would be one word wide, so it goes under the whole line.
+        if span <= _NARROW_SPAN:
+            if self._line_messages is None:
+                self._line_messages = column()
+                self._grid.addLayout(self._line_messages, self._grid_row + 1, 0, 1, COLUMNS)
+            field.message_layout = self._line_messages
 
     def get_control(self, key: str, kind: type[W]) -> W:
         """Return the widget of a field, to connect its signals."""
@@ -375,7 +389,8 @@ class FormWidget(QWidget):
             return () if is_abroad else find_communes(postcode)
 
         if f"{prefix}postcode" in self.fields:
-            postcode, town = (self.fields[name].control for name in (f"{prefix}postcode", key))
+            postcode = self.fields[f"{prefix}postcode"].control
+            town = self.fields[key].control
             assert isinstance(postcode, QLineEdit)
             assert isinstance(town, QLineEdit)
             self._towns[key] = CommuneCompleter(postcode, town, towns_of)
@@ -431,9 +446,9 @@ class FormWidget(QWidget):
     def build_draft(self) -> dict[str, Any]:
         """Return the fields that the user changed, with their initial values under ``ORIGINAL_VALUES_KEY``."""
         draft = build_draft_diff(self._initial, self.get_raw_input())
-        draft.get(ORIGINAL_VALUES_KEY, {}).update(
-            {key: before for key, before in self._unconfirmed_conflicts.items() if key in draft}
-        )
+        for key, original in self._unconfirmed_conflicts.items():
+            if key in draft:
+                draft[ORIGINAL_VALUES_KEY][key] = original
         return draft
 
     def flag_draft_conflicts(self) -> None:
@@ -446,18 +461,19 @@ class FormWidget(QWidget):
 
     def restore_draft(self, draft: Mapping[str, Any]) -> None:
         """Restore a draft, with a warning on each field whose saved value changed since."""
-        before = draft.get(ORIGINAL_VALUES_KEY, {})
-        recorded = self.get_raw_input()
+        originals = draft.get(ORIGINAL_VALUES_KEY, {})
+        saved_input = self.get_raw_input()
         for key, value in draft.items():
             field = self.fields.get(key)
             if field is None:
                 continue
-            control = field.control
-            present = _describe_value(control, recorded.get(key))
-            _set_raw_input(control, value)
-            if key in before and recorded.get(key) not in (before[key], value):
-                self._conflict_messages[key] = _("Somebody else saved: “{text}”", text=present or "—")
-                self._unconfirmed_conflicts[key] = before[key]
+
+            saved_text = _describe_value(field.control, saved_input.get(key))
+            _set_raw_input(field.control, value)
+
+            if key in originals and saved_input.get(key) not in (originals[key], value):
+                self._conflict_messages[key] = _("Somebody else saved: “{text}”", text=saved_text or "—")
+                self._unconfirmed_conflicts[key] = originals[key]
                 field.set_state("warning", self._conflict_messages[key])
 
     def validate(self, key: str) -> bool:
@@ -469,7 +485,7 @@ class FormWidget(QWidget):
 
     def validate_all(self) -> bool:
         """Validate every field and return whether all are valid."""
-        answers = [self.validate(key) for key in self.fields]
+        answers = [self.validate(key) for key in self.fields]  # a list, so that every field shows its message
         return all(answers)
 
     def set_error(self, key: str, text: str) -> bool:
@@ -494,49 +510,61 @@ class FormWidget(QWidget):
     def focus_first_empty(self) -> None:
         """Focus the first empty field, or the first field if none is empty."""
         usable = [key for key, field in self.fields.items() if field.control.isEnabled()]
-        empty = [key for key in usable if get_control_value(self.fields[key].control) in (None, "", ())]
-        if usable:
-            self.focus((empty or usable)[0])
+        empty = [key for key in usable if get_control_value(self.fields[key].control) in _EMPTY_VALUES]
+        if empty:
+            self.focus(empty[0])
+        elif usable:
+            self.focus(usable[0])
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         """Validate a filled or previously checked field on focus loss, and handle navigation keys."""
-        if not isinstance(event, (QFocusEvent, QKeyEvent)) or (key := self._keys.get(watched)) is None:
+        if not isinstance(event, (QFocusEvent, QKeyEvent)):
             return False
+        key = self._keys.get(watched)
+        if key is None:
+            return False
+
         if isinstance(event, QFocusEvent) and event.lostFocus():
-            popup = event.reason() == Qt.FocusReason.PopupFocusReason
-            control = self.fields[key].control
-            was_validated = self.fields[key].state not in ("", "help")
-            if not popup and (get_control_value(control) not in (None, "", ()) or was_validated or self._has_text(key)):
+            if event.reason() != Qt.FocusReason.PopupFocusReason and self._is_filled_or_checked(key):
                 self.validate(key)
         elif event.type() == QEvent.Type.KeyPress and isinstance(event, QKeyEvent):
             return self._handle_key(key, watched, event)
         return False
 
+    def _is_filled_or_checked(self, key: str) -> bool:
+        field = self.fields[key]
+        was_validated = field.state not in ("", "help")
+        return get_control_value(field.control) not in _EMPTY_VALUES or was_validated or self._has_text(key)
+
     def _handle_key(self, key: str, watched: QObject, event: QKeyEvent) -> bool:
-        if event.isAutoRepeat() and event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_S):
-            return event.key() != Qt.Key.Key_S or event.matches(QKeySequence.StandardKey.Save)  # a key held down
-        if event.matches(QKeySequence.StandardKey.Save):
+        """Submit on Ctrl+S or Ctrl+Enter, and move on with Enter. Return whether the key was consumed."""
+        is_enter = event.key() in _ENTER_KEYS
+        is_save = event.matches(QKeySequence.StandardKey.Save)
+        if event.isAutoRepeat() and (is_enter or event.key() == Qt.Key.Key_S):
+            return is_enter or is_save  # these keys act only once when they are held down
+
+        if is_save or (is_enter and event.modifiers() & Qt.KeyboardModifier.ControlModifier):
             self.submitted.emit()
             return True
-        if event.key() not in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
-            return False
-        if event.modifiers() & Qt.KeyboardModifier.ControlModifier:
-            self.submitted.emit()
-            return True
-        if isinstance(watched, (QPlainTextEdit, QTextEdit)):
-            return False
-        if isinstance(watched, QLineEdit):
-            completer = watched.completer()
-            popup = completer.popup() if completer is not None else None
-            if popup is not None and popup.isVisible():
-                return False
-            if watched.text() and watched is not self.fields[key].control:
-                return False
-        if isinstance(watched, QComboBox) and watched.view().isVisible():
+
+        if not is_enter or self._needs_enter(key, watched):
             return False
         if not self._focus_field_after(key):
             self.submitted.emit()
         return True
+
+    def _needs_enter(self, key: str, watched: QObject) -> bool:
+        """Return whether a control has its own use for Enter: a new line, a choice in its list, or a typed tag."""
+        if isinstance(watched, (QPlainTextEdit, QTextEdit)):
+            return True
+        if isinstance(watched, QLineEdit):
+            completer = watched.completer()
+            popup = completer.popup() if completer is not None else None
+            if popup is not None and popup.isVisible():
+                return True
+            is_inner_edit = watched is not self.fields[key].control
+            return is_inner_edit and bool(watched.text())
+        return isinstance(watched, QComboBox) and watched.view().isVisible()
 
     def _focus_field_after(self, key: str) -> bool:
         """Focus the next usable field, and return whether there is one."""
@@ -555,21 +583,27 @@ class FormWidget(QWidget):
             self._focus_field_after(key)
 
     def _compute_state(self, key: str) -> tuple[str, str]:
+        """Return the (state, message) of a field, or two empty strings if there is nothing to say."""
         control = self.fields[key].control
         checked = getattr(control, "checked_value", None)
         try:
             value = checked() if callable(checked) else get_control_value(control)
         except UserError as error:
             return "error", str(error)
-        if key in self._required and value in (None, "", ()):
+        if key in self._required and value in _EMPTY_VALUES:
             return "error", self._required[key]
+
         check = self._checks.get(key)
         answer = check(value) if check is not None and value not in (None, "") else None
+
         warning = control.get_warning() if isinstance(control, DateEdit) else ""
         if answer is None and warning:
             answer = "warning", warning
-        if key in self._towns and (answer or ("ok",))[0] == "ok":
+
+        state, _message = answer or ("ok", "")
+        if key in self._towns and state == "ok":
             answer = self._towns[key].get_hint() or answer
+
         if answer is None and key in self._conflict_messages:
             answer = "warning", self._conflict_messages[key]
         return answer or ("", "")
@@ -598,5 +632,5 @@ class FormWidget(QWidget):
             self._line_messages = None
             self._grid_row += 1
         if self._grid_column:
-            self._grid_row = self._grid_row + 1
+            self._grid_row += 1
             self._grid_column = 0
