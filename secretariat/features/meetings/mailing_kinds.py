@@ -47,32 +47,25 @@ _NO_RULES = Statutes(unsaid=frozenset(field.name for field in fields(Statutes)))
 
 
 def _iter_samples(app: Application, template: TemplateType) -> Iterator[Correspondence]:
+    meetings = app.meetings.meetings()
+    formal = [row for row in meetings if not row.has_short_minutes]
+
     if template is MINUTES:
-        signed = [
-            row.id
-            for row in app.meetings.meetings()
-            if row.minutes_state in LOCKED_MINUTES and not row.has_short_minutes
-        ]
+        signed = [row.id for row in formal if row.minutes_state in LOCKED_MINUTES]
         yield from map(app.minute_book.build_minutes_letters, signed[:MAX_SAMPLE_RECORDS])
     elif template is MINUTES_REVIEW:
-        drafts = [
-            row.id
-            for row in app.meetings.meetings()
-            if row.minutes_state is MinutesState.DRAFT and not row.has_short_minutes
-        ]
+        drafts = [row.id for row in formal if row.minutes_state is MinutesState.DRAFT]
         yield from map(app.minute_book.build_review_letters, drafts[:MAX_SAMPLE_RECORDS])
     elif template in (SHORT_MINUTES, SHORT_MINUTES_DRAFT):
         state = MinutesState.SEALED if template is SHORT_MINUTES else MinutesState.DRAFT
-        written = [row.id for row in app.meetings.meetings() if row.has_short_minutes and row.minutes_state is state]
+        written = [row.id for row in meetings if row.has_short_minutes and row.minutes_state is state]
         yield from map(app.short_minutes.build_letters, written[:MAX_SAMPLE_RECORDS])
     else:
-        rows = [
-            row
-            for row in app.meetings.meetings()
-            if template is CANCELLATION or row.is_informal == (template is SHORT_CONVOCATION)
-        ]
-        meetings = sorted(rows, key=lambda row: row.kind not in ASSEMBLIES)[:MAX_SAMPLE_RECORDS]
-        yield from (_select_proxy_form(template, app.meetings.convocation_letters(row.id)) for row in meetings)
+        is_short = template is SHORT_CONVOCATION
+        suitable = [row for row in meetings if template is CANCELLATION or row.is_informal == is_short]
+        assemblies_first = sorted(suitable, key=lambda row: row.kind not in ASSEMBLIES)
+        for row in assemblies_first[:MAX_SAMPLE_RECORDS]:
+            yield _select_proxy_form(template, app.meetings.convocation_letters(row.id))
 
 
 def _select_proxy_form(template: TemplateType, sample: Correspondence) -> Correspondence:
@@ -88,6 +81,7 @@ def _select_proxy_form(template: TemplateType, sample: Correspondence) -> Corres
 def _build_fictional_convocation(app: Application, template: TemplateType) -> Correspondence:
     with app.store.read() as unit:
         stationery = load_stationery(unit.session, app.today, app.store.person)
+
     meeting = SAMPLE_DRAFT.meeting
     if template is SHORT_CONVOCATION:
         meeting = replace(meeting, kind=MeetingKind.BUREAU, title=_(MeetingKind.BUREAU.label), statutes=_NO_RULES)
@@ -101,6 +95,7 @@ def _build_fictional_convocation(app: Application, template: TemplateType) -> Co
             name: app.association.template(name) for name in (CONVOCATION.name, SHORT_CONVOCATION.name, PROXY.name)
         },
     )
+
     subject = app.association.subject(template.name)
     return _select_proxy_form(
         template, build_convocation_letters(draft, subject, {}, is_erratum=False, now=app.clock.now())

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
+from typing import Any
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import select
@@ -60,24 +61,37 @@ class DepartureProxyError(UserError):
 
 
 class MeetingCheckInActions(LiveMeetingServiceBase):
-    """Check members in and out of a meeting."""
+    """Check members in and out of a meeting.
+
+    Every change raises ``MeetingEndedError`` once the meeting is over, and ``MinutesLockedError`` once its minutes are
+    finished.
+    """
 
     def check_in(self, command: MeetingCheckIn) -> MeetingCheckInResult:
-        """Record an arrival, or a switch between room and video. Raises ``AlreadyPresentError``."""
+        """Record an arrival, or a switch between room and video, and offer to check the member's children in too.
+
+        Raises ``AlreadyPresentError``, ``NotOnRollError``, ``RemoteAttendanceForbiddenError`` if the statutes exclude
+        video, or ``InvalidMeetingTimeError`` for a time in the future or before a recorded event.
+        """
         with self._store.write() as unit:
             meeting = lock_meeting(unit, command.meeting_id)
             check_meeting_editable(meeting)
             self._ensure_live_meeting(unit, meeting)
             result = self._record_arrival(unit, meeting, command)
+
             awaited = _load_awaited_children(unit, meeting, command.party_id)
             child_ids = offer_children(unit, [command.party_id], awaited)
             for child_id in child_ids:
                 self._record_arrival(unit, meeting, replace(command, party_id=child_id, person=result.name, card=""))
+
             unit.label(N_("Arrival of {name} recorded"), name=result.name)
             return replace(result, has_children=bool(child_ids))
 
     def check_in_all(self, meeting_id: int, commands: Sequence[MeetingCheckIn]) -> tuple[MeetingCheckInResult, ...]:
-        """Record several arrivals, e.g. from a signed attendance sheet, in one transaction."""
+        """Record several arrivals, e.g. from a signed attendance sheet, in one transaction.
+
+        Raises the errors of :meth:`check_in`, and then records none.
+        """
         with self._store.write(N_("{count} arrivals recorded"), count=len(commands)) as unit:
             meeting = lock_meeting(unit, meeting_id)
             check_meeting_editable(meeting)
@@ -94,10 +108,12 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
             code = live_meeting_queries.load_meeting_code_reader(
                 unit.session, unit.get(Meeting, meeting_id), self._today(unit)
             ).read_valid(text)
+
             numbers = list_candidate_member_numbers(text.strip() if code is None else code.number)
             party_id = find_party_by_number(unit.session, *numbers)
             if party_id is None:
                 raise NotFoundError(N_("No member has the number “{number}”: look for the name."), number=numbers[0])
+
             if code is not None and code.meeting and not accepts_proxy_forms:
                 raise CodeRejectedError(
                     N_("This is the proxy form of {name}, not a membership card. Record it under “Proxies”."),
@@ -115,8 +131,10 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
             codes = live_meeting_queries.load_meeting_code_reader(unit.session, meeting, self._today(unit))
-            number = code.number if (code := codes.read(text)) else text.strip()
+            code = codes.read(text)
+            number = code.number if code else text.strip()
             party_id = codes.bearers.get(number, party_id)
+
             if party_id not in {entry.party_id for entry in self._load_roll(unit, meeting).entries}:
                 raise NotOnRollError(
                     N_("This card belongs to {name}, who is not on the list. Search for the name or add a guest."),
@@ -131,15 +149,21 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
             codes = live_meeting_queries.load_meeting_code_reader(
                 unit.session, unit.get(Meeting, meeting_id), self._today(unit)
             )
-        return code.note if (code := codes.read(text)) else ""
+        code = codes.read(text)
+        return code.note if code else ""
 
     def check_out(self, command: MeetingCheckOut) -> int:
-        """Record a departure, with any proxy given on leaving, and return the id of the movement."""
+        """Record a departure, with any proxy given on leaving, and return the id of the movement.
+
+        Raises ``NotPresentError`` if the member or the holder is not present, ``DepartureProxyError`` if the proxy
+        would not count, or ``InvalidMeetingTimeError``.
+        """
         with self._store.write() as unit:
             meeting = lock_meeting(unit, command.meeting_id)
             check_meeting_editable(meeting)
             name = unit.get(Party, command.party_id).name
             unit.label(N_("Departure of {name} recorded"), name=name)
+
             last = _load_last_arrival(unit, meeting.id, command.party_id, name)
             movement = self._build_movement(unit, meeting, command, MovementKind.LEFT, last.mode, last)
             movement.person = last.person
@@ -155,6 +179,7 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
             name = unit.get(Party, party_id).name
             unit.label(N_("Arrival or departure of {name} removed"), name=name)
             last = _load_last_arrival(unit, meeting_id, party_id, name)
+
             votes = load_voting_progress(unit.session, meeting_id)
             if votes.is_open or (votes.decided_at is not None and last.at <= votes.decided_at):
                 raise UserError(
@@ -173,6 +198,7 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
             self._ensure_live_meeting(unit, meeting)
             line = _load_roll_line(unit, meeting, command.party_id)
             unit.label(N_("Roll corrected for {name}: {reason}"), name=line.name, reason=command.reason.strip())
+
             change = RollChange(
                 at=unit.now,
                 reason=command.reason.strip(),
@@ -180,13 +206,17 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
                 former_votes=line.votes if line.may_vote else 0,
                 former_reasons=tuple((message, values) for message, values in line.reasons),
             )
+
             line.history = [*(line.history or ()), change.to_json()]
             line.may_vote = command.may_vote
             line.is_admitted = command.may_vote
             line.votes = change.votes
-            note = find_guardian_note(line.reasons)
-            reasons = [] if command.may_vote else [[command.reason.strip(), {}]]
-            line.reasons = reasons if note is None else [*reasons, list(note)]
+
+            # The correction replaces the reasons, apart from the note on a child's guardian.
+            reasons: list[Any] = [] if command.may_vote else [[command.reason.strip(), {}]]
+            if (guardian_note := find_guardian_note(line.reasons)) is not None:
+                reasons.append(list(guardian_note))
+            line.reasons = reasons
             line.correction = command.reason.strip()
 
     def add_newcomers(self, meeting_id: int) -> tuple[str, ...]:
@@ -197,6 +227,7 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
         with self._store.write() as unit:
             meeting = lock_meeting(unit, meeting_id)
             check_meeting_editable(meeting)
+
             statutes = load_meeting_statutes(unit.session, meeting)
             roll = load_roll_record(unit.session, meeting_id)
             entries = load_missing_roll_entries(unit.session, meeting, statutes, self._today(unit))
@@ -204,11 +235,13 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
                 raise NotOnRollError(
                     N_("All members are already on the roll. Add the new member under “Members” first.")
                 )
+
             unit.label(
                 N_("{name} added to the roll") if len(entries) == 1 else N_("{count} members added to the roll"),
                 name=entries[0].name,
                 count=len(entries),
             )
+
             entries = tuple(
                 replace(entry, changes=(RollChange(at=unit.now, reason="", votes=entry.votes),)) for entry in entries
             )
@@ -223,9 +256,11 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
                 N_("The statutes do not allow attending by video. {name} must be in the room or give a proxy."),
                 name=line.name,
             )
+
         last = live_meeting_queries.find_last_movement(unit.session, meeting.id, command.party_id)
         if last is not None and last.kind is MovementKind.ARRIVED and last.mode is command.mode:
             raise _build_already_present_error(line.name, last.at, meeting)
+
         movement = self._build_movement(unit, meeting, command, MovementKind.ARRIVED, command.mode, last)
         bearer = find_contact_by_card_number(unit.session, command.party_id, command.card)
         movement.person = command.person.strip() or (bearer.name if bearer else line.representative)
@@ -233,6 +268,7 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
             unit.add(movement)
         except IntegrityError as error:  # Another workstation recorded the same arrival concurrently.
             raise _build_already_present_error(line.name, movement.at, meeting) from error
+
         if command.mode is ParticipationMode.REMOTE:
             self._settle_video(unit, meeting)
         return copy_fields(
@@ -255,6 +291,7 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
                 N_("An arrival or departure of this person is already recorded at {time}. Enter a later time."),
                 time=format_meeting_local_time(last.at, meeting),
             )
+
         rank = last.rank + 1 if last is not None else 1
         return AttendeeMovement(
             meeting_id=meeting.id, party_id=command.party_id, rank=rank, kind=kind, mode=mode, at=when
@@ -269,6 +306,7 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
             raise NotPresentError(
                 N_("{name} is not present and cannot hold a proxy. Choose someone who is present."), name=name
             )
+
         proxy = unit.add(
             Proxy(
                 meeting_id=meeting.id,
@@ -279,6 +317,7 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
                 is_given_in_session=True,
             )
         )
+
         evaluated = self._load_live_detail(unit, meeting, reads_codes=False).snapshot(unit.now).evaluated_proxies
         status = next(result.standing for result in evaluated if result.proxy_id == proxy.id)
         if status is not ProxyStatus.COUNTS:
@@ -293,12 +332,16 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
 
 
 def _load_awaited_children(unit: WriteUnit, meeting: Meeting, parent_id: int) -> Sequence[RollLine]:
-    came = select(AttendeeMovement.party_id).where(AttendeeMovement.meeting_id == meeting.id)
+    checked_in_ids = select(AttendeeMovement.party_id).where(AttendeeMovement.meeting_id == meeting.id)
     query = (
         select(RollLine)
         .join(Roll, Roll.id == RollLine.roll_id)
         .join(Guardianship, Guardianship.minor_id == RollLine.party_id)
-        .where(Roll.meeting_id == meeting.id, Guardianship.guardian_id == parent_id, RollLine.party_id.not_in(came))
+        .where(
+            Roll.meeting_id == meeting.id,
+            Guardianship.guardian_id == parent_id,
+            RollLine.party_id.not_in(checked_in_ids),
+        )
     )
     return unit.session.scalars(query.order_by(RollLine.id)).all()
 

@@ -17,11 +17,13 @@ from secretariat.features.meetings.voting.service.vote_recalculation import reco
 def propagate_correction(unit: WriteUnit, meeting: Meeting, before: LiveMeetingDetail, since: datetime) -> None:
     """Update the votes and the attendance list after a correction."""
     recompute_votes_since(unit, meeting, since)
+
     after = live_meeting_queries.load_live_meeting_detail(
         unit.session, meeting, now=unit.now, today=before.meeting.today
     )
     assert after.opened_at is not None
     assert after.closed_at is not None
+
     removed_ids = live_meeting_queries.collect_attendees(before) - live_meeting_queries.collect_attendees(after)
     for row in load_attendance_records(unit.session, meeting.id):
         if row.party_id in removed_ids and row.presence is not AttendanceStatus.EXCUSED:

@@ -45,25 +45,23 @@ def save_final_attendance(
     existing = {row.party_id: row for row in load_attendance_records(unit.session, meeting.id)}
     electors = {member.party_id: member for member in detail.electors}
     arrivals = {row.party_id: row for row in reversed(detail.movements) if row.kind is MovementKind.ARRIVED}
+
+    # By party: (presence, name of the proxy holder). The holder at the opening wins over the one at the closing.
     statuses = {party_id: (ATTENDANCE_BY_MODE[row.mode], "") for party_id, row in arrivals.items()}
     for at in (closed_at, opened_at):
         for giver_id, holder_id in detail.snapshot(at).all_represented.items():
             if giver_id not in arrivals:
                 holder = electors.get(holder_id)
-                statuses[giver_id] = (
-                    AttendanceStatus.REPRESENTED,
-                    holder.name if holder else unit.get(Party, holder_id).name,
-                )
+                holder_name = holder.name if holder else unit.get(Party, holder_id).name
+                statuses[giver_id] = (AttendanceStatus.REPRESENTED, holder_name)
+
     for member in detail.electors:
         recorded = existing.get(member.party_id)
-        if (
-            detail.is_counted(member)
-            and member.party_id not in statuses
-            and recorded
-            and recorded.presence is not AttendanceStatus.EXCUSED
-        ):
+        is_missing = detail.is_counted(member) and member.party_id not in statuses
+        if is_missing and recorded and recorded.presence is not AttendanceStatus.EXCUSED:
             recorded.presence = AttendanceStatus.ABSENT
             recorded.represented_by = ""
+
     for party_id, (presence, represented_by) in statuses.items():
         elector = electors.get(party_id)
         row = existing.get(party_id) or Attendance(
@@ -98,22 +96,25 @@ def change_officers(
     live_meeting.tellers = command.tellers.strip()
     former = live_meeting_queries.load_meeting_officers(unit.session, live_meeting)[-1]
     requested = _build_officers(command)
-    record = next(
-        reversed(live_meeting_queries.load_officer_handovers(unit.session, live_meeting.meeting_id)), live_meeting
-    )
+    handovers = live_meeting_queries.load_officer_handovers(unit.session, live_meeting.meeting_id)
+    record = handovers[-1] if handovers else live_meeting  # the row that holds the current officers
+
     assert former.since is not None
-    is_used = voted_at is not None and voted_at >= former.since
-    if not is_used and not _has_chair_left(unit, live_meeting.meeting_id, former):
+    has_held_vote = voted_at is not None and voted_at >= former.since
+    if not has_held_vote and not _has_chair_left(unit, live_meeting.meeting_id, former):
         _write_officers(record, requested)
         return False
+
     takes_chair = former.is_chair_replaced_by(requested)
-    takes_minutes = is_used and former.is_secretary_replaced_by(requested)
+    takes_minutes = has_held_vote and former.is_secretary_replaced_by(requested)
     updated = former.updated_with(requested)
     if takes_chair or takes_minutes:
         change = OfficerHandover(meeting_id=live_meeting.meeting_id, at=at)
         _write_officers(change, updated)
         unit.add(change)
         unit.touch(live_meeting)
+
+    # The former officers keep the roles that were handed over; the other names are only corrected.
     _write_officers(
         record,
         MeetingOfficers(
@@ -145,7 +146,10 @@ def _write_officers(record: LiveMeeting | OfficerHandover, officers: MeetingOffi
 
 
 class NoteActions(LiveMeetingServiceBase):
-    """Save and delete the notes of a meeting in progress."""
+    """Save and delete the notes of a meeting in progress.
+
+    Raises ``MeetingEndedError`` once the meeting is over, and ``MinutesLockedError`` once its minutes are finished.
+    """
 
     def take_note(self, command: TakeNote) -> int:
         """Add or change a note for the minutes and return its id."""
@@ -182,7 +186,11 @@ class LiveMeetingService(MeetingCheckInActions, NoteActions):
             return self._load_live_detail(unit, unit.get(Meeting, meeting_id)).snapshot(at)
 
     def open_meeting(self, command: OpenLiveMeeting) -> None:
-        """Open a meeting and freeze its roll. A missing quorum does not prevent the opening."""
+        """Open a meeting and freeze its roll. A missing quorum does not prevent the opening.
+
+        Raises ``LiveMeetingStateError`` if it is already open, ``MeetingEndedError`` if it is over, and
+        ``InvalidMeetingTimeError`` for a time in the future.
+        """
         with self._store.write() as unit:
             meeting = lock_meeting(unit, command.meeting_id)
             unit.label(N_("Meeting “{title}” opened"), title=meeting.title)
@@ -193,12 +201,14 @@ class LiveMeetingService(MeetingCheckInActions, NoteActions):
         live_meeting = self._ensure_live_meeting(unit, meeting)
         if live_meeting.opened_at is not None:
             raise LiveMeetingStateError(N_("The meeting “{title}” is already open."), title=meeting.title)
+
         live_meeting.opened_at = self._resolve_time(unit, meeting, command.at)
         # Blank proxies stay with the chair of the opening, even after a handover.
         live_meeting.president_id = command.chair_id or live_meeting.president_id
         set_opening_officers(live_meeting, command)
         meeting.state = MeetingState.OPEN
         self._settle_video(unit, meeting)
+
         if reason := command.reason.strip():
             live_meeting.opening_reason = reason
             detail = self._load_live_detail(unit, meeting, reads_codes=False)
@@ -206,7 +216,10 @@ class LiveMeetingService(MeetingCheckInActions, NoteActions):
                 live_meeting.no_quorum_reason = reason
 
     def vote_without_quorum(self, meeting_id: int, reason: str) -> None:
-        """Let votes go on without a quorum, until one is decided with it. The minutes give the reason."""
+        """Let votes go on without a quorum, until one is decided with it. The minutes give the reason.
+
+        Raises ``ValidationError`` without a reason, and ``LiveMeetingStateError`` if the meeting is not open.
+        """
         if not reason.strip():
             raise ValidationError({"reason": UserError(N_("Give the reason. It is printed in the minutes."))})
         with self._store.write(N_("Voting continues without a quorum")) as unit:
@@ -224,10 +237,12 @@ class LiveMeetingService(MeetingCheckInActions, NoteActions):
             unit.label(N_("Officers of meeting “{title}” recorded"), title=meeting.title)
             check_meeting_editable(meeting)
             live_meeting = self._ensure_live_meeting(unit, meeting)
+
             if live_meeting.opened_at is None:
                 live_meeting.president_id = command.chair_id or live_meeting.president_id
                 set_opening_officers(live_meeting, command)
                 return
+
             since = live_meeting_queries.load_meeting_officers(unit.session, live_meeting)[-1].since
             at = self._resolve_time(unit, meeting, command.at, since)
             voted_at = load_voting_progress(unit.session, meeting.id).opened_at
@@ -235,19 +250,26 @@ class LiveMeetingService(MeetingCheckInActions, NoteActions):
                 self._check_after_last_vote(unit, meeting, at)
 
     def pause(self, meeting_id: int, at: datetime | None = None) -> None:
-        """Suspend the meeting."""
+        """Suspend the meeting.
+
+        Raises ``LiveMeetingStateError`` if it is not open or is already suspended, and ``InvalidMeetingTimeError``.
+        """
         with self._store.write() as unit:
             meeting = self._lock_open_meeting(unit, meeting_id)
             unit.label(N_("Meeting “{title}” suspended"), title=meeting.title)
             if _find_running_pause(unit, meeting_id) is not None:
                 raise LiveMeetingStateError(N_("The meeting is already suspended."))
+
             live_meeting = self._ensure_live_meeting(unit, meeting)
             from_at = self._resolve_time(unit, meeting, at, live_meeting.opened_at)
             self._check_after_last_vote(unit, meeting, from_at)
             unit.add(LiveMeetingPause(meeting_id=meeting_id, from_at=from_at))
 
     def resume(self, meeting_id: int, at: datetime | None = None) -> None:
-        """Resume a suspended meeting."""
+        """Resume a suspended meeting.
+
+        Raises ``LiveMeetingStateError`` if it is not open or not suspended, and ``InvalidMeetingTimeError``.
+        """
         with self._store.write() as unit:
             meeting = self._lock_open_meeting(unit, meeting_id)
             unit.label(N_("Meeting “{title}” resumed"), title=meeting.title)
@@ -266,7 +288,10 @@ class LiveMeetingService(MeetingCheckInActions, NoteActions):
             self._close(unit, meeting_id, at, without_quorum=without_quorum)
 
     def record_quorum_failure(self, command: OpenLiveMeeting) -> None:
-        """Open a meeting and close it for lack of a quorum in one action, so that undoing it returns to check-in."""
+        """Open a meeting and close it for lack of a quorum in one action, so that undoing it returns to check-in.
+
+        Raises the errors of :meth:`open_meeting` and :meth:`close_meeting`.
+        """
         with self._store.write() as unit:
             meeting = lock_meeting(unit, command.meeting_id)
             if meeting.state is not MeetingState.OPEN:
@@ -282,18 +307,22 @@ class LiveMeetingService(MeetingCheckInActions, NoteActions):
         live_meeting = self._ensure_live_meeting(unit, meeting)
         if load_voting_progress(unit.session, meeting_id).is_open:
             raise LiveMeetingStateError(N_("A vote is open. Declare its result, or record why it was not held."))
-        last = live_meeting_queries.find_last_movement_time(unit.session, meeting_id)
-        opened_at = live_meeting.opened_at
-        closed_at = self._resolve_time(unit, meeting, at, max(filter(None, (last, opened_at)), default=None))
+
+        last_movement_at = live_meeting_queries.find_last_movement_time(unit.session, meeting_id)
+        last_event_at = max(filter(None, (last_movement_at, live_meeting.opened_at)), default=None)
+        closed_at = self._resolve_time(unit, meeting, at, last_event_at)
         self._check_after_last_vote(unit, meeting, closed_at)
+
         pause = _find_running_pause(unit, meeting_id)
         if pause is not None:
             pause.to_at = closed_at
+
         assert live_meeting.opened_at is not None
         detail = self._load_live_detail(unit, meeting, reads_codes=False)
         save_final_attendance(unit, meeting, detail, opened_at=live_meeting.opened_at, closed_at=closed_at)
         if not without_quorum:
             apply_vote_results(unit, meeting)
+
         live_meeting.closed_at = closed_at
         meeting.state = MeetingState.QUORUM_FAILED if without_quorum else MeetingState.CLOSED
 

@@ -46,7 +46,11 @@ class NoProxyToDistributeError(UserError):
 
 
 class ProxiesService(LiveMeetingServiceBase):
-    """Manage the proxies of a meeting."""
+    """Manage the proxies of a meeting.
+
+    Every change raises ``MinutesLockedError`` once the minutes are finished, and ``MeetingEndedError`` if the meeting
+    is over and no longer accepts that change.
+    """
 
     def detail(self, meeting_id: int, at: datetime | None = None) -> ProxiesDetail:
         """Return all proxies of a meeting with their status at a given time (default now)."""
@@ -74,9 +78,7 @@ class ProxiesService(LiveMeetingServiceBase):
                 if asks_policy:
                     settle_blank_proxies(unit.session, meeting)
                 proxy = add_proxy(unit, meeting, command, self._today(unit))
-            row = next(
-                row for row in self._load_proxies_detail(unit, meeting, proxy.received_at).rows if row.id == proxy.id
-            )
+            row = self._load_proxy_row(unit, meeting, proxy.id, proxy.received_at)
 
             if asks_policy and row.standing is ProxyStatus.BLANK_VOID:
                 return row  # A refusal would roll the answer back.
@@ -89,7 +91,10 @@ class ProxiesService(LiveMeetingServiceBase):
             return row
 
     def change_blank_policy(self, meeting_id: int) -> None:
-        """Ask again what becomes of blank proxies under silent statutes. Raises ``InvalidProxyError`` between votes."""
+        """Ask again what becomes of blank proxies when the statutes do not say.
+
+        Raises ``InvalidProxyError`` if the meeting is open and a vote is already decided.
+        """
         with self._store.write(N_("Rule for blank proxies changed")) as unit:
             meeting = lock_meeting(unit, meeting_id)
             if meeting.state is MeetingState.OPEN and load_voting_progress(unit.session, meeting_id).decided_at:
@@ -98,7 +103,10 @@ class ProxiesService(LiveMeetingServiceBase):
                 settle_blank_proxies(unit.session, meeting)
 
     def assign(self, proxy_id: int, holder_id: int, version: int | None = None) -> None:
-        """Assign a blank proxy, or one that its holder cannot use, to another holder."""
+        """Assign a blank proxy, or one that its holder cannot use, to another holder.
+
+        Raises ``InvalidProxyError`` if the proxy needs no holder, or would not count with this one.
+        """
         with self._store.write() as unit:
             proxy = unit.load(Proxy, proxy_id, version)
             meeting = lock_meeting(unit, proxy.meeting_id)
@@ -106,16 +114,19 @@ class ProxiesService(LiveMeetingServiceBase):
             giver = unit.get(Party, proxy.giver_id).name
             holder = unit.get(Party, holder_id).name
             unit.label(N_("Proxy of {name} given to {holder}"), name=giver, holder=holder)
-            before = next(row for row in self._load_proxies_detail(unit, meeting).rows if row.id == proxy_id)
+
+            before = self._load_proxy_row(unit, meeting, proxy_id)
             if before.standing not in ASSIGNABLE_STATUSES:
                 raise InvalidProxyError(
                     N_("The proxy of {name} cannot be assigned: {reason}."),
                     name=giver,
                     reason=_(before.standing.label),
                 )
+
             with changing_attendance(unit, meeting, self._today(unit)):
                 _add_assignment(unit, proxy, holder_id)
-            after = next(row for row in self._load_proxies_detail(unit, meeting).rows if row.id == proxy_id)
+
+            after = self._load_proxy_row(unit, meeting, proxy_id)
             if after.standing not in VALID_PROXY_STATUSES:
                 raise InvalidProxyError(
                     N_("{holder} cannot hold the proxy of {name}: {reason}."),
@@ -125,46 +136,56 @@ class ProxiesService(LiveMeetingServiceBase):
                 )
 
     def distribute(self, meeting_id: int) -> int:
-        """Distribute the unassigned proxies evenly among the voters present; return how many were assigned."""
+        """Distribute the unassigned proxies evenly among the voters present; return how many were assigned.
+
+        Raises ``NoProxyToDistributeError`` if none could be assigned.
+        """
         with self._store.write(N_("Proxies shared among those present")) as unit:
             meeting = lock_meeting(unit, meeting_id)
             _check_proxies_editable(unit, meeting)
+
             detail = self._load_live_detail(unit, meeting)
             snapshot = _load_snapshot(unit, meeting, detail, unit.now)
             proxy_counts = Counter(snapshot.all_represented.values())
-            held = {party_id: proxy_counts[party_id] for party_id in snapshot.present}
+            held_counts = {party_id: proxy_counts[party_id] for party_id in snapshot.present}
             waiting = [proxy for proxy in snapshot.evaluated_proxies if proxy.standing in ASSIGNABLE_STATUSES]
             limit = detail.statutes.max_proxies
-            shared = 0
+
+            assigned_count = 0
             with changing_attendance(unit, meeting, self._today(unit)):
                 for proxy in waiting:
                     eligible_ids = [
                         party_id
-                        for party_id, count in held.items()
+                        for party_id, count in held_counts.items()
                         if party_id != proxy.giver_id and (limit is None or count < limit)
                     ]
                     if not eligible_ids:
                         break
                     holder_id = min(
                         eligible_ids,
-                        key=lambda party_id: (held[party_id], snapshot.electors[party_id].sort_key, party_id),
+                        key=lambda party_id: (held_counts[party_id], snapshot.electors[party_id].sort_key, party_id),
                     )
                     _add_assignment(unit, unit.load(Proxy, proxy.proxy_id), holder_id)
-                    held[holder_id] += 1
-                    shared += 1
-            if not shared:
+                    held_counts[holder_id] += 1
+                    assigned_count += 1
+
+            if not assigned_count:
                 raise NoProxyToDistributeError(
                     N_("No proxy was shared. Either none is left to assign, or those present already hold the maximum.")
                 )
-            return shared
+            return assigned_count
 
     def withdraw(self, proxy_id: int, reason: str = "", version: int | None = None) -> None:
-        """Withdraw a proxy at its giver's request. The proxy stays in the list."""
+        """Withdraw a proxy at its giver's request. The proxy stays in the list.
+
+        Raises ``InvalidProxyError`` if it is already withdrawn.
+        """
         with self._store.write() as unit:
             proxy = unit.load(Proxy, proxy_id, version)
             meeting = unit.get(Meeting, proxy.meeting_id)
             _check_proxies_editable(unit, meeting)
             unit.label(N_("Proxy of {name} withdrawn"), name=unit.get(Party, proxy.giver_id).name)
+
             if proxy.withdrawn_at is not None:
                 raise InvalidProxyError(N_("This proxy was already withdrawn."))
             with changing_attendance(unit, meeting, self._today(unit)):
@@ -172,33 +193,43 @@ class ProxiesService(LiveMeetingServiceBase):
                 proxy.withdrawal_reason = reason.strip()
 
     def overrule(self, proxy_id: int, version: int | None = None) -> None:
-        """Count a void proxy all the same, which the minutes state. Raises ``InvalidProxyError``."""
+        """Count a void proxy all the same, which the minutes state.
+
+        Raises ``InvalidProxyError`` if the proxy would still not count.
+        """
         with self._store.write() as unit:
             proxy = unit.load(Proxy, proxy_id, version)
             meeting = lock_meeting(unit, proxy.meeting_id)
             name = unit.get(Party, proxy.giver_id).name
             unit.label(N_("Proxy of {name} counted anyway"), name=name)
+
             opened_at = find_closed_sitting_start(unit, meeting)
             since = unit.now if opened_at is None else max(opened_at, proxy.received_at)
             with self._changing_proxies(unit, meeting):
                 proxy.overruled_at = proxy.overruled_at or since
+
             rows = self._load_proxies_detail(unit, meeting, since).rows
             if not any(row.id == proxy_id and row.waived and row.standing in VALID_PROXY_STATUSES for row in rows):
                 raise InvalidProxyError(N_("The proxy of {name} cannot be counted anyway."), name=name)
 
     def remove(self, proxy_id: int, version: int | None = None) -> None:
-        """Delete a proxy entered by mistake."""
+        """Delete a proxy entered by mistake.
+
+        Raises ``InvalidProxyError`` if the meeting is open and a vote was decided since the proxy was received.
+        """
         with self._store.write() as unit:
             proxy = unit.load(Proxy, proxy_id, version)
             meeting = unit.get(Meeting, proxy.meeting_id)
             name = unit.get(Party, proxy.giver_id).name
             unit.label(N_("Proxy of {name} removed"), name=name)
+
             decided_at = load_voting_progress(unit.session, meeting.id).decided_at
             if meeting.state is MeetingState.OPEN and decided_at is not None and proxy.received_at < decided_at:
                 raise InvalidProxyError(
                     N_("The proxy of {name} cannot be deleted because a vote was held since. Withdraw it instead."),
                     name=name,
                 )
+
             with self._changing_proxies(unit, meeting):
                 delete_proxy(unit, proxy)
 
@@ -210,7 +241,7 @@ class ProxiesService(LiveMeetingServiceBase):
             with changing_attendance(unit, meeting, self._today(unit)):
                 yield
             return
-        # The minutes' service imports this package.
+
         from secretariat.features.meetings.live_meeting.service.correction_effects import propagate_correction
 
         check_minutes_not_signed(lock_meeting(unit, meeting.id))
@@ -218,6 +249,9 @@ class ProxiesService(LiveMeetingServiceBase):
         yield
         unit.session.flush()
         propagate_correction(unit, meeting, before, opened_at)
+
+    def _load_proxy_row(self, unit: ReadUnit, meeting: Meeting, proxy_id: int, at: datetime | None = None) -> ProxyRow:
+        return next(row for row in self._load_proxies_detail(unit, meeting, at).rows if row.id == proxy_id)
 
     def _load_proxies_detail(self, unit: ReadUnit, meeting: Meeting, at: datetime | None = None) -> ProxiesDetail:
         detail = self._load_live_detail(unit, meeting)
@@ -255,6 +289,7 @@ class ProxiesService(LiveMeetingServiceBase):
                     waived=evaluated.waived,
                 )
             )
+
         statuses = [row.standing for row in rows]
         counting = sum(status in VALID_PROXY_STATUSES for status in statuses)
         open_count = sum(status in ASSIGNABLE_STATUSES for status in statuses)

@@ -50,19 +50,19 @@ class LiveMeetingServiceBase(MeetingsServiceBase):
         """Return the live meeting record. On first use, create it and freeze the roll and the statutes."""
         switch_to_names(meeting)
         live_meeting = live_meeting_queries.load_live_meeting_record(unit.session, meeting.id)
-        if live_meeting is None and meeting.statutes != (snapshot := build_statutes_snapshot(unit.session, meeting)):
-            meeting.statutes = snapshot
+        if live_meeting is None:
+            snapshot = build_statutes_snapshot(unit.session, meeting)
+            if meeting.statutes != snapshot:
+                meeting.statutes = snapshot
         ensure_frozen_roll(unit, meeting, self._today(unit))
+
         if live_meeting is not None:
             return live_meeting
-        return unit.add(
-            LiveMeeting(
-                meeting_id=meeting.id, president_id=live_meeting_queries.find_president_id(unit.session, meeting, None)
-            )
-        )
+        president_id = live_meeting_queries.find_president_id(unit.session, meeting, None)
+        return unit.add(LiveMeeting(meeting_id=meeting.id, president_id=president_id))
 
     def _settle_video(self, unit: WriteUnit, meeting: Meeting) -> None:
-        """Ask for the chair's decision once an open meeting has members on video, on whom the statutes are silent."""
+        """Ask the chair whether members on video count, once an open meeting has some and the statutes do not say."""
         if meeting.state is not MeetingState.OPEN or meeting.counts_video is not None:
             return
         if load_meeting_statutes(unit.session, meeting).quorum_counts_remote:
