@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime, time
-from typing import Any
+from typing import Any, NamedTuple
 
 from secretariat.core.i18n import N_, Reason
 from secretariat.core.locale_formatting import format_list, format_short_date
@@ -520,13 +520,20 @@ class FormerRoll:
     non_voting_giver_ids: frozenset[int]
 
 
+class PremarkedAttendee(NamedTuple):
+    """Describe a member who is marked present on the attendance list but has not checked in."""
+
+    party_id: int
+    mode: ParticipationMode
+    person: str  # who attends for an organisation
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LiveMeetingDetail:
     """Hold all data of a meeting in progress; :meth:`snapshot` derives its state at a given time.
 
     ``opened_at`` is None during check-in. ``president_id`` receives the blank proxies. ``officers`` is in time order.
-    Before the opening, ``premarked`` holds ``(party id, mode, person)`` for those marked present on the attendance list
-    but not checked in.
+    ``premarked`` is empty after the opening.
     """
 
     meeting: MeetingDetail
@@ -546,7 +553,7 @@ class LiveMeetingDetail:
     proxies_due_at: datetime | None
     now: datetime
     codes: ScannedCodeVerifier
-    premarked: tuple[tuple[int, ParticipationMode, str], ...] = ()
+    premarked: tuple[PremarkedAttendee, ...] = ()
     advance: frozenset[int] = frozenset()
     non_voter_ids: frozenset[int] = frozenset()
     non_voting_giver_ids: frozenset[int] = frozenset()

@@ -57,17 +57,20 @@ def build_convocation_letter(convocation: Convocation, recipient: ConvocationRec
     """Build one recipient's convocation letter, without the reply page."""
     if not recipient.has_proxy_form:
         convocation = convocation.without_proxy or convocation
-    agenda = LetterList(title=_("Agenda"), points=convocation.agenda)
-    parts = (
-        LetterParagraphs(paragraphs=tuple(filter(None, (recipient.salutation, *recipient.opening)))),
-        *((agenda,) if agenda.points else ()),
-        *((LetterParagraphs(paragraphs=convocation.notices, is_boxed=True),) if convocation.notices else ()),
-        LetterParagraphs(paragraphs=recipient.closing),
-    )
+
+    parts: list[LetterParagraphs | LetterList] = [
+        LetterParagraphs(paragraphs=tuple(filter(None, (recipient.salutation, *recipient.opening))))
+    ]
+    if convocation.agenda:
+        parts.append(LetterList(title=_("Agenda"), points=convocation.agenda))
+    if convocation.notices:
+        parts.append(LetterParagraphs(paragraphs=convocation.notices, is_boxed=True))
+    parts.append(LetterParagraphs(paragraphs=recipient.closing))
+
     return Letter(
         subject=convocation.title,
         subtitle=convocation.subtitle,
-        parts=parts,
+        parts=tuple(parts),
         signatories=convocation.signatories,
         place_and_date=convocation.place_and_date,
         address_lines=recipient.address_lines,
@@ -93,10 +96,12 @@ class _ConvocationWriter:
         """Write one recipient's letter and reply page, and return the page count."""
         if not self._convocation.has_reply_page:
             return self._letters.write(build_convocation_letter(self._convocation, recipient))
+
         reply = self._proxy if recipient.has_proxy_form else self._reply_only
         letter_pages = self._letters.write(
             build_convocation_letter(self._convocation, recipient), following=reply.page_count
         )
+
         count = letter_pages + reply.page_count
         reply.write(
             recipient.giver,

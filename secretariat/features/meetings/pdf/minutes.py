@@ -24,9 +24,12 @@ from secretariat.pdf.multipage_document import build_heading_strips, write_block
 from secretariat.pdf.signature_blocks import DocumentSignatory, build_signature_strips
 from secretariat.pdf.styles import MARGIN, TEXT_WIDTH
 from secretariat.pdf.text_wrapping import break_lines
-from secretariat.pdf.writer import create_pdf
+from secretariat.pdf.writer import PdfWriter, create_pdf
 
 _LABEL_WIDTH = 42.0
+_LIST_TEXT_SIZE = 9.5  # of the facts and the agenda
+_LIST_PITCH = 4.9
+_AGENDA_INDENT = 8.0
 
 
 class AttendeeGroup(Enum):
@@ -92,26 +95,37 @@ def write_minutes(
         held=minutes.votes,
         annexes=minutes.annexes,
     ) as pdf:
-        lines = tuple(text for text in (minutes.subtitle, minutes.state) if text)
-        start = build_heading_strips(minutes.title, lines, wide=TEXT_WIDTH)
-        start += _lay_out_facts(minutes.facts) + _lay_out_agenda(minutes.agenda)
-        # Without facts, the body describes the opening and comes first, as on screen; the names go last.
-        names = [
-            strip for block in lay_out_markdown(format_attendee_groups(minutes.attendees)) for strip in block.strips
-        ]
-        start, names = (start + names, []) if minutes.facts else (start, names)
-        ending = build_signature_strips(pdf, minutes.signatories, signing_height=22.0)
-        body, annexes = map(lay_out_markdown, split_annexes(minutes.body))
-        body = [_keep_results_with_resolutions(block) for block in body]
-        if ending and body:
-            body = keep_last_lines_with_next(body)
-            ending = [*(strip._replace(keeps_with_next=True) for strip in ending[:-1]), ending[-1]]
-        blocks = [Block(tuple(start)), *body, Block(tuple(ending)), *annexes, *([Block(tuple(names))] if names else ())]
-
+        blocks = _lay_out_minutes(pdf, minutes)
         head = minutes.title
         if minutes.held_on is not None:
             head = _("{meeting} of {date}", meeting=head, date=format_date(minutes.held_on))
         return write_block_pages(pdf, minutes.letterhead, head, blocks, progress=progress, last_mark=minutes.mark)
+
+
+def _lay_out_minutes(pdf: PdfWriter, minutes: MinutesContent) -> list[Block]:
+    lines = tuple(text for text in (minutes.subtitle, minutes.state) if text)
+    start = build_heading_strips(minutes.title, lines, wide=TEXT_WIDTH)
+    start += _lay_out_facts(minutes.facts) + _lay_out_agenda(minutes.agenda)
+
+    # Without facts, the body describes the opening and comes first, as on screen; the names go last.
+    names = [strip for block in lay_out_markdown(format_attendee_groups(minutes.attendees)) for strip in block.strips]
+    last_blocks = []
+    if minutes.facts:
+        start += names
+    elif names:
+        last_blocks.append(Block(tuple(names)))
+
+    signatures = build_signature_strips(pdf, minutes.signatories, signing_height=22.0)
+    body_text, annexes_text = split_annexes(minutes.body)
+    body = [_keep_results_with_resolutions(block) for block in lay_out_markdown(body_text)]
+    annexes = lay_out_markdown(annexes_text)
+
+    # The signatures stay together, on the same page as the last lines of the text.
+    if signatures and body:
+        body = keep_last_lines_with_next(body)
+        signatures = [*(strip._replace(keeps_with_next=True) for strip in signatures[:-1]), signatures[-1]]
+
+    return [Block(tuple(start)), *body, Block(tuple(signatures)), *annexes, *last_blocks]
 
 
 def write_minutes_docx(target: Target, minutes: MinutesContent) -> None:
@@ -125,16 +139,22 @@ def write_minutes_docx(target: Target, minutes: MinutesContent) -> None:
     if minutes.agenda:
         items = (f"{number}. {escape(text)}" for number, text in enumerate(minutes.agenda, start=1))
         start.append("\n".join(("## " + _("Agenda"), *items)))
-    names = [format_attendee_groups(minutes.attendees)]
-    start, names = ([*start, *names], []) if minutes.facts else (start, names)
+
     body, annexes = split_annexes(minutes.body)
+    appendix = [annexes]
+    names = format_attendee_groups(minutes.attendees)
+    if minutes.facts:
+        start.append(names)
+    else:
+        appendix.append(names)
+
     document = WordDocument(
         letterhead=minutes.letterhead,
         title=minutes.title,
         lines=tuple(text for text in (minutes.subtitle, minutes.state) if text),
         body=(*start, body),
         signatories=minutes.signatories,
-        appendix=(annexes, *names),
+        appendix=tuple(appendix),
         mark=minutes.mark,
     )
     write_docx(target, document)
@@ -143,31 +163,35 @@ def write_minutes_docx(target: Target, minutes: MinutesContent) -> None:
 def _keep_results_with_resolutions(block: Block) -> Block:
     """Keep the outcome of a vote with the lines above it: alone, a rejected text reads as a decision."""
     outcomes = {(Face.SEMIBOLD, pgettext("resolution", "adopted")), (Face.SEMIBOLD, pgettext("resolution", "rejected"))}
-    kept = Block(())
+    result = Block(())
     for strip in block.strips:
         if any((face, words.strip()) in outcomes for text in strip.texts for face, words in text.line):
-            (kept,) = keep_last_lines_with_next([kept], 2)
-        kept = Block((*kept.strips, strip))
-    return replace(block, strips=kept.strips)
+            (result,) = keep_last_lines_with_next([result], 2)
+        result = Block((*result.strips, strip))
+    return replace(block, strips=result.strips)
 
 
 def _lay_out_facts(facts: Sequence[tuple[str, str]]) -> list[Strip]:
+    size = _LIST_TEXT_SIZE
+    pitch = _LIST_PITCH
+    baseline = pitch / 2 + size * 0.12
+    text_width = TEXT_WIDTH - _LABEL_WIDTH
+
     strips: list[Strip] = []
-    begins = FIRST_ITEM
-    for label, text in facts:
-        wide = TEXT_WIDTH - _LABEL_WIDTH
-        rows = paragraph(text, x=MARGIN + _LABEL_WIDTH, wide=wide, size=9.5, pitch=4.9, mark=ITEM_BODY)
-        names = break_lines(label, 9.5, _LABEL_WIDTH - 3)
-        while len(rows) < len(names):
-            rows.append(Strip(4.9))
-        baseline = 4.9 / 2 + 9.5 * 0.12
-        marks = [
-            PlacedText(MARGIN, baseline + rank * 4.9, name, 9.5, None if rank else begins)
-            for rank, name in enumerate(names)
-        ]
-        begins = NEXT_ITEM
+    for index, (label, text) in enumerate(facts):
+        rows = paragraph(text, x=MARGIN + _LABEL_WIDTH, wide=text_width, size=size, pitch=pitch, mark=ITEM_BODY)
+        label_lines = break_lines(label, size, _LABEL_WIDTH - 3)
+        while len(rows) < len(label_lines):
+            rows.append(Strip(pitch))
+
         # Screen readers must get the whole label before its text.
-        rows[0] = Strip(4.9, (*marks, *rows[0].texts), keeps_with_next=rows[0].keeps_with_next or len(names) > 1)
+        item_tag = NEXT_ITEM if index else FIRST_ITEM
+        label_texts = [
+            PlacedText(MARGIN, baseline + rank * pitch, line, size, None if rank else item_tag)
+            for rank, line in enumerate(label_lines)
+        ]
+        keeps_with_next = rows[0].keeps_with_next or len(label_lines) > 1
+        rows[0] = Strip(pitch, (*label_texts, *rows[0].texts), keeps_with_next=keeps_with_next)
         strips += [*rows, gap(0.6)]
     return strips
 
@@ -175,12 +199,15 @@ def _lay_out_facts(facts: Sequence[tuple[str, str]]) -> list[Strip]:
 def _lay_out_agenda(items: Sequence[str]) -> list[Strip]:
     if not items:
         return []
+
+    size = _LIST_TEXT_SIZE
+    text_width = TEXT_WIDTH - _AGENDA_INDENT
     strips = _lay_out_heading(_("Agenda"))
     for number, text in enumerate(items, start=1):
-        rows = paragraph(text, x=MARGIN + 8.0, wide=TEXT_WIDTH - 8.0, size=9.5, pitch=4.9, mark=ITEM_BODY)
-        begins = NEXT_ITEM if number > 1 else FIRST_ITEM
-        mark = PlacedText(MARGIN, rows[0].texts[0].baseline, ((Face.REGULAR, f"{number}."),), 9.5, begins)
-        rows[0] = Strip(4.9, (mark, *rows[0].texts), keeps_with_next=rows[0].keeps_with_next)
+        rows = paragraph(text, x=MARGIN + _AGENDA_INDENT, wide=text_width, size=size, pitch=_LIST_PITCH, mark=ITEM_BODY)
+        item_tag = NEXT_ITEM if number > 1 else FIRST_ITEM
+        number_text = PlacedText(MARGIN, rows[0].texts[0].baseline, ((Face.REGULAR, f"{number}."),), size, item_tag)
+        rows[0] = Strip(_LIST_PITCH, (number_text, *rows[0].texts), keeps_with_next=rows[0].keeps_with_next)
         strips += rows
     return strips
 

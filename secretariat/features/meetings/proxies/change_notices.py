@@ -20,34 +20,33 @@ from secretariat.features.members.rules.members import State
 
 def build_meetings_notices(unit: WriteUnit) -> Iterator[str]:
     """Yield notices about outdated convocations, and proxies invalidated by a member's departure."""
-    changed_ids = {
-        id_
-        for id_, (before, _after) in unit.find_changed_rows(Meeting, *Meeting.list_announced_columns()).items()
-        if before
-    }
+    yield from _iter_convocation_notices(unit)
+    yield from _iter_proxy_notices(unit)
+
+
+def _iter_convocation_notices(unit: WriteUnit) -> Iterator[str]:
+    announced_changes = unit.find_changed_rows(Meeting, *Meeting.list_announced_columns())
+    changed_ids = {meeting_id for meeting_id, (before, _after) in announced_changes.items() if before}
+    for meeting_id, (_before, after) in unit.find_changed_rows(Meeting, "state").items():
+        if after["state"] == MeetingState.CANCELLED:
+            changed_ids.add(meeting_id)
+
     # A new date is either a postponement, which has its own notice, or the date that was announced.
     moved_ids = unit.find_changed_rows(Meeting, "held_on").keys()
-    changed_ids |= {
-        id_
-        for id_, (_before, after) in unit.find_changed_rows(Meeting, "state").items()
-        if after["state"] == MeetingState.CANCELLED
-    }
-    if any(
-        unit.get(Meeting, meeting_id).convened_on is not None or _has_sent_convocations(unit, meeting_id)
-        for meeting_id in changed_ids - moved_ids
-    ):
+    if any(_was_convened(unit, meeting_id) for meeting_id in changed_ids - moved_ids):
         yield _("The convocations already sent do not show this change. Tell the people who received them.")
+
     if unit.find_changed_rows(Message, "state") and changed_ids:
         yield _("The remaining convocations will not be sent, because they are out of date.")
-    prepared_queries = (
-        select_current_convocations(meeting_id, Message.id).where(Message.state.in_(MANUAL_SEND_STATES)).limit(1)
-        for meeting_id in changed_ids
-    )
-    if any(map(unit.session.scalar, prepared_queries)):
+    if any(_has_prepared_convocations(unit, meeting_id) for meeting_id in changed_ids):
         yield _("The convocations already printed or saved as drafts do not show this change. Create them again.")
+
+
+def _iter_proxy_notices(unit: WriteUnit) -> Iterator[str]:
     departures = find_departures(unit, State.SUSPENDED)
     if departures is None:
         return
+
     query = (
         select(func.count())
         .select_from(Proxy)
@@ -69,6 +68,13 @@ def build_meetings_notices(unit: WriteUnit) -> Iterator[str]:
         )
 
 
-def _has_sent_convocations(unit: WriteUnit, meeting_id: int) -> bool:
+def _was_convened(unit: WriteUnit, meeting_id: int) -> bool:
+    if unit.get(Meeting, meeting_id).convened_on is not None:
+        return True
     query = select_current_convocations(meeting_id, Message.id).where(Message.sent_on.is_not(None))
+    return unit.session.scalar(query.limit(1)) is not None
+
+
+def _has_prepared_convocations(unit: WriteUnit, meeting_id: int) -> bool:
+    query = select_current_convocations(meeting_id, Message.id).where(Message.state.in_(MANUAL_SEND_STATES))
     return unit.session.scalar(query.limit(1)) is not None

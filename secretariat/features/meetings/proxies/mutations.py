@@ -36,7 +36,7 @@ from secretariat.features.members.models import Party
 def add_proxy(unit: WriteUnit, meeting: Meeting, command: RecordProxy, today: date) -> Proxy:
     """Store a proxy. Typing it after the meeting does not make it late."""
     received_at = command.received_at or find_closed_sitting_start(unit, meeting) or unit.now
-    is_over = meeting.state is MeetingState.CLOSED or (meeting.held_on < today and is_listed(unit, meeting))
+    is_over = meeting.state is MeetingState.CLOSED or (meeting.held_on < today and has_ticked_attendance(unit, meeting))
     if command.received_at is None and is_over:
         due_at = compute_proxy_deadline(meeting, load_meeting_statutes(unit.session, meeting))
         received_at = min(due_at or received_at, received_at)
@@ -44,6 +44,7 @@ def add_proxy(unit: WriteUnit, meeting: Meeting, command: RecordProxy, today: da
 
 
 def delete_proxy(unit: WriteUnit, proxy: Proxy) -> None:
+    """Delete a proxy with its assignments to other holders."""
     for assignment in load_assignment_records(unit.session, proxy.id):
         unit.delete(assignment)
     unit.delete(proxy)
@@ -57,9 +58,13 @@ def delete_given_proxies(unit: WriteUnit, meeting: Meeting, giver_ids: Collectio
 
 
 def set_proxy_holder(unit: WriteUnit, meeting: Meeting, giver_ids: Sequence[int], holder_id: int, today: date) -> None:
-    """Give the proxies of some parties to a holder, in place of any that they gave to somebody else."""
-    if not is_listed(unit, meeting):
+    """Give the proxies of some parties to a holder, in place of any that they gave to somebody else.
+
+    Raises ``UserError`` if the meeting was run live.
+    """
+    if not has_ticked_attendance(unit, meeting):
         raise UserError(N_("This meeting was run live. Enter this proxy under “Proxies”."))
+
     proxies = [proxy for proxy in load_proxy_records(unit.session, meeting.id) if proxy.withdrawn_at is None]
     for giver_id in giver_ids:
         if {proxy.holder_id for proxy in proxies if proxy.giver_id == giver_id} != {holder_id}:
@@ -67,15 +72,15 @@ def set_proxy_holder(unit: WriteUnit, meeting: Meeting, giver_ids: Sequence[int]
             add_proxy(unit, meeting, RecordProxy(meeting_id=meeting.id, giver_id=giver_id, holder_id=holder_id), today)
 
 
-def is_listed(unit: WriteUnit, meeting: Meeting) -> bool:
-    """Return whether the attendance of a meeting is a list of ticks, rather than that of a sitting."""
+def has_ticked_attendance(unit: WriteUnit, meeting: Meeting) -> bool:
+    """Return whether the attendance of a meeting is ticked by hand, rather than checked in at a live meeting."""
     sitting = load_live_meeting_record(unit.session, meeting.id)
     return sitting is None or sitting.opened_at is None or find_last_movement_time(unit.session, meeting.id) is None
 
 
 def find_closed_sitting_start(unit: WriteUnit, meeting: Meeting) -> datetime | None:
     """Return when a meeting opened, if it was run live and is closed."""
-    if meeting.state is not MeetingState.CLOSED or is_listed(unit, meeting):
+    if meeting.state is not MeetingState.CLOSED or has_ticked_attendance(unit, meeting):
         return None
     sitting = load_live_meeting_record(unit.session, meeting.id)
     return sitting.opened_at if sitting else None
@@ -83,15 +88,20 @@ def find_closed_sitting_start(unit: WriteUnit, meeting: Meeting) -> datetime | N
 
 @contextmanager
 def changing_attendance(unit: WriteUnit, meeting: Meeting, today: date) -> Iterator[None]:
-    """Allow a change of ticks or proxies, then list as represented exactly those whose proxy counts."""
+    """Allow a change of ticks or proxies, then list as represented exactly those whose proxy counts.
+
+    Raises ``MinutesLockedError`` if the minutes are finished, and the error of ``switch_to_names``.
+    """
     check_minutes_not_signed(meeting)
     if meeting.quorum_counts_list_only:
         _convert_listed_holders(unit, meeting, today)
     yield
+
     unit.session.flush()
     if meeting.totals is not None and load_ticked_members(unit.session, meeting, today):
         switch_to_names(meeting)
-    if is_listed(unit, meeting):
+
+    if has_ticked_attendance(unit, meeting):
         _mark_represented(unit, meeting, today)
         if meeting.minutes_state is MinutesState.DRAFT:
             from secretariat.features.meetings.voting.service.vote_recalculation import refresh_typed_up_votes
@@ -117,13 +127,17 @@ def switch_to_names(meeting: Meeting) -> None:
 
 
 def _mark_represented(unit: WriteUnit, meeting: Meeting, today: date) -> None:
+    """Mark as represented the members whose proxy counts, and no others."""
     rows = {row.party_id: row for row in load_attendance_records(unit.session, meeting.id)}
-    holders: dict[int | None, str] = {}
+
+    holders: dict[int | None, str] = {}  # the holder's name, by giver
     if rows and (records := {record.id: record for record in load_proxy_records(unit.session, meeting.id)}):
         detail = load_counting_detail(unit.session, meeting, today)
         for proxy in load_listed_snapshot(unit.session, meeting, detail).evaluated_proxies:
             if proxy.counts and proxy.holder_id is not None:
                 holders[proxy.giver_id] = records[proxy.proxy_id].holder_name or unit.get(Party, proxy.holder_id).name
+
+        # A giver may have no attendance record yet.
         for elector in detail.electors:
             if elector.party_id in holders and elector.party_id not in rows:
                 rows[elector.party_id] = Attendance(
@@ -133,6 +147,7 @@ def _mark_represented(unit: WriteUnit, meeting: Meeting, today: date) -> None:
                     organisation=elector.representative,
                     votes=elector.votes,
                 )
+
     for party_id, row in rows.items():
         if party_id in holders:
             row.presence = AttendanceStatus.REPRESENTED
@@ -154,6 +169,7 @@ def _convert_listed_holders(unit: WriteUnit, meeting: Meeting, today: date) -> N
     names = {row.party_id: row.represented_by for row in rows}
     holders = match_listed_holders(rows)
     delete_given_proxies(unit, meeting, holders.keys())
+
     for giver_id, holder_id in holders.items():
         proxy = add_proxy(unit, meeting, RecordProxy(meeting_id=meeting.id, giver_id=giver_id), today)
         if holder_id in names and holder_id != giver_id:

@@ -36,29 +36,31 @@ def load_advance_voter_ids(session: Session, meeting_id: int) -> frozenset[int]:
 
     Proxy givers are included only if represented members count for the quorum.
     """
-    of_meeting = select(Resolution.id).where(Resolution.meeting_id == meeting_id)
+    resolution_ids = select(Resolution.id).where(Resolution.meeting_id == meeting_id)
     rounds = select(ElectionRound.id).join(Election, Election.id == ElectionRound.election_id)
     named = select(NamedVote.party_id).where(
-        NamedVote.resolution_id.in_(of_meeting), NamedVote.counted_as.in_(ADVANCE_CHANNELS)
+        NamedVote.resolution_id.in_(resolution_ids), NamedVote.counted_as.in_(ADVANCE_CHANNELS)
     )
     marked = select(BallotMark.party_id).where(
-        BallotMark.resolution_id.in_(of_meeting)
+        BallotMark.resolution_id.in_(resolution_ids)
         | BallotMark.round_id.in_(rounds.where(Election.meeting_id == meeting_id)),
         BallotMark.counted_as.in_(ADVANCE_CHANNELS),
     )
     voter_ids = {*session.scalars(named), *session.scalars(marked)}
-    cast = load_imported_voters(session, meeting_id)
-    giver_ids = {party_id for party_id, by in cast if party_id != by}
+
+    imported = load_imported_voters(session, meeting_id)
+    caster_ids = {caster_id for _party_id, caster_id in imported}
+    giver_ids = {party_id for party_id, caster_id in imported if party_id != caster_id}
     if giver_ids and load_meeting_statutes(session, session.get_one(Meeting, meeting_id)).quorum_counts_represented:
-        return frozenset(voter_ids | giver_ids | {by for _party_id, by in cast})
-    return frozenset(voter_ids - giver_ids | {by for _party_id, by in cast})
+        return frozenset(voter_ids | giver_ids | caster_ids)
+    return frozenset((voter_ids - giver_ids) | caster_ids)
 
 
 def load_imported_voters(session: Session, meeting_id: int) -> set[tuple[int, int]]:
     """Load a meeting's imported voters as (party id, id of the party that cast the votes) pairs."""
     boxes = select(OnlineBox.voters).join(OnlineVote, OnlineVote.id == OnlineBox.online_vote_id)
     lists = session.scalars(boxes.where(OnlineVote.meeting_id == meeting_id))
-    return {(party_id, by) for voters in lists for party_id, _votes, by in voters}
+    return {(party_id, caster_id) for voters in lists for party_id, _votes, caster_id in voters}
 
 
 def load_vote_imports(session: Session, meeting_id: int) -> list[OnlineVote]:
@@ -70,11 +72,13 @@ def load_voters_imported_after(session: Session, meeting_id: int, at: datetime |
     """Load the ids of the parties whose first vote was imported after an instant; empty for None."""
     if at is None:
         return frozenset()
+
     later = set[int]()
     sooner = set[int]()
     for file in load_vote_imports(session, meeting_id):
         target = later if file.taken_at > at else sooner
-        target.update(voter[0] for box in load_imported_boxes(session, file.id) for voter in box.voters)
+        for box in load_imported_boxes(session, file.id):
+            target.update(party_id for party_id, _votes, _caster_id in box.voters)
     return frozenset(later - sooner)
 
 

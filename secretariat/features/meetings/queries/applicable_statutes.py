@@ -33,11 +33,10 @@ def find_next_vote_requiring_dues(session: Session, on: date) -> date | None:
     query = select(Meeting).where(
         Meeting.kind.in_(ASSEMBLIES), Meeting.held_on > on, Meeting.state != MeetingState.CANCELLED
     )
-    coming = session.scalars(query.order_by(Meeting.held_on))
-    return next(
-        (meeting.held_on for meeting in coming if load_meeting_statutes(session, meeting).requires_up_to_date),
-        None,
-    )
+    for meeting in session.scalars(query.order_by(Meeting.held_on)):
+        if load_meeting_statutes(session, meeting).requires_up_to_date:
+            return meeting.held_on
+    return None
 
 
 def requires_minutes_approval(session: Session, meeting: Meeting, on: date) -> bool:
@@ -74,13 +73,14 @@ def load_statutes_for_subject(
     session: Session, meeting: Meeting, part: AssemblyPart, subject: AgendaSubject
 ) -> Statutes:
     """Load the rules for a vote on a subject. Only assemblies have subject-specific rules."""
-    subject = subject if meeting.kind in ASSEMBLIES else AgendaSubject.OTHER
-    is_extraordinary = subject in SPECIAL_RULE_SUBJECTS or (
-        meeting.kind is MeetingKind.MIXED and part is AssemblyPart.EXTRAORDINARY
-    )
-    rules = (
-        _load_extraordinary_statutes(session, meeting) if is_extraordinary else load_meeting_statutes(session, meeting)
-    )
+    if meeting.kind not in ASSEMBLIES:
+        subject = AgendaSubject.OTHER
+
+    is_extraordinary_part = meeting.kind is MeetingKind.MIXED and part is AssemblyPart.EXTRAORDINARY
+    if subject in SPECIAL_RULE_SUBJECTS or is_extraordinary_part:
+        rules = _load_extraordinary_statutes(session, meeting)
+    else:
+        rules = load_meeting_statutes(session, meeting)
     return adapt_statutes_to_subject(rules, subject)
 
 

@@ -38,8 +38,11 @@ def load_attendance_rows(
             guests.append(attendance)
         else:
             recorded[attendance.party_id] = attendance
+
     is_assembly = meeting.kind in ASSEMBLIES
     rows = [_build_roll_row(entry, recorded.pop(entry.party_id, None), is_assembly) for entry in roll.entries]
+
+    # Those who remain in ``recorded`` are not on the roll.
     for attendance in sorted((*recorded.values(), *guests), key=lambda row: build_name_sort_key(row.name)):
         rows.append(
             MeetingAttendanceRow(
@@ -67,8 +70,12 @@ def _add_proxies(
     from secretariat.features.meetings.queries.quorum import load_counting_detail, load_opening_snapshot
 
     records = {record.id: record for record in load_proxy_records(session, meeting.id)}
-    if not records or (detail := load_counting_detail(session, meeting, today)).has_check_ins:
+    if not records:
         return rows
+    detail = load_counting_detail(session, meeting, today)
+    if detail.has_check_ins:
+        return rows
+
     evaluated = load_opening_snapshot(session, meeting, detail).evaluated_proxies
     proxies = {proxy.giver_id: proxy for proxy in evaluated if proxy.standing not in MOOT_STATUSES}
     names = {row.party_id: row.name for row in rows}
@@ -78,14 +85,18 @@ def _add_proxies(
         proxy = None if row.party_id is None else proxies.get(row.party_id)
         if proxy is None or row.presence in (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE):
             return row
-        away = None if row.presence is AttendanceStatus.REPRESENTED else row.presence
+
         known_name = row.represented_by
         if proxy.holder_id is not None:
             known_name = names.get(proxy.holder_id, known_name)
         holder = records[proxy.proxy_id].holder_name or known_name
-        return replace(
-            row, proxy=proxy, represented_by=holder, presence=AttendanceStatus.REPRESENTED if proxy.counts else away
-        )
+
+        presence = row.presence
+        if proxy.counts:
+            presence = AttendanceStatus.REPRESENTED
+        elif presence is AttendanceStatus.REPRESENTED:
+            presence = None
+        return replace(row, proxy=proxy, represented_by=holder, presence=presence)
 
     return [add_proxy(row) for row in rows]
 
@@ -93,10 +104,18 @@ def _add_proxies(
 def _build_roll_row(entry: RollEntry, attendance: Attendance | None, is_assembly: bool) -> MeetingAttendanceRow:
     attendee = attendance.organisation if attendance is not None and attendance.organisation != entry.name else ""
     person = attendee or entry.representative  # Name the alternate who came, not the expected representative.
-    name, detail = (person, entry.name) if is_assembly and person else (entry.name, entry.representative)
-    if (note := find_guardian_note(entry.reasons)) is not None:
+
+    note = find_guardian_note(entry.reasons)
+    if note is not None:
         name = entry.name
         detail = format_reasons((note,))
+    elif is_assembly and person:
+        name = person
+        detail = entry.name
+    else:
+        name = entry.name
+        detail = entry.representative
+
     return MeetingAttendanceRow(
         key=f"p{entry.party_id}",
         attendance_id=attendance.id if attendance else None,
@@ -123,10 +142,11 @@ def load_absence_warnings(session: Session, meeting: Meeting) -> tuple[Reason, .
     statutes = load_meeting_statutes(session, meeting)
     if statutes.absences_limit is None:
         return ()
-    seats = {seat.person_id: seat for seat in load_meeting_mandates(session, meeting)}
+
+    mandates = {mandate.person_id: mandate for mandate in load_meeting_mandates(session, meeting)}
     absences = _load_absences(
         session,
-        seats,
+        mandates,
         body_id=meeting.body_id,
         kind=meeting.kind,
         before=meeting.held_on,
@@ -141,13 +161,16 @@ def load_absence_rows(session: Session, on: date) -> tuple[AbsenceRow, ...]:
     absences: list[AbsenceRow] = []
     for body in load_committee_rows(session, on):
         kind = MEETING_KIND_BY_COMMITTEE.get(body.kind)
-        statutes = load_committee_statutes(session, body.kind, on) if kind is not None else None
-        if kind is None or statutes is None or statutes.absences_limit is None:
+        if kind is None:
             continue
-        seats = {seat.person_id: seat for seat in load_mandates_in_office(session, body.id, on)}
+        statutes = load_committee_statutes(session, body.kind, on)
+        if statutes.absences_limit is None:
+            continue
+
+        mandates = {mandate.person_id: mandate for mandate in load_mandates_in_office(session, body.id, on)}
         absences += _load_absences(
             session,
-            seats,
+            mandates,
             body_id=body.id,
             kind=kind,
             before=on + timedelta(days=1),
@@ -170,7 +193,7 @@ def iter_committee_warnings(session: Session, on: date) -> Iterator[tuple[int, C
 
 def _load_absences(
     session: Session,
-    seats: Mapping[int, MandateRow],
+    mandates: Mapping[int, MandateRow],
     *,
     body_id: int,
     kind: MeetingKind,
@@ -191,23 +214,25 @@ def _load_absences(
         )
         .order_by(Meeting.held_on, Meeting.id)
     )
-    held: dict[int, int] = defaultdict(int)
+
+    held_counts: dict[int, int] = defaultdict(int)
     missed: dict[int, list[date]] = defaultdict(list)
     for party_id, held_on, presence in session.execute(query):
-        if party_id in seats and held_on >= seats[party_id].starts_on:
-            held[party_id] += 1
+        if party_id in mandates and held_on >= mandates[party_id].starts_on:
+            held_counts[party_id] += 1
             if presence in (None, AttendanceStatus.ABSENT):
                 missed[party_id].append(held_on)
+
     return [
         AbsenceRow(
             body_id=body_id,
-            mandate_id=seats[party_id].id,
-            person=seats[party_id].person,
-            missed_on=tuple(days),
-            held_count=held[party_id],
+            mandate_id=mandates[party_id].id,
+            person=mandates[party_id].person,
+            missed_on=tuple(missed[party_id]),
+            held_count=held_counts[party_id],
             limit=limit,
             article=article,
         )
-        for party_id, days in sorted(missed.items(), key=lambda item: seats[item[0]].sort_key)
-        if len(days) >= limit
+        for party_id in sorted(missed, key=lambda party_id: mandates[party_id].sort_key)
+        if len(missed[party_id]) >= limit
     ]

@@ -34,6 +34,7 @@ def load_convener_label(session: Session, statutes: Statutes, on: date) -> str:
     chairs = presidents or {row.person_id for row in in_office if row.function is MandateFunction.CO_PRESIDENT}
     if not chairs:
         return ""
+
     civilities = session.scalars(select(Party.civility).where(Party.id.in_(chairs))).all()
     are_women = all(infer_gender(civility) is Gender.WOMAN for civility in civilities)
     if not presidents:

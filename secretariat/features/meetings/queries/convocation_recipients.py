@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 from datetime import date
+from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import select
@@ -31,6 +32,13 @@ from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules.members import Channel, State
 
 
+class _ConvenedParty(NamedTuple):
+    party: Party
+    number: str = ""
+    is_candidate: bool = False
+    organisation: Party | None = None  # the one for which a committee member holds the mandate
+
+
 def load_convocation_recipients(
     session: Session, meeting: Meeting, roll: RollDetail, *, today: date, with_candidates: bool
 ) -> tuple[RecipientRow, ...]:
@@ -46,6 +54,7 @@ def load_convocation_recipients(
         issued[party_id] = issued_at.astimezone(zone).date()
         if sent_on is not None:
             sent[party_id] = sent_on
+
     book = AddressBook(session, today)
     entries = {entry.party_id: entry for entry in roll.entries}
     rows = [
@@ -60,6 +69,7 @@ def load_convocation_recipients(
         )
         for party, number, is_candidate, organisation in _iter_convened_parties(session, meeting, roll, with_candidates)
     ]
+
     if not load_meeting_statutes(session, meeting).notice_by_email:
         rows = [replace(row, channel=Channel.PAPER) if row.channel is Channel.EMAIL else row for row in rows]
     return tuple(sorted(rows, key=lambda row: (row.sort_key, row.number, row.id)))
@@ -69,6 +79,7 @@ def load_departing_members(session: Session, meeting: Meeting) -> tuple[Addresse
     """Load, as excluded addressees, the current members who will have left by an assembly's date."""
     if meeting.kind not in ASSEMBLIES:
         return ()
+
     query = (
         select(Party.id, Party.name, Party.sort_key, Membership.number, Membership.left_on)
         .join(Membership, Membership.party_id == Party.id)
@@ -91,25 +102,32 @@ def load_departing_members(session: Session, meeting: Meeting) -> tuple[Addresse
 
 def _iter_convened_parties(
     session: Session, meeting: Meeting, roll: RollDetail, with_candidates: bool
-) -> Iterable[tuple[Party, str, bool, Party | None]]:
-    if meeting.kind not in ASSEMBLIES:
-        seats = {seat.person_id: seat.organisation_id for seat in load_meeting_mandates(session, meeting)}
-        if not seats:
-            attendance = load_attendance_records(session, meeting.id)
-            seats = dict.fromkeys(row.party_id for row in attendance if row.party_id is not None)
-        parties = {
-            party.id: party
-            for party in session.scalars(
-                select(Party).where(
-                    Party.id.in_({*seats, *(represented_id for represented_id in seats.values() if represented_id)})
-                )
-            )
-        }
-        return [
-            (parties[person_id], "", False, parties[organisation_id] if organisation_id else None)
-            for person_id, organisation_id in seats.items()
-        ]
+) -> Iterable[_ConvenedParty]:
+    if meeting.kind in ASSEMBLIES:
+        return _iter_assembly_members(session, meeting, roll, with_candidates)
+    return _load_committee_members(session, meeting)
 
+
+def _load_committee_members(session: Session, meeting: Meeting) -> list[_ConvenedParty]:
+    """Load the holders of a mandate or, if there is none, the parties on the attendance list."""
+    organisation_ids = {
+        mandate.person_id: mandate.organisation_id for mandate in load_meeting_mandates(session, meeting)
+    }
+    if not organisation_ids:
+        attendance = load_attendance_records(session, meeting.id)
+        organisation_ids = dict.fromkeys(row.party_id for row in attendance if row.party_id is not None)
+
+    party_ids = {*organisation_ids, *filter(None, organisation_ids.values())}
+    parties = {party.id: party for party in session.scalars(select(Party).where(Party.id.in_(party_ids)))}
+    return [
+        _ConvenedParty(parties[person_id], organisation=parties[organisation_id] if organisation_id else None)
+        for person_id, organisation_id in organisation_ids.items()
+    ]
+
+
+def _iter_assembly_members(
+    session: Session, meeting: Meeting, roll: RollDetail, with_candidates: bool
+) -> Iterable[_ConvenedParty]:
     members = load_assembly_members(session, meeting.held_on, with_candidates=with_candidates)
     on_roll = {entry.party_id for entry in roll.entries}
     states = {
@@ -121,7 +139,7 @@ def _iter_convened_parties(
     # Fetch in chunks: thousands of full records take more memory than the rows built from them.
     query = select(Party, Membership.id, Membership.number).join(Membership, Membership.party_id == Party.id)
     return (
-        (party, number, states[membership_id] is State.CANDIDATE, None)
+        _ConvenedParty(party, number, is_candidate=states[membership_id] is State.CANDIDATE)
         for party, membership_id, number in session.execute(query, execution_options={"yield_per": 500})
         if membership_id in states
     )
@@ -142,6 +160,7 @@ def _build_recipient(
         reasons: tuple[Reason, ...] = ((N_("candidate, not yet a member"), {}),)
     else:
         reasons = entry.reasons if entry else ((N_("not on the roll"), {}),)
+
     return RecipientRow(
         id=reader.party_id,
         number=reader.number,

@@ -40,14 +40,15 @@ def compute_announcement_date(added_at: datetime, sent: Iterable[tuple[int, date
     """
     date_by_party: dict[int, date | None] = {}
     was_convened = False
-    for party_id, written_at, on in sent:
-        was_convened = was_convened or written_at <= added_at
-        earliest = date_by_party.get(party_id)
+    for party_id, written_at, sent_on in sent:
         if written_at <= added_at:
+            was_convened = True
             date_by_party.setdefault(party_id, None)
         else:
-            date_by_party[party_id] = on if earliest is None else min(earliest, on)
-    days = [on for on in date_by_party.values() if on is not None]
+            earliest = date_by_party.get(party_id)
+            date_by_party[party_id] = sent_on if earliest is None else min(earliest, sent_on)
+
+    days = [day for day in date_by_party.values() if day is not None]
     return max(days) if was_convened and len(days) == len(date_by_party) else None
 
 
@@ -62,14 +63,15 @@ def load_item_announcements(
     late = [item for item in items if item.is_late]
     if not late or (meeting.convened_on is None and meeting.kind not in ASSEMBLIES):
         return {}
+
     query = select_current_convocations(meeting.id, Message.party_id, Mailing.created_at, Message.sent_on).where(
         Message.sent_on.is_not(None), Message.party_id.not_in(select_joined_after(last_on))
     )
-    sent = [(party_id, at, on) for party_id, at, on in session.execute(query)]
-    added = load_insertion_times(session, MeetingAgendaItem.__tablename__, [item.id for item in late])
-    return {
-        item.id: AgendaItemAnnouncement(
-            announced_on=compute_announcement_date(added[item.id], sent) if item.id in added else None, last_on=last_on
-        )
-        for item in late
-    }
+    sent = [(party_id, created_at, sent_on) for party_id, created_at, sent_on in session.execute(query)]
+    added_at = load_insertion_times(session, MeetingAgendaItem.__tablename__, [item.id for item in late])
+
+    announcements = {}
+    for item in late:
+        announced_on = compute_announcement_date(added_at[item.id], sent) if item.id in added_at else None
+        announcements[item.id] = AgendaItemAnnouncement(announced_on=announced_on, last_on=last_on)
+    return announcements

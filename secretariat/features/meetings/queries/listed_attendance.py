@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from datetime import datetime
 
 from sqlalchemy.orm import Session
 
@@ -12,7 +13,7 @@ from secretariat.features.meetings.models.meetings import Attendance, Meeting
 from secretariat.features.meetings.queries.meetings import is_short_minutes_started, load_attendance_records
 from secretariat.features.meetings.rows import LiveMeetingDetail, MovementRow
 from secretariat.features.meetings.rules.presence import (
-    ATTENDANCE_BY_MODE,
+    MODE_BY_ATTENDANCE,
     Elector,
     MovementKind,
     PresenceSnapshot,
@@ -20,8 +21,6 @@ from secretariat.features.meetings.rules.presence import (
     count_quorum,
 )
 from secretariat.features.meetings.rules.states import HELD_MEETING_STATES, AttendanceStatus, MinutesState
-
-MODE_BY_ATTENDANCE = {presence: mode for mode, presence in ATTENDANCE_BY_MODE.items()}
 
 
 def load_listed_snapshot(session: Session, meeting: Meeting, detail: LiveMeetingDetail) -> PresenceSnapshot:
@@ -32,22 +31,21 @@ def load_listed_snapshot(session: Session, meeting: Meeting, detail: LiveMeeting
         return replace(nobody, totals=totals, quorum=count_quorum(detail.figures, {}, {}, {}, totals=totals))
 
     rows = load_attendance_records(session, meeting.id)
+
     # A list has no hours: whatever was entered, and whenever, holds for the whole meeting.
     times = [detail.now]
     for proxy in detail.proxies:
         times += filter(None, (proxy.received_at, proxy.withdrawn_at, proxy.overruled_at))
         times += (assignment.at for assignment in proxy.assignments)
     at = max(times)
-    arrivals = tuple(
-        MovementRow(id=0, party_id=row.party_id, name=row.name, person="", kind=MovementKind.ARRIVED, mode=mode, at=at)
-        for row in rows
-        if row.party_id is not None and (mode := MODE_BY_ATTENDANCE.get(row.presence))
-    )
+
+    arrivals = _list_arrivals(rows, at)
     is_over = bool(arrivals) and (
         meeting.held_on < detail.meeting.today
         or meeting.state in HELD_MEETING_STATES
         or meeting.minutes_state is not MinutesState.NONE
     )
+
     listed = replace(
         detail,
         electors=_list_electors(session, detail, rows),
@@ -57,8 +55,10 @@ def load_listed_snapshot(session: Session, meeting: Meeting, detail: LiveMeeting
         president_id=_find_chair_id(detail),
     )
     snapshot = listed.snapshot(at, is_over=is_over)
+
     if not meeting.quorum_counts_list_only:
         return snapshot
+
     holders = match_listed_holders(rows)
     return replace(
         snapshot,
@@ -66,6 +66,22 @@ def load_listed_snapshot(session: Session, meeting: Meeting, detail: LiveMeeting
         all_represented=holders,
         represented={giver: holder for giver, holder in holders.items() if giver in snapshot.electors},
         quorum=count_quorum_as_listed(detail, rows),
+    )
+
+
+def _list_arrivals(rows: Sequence[Attendance], at: datetime) -> tuple[MovementRow, ...]:
+    return tuple(
+        MovementRow(
+            id=0,
+            party_id=row.party_id,
+            name=row.name,
+            person="",
+            kind=MovementKind.ARRIVED,
+            mode=MODE_BY_ATTENDANCE[row.presence],
+            at=at,
+        )
+        for row in rows
+        if row.party_id is not None and row.presence in MODE_BY_ATTENDANCE
     )
 
 
@@ -93,6 +109,7 @@ def _list_electors(session: Session, detail: LiveMeetingDetail, rows: Sequence[A
         for row in rows
         if row.votes and row.party_id is not None and row.party_id not in known_ids
     )
+
     if others and is_short_minutes_started(session, detail.meeting.id):
         return detail.electors + others
     return detail.electors
@@ -101,7 +118,11 @@ def _list_electors(session: Session, detail: LiveMeetingDetail, rows: Sequence[A
 def match_listed_holders(rows: Sequence[Attendance]) -> dict[int, int]:
     """Map each party listed as represented to the attendee named as holder, or else to itself."""
     present = [row for row in rows if row.presence in MODE_BY_ATTENDANCE]
-    keys = {name_key(name): _get_key(row) for row in present for name in (row.organisation, row.name) if name}
+    keys = {}
+    for row in present:
+        for name in filter(None, (row.organisation, row.name)):
+            keys[name_key(name)] = _get_key(row)
+
     return {
         row.party_id: keys.get(name_key(row.represented_by), row.party_id)
         for row in rows
@@ -110,7 +131,11 @@ def match_listed_holders(rows: Sequence[Attendance]) -> dict[int, int]:
 
 
 def _get_key(row: Attendance) -> int:
-    return row.party_id or -row.id  # A guest has no party id.
+    """Return the key under which the quorum counts an attendee.
+
+    A guest has no party id. The negated id of the attendance record stands in, since it cannot equal one.
+    """
+    return row.party_id or -row.id
 
 
 def _find_chair_id(detail: LiveMeetingDetail) -> int | None:

@@ -38,14 +38,14 @@ from secretariat.features.meetings.rows import (
     MeetingNoteRow,
     MovementRow,
     PauseRow,
+    PremarkedAttendee,
     RollDetail,
 )
 from secretariat.features.meetings.rules.presence import (
-    ATTENDANCE_BY_MODE,
+    MODE_BY_ATTENDANCE,
     Elector,
     MeetingOfficers,
     MovementKind,
-    ParticipationMode,
     find_officers_at,
 )
 from secretariat.features.members.models import Party
@@ -64,7 +64,8 @@ def load_officer_handovers(session: Session, meeting_id: int) -> list[OfficerHan
 def load_meeting_officers(session: Session, live_meeting: LiveMeeting) -> tuple[MeetingOfficers, ...]:
     """Load the successive officers of a meeting, starting with those at the opening."""
     changes = load_officer_handovers(session, live_meeting.meeting_id)
-    return _build_officers(live_meeting, live_meeting.opened_at), *(_build_officers(row, row.at) for row in changes)
+    opening = _build_officers(live_meeting, live_meeting.opened_at)
+    return (opening, *(_build_officers(change, change.at) for change in changes))
 
 
 def _build_officers(row: LiveMeeting | OfficerHandover, since: datetime | None) -> MeetingOfficers:
@@ -89,7 +90,8 @@ def load_live_meeting_detail(
     roll = rolls.load_roll_detail(session, meeting, statutes, today)
     electors = build_electors(roll)
     movements = load_movement_rows(session, meeting.id, electors)
-    is_opened = live_meeting and live_meeting.opened_at
+    is_opened = live_meeting is not None and live_meeting.opened_at is not None
+
     return LiveMeetingDetail(
         meeting=load_meeting_detail(session, meeting, today),
         version=live_meeting.version if live_meeting else None,
@@ -102,16 +104,7 @@ def load_live_meeting_detail(
         non_voter_ids=roll.non_voter_ids,
         non_voting_giver_ids=roll.non_voting_giver_ids,
         electors=electors,
-        former_rolls=tuple(
-            FormerRoll(
-                until=until,
-                electors=build_electors(former),
-                figures=former.quorum,
-                non_voter_ids=former.non_voter_ids,
-                non_voting_giver_ids=former.non_voting_giver_ids,
-            )
-            for until, former in roll.former
-        ),
+        former_rolls=tuple(_build_former_roll(until, former) for until, former in roll.former),
         opening_reason=live_meeting.opening_reason if live_meeting else "",
         no_quorum_reason=live_meeting.no_quorum_reason if live_meeting else "",
         movements=movements,
@@ -132,26 +125,39 @@ def load_live_meeting_detail(
     )
 
 
+def _build_former_roll(until: datetime, roll: RollDetail) -> FormerRoll:
+    return FormerRoll(
+        until=until,
+        electors=build_electors(roll),
+        figures=roll.quorum,
+        non_voter_ids=roll.non_voter_ids,
+        non_voting_giver_ids=roll.non_voting_giver_ids,
+    )
+
+
 def _load_premarked_attendees(
     session: Session, meeting: Meeting, electors: Iterable[Elector], movements: Iterable[MovementRow]
-) -> tuple[tuple[int, ParticipationMode, str], ...]:
-    awaited = {elector.party_id for elector in electors} - {movement.party_id for movement in movements}
-    return tuple(
-        (row.party_id, mode, row.organisation if meeting.kind in ASSEMBLIES and row.organisation != row.name else "")
-        for row in load_attendance_records(session, meeting.id)
-        for mode, presence in ATTENDANCE_BY_MODE.items()
-        if row.party_id in awaited and row.presence is presence
-    )
+) -> tuple[PremarkedAttendee, ...]:
+    """Load the members ticked on the attendance list who have not checked in."""
+    awaited_ids = {elector.party_id for elector in electors} - {movement.party_id for movement in movements}
+
+    attendees = []
+    for row in load_attendance_records(session, meeting.id):
+        if row.party_id in awaited_ids and row.presence in MODE_BY_ATTENDANCE:
+            person = row.organisation if meeting.kind in ASSEMBLIES and row.organisation != row.name else ""
+            attendees.append(PremarkedAttendee(row.party_id, MODE_BY_ATTENDANCE[row.presence], person))
+    return tuple(attendees)
 
 
 def load_meeting_code_reader(session: Session, meeting: Meeting, today: date) -> ScannedCodeVerifier:
     """Build the reader of membership cards and proxy forms, including forms for the first call."""
     references = [meeting.reference]
-    first = meeting.first_meeting_id
-    while first is not None:
-        earlier = session.get_one(Meeting, first)
+    earlier_id = meeting.first_meeting_id
+    while earlier_id is not None:
+        earlier = session.get_one(Meeting, earlier_id)
         references.append(earlier.reference)
-        first = earlier.first_meeting_id
+        earlier_id = earlier.first_meeting_id
+
     reader = load_door_code_reader(session, min(today, meeting.held_on), references)
     return reader if meeting.kind in ASSEMBLIES else replace(reader, bearers=load_card_holders(session))
 
@@ -183,6 +189,7 @@ def load_movement_rows(session: Session, meeting_id: int, electors: tuple[Electo
         (giver_id, received_at): "" if holder_id is None else names.get(holder_id, "")
         for giver_id, received_at, holder_id in session.execute(_select_proxies_given_in_session(meeting_id))
     }
+
     return tuple(
         MovementRow(
             id=row.id,
@@ -215,18 +222,21 @@ def find_president_id(session: Session, meeting: Meeting, live_meeting: LiveMeet
     """Return the party that receives blank proxies: the chair at the opening, else the president."""
     if live_meeting is not None and (live_meeting.opened_at or live_meeting.president_id or live_meeting.chair_id):
         return live_meeting.president_id or live_meeting.chair_id
+
     chairs = (MandateFunction.PRESIDENT, MandateFunction.CO_PRESIDENT)
     presidents = [
         row for row in load_mandate_rows(session, meeting.held_on) if row.is_sitting and row.function in chairs
     ]
+
     if meeting.kind in ASSEMBLIES:
         # The proxies were given before this assembly elected anybody.
         presidents = [row for row in presidents if row.body_kind in GOVERNING_KINDS]
         presidents = select_in_office(presidents, meeting.held_on, before_renewal=True)
         return next((row.organisation_id or row.person_id for row in presidents), None)
+
     if len(presidents) > 1:  # On a renewal date both are in office: prefer the one on this committee.
-        seated = {seat.person_id for seat in load_meeting_mandates(session, meeting)}
-        presidents.sort(key=lambda row: row.person_id not in seated)
+        member_ids = {mandate.person_id for mandate in load_meeting_mandates(session, meeting)}
+        presidents.sort(key=lambda row: row.person_id not in member_ids)
     return next((row.person_id for row in presidents), None)
 
 
@@ -271,7 +281,7 @@ def find_meeting_attendees(session: Session, meeting: Meeting, now: datetime) ->
 
 def collect_attendees(detail: LiveMeetingDetail) -> set[int]:
     """Return the parties who came, or were represented at the opening or the closing."""
-    represented = (
-        giver for at in (detail.opened_at, detail.closed_at) for giver in detail.snapshot(at).all_represented
-    )
-    return {*represented, *(movement.party_id for movement in detail.movements)}
+    party_ids = {movement.party_id for movement in detail.movements}
+    for at in (detail.opened_at, detail.closed_at):
+        party_ids.update(detail.snapshot(at).all_represented)
+    return party_ids

@@ -71,6 +71,7 @@ def load_meeting_rows(session: Session, today: date) -> tuple[MeetingRow, ...]:
     titles: dict[int, list[str]] = {}
     for meeting_id, title in session.execute(select(MeetingAgendaItem.meeting_id, MeetingAgendaItem.title)):
         titles.setdefault(meeting_id, []).append(title)
+
     rules = association_queries.load_statute_rows(session)
     territory = association_queries.load_association_detail(session).territory
 
@@ -104,6 +105,7 @@ def load_meeting_rows(session: Session, today: date) -> tuple[MeetingRow, ...]:
         )
         for meeting, body, count, to_send, sending in session.execute(_select_meetings())
     ]
+
     coming = sorted((row for row in rows if not row.is_past), key=lambda row: (row.sort_key, row.id))
     past = sorted((row for row in rows if row.is_past), key=lambda row: (row.sort_key, row.id), reverse=True)
     return (*coming, *past)
@@ -126,14 +128,14 @@ def load_agenda_rows(session: Session, meeting: Meeting, last_sending_on: date) 
     """Load the agenda of a meeting, numbered from 1, flagging the items announced too late."""
     items = load_agenda_records(session, meeting.id)
     is_bound = any(item.is_late for item in items) and load_meeting_statutes(session, meeting).agenda_binds
-    added = load_item_announcements(session, meeting, items, last_sending_on) if is_bound else {}
+    announcements = load_item_announcements(session, meeting, items, last_sending_on) if is_bound else {}
     return tuple(
         copy_fields(
             AgendaRow,
             item,
             position=rank,
-            is_late=item.id in added and added[item.id].is_late,
-            announced_on=added[item.id].announced_on if item.id in added else None,
+            is_late=item.id in announcements and announcements[item.id].is_late,
+            announced_on=announcements[item.id].announced_on if item.id in announcements else None,
         )
         for rank, item in enumerate(items, start=1)
     )
@@ -144,11 +146,12 @@ def load_announced_item_ids(session: Session, meeting: Meeting) -> frozenset[int
     items = load_agenda_records(session, meeting.id)
     if not any(item.is_late for item in items):
         return frozenset()
+
     statutes = load_meeting_statutes(session, meeting)
     territory = association_queries.load_association_detail(session).territory
     last_on = compute_convocation_deadline(meeting.held_on, statutes, territory, meeting.held_on).adding_until
-    added = load_item_announcements(session, meeting, items, last_on)
-    return frozenset(item_id for item_id, announcement in added.items() if not announcement.is_late)
+    announcements = load_item_announcements(session, meeting, items, last_on)
+    return frozenset(item_id for item_id, announcement in announcements.items() if not announcement.is_late)
 
 
 def load_document_records(session: Session, meeting_id: int) -> list[MeetingDocument]:
@@ -223,7 +226,8 @@ def load_meeting_statutes(session: Session, meeting: Meeting) -> Statutes:
     statutes = association_queries.load_statutes_on(session, meeting.kind, meeting.held_on)
     if meeting.kind is MeetingKind.EXTRAORDINARY:
         major_subjects = {item.subject for item in load_agenda_records(session, meeting.id)} & SPECIAL_RULE_SUBJECTS
-        statutes = adapt_opening_quorum(statutes, *major_subjects) if len(major_subjects) == 1 else statutes
+        if len(major_subjects) == 1:
+            statutes = adapt_opening_quorum(statutes, *major_subjects)
     return statutes.for_second_meeting() if meeting.rank == 2 else statutes
 
 
@@ -231,20 +235,25 @@ def load_meeting_detail(session: Session, meeting: Meeting, today: date) -> Meet
     """Load the full detail of a meeting, except its electoral roll."""
     association = association_queries.load_association_detail(session)
     statutes = load_meeting_statutes(session, meeting)
+
     messages = session.execute(_select_convocation_states(meeting.id)).all()
     postponements = load_postponement_rows(session, meeting)
     former_messages = _load_sent_convocations(session, meeting.id) if postponements else ()
     is_cancelled = meeting.state is MeetingState.CANCELLED
     to_send_count = 0 if is_cancelled else len({row.party_id for row in messages if row.sent_on is None})
     missing = load_unconvened_names(session, meeting, today)
-    sending_on = today if to_send_count or missing else meeting.convened_on or today
+
+    # The notice period runs from today for as long as somebody is still to be convened.
+    sending_on = today if to_send_count or missing else (meeting.convened_on or today)
     sending = compute_convocation_deadline(meeting.held_on, statutes, association.territory, sending_on)
     agenda = load_agenda_rows(session, meeting, sending.adding_until)
-    newcomers = set(session.scalars(select_joined_after(sending.last_on)) if messages else ())
+    last_sent_on = _load_last_sending_date(session, messages, sending.last_on)
+
     presences = Counter(row.presence for row in session.execute(_select_presences(meeting.id)) if row.votes)
     body, frozen_at = session.execute(_select_committee_and_roll(meeting.id, meeting.body_id)).one()
     is_over = meeting.is_past_on(today) or meeting.state is MeetingState.CLOSED
     resolution_count, election_count = count_results(session, meeting.id) if is_over else (0, 0)
+
     return MeetingDetail(
         id=meeting.id,
         version=meeting.version,
@@ -283,10 +292,7 @@ def load_meeting_detail(session: Session, meeting: Meeting, today: date) -> Meet
         sending_progress=_compute_sending_progress(messages) if to_send_count else None,
         mailings=_list_mailings([*former_messages, *messages]),
         manual_sendings=_list_manual_sendings(messages),
-        last_sent_on=max(
-            (row.sent_on for row in messages if row.sent_on and not row.is_erratum and row.party_id not in newcomers),
-            default=None,
-        ),
+        last_sent_on=last_sent_on,
         unconvened=missing,
         postponements=postponements,
         has_results=bool(resolution_count or election_count),
@@ -304,6 +310,15 @@ def load_meeting_detail(session: Session, meeting: Meeting, today: date) -> Meet
         candidacies_due_on=meeting.candidacies_due_on,
         first_meeting_id=meeting.first_meeting_id,
     )
+
+
+def _load_last_sending_date(session: Session, messages: Sequence[Any], deadline: date) -> date | None:
+    """Return the day on which the last convocation left, ignoring errata and members who joined after the deadline."""
+    if not messages:
+        return None
+    newcomer_ids = set(session.scalars(select_joined_after(deadline)))
+    days = (row.sent_on for row in messages if row.sent_on and not row.is_erratum and row.party_id not in newcomer_ids)
+    return max(days, default=None)
 
 
 def count_results(session: Session, meeting_id: int) -> tuple[int, int]:
@@ -451,37 +466,42 @@ def find_meeting_by_reference(session: Session, reference: str) -> Meeting | Non
 
 def has_dependent_records(session: Session, meeting_id: int) -> bool:
     """Return whether a meeting has convocations, a roll, minutes or attendance, which bar deletion."""
-    record_queries = (
-        select(model.id).where(model.meeting_id == meeting_id)
-        for model in (Postponement, Roll, MeetingMinutes, Attendance)
-    )
-    return any(
-        session.scalar(query.limit(1)) is not None
-        for query in (select_all_convocations(meeting_id, Message.id), *record_queries)
-    )
+    queries = [select_all_convocations(meeting_id, Message.id)]
+    for model in (Postponement, Roll, MeetingMinutes, Attendance):
+        queries.append(select(model.id).where(model.meeting_id == meeting_id))
+    return any(session.scalar(query.limit(1)) is not None for query in queries)
 
 
 @cache_statement
 def _select_meetings() -> Query:
-    counts = (
-        select(MeetingAgendaItem.meeting_id, func.count().label("n")).group_by(MeetingAgendaItem.meeting_id).subquery()
+    agendas = (
+        select(MeetingAgendaItem.meeting_id, func.count().label("item_count"))
+        .group_by(MeetingAgendaItem.meeting_id)
+        .subquery()
     )
-    held = select(Meeting.id).where(Meeting.state != MeetingState.CANCELLED)
-    sending_count = (
-        func.count().filter(Message.state.in_(IN_PROGRESS_STATES), Mailing.is_paused.is_(False)).label("leaving")
-    )
-    members = func.count(func.distinct(Message.party_id)).label("n")
-    waiting = (
-        select_current_convocations(None, Mailing.about_id.label("meeting_id"), members, sending_count)
-        .where(Message.sent_on.is_(None), Mailing.about_id.in_(held))
+
+    not_cancelled = select(Meeting.id).where(Meeting.state != MeetingState.CANCELLED)
+    is_sending = (Message.state.in_(IN_PROGRESS_STATES), Mailing.is_paused.is_(False))
+    sending_count = func.count().filter(*is_sending).label("sending_count")
+    member_count = func.count(func.distinct(Message.party_id)).label("member_count")
+    unsent = (
+        select_current_convocations(None, Mailing.about_id.label("meeting_id"), member_count, sending_count)
+        .where(Message.sent_on.is_(None), Mailing.about_id.in_(not_cancelled))
         .group_by(Mailing.about_id)
         .subquery()
     )
+
     return (
-        select(Meeting, Committee.name, func.coalesce(counts.c.n, 0), func.coalesce(waiting.c.n, 0), waiting.c.leaving)
+        select(
+            Meeting,
+            Committee.name,
+            func.coalesce(agendas.c.item_count, 0),
+            func.coalesce(unsent.c.member_count, 0),
+            unsent.c.sending_count,
+        )
         .join(Committee, Committee.id == Meeting.body_id)
-        .outerjoin(counts, counts.c.meeting_id == Meeting.id)
-        .outerjoin(waiting, waiting.c.meeting_id == Meeting.id)
+        .outerjoin(agendas, agendas.c.meeting_id == Meeting.id)
+        .outerjoin(unsent, unsent.c.meeting_id == Meeting.id)
     )
 
 

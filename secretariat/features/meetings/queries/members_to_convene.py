@@ -28,6 +28,7 @@ from secretariat.features.members.queries.season_members import load_members_on,
 from secretariat.features.members.rules.members import State
 from secretariat.features.members.season_rows import SeasonMember
 
+CONVENED_STATES = (State.ACTIVE, State.SUSPENDED)
 _COMMITTEE_KINDS = {MeetingKind.BOARD: CommitteeKind.BOARD, MeetingKind.BUREAU: CommitteeKind.BUREAU}
 # The kinds of meeting that elect each committee, most likely first.
 _RENEWED_BY = {MeetingKind.BOARD: (ASSEMBLIES,), MeetingKind.BUREAU: ({MeetingKind.BOARD}, ASSEMBLIES)}
@@ -42,6 +43,7 @@ def load_meeting_mandates(session: Session, meeting: Meeting) -> list[MandateRow
     body = None if meeting.body_id is None else session.get(Committee, meeting.body_id)
     if body is None:  # It is created with its first meeting.
         body = Committee(kind=_COMMITTEE_KINDS.get(meeting.kind), includes_officers=True)
+
     mandates = load_mandate_rows(session, day)
     before_renewal = any(mandate.starts_on == day for mandate in mandates) and _precedes_renewal(session, meeting)
     voters = select_seats(body, _ignore_own_election(session, meeting, mandates), day, before_renewal=before_renewal)
@@ -52,13 +54,15 @@ def _ignore_own_election(
     session: Session, meeting: Meeting, mandates: tuple[MandateRow, ...]
 ) -> tuple[MandateRow, ...]:
     """Return the mandates as they were before the meeting elected officers: those who voted stay on its list."""
-    query = select(Election).where(Election.meeting_id == meeting.id)
-    applied = [changes for election in session.scalars(query) if (changes := election.mandate_changes)]
-    added = {mandate_id for changes in applied for mandate_id in changes["added"]}
-    ended = {update[0] for changes in applied for update in changes["updated"] if update[1] == "ended_on"}
-    return tuple(
-        replace(row, in_office_until=None) if row.id in ended else row for row in mandates if row.id not in added
-    )
+    added_ids: set[int] = set()
+    ended_ids: set[int] = set()
+    for election in session.scalars(select(Election).where(Election.meeting_id == meeting.id)):
+        if changes := election.mandate_changes:
+            added_ids.update(changes["added"])
+            ended_ids.update(mandate_id for mandate_id, column, *_values in changes["updated"] if column == "ended_on")
+
+    earlier = [row for row in mandates if row.id not in added_ids]
+    return tuple(replace(row, in_office_until=None) if row.id in ended_ids else row for row in earlier)
 
 
 def _precedes_renewal(session: Session, meeting: Meeting) -> bool:
@@ -68,9 +72,6 @@ def _precedes_renewal(session: Session, meeting: Meeting) -> bool:
         if first := session.scalar(select(func.min(Meeting.starts)).where(*that_day, Meeting.kind.in_(kinds))):
             return meeting.starts is not None and meeting.starts < first
     return False
-
-
-CONVENED_STATES = (State.ACTIVE, State.SUSPENDED)
 
 
 def keep_meeting_members(session: Session, members: Mapping[int, SeasonMember], day: date) -> dict[int, SeasonMember]:
@@ -110,7 +111,7 @@ def count_remaining_recipients(session: Session, meeting: Meeting) -> int:
     )
     reached_ids = set(session.scalars(reached_query))
     if meeting.kind not in ASSEMBLIES:
-        return sum(seat.person_id not in reached_ids for seat in load_meeting_mandates(session, meeting))
+        return sum(mandate.person_id not in reached_ids for mandate in load_meeting_mandates(session, meeting))
     return len(_load_convened_members(session, meeting).keys() - reached_ids)
 
 
@@ -130,8 +131,8 @@ def load_unconvened_names(session: Session, meeting: Meeting, today: date) -> tu
     if meeting.kind not in ASSEMBLIES:
         if not has_sent_messages:
             return ()
-        seats = load_meeting_mandates(session, meeting)
-        return tuple(seat.person for seat in seats if seat.person_id not in recipient_ids)
+        mandates = load_meeting_mandates(session, meeting)
+        return tuple(mandate.person for mandate in mandates if mandate.person_id not in recipient_ids)
 
     candidates = select(Membership.party_id) if has_sent_messages else select_joined_after(meeting.convened_on)
     missed_ids = set(session.scalars(candidates)) - recipient_ids
@@ -169,5 +170,7 @@ def load_convened_ids(session: Session, meeting: Meeting) -> frozenset[int]:
     """Return the ids of the parties to convene, with the organisations that committee members represent."""
     if meeting.kind in ASSEMBLIES:
         return frozenset(_load_convened_members(session, meeting))
-    seats = load_meeting_mandates(session, meeting)
-    return frozenset(party_id for seat in seats for party_id in (seat.person_id, seat.organisation_id) if party_id)
+    mandates = load_meeting_mandates(session, meeting)
+    return frozenset(
+        party_id for mandate in mandates for party_id in (mandate.person_id, mandate.organisation_id) if party_id
+    )

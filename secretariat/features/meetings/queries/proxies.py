@@ -42,6 +42,7 @@ def load_received_proxies(session: Session, meeting_id: int, time_zone: str) -> 
     )
     for proxy_id, holder_id, at in session.execute(query):
         assignments.setdefault(proxy_id, []).append(ProxyHolderChange(holder_id=holder_id, at=at))
+
     return tuple(
         copy_fields(
             ReceivedProxy,

@@ -26,25 +26,29 @@ def load_meeting_quorum(
 
     Given ``now``, a meeting in progress is counted as it stands, and a coming one includes the proxies received.
     """
+    has_records = (
+        meeting.totals
+        or load_live_meeting_record(session, meeting.id)
+        or load_proxy_records(session, meeting.id)
+        or load_attendance_records(session, meeting.id)
+    )
+    if not has_records:
+        return count_quorum(roll.quorum, {}, {}, {})
+
     is_coming = (
         now is not None
         and not meeting.is_past_on(today)
         and meeting.state in (MeetingState.DRAFT, MeetingState.CONVENED)
         and meeting.minutes_state is MinutesState.NONE
     )
-    if not (
-        meeting.totals
-        or load_live_meeting_record(session, meeting.id)
-        or load_proxy_records(session, meeting.id)
-        or load_attendance_records(session, meeting.id)
-    ):
-        return count_quorum(roll.quorum, {}, {}, {})
     detail = load_counting_detail(session, meeting, today, now)
     if detail.movements and now is not None and (is_coming or meeting.state is MeetingState.OPEN):
         return detail.snapshot().quorum
+
     opening = load_opening_snapshot(session, meeting, detail)
     if not is_coming:
         return opening.quorum
+
     # Before the meeting, a forecast must also count the proxies whose holder has yet to arrive.
     expected = {
         proxy.giver_id: proxy.holder_id for proxy in opening.evaluated_proxies if proxy.standing in VALID_PROXY_STATUSES

@@ -39,6 +39,7 @@ ATTENDANCE_BY_MODE = {
     ParticipationMode.ROOM: AttendanceStatus.PRESENT,
     ParticipationMode.REMOTE: AttendanceStatus.REMOTE,
 }
+MODE_BY_ATTENDANCE = {presence: mode for mode, presence in ATTENDANCE_BY_MODE.items()}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

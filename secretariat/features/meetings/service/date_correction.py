@@ -20,9 +20,8 @@ from secretariat.features.meetings.models.live_meeting import AttendeeMovement
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.proxies import Proxy
 from secretariat.features.meetings.models.voting import Resolution
-from secretariat.features.meetings.proxies.mutations import changing_attendance, is_listed
+from secretariat.features.meetings.proxies.mutations import changing_attendance, has_ticked_attendance
 from secretariat.features.meetings.queries.applicable_statutes import build_statutes_snapshot, load_statutes_for_subject
-from secretariat.features.meetings.queries.listed_attendance import MODE_BY_ATTENDANCE
 from secretariat.features.meetings.queries.meetings import (
     count_results,
     find_failed_quorum_date,
@@ -34,6 +33,7 @@ from secretariat.features.meetings.queries.meetings import (
 )
 from secretariat.features.meetings.queries.proxies import compute_proxy_deadline, load_proxy_records
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.presence import MODE_BY_ATTENDANCE
 from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState
 from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.service.date_change import (
@@ -199,7 +199,7 @@ def _update_statutes(unit: WriteUnit, meeting: Meeting, former_on: date) -> None
                     record.effective_on = meeting.held_on
         return
 
-    if meeting.statutes is None or not is_listed(unit, meeting):
+    if meeting.statutes is None or not has_ticked_attendance(unit, meeting):
         return
     if load_statutes_on(session, meeting.kind, former_on) != load_statutes_on(session, meeting.kind, meeting.held_on):
         meeting.statutes = None

@@ -27,7 +27,7 @@ from secretariat.features.meetings.commands import VENUE_FIELDS, SaveMeeting, Sa
 from secretariat.features.meetings.decisions.mutations import unlink_tasks
 from secretariat.features.meetings.models.meetings import Meeting, MeetingMinutes
 from secretariat.features.meetings.proxies.blank_proxies import find_usual_blank_policy
-from secretariat.features.meetings.proxies.mutations import changing_attendance, is_listed
+from secretariat.features.meetings.proxies.mutations import changing_attendance, has_ticked_attendance
 from secretariat.features.meetings.queries.applicable_statutes import build_statutes_snapshot
 from secretariat.features.meetings.queries.attendance import load_absence_rows, load_absence_warnings
 from secretariat.features.meetings.queries.convening_authority import load_convener_label
@@ -169,7 +169,7 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, Attendance
         with self._store.write(N_("Attendance recorded")) as unit:
             meeting = unit.get(Meeting, meeting_id)
             today = self._today(unit)
-            if not is_listed(unit, meeting) or meeting.quorum_counts_list_only:
+            if not has_ticked_attendance(unit, meeting) or meeting.quorum_counts_list_only:
                 return False
             with changing_attendance(unit, meeting, today):
                 quorum = load_meeting_quorum(unit.session, meeting, self._load_roll(unit, meeting), today)

@@ -22,7 +22,7 @@ from secretariat.features.meetings.models.meetings import Attendance, Meeting, R
 from secretariat.features.meetings.proxies.mutations import (
     changing_attendance,
     delete_given_proxies,
-    is_listed,
+    has_ticked_attendance,
     set_proxy_holder,
 )
 from secretariat.features.meetings.queries.attendance import load_attendance_rows
@@ -33,7 +33,6 @@ from secretariat.features.meetings.queries.electoral_roll import (
     load_roll_detail,
     serialize_reasons,
 )
-from secretariat.features.meetings.queries.listed_attendance import MODE_BY_ATTENDANCE
 from secretariat.features.meetings.queries.meetings import (
     load_attendance_record,
     load_attendance_records,
@@ -49,6 +48,7 @@ from secretariat.features.meetings.rules.electoral_roll import (
     compare_rolls,
     find_guardian_note,
 )
+from secretariat.features.meetings.rules.presence import MODE_BY_ATTENDANCE
 from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.service_base import MeetingsServiceBase, check_minutes_not_signed
 from secretariat.features.meetings.text.roll_update import build_admissions_question, build_update_question
@@ -216,7 +216,7 @@ class RollActions(MeetingsServiceBase):
     def _delete_presences(self, unit: WriteUnit, meeting: Meeting, rows: Sequence[Attendance]) -> None:
         with changing_attendance(unit, meeting, self._today(unit)):
             self._check_against_check_ins(unit, meeting.id, [row.party_id for row in rows], None)
-            if is_listed(unit, meeting):
+            if has_ticked_attendance(unit, meeting):
                 giver_ids = {row.party_id for row in rows if row.presence is AttendanceStatus.REPRESENTED}
                 delete_given_proxies(unit, meeting, giver_ids)
             for row in rows:
@@ -340,7 +340,7 @@ def _settle_proxies_of_absentees(
     unit: WriteUnit, meeting: Meeting, party_ids: Sequence[int], presence: AttendanceStatus, today: date
 ) -> Sequence[int]:
     """Offer to delete the proxies of represented parties being marked absent or excused; return the ids to mark."""
-    if presence not in (AttendanceStatus.ABSENT, AttendanceStatus.EXCUSED) or not is_listed(unit, meeting):
+    if presence not in (AttendanceStatus.ABSENT, AttendanceStatus.EXCUSED) or not has_ticked_attendance(unit, meeting):
         return party_ids
 
     givers = {

@@ -20,7 +20,7 @@ from secretariat.features.meetings.proxies.mutations import (
     changing_attendance,
     delete_proxy,
     find_closed_sitting_start,
-    is_listed,
+    has_ticked_attendance,
 )
 from secretariat.features.meetings.proxies.rows import ProxiesDetail, ProxyRow
 from secretariat.features.meetings.queries import proxies as proxy_queries
@@ -307,7 +307,7 @@ class ProxiesService(LiveMeetingServiceBase):
 
 def _check_proxies_editable(unit: WriteUnit, meeting: Meeting) -> None:
     """Allow changes until the sitting is closed or, for a ticked list, until the minutes are finished."""
-    if meeting.state is MeetingState.CANCELLED or not is_listed(unit, meeting):
+    if meeting.state is MeetingState.CANCELLED or not has_ticked_attendance(unit, meeting):
         check_meeting_editable(meeting)
     check_minutes_not_signed(meeting)
 
