@@ -129,9 +129,10 @@ _COMMITTEE_LABELS = {
 def guess_subject(title: str) -> AgendaSubject:
     """Guess the subject of an agenda item from keywords in its title."""
     folded = normalize(title)
-    return next(
-        (subject for subject, pattern in _TITLE_PATTERNS if re.search(rf"\b({pattern})\b", folded)), AgendaSubject.OTHER
-    )
+    for subject, pattern in _TITLE_PATTERNS:
+        if re.search(rf"\b({pattern})\b", folded):
+            return subject
+    return AgendaSubject.OTHER
 
 
 # A voted text often cites the statutes or the registered office without changing them, so it needs a verb.
@@ -229,25 +230,32 @@ def omit_standard_text(details: str) -> str:
 
     A standard text adds nothing to the title in a convocation, and belongs in the minutes only with its vote.
     """
-    is_standard = details and any(
-        details == _(text, body=_(body))
-        for body in set(_COMMITTEE_LABELS.values())
-        for text in (*_TEXTS.values(), _BOTH_REPORTS_TEXT, _FORMER_TEXT)
-    )
-    return "" if is_standard else details
+    if not details:
+        return details
+
+    standard_texts = (*_TEXTS.values(), _BOTH_REPORTS_TEXT, _FORMER_TEXT)
+    for body in set(_COMMITTEE_LABELS.values()):
+        if any(details == _(text, body=_(body)) for text in standard_texts):
+            return ""
+    return details
 
 
 def parse_report_year(title: str, last_began_on: date) -> int | None:
-    """Return the starting year of the report or accounts named in a title, or None.
+    """Return the year in which the financial year named in a title starts, or None if the title names none.
 
     Years of plans and budgets are ignored. If financial years span two calendar years, a single number that fits the
     last completed one (begun on ``last_began_on``) refers to it.
     """
-    report = re.split(r"\b(?:perspective|orientation|programme|projet|objectif|plan|budget)", normalize(title))[0]
-    if (match := re.search(r"\b(20\d\d)\b(\s*[-–/]\s*\d\d)?", report)) is None:
+    report, *_plans = re.split(r"\b(?:perspective|orientation|programme|projet|objectif|plan|budget)", normalize(title))
+    match = re.search(r"\b(?P<year>20\d\d)\b(?P<end>\s*[-–/]\s*\d\d)?", report)
+    if match is None:
         return None
-    year = int(match[1])
-    return year - (last_began_on.month > 1 and not match[2] and year > last_began_on.year)
+
+    year = int(match["year"])
+    spans_two_years = last_began_on.month > 1
+    if spans_two_years and not match["end"] and year > last_began_on.year:
+        return year - 1
+    return year
 
 
 def find_accounts_year(title: str, years: FinancialYears, held_on: date) -> FinancialYear:

@@ -47,7 +47,7 @@ class AttendanceTotals:
         return self.vote_count - self.represented_votes
 
     def count_member_votes(self, roll_votes: int) -> int:
-        """Return the votes of the whole membership: as stated, or else ``roll_votes``."""
+        """Return the votes of the whole membership: as stated, or one per stated member, or else ``roll_votes``."""
         if self.member_votes is not None:
             return self.member_votes
         if self.members is not None and self.votes in (None, self.attendee_count):

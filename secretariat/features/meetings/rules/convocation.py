@@ -75,19 +75,28 @@ def compute_convocation_deadline(
     days = statutes.compute_notice_days(held_on)
     is_advised = not statutes.specifies("notice_days")
     deadline = compute_sending_deadline(held_on, days, statutes.notice_mode, territory)
-    added_on = held_on - timedelta(days=statutes.agenda_days) if statutes.agenda_days else deadline.rolled
+
+    notice_given = (held_on - today).days
+    if statutes.notice_mode is NoticeMode.CLEAR:
+        notice_given -= 1  # clear days count neither the day of sending nor that of the meeting
+
+    if statutes.agenda_days:
+        adding_until = max(held_on - timedelta(days=statutes.agenda_days), deadline.rolled)
+    else:
+        adding_until = held_on if is_advised else deadline.rolled
+
     return ConvocationDeadline(
         last_on=deadline.rolled,
         raw_on=deadline.raw,
         days_left=(deadline.rolled - today).days,
         notice_days=days,
-        notice_given=max(0, (held_on - today).days - (statutes.notice_mode is NoticeMode.CLEAR)),
+        notice_given=max(0, notice_given),
         is_clear=statutes.specifies_clear_days,
         is_cautious=statutes.assumes_clear_days,
         article=statutes.articles.get("notice_days", ""),
         months=statutes.notice_months,
         is_advised=is_advised,
-        adding_until=held_on if is_advised and not statutes.agenda_days else max(added_on, deadline.rolled),
+        adding_until=adding_until,
     )
 
 

@@ -187,7 +187,11 @@ _GUARDIAN_NOTES = {
 
 def find_guardian_note(reasons: Iterable[Reason]) -> Reason | None:
     """Find, among the reasons of a roll entry, the note that a child's guardian votes in the child's name."""
-    return next((reason for reason in reasons if reason[0] in _GUARDIAN_NOTES.values()), None)
+    for reason in reasons:
+        message, _values = reason
+        if message in _GUARDIAN_NOTES.values():
+            return reason
+    return None
 
 
 def is_too_young_to_vote(reasons: Iterable[Reason]) -> bool:
@@ -214,46 +218,47 @@ def build_electoral_roll(
     """
 
     def list_exclusions(voter: Voter) -> list[Reason]:
-        reasons: list[Reason] = [(_LEGAL_PERSON, {})] if voter.is_organisation and not organisations_vote else []
+        reasons: list[Reason] = []
+        if voter.is_organisation and not organisations_vote:
+            reasons.append((_LEGAL_PERSON, {}))
         if voter.is_under_age and not guardian_votes:
             reasons.append((_UNDER_AGE, {"age": voting_age}))
-        return reasons if attended is None or voter.party_id in attended else [*reasons, (_STAYED_AWAY, {})]
+        if attended is not None and voter.party_id not in attended:
+            reasons.append((_STAYED_AWAY, {}))
+        if not voter.is_voting_category:
+            reasons.append((_CONSULTATIVE, {"category": voter.category}))
+        if too_recent := _check_seniority(voter, reference_on, seniority_months):
+            reasons.append(too_recent)
+        if admissions_by_board and not voter.is_admission_decided:
+            reasons.append((_NOT_ADMITTED, {}))
+        if voter.is_suspended:
+            reasons.append((_SUSPENDED, {}))
+        if requires_up_to_date and voter.is_voting_category and voter.unpaid is not None:
+            reasons.append(voter.unpaid)
+        return reasons
 
-    return tuple(
-        _build_entry(
-            voter, reference_on, requires_up_to_date, seniority_months, admissions_by_board, list_exclusions(voter)
-        )
-        for voter in sorted(voters, key=lambda voter: (voter.sort_key, voter.number, voter.membership_id))
-    )
+    by_name = sorted(voters, key=lambda voter: (voter.sort_key, voter.number, voter.membership_id))
+    return tuple(_build_entry(voter, list_exclusions(voter)) for voter in by_name)
 
 
-def _build_entry(
-    voter: Voter,
-    reference_on: date,
-    requires_up_to_date: bool,
-    seniority_months: int,
-    admissions_by_board: bool,
-    reasons: list[Reason],
-) -> RollEntry:
-    if not voter.is_voting_category:
-        reasons.append((_CONSULTATIVE, {"category": voter.category}))
+def _check_seniority(voter: Voter, reference_on: date, seniority_months: int) -> Reason | None:
+    """Return why a member joined too recently to vote, or None."""
     if voter.joined_on is not None and voter.joined_on > reference_on:
-        reasons.append((_TOO_RECENT, {"date": voter.joined_on.strftime("%d/%m/%Y")}))
-    elif voter.entered_later_on is not None:
-        reasons.append((_ENTERED_LATER, {"date": voter.entered_later_on.strftime("%d/%m/%Y")}))
-    elif seniority_months and voter.joined_on and add_months(voter.joined_on, seniority_months) > reference_on:
-        reasons.append((_NOT_SENIOR, {"months": seniority_months}))
-    if admissions_by_board and not voter.is_admission_decided:
-        reasons.append((_NOT_ADMITTED, {}))
-    if voter.is_suspended:
-        reasons.append((_SUSPENDED, {}))
-    if requires_up_to_date and voter.is_voting_category and voter.unpaid is not None:
-        reasons.append(voter.unpaid)
+        return _TOO_RECENT, {"date": voter.joined_on.strftime("%d/%m/%Y")}
+    if voter.entered_later_on is not None:
+        return _ENTERED_LATER, {"date": voter.entered_later_on.strftime("%d/%m/%Y")}
+    if seniority_months and voter.joined_on and add_months(voter.joined_on, seniority_months) > reference_on:
+        return _NOT_SENIOR, {"months": seniority_months}
+    return None
+
+
+def _build_entry(voter: Voter, reasons: list[Reason]) -> RollEntry:
     # Decided before the guardian's note joins the reasons, because that note does not remove the vote.
     may_vote = not reasons
     if voter.is_under_age and not is_too_young_to_vote(reasons):
         note = _GUARDIAN_NOTES[voter.is_female, bool(voter.representative)]
         reasons.append((note, {"name": voter.representative} if voter.representative else {}))
+
     return RollEntry(
         membership_id=voter.membership_id,
         party_id=voter.party_id,
@@ -303,36 +308,41 @@ def find_takeover_warnings(
     entries = tuple(roll)
     voters = {entry.party_id: entry for entry in entries if entry.may_vote}
     warnings: list[Reason] = []
+
     since = add_months(held_on, -RECENT_MONTHS)
     recent = sum(joined.get(party_id, date.min) > since for party_id in voters)
     if _reaches_share(recent, len(voters), statutes.admissions_watch):
-        warnings.append(
-            (
-                N_("Voters who joined since {date}: {count} of {total}. Look at how they were admitted."),
-                {"date": since.strftime("%d/%m/%Y"), "count": recent, "total": len(voters)},
-            )
-        )
-    undecided = sum(entry.awaits_admission for entry in entries)
-    if undecided:
-        warnings.append(
-            (N_("Members whom the board has not admitted yet: {count}. They do not vote."), {"count": undecided})
-        )
-    total = sum(entry.votes for entry in voters.values())
+        message = N_("Voters who joined since {date}: {count} of {total}. Look at how they were admitted.")
+        warnings.append((message, {"date": since.strftime("%d/%m/%Y"), "count": recent, "total": len(voters)}))
+
+    if undecided := sum(entry.awaits_admission for entry in entries):
+        message = N_("Members whom the board has not admitted yet: {count}. They do not vote.")
+        warnings.append((message, {"count": undecided}))
+
     names = {entry.party_id: entry.representative or entry.name for entry in entries}
+    return (*warnings, *_list_proxy_warnings(voters, names, proxies, statutes))
+
+
+def _list_proxy_warnings(
+    voters: Mapping[int, RollEntry], names: Mapping[int, str], proxies: Mapping[int, int], statutes: Statutes
+) -> list[Reason]:
+    """Warn about each holder whose proxies make up too large a share of the votes, the largest first."""
+    total = sum(entry.votes for entry in voters.values())
     votes_by_holder: dict[int, list[int]] = {}
     for giver, holder in proxies.items():
         if giver in voters and giver != holder:
             votes_by_holder.setdefault(holder, []).append(voters[giver].votes)
-    for holder, votes in sorted(votes_by_holder.items(), key=lambda item: (-sum(item[1]), item[0])):
-        is_gathering = len(votes) > 1 or statutes.specifies("proxies_watch")
-        if holder in names and is_gathering and _reaches_share(sum(votes), total, statutes.proxies_watch):
+
+    warnings: list[Reason] = []
+    for holder in sorted(votes_by_holder, key=lambda holder: (-sum(votes_by_holder[holder]), holder)):
+        votes = votes_by_holder[holder]
+        is_watched = len(votes) > 1 or statutes.specifies("proxies_watch")
+        if holder in names and is_watched and _reaches_share(sum(votes), total, statutes.proxies_watch):
+            message = N_("Proxies in the hands of {name}: {count}, that is {votes} of {total} votes.")
             warnings.append(
-                (
-                    N_("Proxies in the hands of {name}: {count}, that is {votes} of {total} votes."),
-                    {"name": names[holder], "count": len(votes), "votes": sum(votes), "total": total},
-                )
+                (message, {"name": names[holder], "count": len(votes), "votes": sum(votes), "total": total})
             )
-    return tuple(warnings)
+    return warnings
 
 
 def _reaches_share(part: int, whole: int, share: Fraction | None) -> bool:

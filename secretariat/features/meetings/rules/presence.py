@@ -91,10 +91,11 @@ class MeetingOfficers:
         """Return whether ``other`` has a different chair, ignoring spelling and unnamed chairs."""
         if self.chair_id is not None and other.chair_id is not None:
             return self.chair_id != other.chair_id
-        are_both_named = (self.chair_id is not None or self.chaired_by) and (
-            other.chair_id is not None or other.chaired_by
-        )
-        return bool(are_both_named) and not is_same_name(self.chaired_by, other.chaired_by)
+        return self._names_chair and other._names_chair and not is_same_name(self.chaired_by, other.chaired_by)
+
+    @property
+    def _names_chair(self) -> bool:
+        return self.chair_id is not None or bool(self.chaired_by)
 
     def is_secretary_replaced_by(self, other: MeetingOfficers) -> bool:
         """Return whether ``other`` has a different secretary, ignoring spelling and empty names."""
@@ -164,6 +165,7 @@ def count_quorum(
     room = weigh(present.keys() - on_video)
     remote = weigh(on_video)
     in_advance = weigh(advance)
+
     held_on_video = 0 if figures.counts_proxies_apart else weigh(id_ for id_ in givers if holders[id_] in on_video)
     held_in_room = weigh(givers) - held_on_video
     if totals is not None:
@@ -232,8 +234,8 @@ class PresenceSnapshot:
 
     def votes_of(self, party_id: int) -> int:
         """Return the number of votes that a party can cast: their own plus those of their proxies."""
-        own = self.electors[party_id].votes if party_id in self.present else 0
-        return own + sum(self.electors[giver].votes for giver in self.givers_of(party_id))
+        own_votes = self.electors[party_id].votes if party_id in self.present else 0
+        return own_votes + sum(self.electors[giver].votes for giver in self.givers_of(party_id))
 
     @property
     def votes(self) -> int:
@@ -253,10 +255,10 @@ def compute_presence_intervals(movements: Iterable[MovementEvent]) -> dict[int, 
     intervals: dict[int, list[PresenceInterval]] = {}
     for movement in sorted(movements, key=lambda movement: movement.at):
         stays = intervals.setdefault(movement.party_id, [])
-        is_there = bool(stays) and stays[-1].left_at is None
-        if movement.kind is MovementKind.ARRIVED and not is_there:
+        is_present = bool(stays) and stays[-1].left_at is None
+        if movement.kind is MovementKind.ARRIVED and not is_present:
             stays.append(PresenceInterval(arrived_at=movement.at))
-        elif movement.kind is MovementKind.LEFT and is_there:
+        elif movement.kind is MovementKind.LEFT and is_present:
             stays[-1] = PresenceInterval(arrived_at=stays[-1].arrived_at, left_at=movement.at)
     return intervals
 
@@ -299,6 +301,7 @@ def compute_presence_snapshot(
     voting = {party_id: elector for party_id, elector in everybody.items() if elector.may_vote}
     modes = compute_modes_at(movements, at)
     received = tuple(proxies)
+
     # For speed, compute presence intervals only for the few members who give or hold a proxy.
     involved_ids = {party_id for proxy in received for party_id in (proxy.giver_id, *proxy.holders)}
     involved_ids.add(president_id)
@@ -318,11 +321,13 @@ def compute_presence_snapshot(
         ),
         at,
     )
+
     present = {party_id: mode for party_id, mode in modes.items() if party_id in voting}
     all_represented = {
         proxy.giver_id: proxy.holder_id for proxy in evaluated if proxy.counts and proxy.holder_id is not None
     }
     represented = {giver: holder for giver, holder in all_represented.items() if giver in voting}
+
     advance_ids = _filter_advance_voters(advance, voting, present, represented, statutes)
     votes = {party_id: elector.votes for party_id, elector in everybody.items()}
     return PresenceSnapshot(
