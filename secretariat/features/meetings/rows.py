@@ -171,7 +171,11 @@ class RollDetail:
 
     @property
     def opening_quorum(self) -> QuorumFigures:
-        return self.former[0][1].quorum if self.former else self.quorum
+        """Return the quorum as it stood before any correction made during the meeting."""
+        if not self.former:
+            return self.quorum
+        _until, first_roll = self.former[0]
+        return first_roll.quorum
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -286,7 +290,7 @@ class MeetingDetail:
 
     @property
     def shows_quorum(self) -> bool:
-        """Return whether to speak of a quorum: at an assembly, or if the statutes set one for this body."""
+        """Return whether a quorum is shown: at an assembly, or if the statutes set one for this committee."""
         return self.kind in ASSEMBLIES or self.statutes.sets_quorum
 
     @property
@@ -296,17 +300,17 @@ class MeetingDetail:
 
     @property
     def shows_remote(self) -> bool:
-        """Return whether to speak of remote attendance: with a video link, a rule for it, or such an attendee."""
+        """Return whether remote attendance is shown: with a video link, a rule for it, or such an attendee."""
         return bool(self.video_link or self.statutes.remote_allowed or self.presences.get(AttendanceStatus.REMOTE))
 
     @property
     def shows_proxies(self) -> bool:
-        """Return whether to speak of proxies: allowed at an assembly, or provided for by the statutes for this body."""
+        """Return whether proxies are shown: if allowed at an assembly, or provided for this committee."""
         return self.statutes.proxies_allowed if self.kind in ASSEMBLIES else self.statutes.sets_proxies
 
     @property
     def shows_deadline(self) -> bool:
-        """Return whether to watch the notice: for an assembly, or if the statutes set one for this body."""
+        """Return whether the sending deadline is shown: for an assembly, or if the statutes set a notice period."""
         return self.kind in ASSEMBLIES or self.statutes.sets_notice
 
     @property
@@ -604,6 +608,7 @@ class LiveMeetingDetail:
         when = at or self.now
         if self.closed_at is not None:
             when = min(when, self.closed_at)
+
         roll = self.with_roll_at(when)
         snapshot = compute_presence_snapshot(
             at=when,
@@ -622,6 +627,7 @@ class LiveMeetingDetail:
             non_voting_giver_ids=roll.non_voting_giver_ids,
             is_over=is_over,
         )
+
         if snapshot.quorum.is_reached:
             return snapshot
         return replace(snapshot, quorum=replace(snapshot.quorum, reason=self.no_quorum_reason))

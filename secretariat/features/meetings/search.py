@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from datetime import date, datetime
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -54,7 +54,7 @@ if TYPE_CHECKING:
 
 
 _VOTED = (ResolutionState.ADOPTED, ResolutionState.REJECTED)
-_NUMBERED = re.compile(r"(\d+)\. ")
+_NUMBERED_HEADING = re.compile(r"(?P<number>\d+)\. ")
 
 
 class _SearchedMeeting(NamedTuple):
@@ -75,24 +75,29 @@ def _load_searched_meetings(session: Session) -> dict[int, _SearchedMeeting]:
     """Load a summary of every meeting by id, newest first."""
     query = select(Meeting.id, Meeting.title, Meeting.held_on, Meeting.reference, Meeting.state, Meeting.minutes_state)
     short_ids = set(session.scalars(select(MeetingMinutes.meeting_id).where(MeetingMinutes.is_short)))
-    return {
-        id_: _SearchedMeeting(
-            id_,
-            day,
-            reference,
-            SearchEntrySource(
-                title,
-                join_details(format_long_date(day), reference),
-                "" if minutes is MinutesState.NONE else format_minutes_state(minutes, id_ in short_ids),
-                minutes in LOCKED_MINUTES,
-            ),
-            id_ not in short_ids
-            and minutes not in LOCKED_MINUTES
-            and (state in HELD_MEETING_STATES or state is MeetingState.OPEN),
-            _("Meeting notes") if id_ in short_ids else _("Minutes"),
+
+    meetings = {}
+    for meeting_id, title, day, reference, state, minutes_state in session.execute(
+        query.order_by(Meeting.held_on.desc())
+    ):
+        is_short = meeting_id in short_ids
+        is_finished = minutes_state in LOCKED_MINUTES
+        has_begun = state in HELD_MEETING_STATES or state is MeetingState.OPEN
+        source = SearchEntrySource(
+            title=title,
+            subtitle=join_details(format_long_date(day), reference),
+            status="" if minutes_state is MinutesState.NONE else format_minutes_state(minutes_state, is_short),
+            is_final=is_finished,
         )
-        for id_, title, day, reference, state, minutes in session.execute(query.order_by(Meeting.held_on.desc()))
-    }
+        meetings[meeting_id] = _SearchedMeeting(
+            id=meeting_id,
+            day=day,
+            reference=reference,
+            source=source,
+            has_generated_minutes=has_begun and not is_short and not is_finished,
+            minutes_label=_("Meeting notes") if is_short else _("Minutes"),
+        )
+    return meetings
 
 
 @SEARCH_SOURCES.implement(FEATURE, order=20)
@@ -104,6 +109,7 @@ def iter_meeting_entries(session: Session, _now: datetime, _today: date) -> Iter
     )
     for meeting_id, *texts in session.execute(items):
         agendas[meeting_id] += filter(None, texts)
+
     meetings_by_id = _load_searched_meetings(session)
     for id_, room, city in session.execute(select(Meeting.id, Meeting.room, Meeting.city)):
         meeting = meetings_by_id[id_]
@@ -112,10 +118,10 @@ def iter_meeting_entries(session: Session, _now: datetime, _today: date) -> Iter
             SearchGroup.OCCASIONS,
             MeetingRoute(id_),
             meeting.source,
-            meeting.source.title,
-            "\n".join(agendas[id_]),
-            join_details(meeting.source.subtitle, room),
-            meeting.day,
+            title=meeting.source.title,
+            text="\n".join(agendas[id_]),
+            detail=join_details(meeting.source.subtitle, room),
+            day=meeting.day,
             codes=(meeting.reference,),
             facts=f"{room} {city}",
             about=join_details(minutes_label, _("date hour place agenda attendance")),
@@ -127,6 +133,11 @@ def iter_meeting_entries(session: Session, _now: datetime, _today: date) -> Iter
 def iter_decision_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
     """Yield search entries for decisions and resolutions; voted resolutions are grouped with decisions."""
     meetings_by_id = _load_searched_meetings(session)
+    yield from _iter_decisions(session, meetings_by_id)
+    yield from _iter_resolutions(session, meetings_by_id)
+
+
+def _iter_decisions(session: Session, meetings_by_id: Mapping[int, _SearchedMeeting]) -> Iterator[SearchEntry]:
     query = (
         select(MeetingDecision, Party.name)
         .outerjoin(Party, Party.id == MeetingDecision.person_id)
@@ -147,23 +158,27 @@ def iter_decision_entries(session: Session, _now: datetime, _today: date) -> Ite
             about=join_details(meeting.source.title, _("Decisions")),
             heading=join_details(decision.reference, detail),
         )
-    outcomes: dict[tuple[int, str], str] = {}
+
+
+def _iter_resolutions(session: Session, meetings_by_id: Mapping[int, _SearchedMeeting]) -> Iterator[SearchEntry]:
+    outcomes: dict[tuple[int, str], str] = {}  # by resolution id and text
     for load_outcomes in RESOLUTION_OUTCOMES.enabled(load_enabled_features(session)):
         outcomes |= load_outcomes(session)
+
     voted_text = case((Resolution.has_item_text, MeetingAgendaItem.details), else_=Resolution.own_text)
     votes = select(Resolution.id, Resolution.meeting_id, Resolution.state, Resolution.title, voted_text)
     votes = votes.outerjoin(Resolution.item)
-    for id_, meeting_id, state, title, text in session.execute(votes.order_by(Resolution.id)):
+    for resolution_id, meeting_id, state, title, text in session.execute(votes.order_by(Resolution.id)):
         meeting = meetings_by_id[meeting_id]
-        outcome = (state is ResolutionState.ADOPTED and outcomes.get((id_, text))) or _(state.label)
+        outcome = outcomes.get((resolution_id, text)) if state is ResolutionState.ADOPTED else None
         yield SearchEntry(
             SearchGroup.DECISIONS if state in _VOTED else SearchGroup.MINUTES,
             MeetingRoute(meeting.id, MeetingStep.MINUTES),
             meeting.source,
-            title,
-            text,
-            join_details(outcome, meeting.source.title),
-            meeting.day,
+            title=title,
+            text=text,
+            detail=join_details(outcome or _(state.label), meeting.source.title),
+            day=meeting.day,
             about=join_details(meeting.source.title, _("Resolution"), _(state.label)),
             state=_(state.label),
         )
@@ -202,14 +217,13 @@ def _iter_paragraph_entries(meeting: _SearchedMeeting, body: str) -> Iterator[Se
     route = MeetingRoute(meeting.id, MeetingStep.MINUTES)
     title = meeting.source.title
     category = meeting.minutes_label
-    padded = [("", ""), *iter_plain_paragraphs(body), ("", "")]
-    details = {
-        heading: join_details(
-            title, _("item {number}", number=match[1]) if (match := _NUMBERED.match(heading)) else heading
-        )
-        for heading in dict(padded)
-    }
-    for before, (heading, text), after in zip(padded, padded[1:], padded[2:], strict=False):
+    paragraphs = [("", ""), *iter_plain_paragraphs(body), ("", "")]  # padded, so that each has two neighbours
+    headings = {heading for heading, _text in paragraphs}
+    details = {heading: join_details(title, _shorten_heading(heading)) for heading in headings}
+
+    for previous, (heading, text), following in zip(paragraphs, paragraphs[1:], paragraphs[2:], strict=False):
+        previous_heading, previous_text = previous
+        following_heading, following_text = following
         yield SearchEntry(
             SearchGroup.MINUTES,
             route,
@@ -219,9 +233,14 @@ def _iter_paragraph_entries(meeting: _SearchedMeeting, body: str) -> Iterator[Se
             day=meeting.day,
             about=f"{category} {title} {heading}",
             heading=heading,
-            before=before[1] if before[0] == heading else "",
-            after=after[1] if after[0] == heading else "",
+            before=previous_text if previous_heading == heading else "",
+            after=following_text if following_heading == heading else "",
         )
+
+
+def _shorten_heading(heading: str) -> str:
+    match = _NUMBERED_HEADING.match(heading)
+    return _("item {number}", number=match["number"]) if match else heading
 
 
 @STORED_FILES.implement(FEATURE)
@@ -235,6 +254,7 @@ def iter_meeting_files(session: Session) -> Iterator[StoredFile]:
             yield StoredFile(
                 StoredFilePage(digest or "", name), title, MeetingRoute(meeting_id), meeting.source.title, meeting.day
             )
+
     errata = select(SignedDocument.meeting_id, SignedDocument.pdf_digest, SignedDocument.signed_on)
     for meeting_id, digest, day in session.execute(errata.where(SignedDocument.kind == SealKind.ERRATUM)):
         title = _("Erratum of {date}", date=format_date(day))
@@ -245,6 +265,7 @@ def iter_meeting_files(session: Session) -> Iterator[StoredFile]:
             meetings[meeting_id].source.title,
             day,
         )
+
     statutes = select(StatuteText.digest, StatuteText.file_name, StatuteText.effective_on)
     for digest, name, day in session.execute(statutes):
         yield StoredFile(StoredFilePage(digest, name), _("Statutes"), StatutesRoute(), name, day)

@@ -59,11 +59,9 @@ from secretariat.features.meetings.rules.convocation import (
     compute_convocation_deadline,
     find_convocation_gaps,
 )
-from secretariat.features.meetings.rules.states import MeetingState
+from secretariat.features.meetings.rules.states import HELD_MEETING_STATES, MeetingState
 from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.members.rules.members import Channel
-
-_HELD_STATES = frozenset({MeetingState.CLOSED, MeetingState.QUORUM_FAILED})
 
 
 def load_meeting_rows(session: Session, today: date) -> tuple[MeetingRow, ...]:
@@ -91,7 +89,7 @@ def load_meeting_rows(session: Session, today: date) -> tuple[MeetingRow, ...]:
             body=body,
             agenda_count=count,
             last_sending_on=_compute_last_sending_date(meeting, rules, territory, today),
-            is_past=meeting.is_past_on(today) or meeting.state in _HELD_STATES,
+            is_past=meeting.is_past_on(today) or meeting.state in HELD_MEETING_STATES,
             to_send_count=to_send,
             has_short_minutes=meeting.id in short_ids,
             is_sending=bool(sending),

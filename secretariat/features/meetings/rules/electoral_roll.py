@@ -290,7 +290,7 @@ def compute_roll_reference_date(
     return min(convened_on or today, held_on)
 
 
-RECENT_MONTHS = 3
+_RECENT_MONTHS = 3
 
 
 def find_takeover_warnings(
@@ -309,7 +309,7 @@ def find_takeover_warnings(
     voters = {entry.party_id: entry for entry in entries if entry.may_vote}
     warnings: list[Reason] = []
 
-    since = add_months(held_on, -RECENT_MONTHS)
+    since = add_months(held_on, -_RECENT_MONTHS)
     recent = sum(joined.get(party_id, date.min) > since for party_id in voters)
     if _reaches_share(recent, len(voters), statutes.admissions_watch):
         message = N_("Voters who joined since {date}: {count} of {total}. Look at how they were admitted.")

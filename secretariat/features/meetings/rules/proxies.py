@@ -151,15 +151,19 @@ def evaluate_proxies(
         (proxy for proxy in proxies if proxy.received_at <= at), key=lambda proxy: (proxy.received_at, proxy.id)
     )
     holders = {proxy.id: _find_holder(proxy, context, at) for proxy in received}
+
     statuses = _compute_initial_statuses(received, holders, context, at)
     _apply_subdelegation(received, holders, statuses, context, at)
     _apply_limits(received, holders, statuses, context, at)
+
     overruled_ids = [proxy.id for proxy in received if proxy.overruled_at is not None and proxy.overruled_at <= at]
     waived = _waive_defects(overruled_ids, statuses)
     _apply_presence(received, holders, statuses, context, at)
+
     # An absent holder becomes a defect only once nobody else can arrive, so the first pass could not waive it.
     if context.is_over:
         waived = _waive_defects(overruled_ids, statuses) | waived
+
     return tuple(
         EvaluatedProxy(
             proxy_id=proxy.id,
@@ -191,10 +195,11 @@ def _find_holder(proxy: ReceivedProxy, context: ProxyContext, at: datetime) -> i
 def _compute_initial_statuses(
     received: Sequence[ReceivedProxy], holders: Mapping[int, int | None], context: ProxyContext, at: datetime
 ) -> dict[int, ProxyStatus]:
-    """Apply the checks that ignore the limit per holder: 1 to 4 (except presence) and 6."""
+    """Check the giver, duplicates, the holder's right and the deadline; not the limit or the holder's presence."""
     statuses = {proxy.id: _compute_giver_status(proxy, context, at) for proxy in received}
     valid = [proxy for proxy in received if statuses[proxy.id] is ProxyStatus.COUNTS]
     statuses.update(_resolve_duplicates(valid))
+
     for proxy in valid:
         if statuses[proxy.id] is not ProxyStatus.COUNTS:
             continue
@@ -234,14 +239,16 @@ def _resolve_duplicates(valid: Sequence[ReceivedProxy]) -> dict[int, ProxyStatus
     by_giver: dict[int, list[ReceivedProxy]] = defaultdict(list)
     for proxy in valid:
         by_giver[proxy.giver_id].append(proxy)
+
     statuses: dict[int, ProxyStatus] = {}
     for giver_proxies in by_giver.values():
         if len(giver_proxies) == 1:
             continue
+
         latest = max(map(_recency_key, giver_proxies))
         last = [proxy for proxy in giver_proxies if _recency_key(proxy) == latest]
+        is_repeated = len({proxy.holder_id for proxy in last}) == 1
         for proxy in giver_proxies:
-            is_repeated = len({other.holder_id for other in last}) == 1
             if _recency_key(proxy) < latest or (is_repeated and proxy is not last[-1]):
                 statuses[proxy.id] = ProxyStatus.REPLACED
             elif not is_repeated:
@@ -282,7 +289,7 @@ def _apply_limits(
     context: ProxyContext,
     at: datetime,
 ) -> None:
-    """Apply check 5: a proxy over the limit can be reassigned until the opening, then is unused."""
+    """Apply the limit per holder: a proxy over it can be reassigned until the opening, and is unused afterwards."""
     opened_at = context.opened_at
     is_open = opened_at is not None and opened_at <= at
     by_holder: dict[int, list[ReceivedProxy]] = defaultdict(list)
@@ -290,30 +297,34 @@ def _apply_limits(
         holder = holders[proxy.id]
         if statuses[proxy.id] is ProxyStatus.COUNTS and holder is not None:
             by_holder[holder].append(proxy)
-    kept_at_opening: set[int] = set()
-    if is_open and opened_at is not None and at > opened_at:
-        # Statuses are not stored (decision 017). The recursion ends there, since ``at`` is then the opening.
-        status_at_opening = {
-            judged.proxy_id: judged.standing for judged in evaluate_proxies(received, context, opened_at)
-        }
-        kept_at_opening = {
-            id_ for id_, status in status_at_opening.items() if status in (ProxyStatus.COUNTS, ProxyStatus.EXPECTED)
-        }
-    for holder, held in by_holder.items():
-        limit = context.statutes.max_proxies
+
+    usable_at_opening = _find_usable_at_opening(received, context, at)
+    limit = context.statutes.max_proxies
+    for holder, proxies in by_holder.items():
         if limit is None or (holder == context.president_id and not context.statutes.president_is_capped):
             continue
-        since = {proxy.id: proxy.held_since(at) for proxy in held}
+
         # A proxy over the limit at the opening stays unused; one assigned later may count.
-        over = {
+        since = {proxy.id: proxy.held_since(at) for proxy in proxies}
+        unused_ids = {
             proxy.id
-            for proxy in held
-            if opened_at is not None and since[proxy.id] <= opened_at < at and proxy.id not in kept_at_opening
+            for proxy in proxies
+            if opened_at is not None and since[proxy.id] <= opened_at < at and proxy.id not in usable_at_opening
         }
-        held.sort(key=lambda proxy: (proxy.id in over, since[proxy.id], proxy.id))
-        for rank, proxy in enumerate(held):
-            if rank >= limit or proxy.id in over:
+
+        proxies.sort(key=lambda proxy: (proxy.id in unused_ids, since[proxy.id], proxy.id))
+        for rank, proxy in enumerate(proxies):
+            if rank >= limit or proxy.id in unused_ids:
                 statuses[proxy.id] = ProxyStatus.UNUSED if is_open else ProxyStatus.TO_REASSIGN
+
+
+def _find_usable_at_opening(received: Sequence[ReceivedProxy], context: ProxyContext, at: datetime) -> set[int]:
+    """Return the ids of the proxies that counted or awaited their holder at the opening; none until it is past."""
+    if context.opened_at is None or at <= context.opened_at:
+        return set()
+    # Statuses are not stored (decision 017). The recursion ends there, since ``at`` is then the opening.
+    at_opening = evaluate_proxies(received, context, context.opened_at)
+    return {proxy.proxy_id for proxy in at_opening if proxy.standing in (ProxyStatus.COUNTS, ProxyStatus.EXPECTED)}
 
 
 def _apply_presence(
@@ -323,16 +334,18 @@ def _apply_presence(
     context: ProxyContext,
     at: datetime,
 ) -> None:
-    """Finish check 4: require the holder's presence and apply the rule for holders who leave."""
+    """Require the presence of each holder, and apply the statutes' rule for holders who leave."""
     for proxy in received:
         holder = holders[proxy.id]
         if statuses[proxy.id] is not ProxyStatus.COUNTS or holder is None:
             continue
+
         # A holder who steps out before the opening keeps their proxies.
         since = None if context.opened_at is None else max(proxy.held_since(at), context.opened_at)
         has_left = since is not None and any(
             stay.left_at is not None and since < stay.left_at <= at for stay in context.stays.get(holder, ())
         )
+
         if has_left and context.statutes.holder_leaves is HolderDeparturePolicy.LAPSE:
             statuses[proxy.id] = ProxyStatus.LAPSED
         elif has_left and context.statutes.holder_leaves is HolderDeparturePolicy.PASS_ON:

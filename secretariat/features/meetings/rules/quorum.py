@@ -52,7 +52,9 @@ class QuorumFigures:
 
     def weigh(self, party_id: int | None, votes: int) -> int:
         """Return the weight in the quorum of a present or represented party with ``votes``."""
-        return votes if self.counts_votes else int(votes > 0 or party_id in self.non_voter_ids)
+        if self.counts_votes:
+            return votes
+        return 1 if votes > 0 or party_id in self.non_voter_ids else 0
 
 
 def compute_quorum_figures(
@@ -65,12 +67,14 @@ def compute_quorum_figures(
     entries = tuple(roll)
     voters = [entry for entry in entries if entry.may_vote]
     votes = sum(entry.votes for entry in voters)
+
     # A late payer loses the vote but is still a member, so a quorum of all the members includes them.
     non_voter_ids = [
         entry.party_id
         for entry in entries
         if statutes.quorum_base is QuorumBase.ROLL and not entry.may_vote and not entry.is_outside_quorum
     ]
+
     base = votes if statutes.quorum_base is QuorumBase.VOTES else len(voters) + len(non_voter_ids)
     roll_base = base
     if totals is not None and statutes.quorum_base is QuorumBase.VOTES:
@@ -83,9 +87,11 @@ def compute_quorum_figures(
     if fraction is not None:
         share = compute_quorum_threshold(base, fraction, statutes.quorum_is_strict)
         threshold = clamp_quorum(share, base, statutes.quorum_floor, statutes.quorum_cap, statutes.quorum_floor_halved)
+
     counts_remote = statutes.quorum_counts_remote or threshold is None
     # Statutes that are silent on video do not forbid it: it counts until the chair decides (decision 017).
     is_remote_assumed = not counts_remote and not statutes.specifies("remote_allowed", "quorum_counts_remote")
+
     return QuorumFigures(
         counts_remote=counts_remote or is_remote_assumed,
         is_remote_assumed=is_remote_assumed,

@@ -85,5 +85,5 @@ def awaits_closing(state: MeetingState, minutes: MinutesState) -> bool:
 
 
 def format_meeting_reference(kind: MeetingKind, year: int, number: int) -> str:
-    """Return the reference of a meeting, e.g. ``2027-AGO-01`` (AG-33)."""
+    """Return the reference of a meeting, e.g. ``2027-AGO-01``; ``year`` is its calendar year (AG-33)."""
     return f"{year:04d}-{SERIES[kind]}-{number:02d}"

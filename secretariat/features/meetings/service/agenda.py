@@ -52,12 +52,19 @@ class ReservedSubjectError(UserError):
 
 
 class AgendaActions(MeetingsServiceBase):
-    """Edit the agenda items and documents of a meeting."""
+    """Edit the agenda items and documents of a meeting.
+
+    Changes raise ``MinutesLockedError`` once the minutes are finished. Those of the agenda also raise
+    ``MeetingEndedError`` once the meeting is over.
+    """
 
     document_content = query_method(load_attachment_content)
 
     def save_agenda_item(self, command: SaveAgendaItem) -> int:
-        """Add or change an agenda item and return its id. An item added after convening is late (AG-10)."""
+        """Add or change an agenda item and return its id. An item added after convening is late (AG-10).
+
+        Raises the errors of ``store_agenda_item``.
+        """
         with self._store.write() as unit:
             meeting = unit.get(Meeting, command.meeting_id)
             check_meeting_editable(meeting)
@@ -81,6 +88,7 @@ class AgendaActions(MeetingsServiceBase):
             meeting = unit.get(Meeting, item.meeting_id)
             check_meeting_editable(meeting)
             check_agenda_not_fixed(meeting)
+
             others = [other for other in load_agenda_records(unit.session, item.meeting_id) if other.id != item_id]
             delete_votes(unit, item.meeting_id, item_id)
             unit.delete(item)
@@ -93,18 +101,21 @@ class AgendaActions(MeetingsServiceBase):
         with self._store.write(message, title=title) as unit:
             meeting = unit.get(Meeting, command.meeting_id)
             check_minutes_not_signed(meeting)
+
             if command.document_id is None:
                 rank = len(load_document_records(unit.session, meeting.id)) + 1
                 document = MeetingDocument(meeting_id=meeting.id, position=rank, title=title)
             else:
                 document = unit.edit(MeetingDocument, command.document_id, command.version)
                 document.title = title
+
             if command.content is not None:
                 document.digest = store_attachment(
                     unit.session, command.content, file_name=command.file_name, media_type=command.media_type
                 )
                 document.file_name = command.file_name
                 document.state = DocumentState.ATTACHED
+
             return unit.add(document).id
 
     def remove_document(self, document_id: int, version: int | None = None) -> None:
@@ -117,7 +128,11 @@ class AgendaActions(MeetingsServiceBase):
 
 
 def store_agenda_item(unit: WriteUnit, meeting: Meeting, command: SaveAgendaItem, today: date) -> MeetingAgendaItem:
-    """Add or change an agenda item, before the meeting or from its minutes, and label the action."""
+    """Add or change an agenda item, before the meeting or from its minutes, and label the action.
+
+    Raises ``AgendaFixedError`` for a new item or title at a second meeting, ``ReservedSubjectError`` if the subject
+    needs an extraordinary assembly, and ``UserError`` for a change to a text that was already put to the vote.
+    """
     message = N_("Agenda item “{title}” changed") if command.item_id else N_("Agenda item “{title}” added")
     unit.label(message, title=collapse_spaces(command.title))
     if command.item_id is None:
@@ -171,6 +186,7 @@ def _change_item(
             values["is_late"] = item.is_late or _is_agenda_announced(unit.session, meeting, today)
     elif details and not omit_standard_text(details) and names_both_reports(title) != names_both_reports(item.title):
         details = get_standard_resolution_text(subject, meeting.kind, title)
+
     if details != item.details and meeting.state is MeetingState.OPEN:
         _check_text_not_voted(unit.session, item)
 
@@ -194,6 +210,7 @@ def _ask_for_subject(item: MeetingAgendaItem, title: str) -> AgendaSubject:
         return suggested
     if suggested in (item.subject, guess_subject(item.title)):
         return item.subject
+
     text = _(
         "This item is of type “{former}”, but its new title suggests “{suggested}”. The type sets the majority "
         "and what is declared to the prefecture.",
@@ -262,6 +279,7 @@ def insert_agenda_item(unit: WriteUnit, meeting: Meeting, item: MeetingAgendaIte
     item.part = AssemblyPart.ORDINARY
     item.subject = AgendaSubject.OTHER
     item.is_late = meeting.state is not MeetingState.DRAFT
+
     index = _find_default_index(items, item)
     renumber_agenda_items([*items[:index], item, *items[index:]])
     unit.add(item)
@@ -282,10 +300,13 @@ def _find_default_index(items: Sequence[MeetingAgendaItem], new: MeetingAgendaIt
 def _check_subject_allowed(session: Session, meeting: Meeting, item: MeetingAgendaItem) -> None:
     if meeting.kind is not MeetingKind.ORDINARY or item.ballot is Ballot.NONE:
         return
+
     rules = load_statutes_for_part(session, meeting, item.part, item.id)
-    if {AgendaSubject.STATUTES: rules.statutes_reserved, AgendaSubject.DISSOLUTION: rules.dissolution_reserved}.get(
-        item.subject
-    ):
+    is_reserved = {
+        AgendaSubject.STATUTES: rules.statutes_reserved,
+        AgendaSubject.DISSOLUTION: rules.dissolution_reserved,
+    }
+    if is_reserved.get(item.subject):
         raise ReservedSubjectError(
             N_("Your statutes reserve this vote for an extraordinary assembly. Convene one, or choose another subject.")
         )

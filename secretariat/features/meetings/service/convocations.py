@@ -90,6 +90,7 @@ class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
             detail = self._load_detail(unit, meeting_id)
             roll = self._load_roll(unit, meeting)
             association = association_queries.load_association_detail(unit.session)
+
             # These letters are sent today at the earliest, even if others were sent before.
             sending = compute_convocation_deadline(detail.held_on, detail.statutes, association.territory, detail.today)
             extraordinary = None
@@ -97,6 +98,7 @@ class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
                 extraordinary = association_queries.load_statutes_on(
                     unit.session, MeetingKind.EXTRAORDINARY, meeting.held_on
                 )
+
             return ConvocationDraft(
                 meeting=replace(detail, sending=sending),
                 association=association,
@@ -131,11 +133,14 @@ class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
         from secretariat.features.meetings.documents.convocation_letters import build_convocation_letters
 
         with self._store.read() as unit:
-            if (meeting := unit.get(Meeting, meeting_id)).state is MeetingState.CANCELLED:
+            meeting = unit.get(Meeting, meeting_id)
+            if meeting.state is MeetingState.CANCELLED:
                 return self._build_cancellation_letters(unit, meeting)
+
         draft = self.convocation_draft(meeting_id, with_candidates=with_candidates)
         if draft.meeting.postponements and not draft.meeting.issued_count:
             is_erratum = False  # The first letter to give the new date is the one from which notice runs.
+
         template = get_convocation_template(is_informal=draft.meeting.is_informal)
         with self._store.read() as unit:
             subject = association_queries.load_template_subject(unit.session, template.name)
@@ -148,9 +153,11 @@ class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
                 for document in draft.meeting.documents
                 if document.digest
             }
+
         letters = build_convocation_letters(
             draft, subject, documents, is_erratum=is_erratum, now=self._store.clock.now()
         )
+
         if draft.meeting.kind not in ASSEMBLIES:
             return letters
         card = build_card_enclosure(self._store, draft.association, draft.meeting.held_on)
@@ -164,19 +171,22 @@ class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
         rows = load_convocation_recipients(
             session, meeting, self._load_roll(unit, meeting), today=detail.today, with_candidates=True
         )
-        # Those who were convened for a former date are told too.
+
+        # Those who were convened for a former date get the letter too.
         sent_query = select_all_convocations(meeting.id, Message.party_id).where(Message.sent_on.is_not(None))
         reached_ids = set(session.scalars(sent_query))
         convened = [row for row in rows if row.id in reached_ids] or [row for row in rows if not row.is_candidate]
         readers = [copy_fields(MemberAddressee, row, party_id=row.id) for row in convened]
-        about = (Meeting.__tablename__, meeting.id)
-        sent_messages = load_previous_messages(session, CANCELLATION.name, *about, detail.today)
+
+        sent_messages = load_previous_messages(
+            session, CANCELLATION.name, Meeting.__tablename__, meeting.id, detail.today
+        )
         return CancellationLetters(
             **self._load_letter_fields(unit, CANCELLATION, readers, attach_letter=False),
             title=_(CANCELLATION.label),
             subtitle=detail.title,
-            about_table=about[0],
-            about_id=about[1],
+            about_table=Meeting.__tablename__,
+            about_id=meeting.id,
             detail=detail,
             addressees=tuple(
                 build_addressee(reader, exclusion_reason=find_already_sent_reason(sent_messages, reader))
@@ -194,6 +204,7 @@ def check_convocation_mailing(unit: WriteUnit, mailing: Mailing, stamp: str) -> 
         return
     meeting = unit.get(Meeting, mailing.about_id)
     check_meeting_editable(meeting)
+
     detail = load_meeting_detail(unit.session, meeting, mailing.created_at.date())
     if detail.gaps:
         raise ConvocationIncompleteError(
@@ -210,12 +221,12 @@ _STATE_QUERY = select(_MEETING.state, _MEETING.held_on).where(_MEETING.id == bin
 
 def is_convocation_stale(outgoing: PendingMessage) -> bool:
     """Return whether a message convenes to a meeting that is over or moved, or cancels one that is maintained."""
-    if (
-        meeting := outgoing.session.connection().execute(_STATE_QUERY, {"id": outgoing.mailing.about_id}).first()
-    ) is None:
+    meeting = outgoing.session.connection().execute(_STATE_QUERY, {"id": outgoing.mailing.about_id}).first()
+    if meeting is None:
         return False
     if outgoing.mailing.kind == CANCELLATION.name:
         return meeting.state is not MeetingState.CANCELLED
+
     for postponement in load_postponement_records(outgoing.session, outgoing.mailing.about_id or 0):
         if outgoing.mailing.id <= (postponement.last_mailing_id or 0):
             return True
@@ -238,16 +249,20 @@ def on_convocations_sent(unit: WriteUnit, mailing: Mailing) -> None:
 
     Never raises a user error, because a mail server has already accepted the messages.
     """
-    if mailing.kind != CONVOCATION or (meeting := unit.session.get(Meeting, mailing.about_id)) is None:
+    if mailing.kind != CONVOCATION:
         return
+    meeting = unit.session.get(Meeting, mailing.about_id)
+    if meeting is None:
+        return
+
     unit.session.flush()
     is_draft = meeting.state is MeetingState.DRAFT and meeting.minutes_state not in LOCKED_MINUTES
-    if is_draft and not load_unsent_convocations(unit.session, meeting.id):
-        sent = unit.session.execute(select_current_convocations(meeting.id, Mailing.created_at, Message.sent_on)).all()
-        if sent:  # All of them may have been withdrawn.
-            mark_convened(
-                unit, meeting, max(row.sent_on for row in sent), issued_at=min(row.created_at for row in sent)
-            )
+    if not is_draft or load_unsent_convocations(unit.session, meeting.id):
+        return
+
+    sent = unit.session.execute(select_current_convocations(meeting.id, Mailing.created_at, Message.sent_on)).all()
+    if sent:  # All of them may have been withdrawn.
+        mark_convened(unit, meeting, max(row.sent_on for row in sent), issued_at=min(row.created_at for row in sent))
 
 
 def mark_convened(unit: WriteUnit, meeting: Meeting, on: date, *, issued_at: datetime) -> None:

@@ -55,7 +55,7 @@ def propagate_date_change(unit: WriteUnit, meeting: Meeting, former_on: date) ->
 
 
 def update_reference(unit: WriteUnit, meeting: Meeting) -> None:
-    """Give a meeting the next reference of its kind and year, unless it already has one of that series."""
+    """Give a meeting the next reference of its kind and calendar year, unless it already has one of that series."""
     series = f"{meeting.held_on.year}-{SERIES[meeting.kind]}"
     if not meeting.reference.startswith(series):
         number = unit.take_number(f"meeting-{series}")
@@ -102,7 +102,7 @@ def _load_live_records(session: Session, meeting_id: int) -> list[Record]:
 
 
 def _shift_record(record: Record, days: timedelta, zone: ZoneInfo) -> None:
-    """Move every instant of a record by whole days, keeping its local time whatever the season."""
+    """Move every instant of a record by whole days, keeping its local time across a change of summer time."""
 
     def shift(instant: datetime) -> datetime:
         return (instant.astimezone(zone) + days).astimezone(UTC)
