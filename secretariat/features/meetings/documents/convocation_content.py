@@ -11,7 +11,6 @@ from typing import Any
 
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import (
-    NO_BREAK,
     format_date,
     format_fraction,
     format_list,
@@ -41,6 +40,7 @@ from secretariat.features.meetings.rules.states import AssemblyPart, Ballot, Doc
 from secretariat.features.meetings.text.letter_templates import PROXY, get_convocation_template
 from secretariat.features.meetings.text.meeting_phrases import (
     TO_MEETING,
+    format_article_suffix,
     format_day_count,
     format_deadline,
     format_majorities,
@@ -118,7 +118,7 @@ def format_advance_voting_paragraphs(statutes: Statutes) -> tuple[str, ...]:
         return ()
 
     articles = ", ".join(dict.fromkeys(statutes.articles[name] for name in methods if name in statutes.articles))
-    values = {"ways": format_list(list(methods.values())), "article": _format_article(articles)}
+    values = {"ways": format_list(list(methods.values())), "article": format_article_suffix(articles)}
     if statutes.advance_for_elections_only:
         allowed = _("The statutes allow you to vote {ways} in elections{article}.", **values)
     else:
@@ -513,11 +513,6 @@ def _format_share(fraction: Fraction | None, *, is_strict: bool, is_plus_one: bo
     return _("more than {fraction}", fraction=format_fraction(fraction)) if is_strict else format_fraction(fraction)
 
 
-def _format_article(article: str) -> str:
-    """Put an article of the statutes in brackets, to follow a phrase; return "" without an article."""
-    return f"{NO_BREAK}({article})" if article else ""
-
-
 def _format_agenda_right(statutes: Statutes, held_on: date) -> str:
     """State the members' right to add an agenda item; empty if the statutes give none."""
     if statutes.agenda_share is None and not statutes.agenda_days:
@@ -528,7 +523,7 @@ def _format_agenda_right(statutes: Statutes, held_on: date) -> str:
         text = _("{share} of the members may have an item added", share=format_fraction(statutes.agenda_share))
     if statutes.agenda_days:
         text = _("{said} until {date}", said=text, date=format_date(held_on - timedelta(days=statutes.agenda_days)))
-    article = _format_article(statutes.articles.get("agenda_share", ""))
+    article = format_article_suffix(statutes.articles.get("agenda_share", ""))
     return capitalise_first(f"{text}{article}.")
 
 
@@ -538,7 +533,7 @@ def _format_blank_proxy_rule(statutes: Statutes, article: str, *, allows_proxies
         return _(_BLANK_PROXY_TEXTS[statutes.blank_proxies]) if statutes.specifies("blank_proxies") else ""
     if statutes.proxies_allowed:
         return ""
-    return _("Proxies are not allowed{article}.", article=_format_article(article))
+    return _("Proxies are not allowed{article}.", article=format_article_suffix(article))
 
 
 def _build_agenda(agenda: Sequence[AgendaRow]) -> tuple[LetterListItem, ...]:

@@ -81,11 +81,16 @@ class DraftMinutesActions(MeetingsServiceBase):
     minutes = query_method(load_minutes_row)
 
     def save_minutes(self, command: SaveMinutes) -> int:
-        """Save the minutes and return the version to pass next time. Unchanged text is not journaled."""
+        """Save the minutes and return the version to pass next time. Unchanged text is not journaled.
+
+        Raises ``MinutesLockedError`` if they are finished, and ``StaleRecordError`` if somebody else saved them
+        meanwhile.
+        """
         with self._store.write() as unit:
             meeting = unit.get(Meeting, command.meeting_id)
             unit.label(N_("Minutes of “{title}” saved"), title=meeting.title)
             check_minutes_not_signed(meeting)
+
             minutes = load_minutes_record(unit.session, command.meeting_id)
             if minutes is None:
                 minutes = copy_fields(MeetingMinutes, command, meeting_id=meeting.id, saved_at=unit.now)
@@ -96,8 +101,11 @@ class DraftMinutesActions(MeetingsServiceBase):
                 values = (command.body, command.chaired_by, command.secretary)
                 if values == (minutes.body, minutes.chaired_by, minutes.secretary):
                     return minutes.version
-                minutes.body, minutes.chaired_by, minutes.secretary = values
+                minutes.body = command.body
+                minutes.chaired_by = command.chaired_by
+                minutes.secretary = command.secretary
                 minutes.saved_at = unit.now
+
             if meeting.minutes_state is MinutesState.NONE:
                 meeting.minutes_state = MinutesState.DRAFT
             return unit.add(minutes).version
@@ -107,6 +115,12 @@ _COMMITTEE_KINDS = {
     MeetingKind.BOARD: CommitteeKind.BOARD,
     MeetingKind.BUREAU: CommitteeKind.BUREAU,
     MeetingKind.COMMISSION: CommitteeKind.COMMISSION,
+}
+
+_ENDING_LABELS = {
+    MeetingState.CLOSED: N_("{title} held"),
+    MeetingState.QUORUM_FAILED: N_("{title}: quorum not reached"),
+    MeetingState.CANCELLED: N_("{title} cancelled"),
 }
 
 
@@ -164,28 +178,33 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, Attendance
     def settle_quorum(self, meeting_id: int) -> bool:
         """Ask what a ticked attendance list leaves open, and return whether the meeting has now been adjourned.
 
-        The questions are whether members on video count, and what followed a missed quorum.
+        The questions are whether members on video count, and what followed a missed quorum. Raises
+        ``MinutesLockedError`` if the minutes are finished.
         """
         with self._store.write(N_("Attendance recorded")) as unit:
             meeting = unit.get(Meeting, meeting_id)
             today = self._today(unit)
             if not has_ticked_attendance(unit, meeting) or meeting.quorum_counts_list_only:
                 return False
+
             with changing_attendance(unit, meeting, today):
                 quorum = load_meeting_quorum(unit.session, meeting, self._load_roll(unit, meeting), today)
                 if quorum.video_counts is not None:
                     meeting.counts_video = ask_whether_video_counts()
                     quorum = load_meeting_quorum(unit.session, meeting, self._load_roll(unit, meeting), today)
+
             if meeting.state is MeetingState.QUORUM_FAILED:
                 # Ticks added since may have made the quorum.
                 second_id = unit.session.scalar(select(Meeting.id).where(Meeting.first_meeting_id == meeting_id))
                 if quorum.is_reached and second_id is None and _ask_whether_held(quorum):
                     meeting.state = MeetingState.CLOSED
                 return False
+
             is_missed = bool(quorum.room or quorum.remote) and not quorum.is_reached
             is_undecided = meeting.state in (MeetingState.DRAFT, MeetingState.CONVENED)
             if not (is_missed and is_undecided) or self._load_detail(unit, meeting_id).has_results:
                 return False
+
             meeting.went_ahead = _ask_whether_held(quorum)
             if not meeting.went_ahead:
                 unit.label(_ENDING_LABELS[MeetingState.QUORUM_FAILED], title=meeting.title)
@@ -207,14 +226,16 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, Attendance
             meeting = unit.get(Meeting, meeting_id)
             if meeting.kind not in ASSEMBLIES:
                 return load_absence_warnings(unit.session, meeting)
+
             statutes = load_meeting_statutes(unit.session, meeting)
+            chosen_thresholds = replace(
+                statutes,
+                admissions_watch=statutes.admissions_watch if statutes.specifies("admissions_watch") else None,
+                proxies_watch=statutes.proxies_watch if statutes.specifies("proxies_watch") else None,
+            )
             return find_takeover_warnings(
                 self._load_roll(unit, meeting).entries,
-                replace(
-                    statutes,
-                    admissions_watch=statutes.admissions_watch if statutes.specifies("admissions_watch") else None,
-                    proxies_watch=statutes.proxies_watch if statutes.specifies("proxies_watch") else None,
-                ),
+                chosen_thresholds,
                 held_on=meeting.held_on,
                 joined=load_join_dates(unit.session, meeting.held_on),
                 proxies=load_proxy_holders(unit.session, meeting_id),
@@ -226,7 +247,7 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, Attendance
             return load_absence_rows(unit.session, on or self._today(unit))
 
     def find(self, reference: str) -> int:
-        """Return the id of the meeting with a reference. Raises a not-found error if there is none."""
+        """Return the id of the meeting with a reference. Raises ``NotFoundError`` if there is none."""
         with self._store.read() as unit:
             meeting = find_meeting_by_reference(unit.session, reference.strip().upper())
             if meeting is None:
@@ -239,6 +260,7 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, Attendance
     def next_assembly_reference(self) -> str:
         """Return the reference of the next general assembly that is not convened yet. Raises ``NoAssemblyError``."""
         for row in self.meetings():
+            # The references of the three kinds of assembly are in the series AGO, AGE and AGM.
             if row.state is MeetingState.DRAFT and not row.is_past and "-AG" in row.reference:
                 return row.reference
         raise NoAssemblyError(N_("There is no assembly to convene. Create one first."))
@@ -246,8 +268,11 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, Attendance
     def save_meeting(self, command: SaveMeeting) -> int:
         """Add or change a meeting and return its id.
 
-        A new meeting gets the next reference of its kind and year and, by default, the convening authority set by the
-        statutes. Changing a date that was announced records a postponement.
+        A new meeting gets the next reference of its kind and calendar year and, by default, the convening authority set
+        by the statutes. Changing a date that was announced records a postponement.
+
+        A change raises ``MeetingEndedError`` or ``MinutesLockedError``, or ``ValidationError`` if the new date is
+        refused.
         """
         from secretariat.features.meetings.planning.service.planning import create_default_agenda
 
@@ -259,6 +284,7 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, Attendance
             if command.meeting_id is not None:
                 self._change_meeting(unit, unit.get(Meeting, command.meeting_id), command, title, body_id)
                 return command.meeting_id
+
             meeting = add_meeting(unit, command, title=title, body_id=body_id)
             if command.with_typical_agenda:
                 create_default_agenda(unit, meeting, self._today(unit))
@@ -289,6 +315,7 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, Attendance
         with self._store.write() as unit:
             meeting = unit.load(Meeting, meeting_id, version)
             unit.label(N_("{title} removed"), title=meeting.title)
+
             if meeting.held_on <= self._today(unit) and can_replace_roll(unit.session, meeting):
                 delete_frozen_roll(unit, meeting)  # A tick that was taken back leaves its roll behind.
             if meeting.state is not MeetingState.DRAFT or has_dependent_records(unit.session, meeting_id):
@@ -299,18 +326,22 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, Attendance
                     ),
                     title=meeting.title,
                 )
+
             delete_votes(unit, meeting_id, None)
-            for row in (
-                *load_agenda_records(unit.session, meeting_id),
-                *load_document_records(unit.session, meeting_id),
-            ):
+            agenda = load_agenda_records(unit.session, meeting_id)
+            documents = load_document_records(unit.session, meeting_id)
+            for row in (*agenda, *documents):
                 unit.delete(row)
             unlink_tasks(unit, meeting_id)
-            used = N_("“{title}” has proxies or decisions. Delete them first, or cancel the meeting.")
-            unit.delete(meeting, while_used=MeetingInUseError(used, title=meeting.title))
+
+            message = N_("“{title}” has proxies or decisions. Delete them first, or cancel the meeting.")
+            unit.delete(meeting, while_used=MeetingInUseError(message, title=meeting.title))
 
     def convene(self, meeting_id: int, version: int | None = None, on: date | None = None) -> None:
-        """Mark a meeting as convened outside the program (default today) and freeze its statutes."""
+        """Mark a meeting as convened outside the program (default today) and freeze its statutes.
+
+        Raises ``MeetingStateError`` unless it is a draft, and ``MinutesLockedError`` if its minutes are finished.
+        """
         with self._store.write() as unit:
             meeting = unit.load(Meeting, meeting_id, version)
             unit.label(N_("{title} convened"), title=meeting.title)
@@ -320,7 +351,10 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, Attendance
             mark_convened(unit, meeting, on or self._today(unit), issued_at=unit.now)
 
     def end_meeting(self, meeting_id: int, state: MeetingState, version: int | None = None) -> None:
-        """Record that the meeting was held (closed), failed for want of a quorum, or is cancelled."""
+        """Record that the meeting was held (closed), failed for want of a quorum, or is cancelled.
+
+        Raises ``MeetingStateError`` if it is still in progress, and the errors of ``mark_meeting_ended``.
+        """
         with self._store.write() as unit:
             meeting = unit.load(Meeting, meeting_id, version)
             unit.label(_ENDING_LABELS.get(state, ""), title=meeting.title)
@@ -350,12 +384,13 @@ def ensure_committee_id(unit: WriteUnit, kind: MeetingKind) -> int:
 
 
 def add_meeting(unit: WriteUnit, command: SaveMeeting, *, title: str, body_id: int) -> Meeting:
-    """Create a meeting without an agenda, under the next reference of its kind and year."""
+    """Create a meeting without an agenda, under the next reference of its kind and calendar year."""
     assert command.held_on is not None
     rules = association_queries.load_statutes_on(unit.session, command.kind, command.held_on)
     year = command.held_on.year
     number = unit.take_number(f"meeting-{year}-{SERIES[command.kind]}")
     zone = association_queries.load_time_zone(unit.session)
+
     # The minutes print who convened, so no default may stand for it.
     convener = load_convener_label(unit.session, rules, command.held_on) if rules.specifies("convening_organ") else ""
     return unit.save(
@@ -374,22 +409,17 @@ def add_meeting(unit: WriteUnit, command: SaveMeeting, *, title: str, body_id: i
 def mark_meeting_ended(unit: WriteUnit, meeting: Meeting, state: MeetingState, today: date) -> None:
     """Mark a meeting as held, without a quorum, or cancelled.
 
-    Raises ``MeetingStateError`` or ``MeetingEndedError``.
+    Raises ``MeetingEndedError`` if it has already ended, and ``MeetingStateError`` for another state, or to mark a
+    coming meeting as held.
     """
     if state not in ENDED_MEETING_STATES:
         raise MeetingStateError(N_("Specify whether the meeting was held, did not reach its quorum, or was cancelled."))
     check_meeting_not_ended(meeting)
     if state is not MeetingState.CANCELLED and meeting.held_on > today:
         raise MeetingStateError(N_("“{title}” has not taken place yet. Change its date first."), title=meeting.title)
+
     if meeting.statutes is None and state is not MeetingState.CANCELLED:
         meeting.statutes = build_statutes_snapshot(unit.session, meeting)
     meeting.state = state
     if state is MeetingState.CANCELLED:
         withdraw_convocations(unit, meeting, UNSENT_STATES)
-
-
-_ENDING_LABELS = {
-    MeetingState.CLOSED: N_("{title} held"),
-    MeetingState.QUORUM_FAILED: N_("{title}: quorum not reached"),
-    MeetingState.CANCELLED: N_("{title} cancelled"),
-}

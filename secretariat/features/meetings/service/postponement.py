@@ -35,6 +35,8 @@ def record_postponement_if_announced(
 
     A meeting that was not held is then to be convened again. Returning to the last announced date before anything
     else was sent cancels that postponement instead. With ``is_correction``, only the outbox counts as announcing.
+
+    Raises ``ValidationError`` if the user chooses to keep the announced date.
     """
     if meeting.state is MeetingState.OPEN:
         return False

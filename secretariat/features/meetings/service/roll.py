@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import date
+from typing import Any
 
 from sqlalchemy import select
 
@@ -69,7 +70,11 @@ class AttendanceLockedError(UserError):
 
 
 class RollActions(MeetingsServiceBase):
-    """Manage the electoral roll and the attendance of a meeting."""
+    """Manage the electoral roll and the attendance of a meeting.
+
+    Every change raises ``MinutesLockedError`` once the minutes are finished. Changes of attendance raise
+    ``AttendanceLockedError`` if they contradict the check-ins of a closed live meeting.
+    """
 
     def roll(self, meeting_id: int) -> RollDetail:
         """Return the frozen electoral roll of a meeting, or else its current forecast."""
@@ -82,7 +87,10 @@ class RollActions(MeetingsServiceBase):
             return load_unrenewed_names(unit.session, unit.get(Meeting, meeting_id), self._today(unit))
 
     def freeze_roll(self, meeting_id: int) -> None:
-        """Store the current electoral roll, so that later payments no longer change it (AG-14)."""
+        """Store the current electoral roll, so that later payments no longer change it (AG-14).
+
+        Raises ``NoRollError`` unless the meeting is an assembly, and ``RollFrozenError`` if the roll is already frozen.
+        """
         with self._store.write() as unit:
             meeting = unit.get(Meeting, meeting_id)
             unit.label(N_("Roll of “{title}” frozen"), title=meeting.title)
@@ -90,6 +98,7 @@ class RollActions(MeetingsServiceBase):
                 raise NoRollError(
                     N_("Only a general assembly has an electoral roll. At this meeting, the committee’s members vote.")
                 )
+
             check_minutes_not_signed(meeting)
             if load_roll_record(unit.session, meeting_id) is not None:
                 raise RollFrozenError(N_("The roll of “{title}” is already frozen."), title=meeting.title)
@@ -101,7 +110,10 @@ class RollActions(MeetingsServiceBase):
             return load_roll_differences(unit.session, unit.get(Meeting, meeting_id), self._today(unit))
 
     def update_roll(self, meeting_id: int) -> None:
-        """Draw up the roll of a typed-up meeting again for its reference date, after showing what would change."""
+        """Draw up the roll of a typed-up meeting again for its reference date, after showing what would change.
+
+        Raises ``RollFrozenError`` if this roll cannot be updated.
+        """
         with self._store.write(N_("Electoral roll updated")) as unit:
             meeting = unit.get(Meeting, meeting_id)
             today = self._today(unit)
@@ -138,6 +150,7 @@ class RollActions(MeetingsServiceBase):
             attendance = self._find_or_build_attendance(unit, command)
             self._check_against_check_ins(unit, command.meeting_id, [attendance.party_id], command.presence)
             unit.label(N_("{name}: {presence}"), name=attendance.name, presence=presence)
+
             with changing_attendance(unit, meeting, self._today(unit)):
                 attendance.presence = command.presence
                 attendance.title = command.title.strip() or attendance.title
@@ -153,36 +166,32 @@ class RollActions(MeetingsServiceBase):
             meeting = unit.get(Meeting, command.meeting_id)
             check_minutes_not_signed(meeting)
             self._check_against_check_ins(unit, meeting.id, party_ids, command.presence)
+
             party_ids = _settle_proxies_of_absentees(unit, meeting, party_ids, command.presence, self._today(unit))
             if party_ids:
                 self._offer_missing_votes(unit, meeting, party_ids, command.presence)
                 self._freeze_at_first_tick(unit, meeting, command.presence)
+
             expected = {entry.party_id: entry for entry in self._load_roll(unit, meeting).entries}
-            remaining_ids = dict.fromkeys(party_ids)
+            ids_to_mark = dict.fromkeys(party_ids)
             if command.presence in MODE_BY_ATTENDANCE:
                 marked_ids = {row.party_id for row in load_attendance_records(unit.session, meeting.id)}
                 unmarked = (entry for entry in expected.values() if entry.party_id not in marked_ids)
-                remaining_ids |= dict.fromkeys(offer_children(unit, party_ids, unmarked))
+                ids_to_mark |= dict.fromkeys(offer_children(unit, party_ids, unmarked))
 
-            _label_presences(unit, list(remaining_ids), command.presence)
+            _label_presences(unit, list(ids_to_mark), command.presence)
             with changing_attendance(unit, meeting, self._today(unit)):
                 for attendance in load_attendance_records(unit.session, meeting.id):
-                    if attendance.party_id in remaining_ids:
-                        del remaining_ids[attendance.party_id]
+                    if attendance.party_id in ids_to_mark:
+                        del ids_to_mark[attendance.party_id]
                         attendance.presence = command.presence
-                rows = [
-                    {
-                        "meeting_id": meeting.id,
-                        "party_id": party_id,
-                        "name": entry.name if (entry := expected.get(party_id)) else unit.get(Party, party_id).name,
-                        "organisation": entry.representative if entry else "",
-                        "presence": command.presence,
-                        "represented_by": "",
-                        "votes": entry.votes if entry else 0,
-                    }
-                    for party_id in remaining_ids
-                ]
-                unit.insert_rows(Attendance, rows)
+                unit.insert_rows(
+                    Attendance,
+                    [
+                        _build_attendance_values(unit, meeting, party_id, expected.get(party_id), command.presence)
+                        for party_id in ids_to_mark
+                    ],
+                )
                 self._record_proxies(unit, meeting, party_ids, command)
 
     def _record_proxies(
@@ -190,6 +199,7 @@ class RollActions(MeetingsServiceBase):
     ) -> None:
         if command.presence is not AttendanceStatus.REPRESENTED:
             return
+
         holder_id = command.holder_id
         if holder_id is None:
             assert command.holder_attendance_id is not None
@@ -313,12 +323,13 @@ class RollActions(MeetingsServiceBase):
                 presence=command.presence,
                 votes=0,
             )
+
         existing = load_attendance_record(unit.session, command.meeting_id, command.party_id)
         if existing is not None:
             return existing
-        expected = {
-            entry.party_id: entry for entry in self._load_roll(unit, unit.get(Meeting, command.meeting_id)).entries
-        }.get(command.party_id)
+
+        roll = self._load_roll(unit, unit.get(Meeting, command.meeting_id))
+        expected = {entry.party_id: entry for entry in roll.entries}.get(command.party_id)
         return Attendance(
             meeting_id=command.meeting_id,
             party_id=command.party_id,
@@ -327,6 +338,21 @@ class RollActions(MeetingsServiceBase):
             presence=command.presence,
             votes=expected.votes if expected else 0,
         )
+
+
+def _build_attendance_values(
+    unit: WriteUnit, meeting: Meeting, party_id: int, entry: RollEntry | None, presence: AttendanceStatus
+) -> dict[str, Any]:
+    """Build the columns of a new attendance record; ``entry`` is None for a party who is not on the roll."""
+    return {
+        "meeting_id": meeting.id,
+        "party_id": party_id,
+        "name": entry.name if entry else unit.get(Party, party_id).name,
+        "organisation": entry.representative if entry else "",
+        "presence": presence,
+        "represented_by": "",
+        "votes": entry.votes if entry else 0,
+    }
 
 
 def _label_presences(unit: WriteUnit, party_ids: Sequence[int], presence: AttendanceStatus) -> None:
@@ -374,10 +400,12 @@ def offer_children(unit: WriteUnit, parent_ids: Sequence[int], unmarked: Iterabl
     children = {entry.party_id: entry.name for entry in unmarked if find_guardian_note(entry.reasons)}
     if not children:
         return []
+
     ward_ids = set(unit.session.scalars(select(Guardianship.minor_id).where(Guardianship.guardian_id.in_(parent_ids))))
     offered = [party_id for party_id in children if party_id in ward_ids and party_id not in parent_ids]
     if not offered:
         return []
+
     question = ActionQuestion(
         title=_("Tick the children too?"),
         text=_("A parent whom you ticked votes for {names}.", names=format_list([children[id_] for id_ in offered])),
@@ -414,6 +442,7 @@ def restore_roll(unit: WriteUnit, meeting: Meeting, today: date) -> None:
     """Freeze a roll for minutes finished without one. Those listed with a vote keep it, whatever changed since."""
     detail = load_updated_roll(unit.session, meeting, today)
     entries = {entry.party_id: entry for entry in detail.entries}
+
     for row in load_attendance_records(unit.session, meeting.id):
         if row.party_id is None or not row.votes:
             continue
@@ -432,6 +461,7 @@ def restore_roll(unit: WriteUnit, meeting: Meeting, today: date) -> None:
                 votes=row.votes,
                 may_vote=True,
             )
+
     save_frozen_roll(unit, meeting, replace(detail, entries=tuple(entries.values())))
 
 

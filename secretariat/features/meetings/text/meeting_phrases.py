@@ -76,6 +76,11 @@ def format_article(article: str) -> str:
     return _("article {number}", number=match["number"]) if match else article.strip()
 
 
+def format_article_suffix(article: str | None) -> str:
+    """Put an article of the statutes in brackets, to follow a phrase; return "" without an article."""
+    return f"{NO_BREAK}({article})" if article else ""
+
+
 def translate_small_number(number: int) -> str:
     """Spell out a common small number, e.g. « quinze »; return digits for the others."""
     spelled = _NUMBERS.get(number)
@@ -119,7 +124,10 @@ def format_meeting_time(held_on: date, starts: time | None) -> str:
 @document_language()
 def has_usual_title(title: str) -> bool:
     """Return whether an assembly's title is a proposed one, even if its kind or date has changed since."""
-    return _YEAR.sub("", title) in {"", *(label for kind in ASSEMBLIES for label in (kind.label, _(kind.label)))}
+    usual_titles = {""}
+    for kind in ASSEMBLIES:
+        usual_titles |= {kind.label, _(kind.label)}
+    return _YEAR.sub("", title) in usual_titles
 
 
 def format_meeting_kind(kind: MeetingKind, title: str = "") -> str:
@@ -151,18 +159,18 @@ def format_deadline(on: date | None, at: time | None) -> str:
     return pgettext("before", "{date} at {hour}", date=format_date(on), hour=format_time(at))
 
 
-def format_sending_title(limit: ConvocationDeadline) -> str:
+def format_sending_title(deadline: ConvocationDeadline) -> str:
     """Format the convocation deadline as a headline, e.g. « À envoyer aujourd’hui au plus tard »."""
-    if limit.is_advised:
-        day = format_long_date(limit.last_on)
-        return _("Send as soon as possible") if limit.is_late else _("Recommended: send by {date}", date=day)
-    if limit.is_late:
+    if deadline.is_advised:
+        day = format_long_date(deadline.last_on)
+        return _("Send as soon as possible") if deadline.is_late else _("Recommended: send by {date}", date=day)
+    if deadline.is_late:
         return _("The notice period can no longer be met")
-    if limit.days_left == 0:
+    if deadline.days_left == 0:
         return _("Send today at the latest")
-    if limit.days_left == 1:
+    if deadline.days_left == 1:
         return _("Send tomorrow at the latest")
-    return _("Send by {date}", date=format_long_date(limit.last_on))
+    return _("Send by {date}", date=format_long_date(deadline.last_on))
 
 
 def format_notice_warning(meeting: MeetingDetail) -> str:
@@ -170,35 +178,39 @@ def format_notice_warning(meeting: MeetingDetail) -> str:
     sent_on = meeting.last_sent_on or meeting.convened_on
     if sent_on is None or not meeting.shows_deadline:
         return ""
-    limit = meeting.sending
-    if not limit.is_advised:
-        if sent_on <= limit.last_on:
+
+    deadline = meeting.sending
+    if not deadline.is_advised:
+        if sent_on <= deadline.last_on:
             return ""
         return _(
             "Convened on {date}, after the deadline of {last}",
             date=format_date(sent_on),
-            last=format_date(limit.last_on),
+            last=format_date(deadline.last_on),
         )
+
     days = (meeting.held_on - sent_on).days
-    if days >= limit.notice_days:
+    if days >= deadline.notice_days:
         return ""
     if days < 0:
         return _("Convocation sent after the meeting")
     if days == 0:
-        return _("Convened on the day itself; {advised} days are recommended", advised=limit.notice_days)
+        return _("Convened on the day itself; {advised} days are recommended", advised=deadline.notice_days)
     return ngettext(
         "Convened {count} day before; {advised} days are recommended",
         "Convened {count} days before; {advised} days are recommended",
         days,
-        advised=limit.notice_days,
+        advised=deadline.notice_days,
     )
 
 
-def format_notice_period(limit: ConvocationDeadline) -> str:
+def format_notice_period(deadline: ConvocationDeadline) -> str:
     """Format the notice period of a convocation, e.g. « quinze jours francs » or « un mois »."""
-    if limit.months:
-        return ngettext("{count} month", "{count} months", limit.months, shown=translate_small_number(limit.months))
-    return format_day_count(limit.notice_days, is_clear=limit.is_clear and not limit.is_advised)
+    if deadline.months:
+        return ngettext(
+            "{count} month", "{count} months", deadline.months, shown=translate_small_number(deadline.months)
+        )
+    return format_day_count(deadline.notice_days, is_clear=deadline.is_clear and not deadline.is_advised)
 
 
 def format_day_count(count: int, *, is_clear: bool = False) -> str:
@@ -213,30 +225,32 @@ def append_safety_day(days: str, is_cautious: bool) -> str:
     return _("{days} (and one day to be safe)", days=days) if is_cautious else days
 
 
-def format_sending_deadline(limit: ConvocationDeadline, held_on: date) -> str:
+def format_sending_deadline(deadline: ConvocationDeadline, held_on: date) -> str:
     """State the last date for sending convocations, with a warning if it has passed.
 
     Example: « Le délai est de quinze jours francs avant le 17 juin. La date limite d’envoi est le mardi 1er juin. »
     """
-    required_notice = format_notice_period(limit)
-    if limit.is_advised:
+    required_notice = format_notice_period(deadline)
+    if deadline.is_advised:
         return _(
             "No notice period is recorded. The law requires reasonable notice, such as {days}.", days=required_notice
         )
+
     text = _(
         "The notice period is {days} before {meeting_day}. The sending deadline is {last_day}.",
-        days=append_safety_day(required_notice, limit.is_cautious),
+        days=append_safety_day(required_notice, deadline.is_cautious),
         meeting_day=_format_without_year(held_on),
-        last_day=_format_without_year(limit.last_on, with_weekday=True),
+        last_day=_format_without_year(deadline.last_on, with_weekday=True),
     )
-    if not limit.is_late:
+    if not deadline.is_late:
         return text
-    actual_notice = ngettext("{count} day", "{count} days", limit.notice_given)
-    if limit.article:
+
+    actual_notice = ngettext("{count} day", "{count} days", deadline.notice_given)
+    if deadline.article:
         warning = _(
             "If you send the convocation today, the notice will be {given}, but {article} requires {asked}.",
             given=actual_notice,
-            article=format_article(limit.article),
+            article=format_article(deadline.article),
             asked=required_notice,
         )
     else:
@@ -248,25 +262,28 @@ def format_sending_deadline(limit: ConvocationDeadline, held_on: date) -> str:
     return f"{text} {warning}"
 
 
-def explain_sending_deadline(limit: ConvocationDeadline, held_on: date) -> tuple[str, ...]:
+def explain_sending_deadline(deadline: ConvocationDeadline, held_on: date) -> tuple[str, ...]:
     """Explain step by step how the last date for sending convocations is computed (AG-8)."""
     steps = [_("The meeting is on {date}.", date=format_long_date(held_on))]
-    if limit.is_advised:
-        steps.append(format_sending_deadline(limit, held_on))
-    if limit.months:
-        months = format_notice_period(limit)
-        steps.append(_("The notice period is {months}, that is {count} days.", months=months, count=limit.notice_days))
-    if limit.is_cautious:
-        days = format_day_count(limit.notice_days)
+    if deadline.is_advised:
+        steps.append(format_sending_deadline(deadline, held_on))
+    if deadline.months:
+        months = format_notice_period(deadline)
+        steps.append(
+            _("The notice period is {months}, that is {count} days.", months=months, count=deadline.notice_days)
+        )
+
+    if deadline.is_cautious:
+        days = format_day_count(deadline.notice_days)
         steps.append(
             _("To be safe, the program counts {days} excluding the sending day and the meeting day.", days=days)
         )
-    elif limit.is_clear:
+    elif deadline.is_clear:
         steps.append(
             ngettext(
                 "One clear day is required. The sending day and the meeting day do not count.",
                 "{count} clear days are required. The sending day and the meeting day do not count.",
-                limit.notice_days,
+                deadline.notice_days,
             )
         )
     else:
@@ -274,15 +291,16 @@ def explain_sending_deadline(limit: ConvocationDeadline, held_on: date) -> tuple
             ngettext(
                 "One calendar day is required. The meeting day counts, but not the sending day.",
                 "{count} calendar days are required. The meeting day counts, but not the sending day.",
-                limit.notice_days,
+                deadline.notice_days,
             )
         )
-    steps.append(_("The sending deadline is therefore {date}.", date=format_long_date(limit.raw_on)))
-    if limit.last_on != limit.raw_on:
+
+    steps.append(_("The sending deadline is therefore {date}.", date=format_long_date(deadline.raw_on)))
+    if deadline.last_on != deadline.raw_on:
         steps.append(
             _(
                 "This is not a working day, so the deadline is brought forward to {date}.",
-                date=format_long_date(limit.last_on),
+                date=format_long_date(deadline.last_on),
             )
         )
     return tuple(steps)
@@ -325,6 +343,7 @@ def format_quorum_summary(figures: QuorumFigures) -> str:
         )
     else:
         base = _("{votes} for {members}.", votes=capitalise_first(votes), members=members)
+
     if figures.threshold is None:
         return base + " " + _("The recorded rules set no quorum.")
     if figures.is_base_stated:
@@ -333,8 +352,9 @@ def format_quorum_summary(figures: QuorumFigures) -> str:
         base += " " + ngettext(
             "The quorum is based on {count} member.", "The quorum is based on {count} members.", figures.base
         )
+
     share = capitalise_first(format_quorum_share(figures)) + format_quorum_bounds(figures.floor, figures.cap)
-    article = f"{NO_BREAK}({figures.article})" if figures.article else ""
+    article = format_article_suffix(figures.article)
     need = _("{share}, that is {threshold}{article}.", share=share, threshold=figures.threshold, article=article)
     return f"{base} {need}"
 
@@ -371,12 +391,11 @@ def format_majorities(statutes: Statutes, dissolving: Statutes | None) -> str:
     """Describe the majority of an assembly, preceded by the majority for dissolution if it differs."""
     if dissolving is None or format_majority(dissolving) == format_majority(statutes):
         return format_majority(statutes)
-    article = dissolving.articles.get("majority")
     return _(
         "{own} to dissolve{article}, and {usual} for other decisions",
         own=format_majority(dissolving),
         usual=format_majority(statutes),
-        article=f"{NO_BREAK}({article})" if article else "",
+        article=format_article_suffix(dissolving.articles.get("majority")),
     )
 
 
@@ -389,15 +408,17 @@ def format_second_meeting_delay(statutes: Statutes) -> str:
 
 def explain_quorum(figures: QuorumFigures) -> tuple[str, ...]:
     """Explain step by step how the quorum is computed (AG-20, AG-21)."""
-    steps = [
-        ngettext("{count} member on the roll.", "{count} members on the roll.", figures.member_count),
-        ngettext("{count} of them without a vote.", "{count} of them without a vote.", figures.without_vote_count),
-        _("Number used to calculate the quorum: {base}.", base=figures.base),
-    ]
     if figures.is_base_stated:
-        steps = [_("The membership was entered with the totals of the attendance sheet."), steps[-1]]
+        steps = [_("The membership was entered with the totals of the attendance sheet.")]
+    else:
+        steps = [
+            ngettext("{count} member on the roll.", "{count} members on the roll.", figures.member_count),
+            ngettext("{count} of them without a vote.", "{count} of them without a vote.", figures.without_vote_count),
+        ]
+    steps.append(_("Number used to calculate the quorum: {base}.", base=figures.base))
     if figures.threshold is None or figures.fraction is None:
         return (*steps, _("The recorded rules set no quorum."))
+
     product = f"{figures.base} × {figures.fraction.numerator} / {figures.fraction.denominator}"
     share = compute_quorum_threshold(figures.base, figures.fraction, figures.is_strict)
     rounded = _("raised to the next whole number") if figures.is_strict else _("rounded up")
@@ -410,6 +431,7 @@ def explain_quorum(figures: QuorumFigures) -> tuple[str, ...]:
             threshold=share,
         )
     )
+
     if share < figures.threshold:
         steps.append(
             _("The quorum is raised to the minimum set by the statutes: {threshold}.", threshold=figures.threshold)
@@ -418,6 +440,7 @@ def explain_quorum(figures: QuorumFigures) -> tuple[str, ...]:
         steps.append(
             _("The quorum is limited to the maximum set by the statutes: {threshold}.", threshold=figures.threshold)
         )
+
     if figures.counts_represented:
         steps.append(_("Members present or represented count towards the quorum."))
     else:
@@ -435,6 +458,7 @@ def _format_without_year(day: date, *, with_weekday: bool = False) -> str:
 
 
 def format_minutes_state(state: MinutesState, is_short: bool = False) -> str:
+    """Return the label of the state of formal minutes or, with ``is_short``, of meeting notes."""
     if is_short:
         labels = {MinutesState.NONE: _("Notes to write"), MinutesState.DRAFT: _("Notes in progress")}
         return labels.get(state, _("Notes finished"))
@@ -448,7 +472,7 @@ def format_minutes_state(state: MinutesState, is_short: bool = False) -> str:
 
 
 def format_representative(representative: str, reasons: Sequence[Reason]) -> str:
-    """Name who votes for a member on the roll: a child's guardian, said as such, or else the representative."""
+    """Name who votes for a member on the roll: a child's guardian, with that title, or else the representative."""
     note = find_guardian_note(reasons)
     return representative if note is None else format_reasons((note,))
 

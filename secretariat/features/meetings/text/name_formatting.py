@@ -31,8 +31,9 @@ class FormattedName:
     @property
     def bare_name(self) -> str:
         """Return the person's name without civility or organisation."""
-        person = self.text.rpartition("(")[2].removesuffix(")")
-        return person.rpartition(NO_BREAK)[2]
+        _organisation, _bracket, person = self.text.rpartition("(")
+        _civility, _space, name = person.removesuffix(")").rpartition(NO_BREAK)
+        return name
 
     @property
     def text_with_office(self) -> str:
