@@ -1,10 +1,10 @@
-"""Guard votes when an action commits: tell of its effects, keep secret ballots out of the journal, refuse reopening."""
+"""Check votes when an action commits: report effects on them, erase secret choices, and refuse to reopen one."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime
-from typing import Any
+from typing import Any, NamedTuple
 
 from sqlalchemy import delete, select, update
 from sqlalchemy.orm import InstrumentedAttribute, Session
@@ -37,6 +37,12 @@ from secretariat.features.meetings.voting.queries.resolutions import find_slate_
 from secretariat.features.members.models import Party
 
 
+class _JournalledRow(NamedTuple):
+    entry_id: int
+    row_id: int
+    values: dict[str, Any]
+
+
 def purge_removed_vote_imports(unit: WriteUnit, owner: InstrumentedAttribute[int | None], id_: int) -> None:
     """Erase the journalled choices and stored files of a poll's undone or deleted vote imports.
 
@@ -44,39 +50,35 @@ def purge_removed_vote_imports(unit: WriteUnit, owner: InstrumentedAttribute[int
     be undone or redone.
     """
     session = unit.session
-    ids = {
-        row["online_vote_id"]
-        for _entry, _id, row in _load_journalled_rows(session, OnlineBox)
-        if row.get(owner.key) == id_
-    }
-    removed_ids = {import_id for import_id in ids if session.get(OnlineVote, import_id) is None}
+    boxes = _load_journalled_rows(session, OnlineBox)
+    import_ids = {box.values["online_vote_id"] for box in boxes if box.values.get(owner.key) == id_}
+    removed_ids = {import_id for import_id in import_ids if session.get(OnlineVote, import_id) is None}
     if not removed_ids:
         return
-    files = [
-        (entry, row) for entry, file_id, row in _load_journalled_rows(session, OnlineVote) if file_id in removed_ids
-    ]
+
+    files = [file for file in _load_journalled_rows(session, OnlineVote) if file.row_id in removed_ids]
     if not files:
         return
-    entries = {entry for entry, _row in files}
+
+    entry_ids = {file.entry_id for file in files}
     is_named = journal_change.c.table_name == NamedVote.__tablename__
-    session.execute(delete(journal_change).where(is_named, journal_change.c.entry_id.in_(entries)))
-    session.execute(update(journal_entry).where(journal_entry.c.id.in_(entries)).values(is_undoable=False))
-    for digest in {row["digest"] for _entry, row in files if "digest" in row}:
+    session.execute(delete(journal_change).where(is_named, journal_change.c.entry_id.in_(entry_ids)))
+    session.execute(update(journal_entry).where(journal_entry.c.id.in_(entry_ids)).values(is_undoable=False))
+
+    for digest in {file.values["digest"] for file in files if "digest" in file.values}:
         if not _is_digest_referenced(session, digest):
             session.execute(delete(attachment).where(attachment.c.digest == digest))
 
 
-def _load_journalled_rows(
-    session: Session, kind: type[OnlineBox | OnlineVote]
-) -> list[tuple[int, int, dict[str, Any]]]:
-    """Return (entry id, row id, values) for each insert or delete of a table in the journal."""
+def _load_journalled_rows(session: Session, kind: type[OnlineBox | OnlineVote]) -> list[_JournalledRow]:
+    """Load each insert or delete of a table from the journal."""
     change = journal_change.c
     query = select(change.entry_id, change.first_id, change.before, change.after).where(
         change.table_name == kind.__tablename__, change.operation.in_(("insert", "delete"))
     )
     return [
-        (entry, id_, unpack_row_values(after) or unpack_row_values(before))
-        for entry, id_, before, after in session.execute(query)
+        _JournalledRow(entry_id, row_id, unpack_row_values(after) or unpack_row_values(before))
+        for entry_id, row_id, before, after in session.execute(query)
     ]
 
 
@@ -122,43 +124,51 @@ def _sync_with_agenda_items(unit: WriteUnit) -> Iterator[str]:
     """Copy an agenda item's title and secrecy to its votes, and yield notices for those that do not follow."""
     wording = (MeetingAgendaItem.title.key, MeetingAgendaItem.details.key)
     for item_id, (before, after) in unit.find_changed_rows(MeetingAgendaItem, *wording).items():
-        if not before:
-            continue
-        if "title" in before:
-            for election in load_records_by(unit.session, Election.agenda_item_id, item_id):
-                if election.title == before["title"]:
-                    election.title = after["title"]
-                elif election.title != after["title"] and not election.is_closed:
-                    yield _(
-                        "The title of the election “{title}” has not changed. Remember to edit it too.",
-                        title=election.title,
-                    )
-        for resolution in load_records_by(unit.session, Resolution.agenda_item_id, item_id):
-            if resolution.title == before.get("title"):
-                resolution.title = after["title"]
-            if "details" in before and not resolution.has_item_text and resolution.election_id is None:
-                yield _(
-                    "The text of resolution {number} has not changed. Remember to edit it too, as it is the one put "
-                    "to the vote.",
-                    number=resolution.number,
-                )
+        if before:  # A new item has no former values.
+            yield from _sync_wording(unit, item_id, before, after)
+
     for item_id, (before, after) in unit.find_changed_rows(MeetingAgendaItem, MeetingAgendaItem.ballot.key).items():
-        if not before:
-            continue
-        if after["ballot"] == Ballot.NONE:
-            for election in _load_unclosed_elections(unit, item_id):
-                yield _("The election “{title}” is still planned. Remember to remove it too.", title=election.title)
-        for resolution in _load_pending_resolutions(unit, item_id):
-            if after["ballot"] == Ballot.NONE:
-                yield _(
-                    "Resolution {number} is still to be voted on. Remember to remove it too.", number=resolution.number
-                )
-            elif after["ballot"] != Ballot.SECRET and resolution.method is VoteProcedure.SECRET:
-                resolution.method = VoteProcedure.SHOW_OF_HANDS
-        if after["ballot"] == Ballot.SECRET:
-            for title in _make_secret(unit, item_id):
-                yield _("The vote “{title}” cannot become secret because open votes were already cast.", title=title)
+        if before:
+            yield from _sync_ballot(unit, item_id, after["ballot"])
     unit.session.flush()
+
+
+def _sync_wording(unit: WriteUnit, item_id: int, before: dict[str, Any], after: dict[str, Any]) -> Iterator[str]:
+    if "title" in before:
+        for election in load_records_by(unit.session, Election.agenda_item_id, item_id):
+            if election.title == before["title"]:
+                election.title = after["title"]
+            elif election.title != after["title"] and not election.is_closed:
+                yield _(
+                    "The title of the election “{title}” has not changed. Remember to edit it too.",
+                    title=election.title,
+                )
+
+    for resolution in load_records_by(unit.session, Resolution.agenda_item_id, item_id):
+        if resolution.title == before.get("title"):
+            resolution.title = after["title"]
+        if "details" in before and not resolution.has_item_text and resolution.election_id is None:
+            yield _(
+                "The text of resolution {number} has not changed. Remember to edit it too, as it is the one put "
+                "to the vote.",
+                number=resolution.number,
+            )
+
+
+def _sync_ballot(unit: WriteUnit, item_id: int, ballot: str) -> Iterator[str]:
+    if ballot == Ballot.NONE:
+        for election in _load_unclosed_elections(unit, item_id):
+            yield _("The election “{title}” is still planned. Remember to remove it too.", title=election.title)
+
+    for resolution in _load_pending_resolutions(unit, item_id):
+        if ballot == Ballot.NONE:
+            yield _("Resolution {number} is still to be voted on. Remember to remove it too.", number=resolution.number)
+        elif ballot != Ballot.SECRET and resolution.method is VoteProcedure.SECRET:
+            resolution.method = VoteProcedure.SHOW_OF_HANDS
+
+    if ballot == Ballot.SECRET:
+        for title in _make_secret(unit, item_id):
+            yield _("The vote “{title}” cannot become secret because open votes were already cast.", title=title)
 
 
 def _make_secret(unit: WriteUnit, item_id: int) -> Iterator[str]:
@@ -167,14 +177,14 @@ def _make_secret(unit: WriteUnit, item_id: int) -> Iterator[str]:
     for resolution in _load_pending_resolutions(unit, item_id):
         if resolution.method is VoteProcedure.SECRET:
             continue
-        if load_named_votes(session, resolution.id) or has_imported_ballots(
-            session, OnlineBox.resolution_id, resolution.id
-        ):
+        has_named_votes = load_named_votes(session, resolution.id)
+        if has_named_votes or has_imported_ballots(session, OnlineBox.resolution_id, resolution.id):
             yield resolution.title
             continue
         resolution.method = VoteProcedure.SECRET
         if resolution.election_id is not None:
             unit.get(Election, resolution.election_id).is_secret = True
+
     for election in _load_unclosed_elections(unit, item_id):
         if election.is_secret or find_slate_resolution(session, election.id) is not None:
             continue
@@ -194,6 +204,7 @@ def _build_changed_question_notices(unit: WriteUnit) -> Iterator[str]:
                 " they count.",
                 number=resolution.number,
             )
+
     for before, after in unit.find_changed_rows(Candidate, Candidate.election_id.key).values():
         if not before and has_imported_ballots(unit.session, OnlineBox.election_id, after["election_id"]):
             yield _("Votes were cast in advance in this election before {name} became a candidate.", name=after["name"])
@@ -208,6 +219,7 @@ def _find_former_texts(unit: WriteUnit) -> dict[Resolution, str]:
         for resolution in _load_pending_resolutions(unit, item_id):
             if resolution.has_item_text:
                 texts[resolution] = before["details"]
+
     for id_, (before, _after) in unit.find_changed_rows(Resolution, "text").items():
         if "text" in before:
             resolution = unit.get(Resolution, id_)
@@ -218,20 +230,14 @@ def _find_former_texts(unit: WriteUnit) -> dict[Resolution, str]:
 
 def _build_lapsed_proxy_notices(unit: WriteUnit) -> Iterator[str]:
     """Yield notices about proxies that lapsed after being used in a vote that is still undecided."""
-    changed_proxies = (
-        unit.get(Proxy, id_) for id_ in unit.find_changed_rows(Proxy, Proxy.giver_id.key, Proxy.withdrawn_at.key)
-    )
+    changed_ids = unit.find_changed_rows(Proxy, Proxy.giver_id.key, Proxy.withdrawn_at.key)
+    changed_proxies = [unit.get(Proxy, proxy_id) for proxy_id in changed_ids]
     touched = {(proxy.meeting_id, proxy.giver_id) for proxy in changed_proxies}
-    touched |= {
-        (deletion.before["meeting_id"], deletion.before["giver_id"]) for deletion in unit.find_deleted_rows(Proxy)
-    }
+    for deletion in unit.find_deleted_rows(Proxy):
+        touched.add((deletion.before["meeting_id"], deletion.before["giver_id"]))
+
     for meeting_id in sorted({meeting_id for meeting_id, _giver in touched}):
-        is_waiting = Resolution.state.in_((ResolutionState.PENDING, ResolutionState.OPEN))
-        resolutions = select(Resolution.id).where(Resolution.meeting_id == meeting_id, is_waiting)
-        elections = select(Election).where(Election.meeting_id == meeting_id)
-        to_hold = [election.id for election in unit.session.scalars(elections) if not election.is_closed]
-        query = select(OnlineBox).where(OnlineBox.resolution_id.in_(resolutions) | OnlineBox.election_id.in_(to_hold))
-        for giver, holder in map_givers_to_holders(unit.session.scalars(query)).items():
+        for giver, holder in map_givers_to_holders(_load_undecided_boxes(unit.session, meeting_id)).items():
             if (meeting_id, giver) in touched and load_proxy_holders(unit.session, meeting_id).get(giver) != holder:
                 yield _(
                     "A proxy vote was already imported for {name}. Import the file again to replace it, or the chair "
@@ -240,20 +246,26 @@ def _build_lapsed_proxy_notices(unit: WriteUnit) -> Iterator[str]:
                 )
 
 
+def _load_undecided_boxes(session: Session, meeting_id: int) -> Iterable[OnlineBox]:
+    is_waiting = Resolution.state.in_((ResolutionState.PENDING, ResolutionState.OPEN))
+    resolution_ids = select(Resolution.id).where(Resolution.meeting_id == meeting_id, is_waiting)
+    elections = select(Election).where(Election.meeting_id == meeting_id)
+    election_ids = [election.id for election in session.scalars(elections) if not election.is_closed]
+    is_undecided = OnlineBox.resolution_id.in_(resolution_ids) | OnlineBox.election_id.in_(election_ids)
+    return session.scalars(select(OnlineBox).where(is_undecided))
+
+
 def _erase_newly_secret_choices(unit: WriteUnit) -> None:
     """Erase the choices left in the journal by removed imports, for each vote that became secret."""
     if unit.kind != "do":
         return
-    changed: list[tuple[type[Resolution | Election], str, object]] = [
-        (Resolution, Resolution.method.key, VoteProcedure.SECRET),
-        (Election, Election.is_secret.key, True),
-    ]
-    for kind, column, secret in changed:
-        for id_, (before, after) in unit.find_changed_rows(kind, column).items():
-            if before and after[column] == secret:
-                purge_removed_vote_imports(
-                    unit, OnlineBox.resolution_id if kind is Resolution else OnlineBox.election_id, id_
-                )
+
+    for resolution_id, (before, after) in unit.find_changed_rows(Resolution, Resolution.method.key).items():
+        if before and after["method"] == VoteProcedure.SECRET:
+            purge_removed_vote_imports(unit, OnlineBox.resolution_id, resolution_id)
+    for election_id, (before, after) in unit.find_changed_rows(Election, Election.is_secret.key).items():
+        if before and after["is_secret"]:
+            purge_removed_vote_imports(unit, OnlineBox.election_id, election_id)
 
 
 def _load_pending_resolutions(unit: WriteUnit, item_id: int) -> Sequence[Resolution]:

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from datetime import date
 from functools import partial
-from typing import Any
+from typing import Any, NamedTuple
 
 from sqlalchemy import select
 
@@ -63,6 +63,7 @@ def reapply_elections(unit: WriteUnit, since: date) -> Iterator[None]:
         # On the same day, the bureau is chosen from the new board.
         .order_by(Meeting.held_on, Committee.kind == CommitteeKind.BUREAU, Election.id)
     )
+
     finished = unit.session.scalars(query.where(Meeting.minutes_state.in_(LOCKED_MINUTES))).all()
     kept_ids = [row.id for row in finished if since == SINCE_ALWAYS or not _has_all_its_mandates(unit, row)]
     query = query.where(Election.id.not_in(kept_ids))
@@ -91,8 +92,14 @@ def _has_all_its_mandates(unit: WriteUnit, election: Election) -> bool:
     return all(mandate_id and unit.session.get(Mandate, mandate_id) for mandate_id in mandate_ids)
 
 
-# By (committee id, person id): the values that a mandate has now, and those that the election gave it.
-_LaterEdits = dict[tuple[int, int], tuple[dict[str, Any], dict[str, str]]]
+class _MandateValues(NamedTuple):
+    """Hold the editable values that a mandate has now and, as text, those that its election gave it."""
+
+    current: dict[str, Any]
+    granted: dict[str, str]
+
+
+_LaterEdits = dict[tuple[int, int], _MandateValues]  # by (committee id, person id)
 _EDITABLE_COLUMNS = (
     Mandate.function,
     Mandate.title,
@@ -112,15 +119,18 @@ def _reverse(unit: WriteUnit, election: Election) -> _LaterEdits:
     """Take back the offices of an election, and return what was entered on their mandates since."""
     changes = election.mandate_changes or {}
     meeting = unit.get(Meeting, election.meeting_id)
+
     edits: _LaterEdits = {}
     for mandate in unit.session.scalars(select(Mandate).where(Mandate.id.in_(changes["added"]))).all():
         granted = changes.get("granted", {}).get(str(mandate.id), {"ended_on": "", "end_reason": "", "signature": ""})
-        edits[mandate.body_id, mandate.person_id] = (_read_editable_values(mandate), granted)
+        edits[mandate.body_id, mandate.person_id] = _MandateValues(_read_editable_values(mandate), granted)
+
     candidates = election_queries.load_candidates(unit.session, election.id)
     for candidate in candidates:
         if candidate.mandate_id in changes["added"]:
             candidate.mandate_id = None
     unseat_officers(unit, changes)
+
     if _is_outdated(election, meeting):
         for candidate in candidates:
             take_back_seat(unit, candidate)
@@ -135,6 +145,7 @@ def _apply(unit: WriteUnit, meeting: Meeting, election: Election, edits: _LaterE
     winners = {resolve(row.person_id): row for row in candidates if row.person_id and keeps_seat(row)}
     if body.kind is not CommitteeKind.BUREAU:  # A seat in the bureau comes and goes with its office.
         _grant_seats(unit, meeting, election, winners)
+
     renewal = CommitteeRenewal(
         body=body,
         day=meeting.held_on,
@@ -145,16 +156,19 @@ def _apply(unit: WriteUnit, meeting: Meeting, election: Election, edits: _LaterE
         staying_ids=[resolve(person_id) for person_id in election.staying_ids or ()],
         keeps_terms=not (meeting.kind in ASSEMBLIES or election.mandate_ends_on or election.ends_at_next_assembly),
     )
+
     changes = seat_officers(unit, renewal) | {"granted": {}, "is_bureau": body.kind is CommitteeKind.BUREAU}
     for mandate_id in changes["added"]:
         mandate = unit.get(Mandate, mandate_id)
         granted = {name: str(value or "") for name, value in _read_editable_values(mandate).items()}
         changes["granted"][str(mandate_id)] = granted
-        values, granted_before = edits.get((mandate.body_id, mandate.person_id), ({}, {}))
+        before = edits.get((mandate.body_id, mandate.person_id), _MandateValues(current={}, granted={}))
+
         # What was entered since, such as a resignation, stands unless the correction changes that very value.
-        for name, value in values.items():
-            if granted[name] == granted_before.get(name):
+        for name, value in before.current.items():
+            if granted[name] == before.granted.get(name):
                 setattr(mandate, name, value)
+
         winner = winners.get(mandate.person_id)
         if winner is not None and winner.mandate_id is None and mandate.body_id == body.id:
             winner.mandate_id = mandate_id
@@ -184,17 +198,22 @@ def _grant_seats(unit: WriteUnit, meeting: Meeting, election: Election, winners:
 
 
 def check_seats_allowed(unit: WriteUnit, meeting: Meeting, election: Election) -> None:
-    """Check that the new winners have no mandate in the way, and that their organisations keep within the limit."""
+    """Check that the new winners have no mandate in the way, and that their organisations keep within the limit.
+
+    Raises ``CandidatePersonRequiredError`` or ``SeatNotAllowedError``.
+    """
     session = unit.session
     body = unit.get(Committee, election.body_id)
     winners = [row for row in election_queries.load_candidates(session, election.id) if keeps_seat(row)]
     conflicts = election_queries.find_conflicting_mandates(session, meeting, election)
     if body.kind is CommitteeKind.BUREAU and election.stated is not None:
         conflicts = {}  # An office typed up late ends where the next one starts.
+
     limit = association_queries.load_statutes_on(session, MeetingKind.BOARD, meeting.held_on).seats_per_organisation
     waiting = [row for row in winners if row.mandate_id is None]
     freed_ids = {*(election.leaving_ids or ()), *(row.person_id for row in waiting)}
     organisation_ids = election_queries.load_seated_organisation_ids(session, body.id, meeting.held_on, freed_ids)
+
     for candidate in waiting:
         if candidate.person_id is None:
             raise CandidatePersonRequiredError(
@@ -211,11 +230,9 @@ def check_seats_allowed(unit: WriteUnit, meeting: Meeting, election: Election) -
                 person=candidate.name,
                 reason=format_reasons((reason,)),
             )
-        if (
-            candidate.organisation_id
-            and limit is not None
-            and organisation_ids.count(candidate.organisation_id) >= limit
-        ):
+
+        is_at_limit = limit is not None and organisation_ids.count(candidate.organisation_id) >= limit
+        if candidate.organisation_id and is_at_limit:
             raise SeatNotAllowedError(
                 N_(
                     "{organisation} already has the maximum number of seats ({limit}). Withdraw the candidacy of "
@@ -234,25 +251,32 @@ def take_back_seat(unit: WriteUnit, candidate: Candidate) -> None:
         return
     mandate = unit.get(Mandate, candidate.mandate_id)
     candidate.mandate_id = None
+
     for other in load_committee_mandates(unit.session, mandate.body_id):
         if other.person_id == mandate.person_id and other.ended_on == mandate.starts_on and not other.end_reason:
             is_within_term = mandate.ended_on and mandate.ended_on < (other.planned_end_on or date.max)
             other.ended_on = mandate.ended_on if is_within_term else None
         if other.replaces_id == mandate.id:
             other.replaces_id = None
+
     unit.session.flush()
     unit.delete(mandate)
 
 
 def set_term(unit: WriteUnit, election: Election, ends_on: date | None, *, ends_at_next_assembly: bool = False) -> None:
-    """Change when the mandates of an election end. Call it inside :func:`reapply_elections`."""
+    """Change when the mandates of an election end. Call it inside :func:`reapply_elections`.
+
+    Raises ``ValidationError`` if they would not end after the meeting.
+    """
     meeting = unit.get(Meeting, election.meeting_id)
     if (ends_on, ends_at_next_assembly) == (election.mandate_ends_on, election.ends_at_next_assembly):
         return
     if ends_on is not None and ends_on <= meeting.held_on:
         raise ValidationError({"ends_on": UserError(N_("Mandates must end after the meeting. Enter a later date."))})
+
     election.mandate_ends_on = ends_on
     election.ends_at_next_assembly = ends_at_next_assembly
+
     end = election_queries.compute_mandate_end(election, meeting, unit.get(Committee, election.body_id))
     for candidate in election_queries.load_candidates(unit.session, election.id):
         if candidate.mandate_id is not None:
@@ -267,16 +291,25 @@ def _is_outdated(election: Election, meeting: Meeting) -> bool:
     )
 
 
+def _has_entered_former_officers(unit: WriteUnit) -> bool:
+    """Return whether this action added a mandate that is held since always."""
+    entered_ids = [change.first_id for change in unit.row_changes if (change.table, change.operation) == _NEW_MANDATE]
+    if not entered_ids:
+        return False
+    query = select(Mandate.id).where(Mandate.id.in_(entered_ids), Mandate.starts_on == SINCE_ALWAYS)
+    return unit.session.scalar(query.limit(1)) is not None
+
+
 def sync_elections(unit: WriteUnit) -> None:
     """Apply elections again after their meeting was moved or cancelled, or the former officers were entered."""
     if unit.kind != "do":
         return
-    entered = [change.first_id for change in unit.row_changes if (change.table, change.operation) == _NEW_MANDATE]
-    if entered and unit.session.scalar(
-        select(Mandate.id).where(Mandate.id.in_(entered), Mandate.starts_on == SINCE_ALWAYS).limit(1)
-    ):
+
+    # Applying the elections again is all that is wanted, so both ``with`` blocks below are empty.
+    if _has_entered_former_officers(unit):
         with reapply_elections(unit, SINCE_ALWAYS):
             pass
+
     for meeting_id in unit.find_changed_rows(Meeting, "held_on", "state"):
         for election in load_records_by(unit.session, Election.meeting_id, meeting_id):
             meeting = unit.get(Meeting, meeting_id)

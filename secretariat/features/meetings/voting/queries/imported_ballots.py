@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 from collections import Counter
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
@@ -54,6 +54,8 @@ def describe_vote_imports(session: Session, meeting: Meeting, closed_at: datetim
     poll_titles = [
         tuple(_load_poll_title(session, box) for box in load_imported_boxes(session, file.id)) for file in files
     ]
+
+    # The polls are named only if the files do not all cover the same ones.
     are_alike = len(set(poll_titles)) < 2
     return tuple(
         format_vote_import_summary(
@@ -78,14 +80,15 @@ def describe_imported_round_ballots(
 ) -> tuple[str, ...]:
     """Describe an election round's imported ballots for the minutes, noting an import after closing."""
     ballots = Counter[VoteChannel]()
-    last = None
+    last_import_at = None
     for box, channel in load_round_ballot_boxes(session, round_.election_id, round_.number):
         if box.voters:  # A file without voters holds the count made in the room.
-            ballots[channel] += sum(votes for _party_id, votes, _by in box.voters)
-            last = session.get_one(OnlineVote, box.online_vote_id).taken_at
+            ballots[channel] += sum(votes for _party_id, votes, _caster_id in box.voters)
+            last_import_at = session.get_one(OnlineVote, box.online_vote_id).taken_at
+
     sentences = [format_advance_ballot_count(count, channel) for channel, count in ballots.items()]
-    if last is not None and closed_at is not None and last >= closed_at:
-        sentences.append(format_late_count_note(last, ZoneInfo(meeting.time_zone)))
+    if last_import_at is not None and closed_at is not None and last_import_at >= closed_at:
+        sentences.append(format_late_count_note(last_import_at, ZoneInfo(meeting.time_zone)))
     return tuple(sentences)
 
 
@@ -109,12 +112,15 @@ def count_imported_votes_before(session: Session, resolution_id: int, at: dateti
     query = select(OnlineBox.voters).join(OnlineVote, OnlineVote.id == OnlineBox.online_vote_id)
     query = query.where(OnlineBox.resolution_id == resolution_id)
     lists = session.scalars(query.where(func.coalesce(OnlineVote.last_at, OnlineVote.taken_at) < at))
-    return sum(votes for voters in lists for _party_id, votes, _by in voters)
+    return sum(votes for voters in lists for _party_id, votes, _caster_id in voters)
 
 
 def map_givers_to_holders(boxes: Iterable[OnlineBox]) -> dict[int, int]:
     """Map each proxy giver's id to the id of the holder that cast the giver's imported votes."""
-    return {party_id: by for box in boxes for party_id, _votes, by in box.voters if party_id != by}
+    holders = {}
+    for box in boxes:
+        holders |= {party_id: caster_id for party_id, _votes, caster_id in box.voters if party_id != caster_id}
+    return holders
 
 
 def get_box_poll_key(box: OnlineBox) -> str:
@@ -158,42 +164,62 @@ def load_advance_polls_by_party(session: Session, meeting_id: int) -> dict[int, 
     """Map each party id to the keys of the unopened polls in which the party already voted in advance."""
     polls_by_party: dict[int, set[str]] = {}
     for poll, boxes in load_pending_ballot_boxes(session, meeting_id).items():
-        for party_id, _votes, _by in (voter for box in boxes for voter in box.voters):
-            polls_by_party.setdefault(party_id, set()).add(poll)
+        for box in boxes:
+            for party_id, _votes, _caster_id in box.voters:
+                polls_by_party.setdefault(party_id, set()).add(poll)
     return polls_by_party
 
 
 def find_advance_vote_issues(session: Session, meeting_id: int) -> tuple[AdvanceVoteIssue, ...]:
     """Find the changed texts and lapsed proxies that affect the advance votes of unopened polls."""
     waiting = load_pending_ballot_boxes(session, meeting_id)
-    holder_by_giver = load_proxy_holders(session, meeting_id) if waiting else {}
-    proxy_forms = (
-        load_received_proxies(session, meeting_id, session.get_one(Meeting, meeting_id).time_zone) if waiting else ()
-    )
-    blank = {form.giver_id for form in proxy_forms if form.withdrawn_at is None and form.holders[-1] is None}
-    issues = []
+    if not waiting:
+        return ()
+
+    holder_by_giver = load_proxy_holders(session, meeting_id)
+    forms = load_received_proxies(session, meeting_id, session.get_one(Meeting, meeting_id).time_zone)
+    blank_giver_ids = {form.giver_id for form in forms if form.withdrawn_at is None and form.holders[-1] is None}
+
+    def is_proxy_valid(giver_id: int, holder_id: int) -> bool:
+        if giver_id in holder_by_giver:
+            return holder_by_giver[giver_id] == holder_id
+        return giver_id in blank_giver_ids
+
+    issues: list[AdvanceVoteIssue] = []
     for poll, boxes in waiting.items():
-        file_rulings = [session.get_one(OnlineVote, box.online_vote_id).meanings for box in boxes]
-        cast = {party_id: votes for box in boxes for party_id, votes, _by in box.voters}
-        id_ = boxes[0].resolution_id
-        subject = session.get_one(Election, boxes[0].election_id) if id_ is None else session.get_one(Resolution, id_)
-        texts = {rulings.get(build_ruling_key(poll)) for rulings in file_rulings} - {None, ""}
-        if isinstance(subject, Resolution) and texts - {compute_text_digest(subject.text)}:
-            issues.append(
-                AdvanceVoteIssue(poll=poll, title=subject.title, votes=sum(cast.values()), set_aside=sum(cast.values()))
-            )
-        for giver, holder in map_givers_to_holders(boxes).items():
-            is_valid = holder_by_giver[giver] == holder if giver in holder_by_giver else giver in blank
-            if not is_valid and not any(build_ruling_key(poll, giver) in rulings for rulings in file_rulings):
-                has_named_vote = id_ is not None and giver in load_named_votes(session, id_)
-                issues.append(
-                    AdvanceVoteIssue(
-                        poll=poll,
-                        title=subject.title,
-                        giver_id=giver,
-                        giver=session.get_one(Party, giver).name,
-                        votes=cast[giver],
-                        set_aside=cast[giver] if has_named_vote else sum(cast.values()),
-                    )
-                )
+        holders = map_givers_to_holders(boxes)
+        lapsed_ids = [giver_id for giver_id, holder_id in holders.items() if not is_proxy_valid(giver_id, holder_id)]
+        issues += _iter_poll_issues(session, poll, boxes, lapsed_ids)
     return tuple(issues)
+
+
+def _iter_poll_issues(
+    session: Session, poll: str, boxes: list[OnlineBox], lapsed_giver_ids: list[int]
+) -> Iterator[AdvanceVoteIssue]:
+    """Yield the issues of one poll on which the chair has not ruled."""
+    file_rulings = [session.get_one(OnlineVote, box.online_vote_id).meanings for box in boxes]
+    votes_by_party = {party_id: votes for box in boxes for party_id, votes, _caster_id in box.voters}
+    total = sum(votes_by_party.values())
+    resolution_id = boxes[0].resolution_id
+    if resolution_id is None:
+        title = session.get_one(Election, boxes[0].election_id).title
+    else:
+        resolution = session.get_one(Resolution, resolution_id)
+        title = resolution.title
+        voted_digests = {rulings.get(build_ruling_key(poll)) for rulings in file_rulings} - {None, ""}
+        if voted_digests - {compute_text_digest(resolution.text)}:
+            yield AdvanceVoteIssue(poll=poll, title=title, votes=total, set_aside=total)
+
+    for giver_id in lapsed_giver_ids:
+        if any(build_ruling_key(poll, giver_id) in rulings for rulings in file_rulings):
+            continue
+        # Only a named vote can be told from the others; otherwise all the advance votes would be set aside.
+        has_named_vote = resolution_id is not None and giver_id in load_named_votes(session, resolution_id)
+        yield AdvanceVoteIssue(
+            poll=poll,
+            title=title,
+            giver_id=giver_id,
+            giver=session.get_one(Party, giver_id).name,
+            votes=votes_by_party[giver_id],
+            set_aside=votes_by_party[giver_id] if has_named_vote else total,
+        )

@@ -52,6 +52,12 @@ from secretariat.features.meetings.voting.rules.result_snapshots import (
     compute_turnout_by_channel,
 )
 
+_MICROSECOND = timedelta(microseconds=1)
+_TOO_MANY = N_("You counted {counted} votes, but those present have {present}. Count again.")
+_TOO_MANY_IN_COLLEGE = N_(
+    "In the college “{college}”, you counted {counted} votes, but those present have {present}. Count again."
+)
+
 
 def load_vote_detail(
     session: Session,
@@ -66,14 +72,16 @@ def load_vote_detail(
 
     ``casting`` is the chair's choice in a tie, used if the chair has no named vote.
     """
-    moment = load_attendance_at(session, meeting, resolution.part, at, today, resolution)
-    voters = load_electorate(session, meeting, moment, resolution_id=resolution.id)
+    attendance = load_attendance_at(session, meeting, resolution.part, at, today, resolution)
+    voters = load_electorate(session, meeting, attendance, resolution_id=resolution.id)
+
     # Advance votes stay sealed until the vote opens (AG-31).
     is_sealed = resolution.state is ResolutionState.PENDING
     counted = () if is_sealed else load_counts(session, resolution.id)
     tally = sum((count.tally for count in counted), VoteTally())
     marks = load_ballot_marks(session, resolution_id=resolution.id)
     named = load_named_votes(session, resolution.id)
+
     rule = load_rule_at(session, resolution, voters, at)
     chair_choice = find_chair_choice(session, meeting.id, resolution.id, at) or casting
     decision: VoteDecision | None = None
@@ -82,25 +90,28 @@ def load_vote_detail(
         decision = compute_resolution_decision(session, meeting, rule, counted, voters, chair_choice)
     except UserError as error:
         obstacle = (error.message, error.values)
+
     voted = sum(mark.votes for mark in marks.values())
     has_colleges = load_meeting_statutes(session, meeting).votes_by_college
     excess = find_excess_votes(voters, counted, has_colleges)
     in_box = sum(count.tally.total for count in counted if count.counted_as not in ADVANCE_CHANNELS)
-    marked_here = sum(mark.votes for mark in marks.values() if mark.counted_as not in ADVANCE_CHANNELS)
-    missing = find_uncounted_votes(voters.votes, tally.total) or find_ballot_box_excess(in_box, marked_here)
+    marked_live = sum(mark.votes for mark in marks.values() if mark.counted_as not in ADVANCE_CHANNELS)
+    missing = find_uncounted_votes(voters.votes, tally.total) or find_ballot_box_excess(in_box, marked_live)
     if obstacle is None:
         obstacle = excess or missing
         if obstacle is None and decision is not None and decision.awaits_casting:
             obstacle = (TIED_VOTE, {})
+
     rules = load_statutes_for_subject(session, meeting, resolution.part, resolution.subject)
     colleges: dict[str, int] = {}
     if has_colleges:
         names = load_meeting_college_weights(session, meeting)
         colleges = {college: voters.count_college_votes(college) for college in names}
+
     return VoteDetail(
         resolution=replace(load_resolution_row(session, resolution), rule=rule),
-        at=moment.at,
-        quorum=moment.quorum,
+        at=attendance.at,
+        quorum=attendance.quorum,
         ways=compute_turnout_by_channel(voters),
         votes_present=voters.votes,
         colleges=colleges,
@@ -115,7 +126,7 @@ def load_vote_detail(
         casting=chair_choice,
         obstacle=obstacle,
         needs_explanation=obstacle is not None and obstacle is missing,
-        secret_if_asked_by=rules.compute_secret_ballot_threshold(len(moment.present)),
+        secret_if_asked_by=rules.compute_secret_ballot_threshold(len(attendance.present)),
         secret_article=rules.articles.get("secret_if_asked_by", ""),
     )
 
@@ -125,12 +136,15 @@ def find_excess_votes(voters: Electorate, counted: tuple[GroupTally, ...], has_c
     for channel, tally in sum_by_channel(counted).items():
         if channel in ADVANCE_CHANNELS and tally.total > voters.count_channel_votes(channel):
             return TOO_MANY_IN_FILE, {"counted": tally.total, "present": voters.count_channel_votes(channel)}
+
     total = sum(count.tally.total for count in counted)
     if total > voters.votes:
         return _TOO_MANY, {"counted": total, "present": voters.votes}
+
     for channel, tally in sum_by_channel(counted).items():
         if channel is not VoteChannel.ALL and tally.total > voters.count_channel_votes(channel):
             return _TOO_MANY, {"counted": tally.total, "present": voters.count_channel_votes(channel)}
+
     if has_colleges:
         for college, tally in sum_by_college(counted).items():
             if tally.total > voters.count_college_votes(college):
@@ -140,12 +154,6 @@ def find_excess_votes(voters: Electorate, counted: tuple[GroupTally, ...], has_c
                     "present": voters.count_college_votes(college),
                 }
     return None
-
-
-_TOO_MANY = N_("You counted {counted} votes, but those present have {present}. Count again.")
-_TOO_MANY_IN_COLLEGE = N_(
-    "In the college “{college}”, you counted {counted} votes, but those present have {present}. Count again."
-)
 
 
 def find_uncounted_votes(present: int, counted: int) -> Reason | None:
@@ -200,11 +208,9 @@ def build_voter_rows(
                 has_voted=vote is not None or party_id in marks,
             )
         )
+
     rows.sort(key=lambda row: (row.sort_key, row.number, row.party_id))
     return tuple(rows)
-
-
-_MICROSECOND = timedelta(microseconds=1)
 
 
 def compute_vote_end_time(
@@ -221,13 +227,16 @@ def compute_vote_end_time(
     since = resolution.opened_at
     if since is None or not rows or not _load_departure_times(session, meeting, since, now):
         return now
-    table_and_ids = VoteCount.__tablename__, [record.id for record in rows]
-    creation_times = load_insertion_times(session, *table_and_ids).values()
+
+    record_ids = [record.id for record in rows]
+    creation_times = load_insertion_times(session, VoteCount.__tablename__, record_ids).values()
+
     if resolution.method is VoteProcedure.SHOW_OF_HANDS:
         since = min(creation_times, default=now)
-    count_times = [load_last_write_time(session, *table_and_ids)]
+    count_times = [load_last_write_time(session, VoteCount.__tablename__, record_ids)]
     if resolution.method is not VoteProcedure.ROLL_CALL and not _has_live_ballot_marks(session, resolution):
         count_times.append(max(creation_times, default=None))
+
     live_votes = sum(
         count.tally.total for count in load_counts(session, resolution.id) if count.counted_as not in ADVANCE_CHANNELS
     )
@@ -272,10 +281,12 @@ def _find_time_with_votes_present(
     for instant in count_times:
         if instant is not None and since <= instant < departures[0] and count_votes_present(instant) == votes:
             return instant  # Everyone had voted: later arrivals must not replace voters who left.
-    return next(
-        (at for at in (now, *(max(at - _MICROSECOND, since) for at in departures)) if count_votes_present(at) >= votes),
-        now,
-    )
+
+    # Otherwise go back from now, to just before each departure, until enough votes were present.
+    for instant in (now, *(max(left_at - _MICROSECOND, since) for left_at in departures)):
+        if count_votes_present(instant) >= votes:
+            return instant
+    return now
 
 
 def _has_live_ballot_marks(session: Session, resolution: Resolution) -> bool:
@@ -284,11 +295,11 @@ def _has_live_ballot_marks(session: Session, resolution: Resolution) -> bool:
 
 
 def _load_departure_times(session: Session, meeting: Meeting, since: datetime, now: datetime) -> list[datetime]:
-    left = select(AttendeeMovement.at).where(
-        AttendeeMovement.meeting_id == meeting.id, AttendeeMovement.kind == MovementKind.LEFT
+    """Load the times of the departures in a period, latest first."""
+    query = select(AttendeeMovement.at).where(
+        AttendeeMovement.meeting_id == meeting.id,
+        AttendeeMovement.kind == MovementKind.LEFT,
+        AttendeeMovement.at > since,
+        AttendeeMovement.at <= now,
     )
-    return list(
-        session.scalars(
-            left.where(AttendeeMovement.at > since, AttendeeMovement.at <= now).order_by(AttendeeMovement.at.desc())
-        )
-    )
+    return list(session.scalars(query.order_by(AttendeeMovement.at.desc())))
