@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from typing import Any
 
@@ -180,7 +180,7 @@ class RecordRound:
     before: RecordRound | None = None
 
     @classmethod
-    def from_count(cls, round_id: int, count: RoundCount | RoundRow, *, version: int | None = None) -> RecordRound:
+    def from_count(cls, round_id: int, count: RoundCount | RoundRow) -> RecordRound:
         return cls(
             round_id=round_id,
             ballot_count=count.ballot_count,
@@ -188,8 +188,11 @@ class RecordRound:
             null_count=count.null_count,
             votes=count.votes,
             against=count.against,
-            version=version,
         )
+
+    @classmethod
+    def from_row(cls, row: RoundRow) -> RecordRound:
+        return replace(cls.from_count(row.id, row), version=row.version)
 
     def to_count(self) -> RoundCount:
         return RoundCount(

@@ -217,7 +217,7 @@ def fill_round_fields(fields: Mapping[Any, VoteCountField], saved: RoundRow, typ
     """Fill the count fields of a round from its saved counts, except fields with unsaved edits."""
     is_open = saved.state is RoundState.OPEN
     now = typed.flatten_counts()
-    numbers = RecordRound.from_count(saved.id, saved, version=saved.version).flatten_counts()
+    numbers = RecordRound.from_row(saved).flatten_counts()
     online = RecordRound.from_count(saved.id, saved.online).flatten_counts() if is_open else {}
     before = typed.before.flatten_counts() if typed.before is not None and is_open else now
     valid = saved.ballot_count - saved.blank_count - saved.null_count
@@ -416,7 +416,7 @@ class ElectionView(QWidget):
         fill_round_fields(
             {**total_fields, **self._fields, **against_fields}, current_round, self._build_command(current_round)
         )
-        self.set_baseline(RecordRound.from_count(current_round.id, current_round, version=current_round.version))
+        self.set_baseline(RecordRound.from_row(current_round))
 
     def update_presence(self, live: LiveMeetingState) -> None:
         """Refresh the election after an arrival or departure."""
