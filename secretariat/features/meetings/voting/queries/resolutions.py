@@ -101,26 +101,30 @@ def load_attendance_at(
     detail = detail.with_roll_at(at)
     subject = resolution.subject if resolution else AgendaSubject.OTHER
     part_statutes = load_statutes_for_subject(session, meeting, part, subject)
+
+    # This vote may have a quorum of its own.
     if part_statutes != detail.statutes:
         rules = replace(detail.statutes, **{name: getattr(part_statutes, name) for name in _QUORUM_RULE_NAMES})
         figures = rolls.load_roll_detail(session, meeting, rules, today).as_of(at).quorum
         detail = replace(detail, statutes=rules, figures=figures)
+
     detail = add_advance_voters(session, detail)
 
     def take_snapshot(source: LiveMeetingDetail) -> PresenceSnapshot:
         is_listed = from_list and source.opened_at is None
         return load_listed_snapshot(session, meeting, source) if is_listed else source.snapshot(at)
 
-    moment = take_snapshot(detail)
+    attendance = take_snapshot(detail)
     item_id = resolution.agenda_item_id if resolution else None
-    if meeting.kind is MeetingKind.COMMISSION and item_id is not None:
-        of_item = select(Resolution.id).where(Resolution.agenda_item_id == item_id)
-        if recused_ids := frozenset(
-            session.scalars(select(Recusal.party_id).where(Recusal.resolution_id.in_(of_item)))
-        ):
-            remaining = _exclude_recused(session, meeting, detail, recused_ids, at, today)
-            return replace(moment, quorum=take_snapshot(remaining).quorum)
-    return moment
+    if meeting.kind is not MeetingKind.COMMISSION or item_id is None:
+        return attendance
+
+    of_item = select(Resolution.id).where(Resolution.agenda_item_id == item_id)
+    recused_ids = frozenset(session.scalars(select(Recusal.party_id).where(Recusal.resolution_id.in_(of_item))))
+    if not recused_ids:
+        return attendance
+    remaining = _exclude_recused(session, meeting, detail, recused_ids, at, today)
+    return replace(attendance, quorum=take_snapshot(remaining).quorum)
 
 
 def _exclude_recused(
@@ -134,6 +138,7 @@ def _exclude_recused(
     """Leave a commission's recused members out of both the base and the count of its quorum (NET-35)."""
     entries = rolls.load_roll_detail(session, meeting, detail.statutes, today).as_of(at).entries
     figures = compute_quorum_figures((entry for entry in entries if entry.party_id not in recused_ids), detail.statutes)
+
     figures = replace(
         detail.figures,
         base=figures.base,
@@ -165,6 +170,7 @@ def find_late_resolution_ids(session: Session, resolutions: Sequence[Resolution]
     """
     late = [resolution for resolution in resolutions if resolution.is_late]
     meeting = session.get(Meeting, late[0].meeting_id) if late else None
+
     if meeting is None or (meeting.convened_on is None and meeting.kind not in ASSEMBLIES):
         return frozenset()
     if not load_meeting_statutes(session, meeting).agenda_binds:
@@ -264,7 +270,7 @@ def load_counts(session: Session, resolution_id: int) -> tuple[GroupTally, ...]:
 def load_electorate(
     session: Session,
     meeting: Meeting,
-    moment: PresenceSnapshot,
+    attendance: PresenceSnapshot,
     *,
     resolution_id: int | None = None,
     round_id: int | None = None,
@@ -277,8 +283,9 @@ def load_electorate(
         named = load_named_votes(session, resolution_id)
         cast |= {party_id: vote.counted_as for party_id, vote in named.items()}
         recused = frozenset(row.party_id for row in load_recusal_rows(session, resolution_id))
+
     prevails = load_meeting_statutes(session, meeting).advance_vote_prevails
-    return build_electorate(moment, recused, cast, prevails)
+    return build_electorate(attendance, recused, cast, prevails)
 
 
 def load_meeting_college_weights(session: Session, meeting: Meeting) -> dict[str, Fraction]:
@@ -327,9 +334,10 @@ def load_rule_at(session: Session, resolution: Resolution, voters: Electorate, a
     """Load a resolution's majority rule at an instant: a non-voting chair has no casting vote (CA-8)."""
     rule = get_resolution_rule(resolution)
     chair_id = live_meeting_queries.find_chair_at(session, resolution.meeting_id, at)
-    if chair_id is None or voters.totals or voters.channels.get(chair_id, VoteChannel.PROXY) is not VoteChannel.PROXY:
+    if chair_id is None or voters.totals:
         return rule
-    return replace(rule, has_casting_vote=False)
+    votes_in_person = chair_id in voters.channels and voters.channels[chair_id] is not VoteChannel.PROXY
+    return rule if votes_in_person else replace(rule, has_casting_vote=False)
 
 
 def find_chair_choice(session: Session, meeting_id: int, resolution_id: int, at: datetime) -> BallotChoice | None:
@@ -344,8 +352,8 @@ def find_unanimity_shortfall(session: Session, meeting: Meeting, resolution: Res
     if resolution.base is not MajorityBase.ROLL:
         return None
 
-    moment = load_attendance_at(session, meeting, resolution.part, at, meeting.held_on, resolution, from_list=True)
-    voters = load_electorate(session, meeting, moment, resolution_id=resolution.id)
+    attendance = load_attendance_at(session, meeting, resolution.part, at, meeting.held_on, resolution, from_list=True)
+    voters = load_electorate(session, meeting, attendance, resolution_id=resolution.id)
     best = decide_by_majority(VoteTally(for_count=voters.votes), get_resolution_rule(resolution), voters.bases)
     if best.is_adopted or not voters.votes:
         return None

@@ -25,19 +25,20 @@ def load_sitting_members(session: Session, body: Committee, day: date) -> tuple[
         for row in running
         if row.body_kind is CommitteeKind.BUREAU and row.function is not MandateFunction.MEMBER
     }
+
     members = []
-    for seat in select_seats(body, running, eve):
-        held = officers.get(seat.person_id, seat) if body.kind in GOVERNING_KINDS else seat
-        offices = list_held_offices(held.function, held.given_title)
+    for mandate in select_seats(body, running, eve):
+        office_mandate = officers.get(mandate.person_id, mandate) if body.kind in GOVERNING_KINDS else mandate
+        offices = list_held_offices(office_mandate.function, office_mandate.given_title)
         members.append(
             SittingMember(
-                person_id=seat.person_id,
-                organisation_id=seat.organisation_id,
-                name=seat.person,
+                person_id=mandate.person_id,
+                organisation_id=mandate.organisation_id,
+                name=mandate.person,
                 offices=offices,
-                title=held.title if offices else held.given_title,
-                is_undated=held.starts_on == SINCE_ALWAYS,
-                is_due=seat.body_id == body.id and is_term_due(seat, day),
+                title=office_mandate.title if offices else office_mandate.given_title,
+                is_undated=office_mandate.starts_on == SINCE_ALWAYS,
+                is_due=mandate.body_id == body.id and is_term_due(mandate, day),
             )
         )
     return tuple(members)

@@ -53,25 +53,34 @@ def decide_by_college(
     ``CollegeWeightsError``.
     """
     _check_weights(tallies, weights)
+
     shares = tuple(
         _compute_share(college, weight, tallies.get(college, VoteTally())) for college, weight in weights.items()
     )
+
     cast = [(result.weight, result.share) for result in shares if result.share is not None]
     score = sum((weight * share for weight, share in cast), Fraction(0))
     voting_weight = sum((weight for weight, _share in cast), Fraction(0))
     if empty is EmptyCollegePolicy.REDISTRIBUTED and voting_weight:
         score /= voting_weight
-    fraction, is_strict = (HALF, True) if rule.fraction is None else (rule.fraction, rule.is_strict)
-    is_reached = (score > fraction if is_strict else score >= fraction) and score > HALF
+
+    fraction = HALF if rule.fraction is None else rule.fraction
+    is_strict = rule.fraction is None or rule.is_strict
+    reaches_fraction = score > fraction if is_strict else score >= fraction
     is_tie = bool(voting_weight) and score == HALF
     may_cast = is_tie and rule.has_casting_vote and score >= fraction
-    verdict = Verdict.REACHED if is_reached else Verdict.NOT_REACHED
+
     if not voting_weight:
         verdict = Verdict.NOBODY
     elif may_cast and casting in (BallotChoice.FOR, BallotChoice.AGAINST):
         verdict = Verdict.CASTING_FOR if casting is BallotChoice.FOR else Verdict.CASTING_AGAINST
     elif is_tie:
         verdict = Verdict.TIE
+    elif reaches_fraction and score > HALF:
+        verdict = Verdict.REACHED
+    else:
+        verdict = Verdict.NOT_REACHED
+
     return CollegesOutcome(
         is_adopted=verdict in (Verdict.REACHED, Verdict.CASTING_FOR),
         verdict=verdict,

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from typing import TypeVar
+from typing import NamedTuple, TypeVar
 
 from secretariat.features.meetings.rules.vote_enums import VoteChannel
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
@@ -12,12 +12,21 @@ from secretariat.features.meetings.voting.rules.result_snapshots import GroupTal
 K = TypeVar("K")
 
 
+class _CountKey(NamedTuple):
+    college: str
+    channel: VoteChannel
+    count_name: str
+
+
 def merge_edited_numbers(before: Mapping[K, int], edited: Mapping[K, int], current: Mapping[K, int]) -> dict[K, int]:
     """Merge counts three ways: keep edited values that differ from ``before``, else the current ones."""
-    merged = {
-        key: (current if edited.get(key) == before.get(key) else edited).get(key) for key in {**current, **edited}
-    }
-    return {key: votes for key, votes in merged.items() if votes is not None}
+    merged = {}
+    for key in {**current, **edited}:
+        is_edited = edited.get(key) != before.get(key)
+        votes = edited.get(key) if is_edited else current.get(key)
+        if votes is not None:
+            merged[key] = votes
+    return merged
 
 
 def merge_edited_counts(
@@ -28,11 +37,12 @@ def merge_edited_counts(
     If the result would mix overall and per-channel counts, the edited tallies win.
     """
     edited = tuple(edited)
+    merged = merge_edited_numbers(_flatten_counts(before), _flatten_counts(edited), _flatten_counts(current))
+
     tallies: dict[tuple[str, VoteChannel], dict[str, int]] = {}
-    for (college, channel, name), votes in merge_edited_numbers(
-        *map(_flatten_counts, (before, edited, current))
-    ).items():
-        tallies.setdefault((college, channel), {})[name] = votes
+    for key, votes in merged.items():
+        tallies.setdefault((key.college, key.channel), {})[key.count_name] = votes
+
     channels = {channel for _college, channel in tallies}
     if VoteChannel.ALL in channels and len(channels) > 1:
         return edited
@@ -42,10 +52,10 @@ def merge_edited_counts(
     )
 
 
-def _flatten_counts(counts: Iterable[GroupTally]) -> dict[tuple[str, VoteChannel, str], int]:
-    return {
-        (count.college, count.counted_as, name): votes
-        for count in counts
-        for name, votes in count.tally.to_json().items()
-        if votes
-    }
+def _flatten_counts(counts: Iterable[GroupTally]) -> dict[_CountKey, int]:
+    numbers = {}
+    for count in counts:
+        for count_name, votes in count.tally.to_json().items():
+            if votes:
+                numbers[_CountKey(count.college, count.counted_as, count_name)] = votes
+    return numbers

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass, field, fields
 from datetime import date, datetime
-from typing import Any, Protocol
+from typing import Any, NamedTuple, Protocol
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
@@ -120,10 +120,12 @@ def check_round_count(count: RoundCount, kind: ElectionKind, seats: int, votes_p
             ballots=count.ballot_count,
             present=votes_present,
         )
+
     if count.expressed < 0:
         raise InconsistentCountsError(
             N_("There are more blank and spoilt votes than votes in the ballot box. Count again.")
         )
+
     if any(count.against.values()) and kind is not ElectionKind.APPROVAL:
         raise InconsistentCountsError(N_("This election has no votes against. Enter only each candidate’s votes."))
     answers = (count.votes.get(id_, 0) + count.against.get(id_, 0) for id_ in (*count.votes, *count.against))
@@ -131,13 +133,14 @@ def check_round_count(count: RoundCount, kind: ElectionKind, seats: int, votes_p
         raise InconsistentCountsError(
             N_("A candidate has more votes than the {expressed} cast. Count again."), expressed=count.expressed
         )
-    if kind is not ElectionKind.APPROVAL and sum(count.votes.values()) > count.expressed * get_max_names_per_ballot(
-        kind, seats
-    ):
+
+    total = sum(count.votes.values())
+    most = count.expressed * get_max_names_per_ballot(kind, seats)
+    if kind is not ElectionKind.APPROVAL and total > most:
         raise InconsistentCountsError(
             N_("The candidates have {total} votes in all, but the maximum is {most}. Count again."),
-            total=sum(count.votes.values()),
-            most=count.expressed * get_max_names_per_ballot(kind, seats),
+            total=total,
+            most=most,
         )
 
 
@@ -177,29 +180,33 @@ def compute_round_outcome(
     is_absolute = needs_absolute_majority(kind, number, rounds, is_first_absolute)
     needed = count.absolute_majority if is_absolute else 1
     runners = find_list_heads(all_contenders) if kind is ElectionKind.LIST else all_contenders
+
     qualified = [
         contender
         for contender in runners
         if count.votes.get(contender.id, 0) >= needed + count.against.get(contender.id, 0)
     ]
+
     seat_count = min(1, seats) if kind is ElectionKind.LIST else seats
-    winners, preferred, tie = _select_winners(qualified, count.votes, seat_count, tie_break)
+    selection = _select_winners(qualified, count.votes, seat_count, tie_break)
     if kind is ElectionKind.LIST:
-        elected = _select_list_members(winners, all_contenders, seats)
+        elected = _select_list_members(selection.winners, all_contenders, seats)
     else:
-        elected = tuple(contender.id for contender in winners)
+        elected = tuple(contender.id for contender in selection.winners)
+
     vacant = seats - len(elected)
     staying = tuple(contender.id for contender in all_contenders if contender.id not in elected)
     is_filled = bool(elected) if kind is ElectionKind.LIST else not vacant
+
     return RoundOutcome(
         elected=elected,
         is_absolute=is_absolute,
         needed=needed,
         vacant=vacant,
-        needs_next=not is_filled and bool(staying) and number < rounds and tie is None,
+        needs_next=not is_filled and bool(staying) and number < rounds and selection.tie is None,
         staying=staying,
-        by_tie_break=tuple(contender.id for contender in preferred),
-        tie=tie,
+        by_tie_break=tuple(contender.id for contender in selection.by_tie_break),
+        tie=selection.tie,
     )
 
 
@@ -214,25 +221,33 @@ def _select_list_members(
     return tuple(contender.id for contender in members[:seats])
 
 
+class _Selection(NamedTuple):
+    winners: tuple[Contender, ...]
+    by_tie_break: tuple[Contender, ...] = ()  # those of the winners whom a tie-break chose
+    tie: ElectionTie | None = None  # a tie that still needs a lot
+
+
 def _select_winners(
     qualified: Sequence[Contender], votes: Mapping[int, int], seat_count: int, tie_break: TieBreak
-) -> tuple[tuple[Contender, ...], tuple[Contender, ...], ElectionTie | None]:
-    """Return (winners, those of them chosen by tie-break, tie that still needs a lot or None)."""
+) -> _Selection:
+    """Give the seats to the contenders with the most votes, breaking any tie for the last ones."""
     ranked = sorted(
         qualified, key=lambda contender: (-votes[contender.id], build_name_sort_key(contender.name), contender.id)
     )
     if len(ranked) <= seat_count:
-        return tuple(ranked), (), None
+        return _Selection(tuple(ranked))
     if seat_count <= 0:
-        return (), (), None
+        return _Selection(())
+
     limit = votes[ranked[seat_count - 1].id]
     clear_winners = tuple(contender for contender in ranked if votes[contender.id] > limit)
     tied = [contender for contender in ranked if votes[contender.id] == limit]
     remaining = seat_count - len(clear_winners)
     if len(tied) == remaining:
-        return tuple(ranked[:seat_count]), (), None
+        return _Selection(tuple(ranked[:seat_count]))
+
     preferred, tie = _break_tie(tied, remaining, tie_break)
-    return (*clear_winners, *preferred), preferred, tie
+    return _Selection((*clear_winners, *preferred), by_tie_break=preferred, tie=tie)
 
 
 def _break_tie(
@@ -242,21 +257,24 @@ def _break_tie(
     days = {contender.id: _get_tie_break_date(contender, tie_break) for contender in tied}
     known_dates = {key: day for key, day in days.items() if day is not None}
     clear_winners: tuple[Contender, ...] = ()
-    among = list(tied)
+    still_tied = list(tied)
+
     if len(known_dates) == len(tied):
-        among.sort(key=lambda contender: (known_dates[contender.id], contender.id))
-        limit = known_dates[among[seat_count - 1].id]
-        clear_winners = tuple(contender for contender in among if known_dates[contender.id] < limit)
-        among = [contender for contender in among if known_dates[contender.id] == limit]
+        still_tied.sort(key=lambda contender: (known_dates[contender.id], contender.id))
+        limit = known_dates[still_tied[seat_count - 1].id]
+        clear_winners = tuple(contender for contender in still_tied if known_dates[contender.id] < limit)
+        still_tied = [contender for contender in still_tied if known_dates[contender.id] == limit]
+
     remaining = seat_count - len(clear_winners)
-    if len(among) == remaining:
-        return (*clear_winners, *among), None
-    ranks = {contender.id: contender.drawn_rank for contender in among if contender.drawn_rank is not None}
-    if len(set(ranks.values())) < len(among):
-        return clear_winners, ElectionTie(
-            contender_ids=tuple(sorted(contender.id for contender in among)), seats=remaining
-        )
-    return (*clear_winners, *sorted(among, key=lambda contender: ranks[contender.id])[:remaining]), None
+    if len(still_tied) == remaining:
+        return (*clear_winners, *still_tied), None
+
+    ranks = {contender.id: contender.drawn_rank for contender in still_tied if contender.drawn_rank is not None}
+    if len(set(ranks.values())) < len(still_tied):
+        tied_ids = tuple(sorted(contender.id for contender in still_tied))
+        return clear_winners, ElectionTie(contender_ids=tied_ids, seats=remaining)
+    by_lot = sorted(still_tied, key=lambda contender: ranks[contender.id])
+    return (*clear_winners, *by_lot[:remaining]), None
 
 
 class TieBreakData(Protocol):

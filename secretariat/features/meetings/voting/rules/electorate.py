@@ -11,14 +11,17 @@ from secretariat.features.meetings.rules.presence import Elector, ParticipationM
 from secretariat.features.meetings.rules.vote_enums import ADVANCE_CHANNELS, VoteChannel
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityBaseTotals
 
-"""The channels for voting without attending the meeting."""
 _CHANNEL_BY_MODE = {ParticipationMode.ROOM: VoteChannel.ROOM, ParticipationMode.REMOTE: VoteChannel.REMOTE}
 
 
 def get_allowed_advance_channels(statutes: Statutes) -> tuple[VoteChannel, ...]:
     """Return the advance voting channels, online or postal, that the statutes allow (AG-29)."""
-    allowed = (statutes.electronic_vote_allowed, statutes.postal_vote_allowed)
-    return tuple(channel for channel, is_allowed in zip(ADVANCE_CHANNELS, allowed, strict=True) if is_allowed)
+    channels = []
+    if statutes.electronic_vote_allowed:
+        channels.append(VoteChannel.ELECTRONIC)
+    if statutes.postal_vote_allowed:
+        channels.append(VoteChannel.POSTAL)
+    return tuple(channels)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -78,7 +81,7 @@ class Electorate:
 
 
 def build_electorate(
-    moment: PresenceSnapshot,
+    attendance: PresenceSnapshot,
     recused: Collection[int] = (),
     cast: Mapping[int, VoteChannel] | None = None,
     advance_prevails: bool = True,
@@ -89,35 +92,40 @@ def build_electorate(
     they hold or gave are not cast (CA-8). An advance vote excludes other channels and cancels the voter's proxy, unless
     ``advance_prevails`` is false.
     """
-    voted = {party_id: channel for party_id, channel in (cast or {}).items() if party_id in moment.electors}
+    voted = {party_id: channel for party_id, channel in (cast or {}).items() if party_id in attendance.electors}
     if not advance_prevails:
         # A holder who voted in advance also cast the proxies.
-        waiting = {giver for giver, holder in moment.represented.items() if voted.get(holder) not in ADVANCE_CHANNELS}
+        waiting = {
+            giver for giver, holder in attendance.represented.items() if voted.get(holder) not in ADVANCE_CHANNELS
+        }
         voted = {
             party_id: channel
             for party_id, channel in voted.items()
             if channel not in ADVANCE_CHANNELS or party_id not in waiting
         }
+
     voted_directly = {party_id for party_id, channel in voted.items() if channel is not VoteChannel.PROXY}
-    channels: dict[int, VoteChannel] = {party_id: _CHANNEL_BY_MODE[mode] for party_id, mode in moment.present.items()}
+    channels: dict[int, VoteChannel] = {
+        party_id: _CHANNEL_BY_MODE[mode] for party_id, mode in attendance.present.items()
+    }
     holders = {
         giver: holder
-        for giver, holder in moment.represented.items()
+        for giver, holder in attendance.represented.items()
         if giver not in voted_directly and giver not in recused and holder not in recused
     }
     channels.update(dict.fromkeys(holders, VoteChannel.PROXY))
     channels.update(voted)
     channels = {party_id: channel for party_id, channel in channels.items() if party_id not in recused}
 
-    roll_votes = sum(elector.votes for elector in moment.electors.values())
-    if moment.totals is not None:
-        roll_votes = moment.totals.count_member_votes(roll_votes)
-    recused_votes = sum(elector.votes for party_id, elector in moment.electors.items() if party_id in recused)
+    roll_votes = sum(elector.votes for elector in attendance.electors.values())
+    if attendance.totals is not None:
+        roll_votes = attendance.totals.count_member_votes(roll_votes)
+    recused_votes = sum(elector.votes for party_id, elector in attendance.electors.items() if party_id in recused)
     return Electorate(
-        electors=moment.electors,
+        electors=attendance.electors,
         channels=channels,
         holders=holders,
         cast=frozenset(voted),
         roll_votes=roll_votes - recused_votes,
-        totals=moment.totals,
+        totals=attendance.totals,
     )

@@ -13,6 +13,14 @@ from secretariat.features.association.rules import MajorityBase, compute_quorum_
 from secretariat.features.meetings.rules.vote_enums import BallotChoice
 
 HALF = Fraction(1, 2)
+COUNT_KEYS = {
+    BallotChoice.FOR: "for_count",
+    BallotChoice.AGAINST: "against_count",
+    BallotChoice.ABSTENTION: "abstention_count",
+    BallotChoice.BLANK: "blank_count",
+    BallotChoice.NULL: "null_count",
+}
+"""The name of each choice's count, as a field of ``VoteTally`` and as a stored JSON key."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -47,30 +55,23 @@ class VoteTally:
         return VoteTally.from_json(Counter(self.to_json()) + Counter(other.to_json()))
 
     def get_votes(self, choice: BallotChoice) -> int:
-        return self.to_json()[_get_count_key(choice)]
+        return self.to_json()[COUNT_KEYS[choice]]
 
     def with_votes(self, choice: BallotChoice, votes: int) -> VoteTally:
         """Return a copy of the tally with the count of one choice set to ``votes``."""
-        return VoteTally.from_json(self.to_json() | {_get_count_key(choice): votes})
+        return VoteTally.from_json(self.to_json() | {COUNT_KEYS[choice]: votes})
 
     def with_added_votes(self, choice: BallotChoice, votes: int) -> VoteTally:
         """Return a copy of the tally with ``votes`` added to one choice."""
         return self.with_votes(choice, self.get_votes(choice) + votes)
 
     def to_json(self) -> dict[str, int]:
-        return {name: getattr(self, name) for name in _COUNT_FIELDS}
+        return {name: getattr(self, name) for name in COUNT_KEYS.values()}
 
     @classmethod
     def from_json(cls, data: Mapping[str, int]) -> VoteTally:
         """Rebuild a stored tally; missing counts are 0."""
-        return cls(**{name: data.get(name, 0) for name in _COUNT_FIELDS})
-
-
-def _get_count_key(choice: BallotChoice) -> str:
-    return f"{choice.value}_count"
-
-
-_COUNT_FIELDS = tuple(map(_get_count_key, BallotChoice))
+        return cls(**{name: data.get(name, 0) for name in COUNT_KEYS.values()})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -203,9 +204,10 @@ def decide_by_majority(
     base = compute_majority_base(tally, rule.base, bases)
     if rule.fraction is None:
         base = tally.expressed
-        needed = compute_votes_needed(tally.expressed, HALF, True)
+        needed = compute_votes_needed(tally.expressed, HALF, is_strict=True)
     else:
         needed = compute_votes_needed(base, rule.fraction, rule.is_strict)
+
     is_reached = tally.for_count >= needed
     is_tie = 0 < tally.for_count == tally.against_count
     is_opposed = rule.base is MajorityBase.CONSENT and rule.fraction is not None and tally.against_count >= needed
@@ -214,8 +216,9 @@ def decide_by_majority(
         is_tie
         and not is_opposed
         and rule.has_casting_vote
-        and tally.for_count >= compute_votes_needed(base, rule.fraction or HALF, False)
+        and tally.for_count >= compute_votes_needed(base, rule.fraction or HALF, is_strict=False)
     )
+
     verdict = Verdict.REACHED if is_reached and tally.for_count > tally.against_count else Verdict.NOT_REACHED
     if is_opposed and verdict is Verdict.REACHED:
         verdict = Verdict.OPPOSED
@@ -225,6 +228,7 @@ def decide_by_majority(
         verdict = Verdict.CASTING_FOR if casting is BallotChoice.FOR else Verdict.CASTING_AGAINST
     elif is_tie:
         verdict = Verdict.TIE
+
     return MajorityOutcome(
         is_adopted=verdict in (Verdict.REACHED, Verdict.CASTING_FOR),
         verdict=verdict,

@@ -8,10 +8,15 @@ from datetime import datetime
 
 from secretariat.features.meetings.rules.vote_enums import BallotChoice, VoteChannel
 from secretariat.features.meetings.voting.rules.election_winners import RoundCount
+from secretariat.features.meetings.voting.rules.for_against_majority import COUNT_KEYS
 
-CHOICES_BY_COUNT_KEY = {f"{choice.value}_count": choice for choice in BallotChoice}
+CHOICES_BY_COUNT_KEY = {key: choice for choice, key in COUNT_KEYS.items()}
 """The choices, keyed by the name of their count in a tally."""
-FOR, AGAINST, ABSTENTION, BLANK, NULL = CHOICES_BY_COUNT_KEY
+FOR = COUNT_KEYS[BallotChoice.FOR]
+AGAINST = COUNT_KEYS[BallotChoice.AGAINST]
+ABSTENTION = COUNT_KEYS[BallotChoice.ABSTENTION]
+BLANK = COUNT_KEYS[BallotChoice.BLANK]
+NULL = COUNT_KEYS[BallotChoice.NULL]
 BALLOT_COUNT_KEY = "ballot_count"
 
 
@@ -41,11 +46,14 @@ class VoteImportSummary:
 
 
 def build_round_count(counts: Mapping[str, int]) -> RoundCount:
-    """Convert keyed counts to a ``RoundCount``: « 12 » holds candidate 12's votes, « -12 » the no votes."""
+    """Convert the counts stored in an ``OnlineBox`` to a ``RoundCount``.
+
+    In that JSON format, the key « 12 » holds the votes for candidate 12, and « -12 » the votes against.
+    """
     return RoundCount(
         ballot_count=counts.get(BALLOT_COUNT_KEY, 0),
         blank_count=counts.get(BLANK, 0),
         null_count=counts.get(NULL, 0),
         votes={int(key): votes for key, votes in counts.items() if key.isdecimal()},
-        against={int(key[1:]): votes for key, votes in counts.items() if key.startswith("-")},
+        against={int(key.removeprefix("-")): votes for key, votes in counts.items() if key.startswith("-")},
     )

@@ -44,31 +44,28 @@ class AdvanceVoteRulingActions(VotingServiceBase):
         message = N_("Votes cast in advance kept") if are_counted else N_("Votes cast in advance set aside")
         with self._store.write(message) as unit:
             self._lock_meeting(unit, meeting_id)
+
             if issue not in advance_vote_queries.find_advance_vote_issues(unit.session, meeting_id):
                 raise VoteStateError(
                     N_("A decision was already taken on these votes, or they have changed in the meantime.")
                 )
+
             boxes = advance_vote_queries.load_pending_ballot_boxes(unit.session, meeting_id)[issue.poll]
-            id_ = boxes[0].resolution_id
-            subject: Election | Resolution
-            if id_ is None:
-                election_id = boxes[0].election_id
-                assert election_id is not None
-                subject = unit.get(Election, election_id)
-            else:
-                subject = unit.get(Resolution, id_)
-            text = subject.text if isinstance(subject, Resolution) else ""
+            subject = _load_poll(unit, boxes[0])
+
             if are_counted:
                 key = advance_vote_queries.build_ruling_key(issue.poll, issue.giver_id)
+                text = subject.text if isinstance(subject, Resolution) else ""
                 for box in boxes:
                     file = unit.get(OnlineVote, box.online_vote_id)
                     file.meanings = {**file.meanings, key: advance_vote_queries.compute_text_digest(text)}
-            elif issue.giver_id is not None and id_ is not None and issue.set_aside < _sum_votes(boxes):
-                _remove_giver_vote(unit, id_, issue.giver_id, boxes)
+            elif issue.giver_id is not None and isinstance(subject, Resolution) and issue.set_aside < _sum_votes(boxes):
+                _remove_giver_vote(unit, subject.id, issue.giver_id, boxes)
             else:
                 if isinstance(subject, Resolution):
                     clear_resolution_votes(unit, subject)
                 delete_imported_boxes(unit, boxes)
+
             unit.touch(subject)
             note = format_chair_ruling(issue, are_counted=are_counted)
             unit.add(
@@ -82,21 +79,31 @@ def check_no_pending_ruling(unit: WriteUnit, meeting_id: int, poll: str) -> None
         raise ChairRulingRequiredError(N_("The chair must first decide whether the votes cast in advance count."))
 
 
+def _load_poll(unit: WriteUnit, box: OnlineBox) -> Election | Resolution:
+    if box.resolution_id is not None:
+        return unit.get(Resolution, box.resolution_id)
+    assert box.election_id is not None
+    return unit.get(Election, box.election_id)
+
+
 def _sum_votes(boxes: list[OnlineBox]) -> int:
-    return sum(votes for box in boxes for _party_id, votes, _by in box.voters)
+    return sum(votes for box in boxes for _party_id, votes, _caster_id in box.voters)
 
 
 def _remove_giver_vote(unit: WriteUnit, resolution_id: int, giver_id: int, boxes: list[OnlineBox]) -> None:
     """Remove a proxy giver's non-secret vote from the named votes, the counts and its imported box."""
     vote = load_named_votes(unit.session, resolution_id)[giver_id]
     meeting = unit.get(Meeting, unit.get(Resolution, resolution_id).meeting_id)
-    moment = load_attendance_at(unit.session, meeting, AssemblyPart.ORDINARY, unit.now, meeting.held_on)
-    box = next(box for box in boxes if any(voter[0] == giver_id for voter in box.voters))
-    college = moment.electors[giver_id].college if "" not in box.counts else ""
+    attendance = load_attendance_at(unit.session, meeting, AssemblyPart.ORDINARY, unit.now, meeting.held_on)
+    box = next(box for box in boxes if any(party_id == giver_id for party_id, _votes, _caster_id in box.voters))
+    # A box without a breakdown by college has its counts under the empty name.
+    college = "" if "" in box.counts else attendance.electors[giver_id].college
+
     for row in load_count_records(unit.session, resolution_id):
         if (row.college, row.counted_as) == (college, vote.counted_as):
             set_tally(row, build_tally(row).with_added_votes(vote.choice, -vote.votes))
+
     remaining = VoteTally.from_json(box.counts[college]).with_added_votes(vote.choice, -vote.votes)
     box.counts = {**box.counts, college: remaining.to_json()}
-    box.voters = [voter for voter in box.voters if voter[0] != giver_id]
+    box.voters = [[party_id, votes, caster_id] for party_id, votes, caster_id in box.voters if party_id != giver_id]
     unit.delete(vote)

@@ -24,7 +24,10 @@ from secretariat.features.meetings.voting.unrenewed_terms import settle_unrenewe
 
 
 def end_started_elections(unit: WriteUnit, meeting: Meeting) -> None:
-    """Close each election of a meeting that had a round, since no round follows the meeting's closing."""
+    """Close each election of a meeting that had a round, since no round follows the meeting's closing.
+
+    Raises the errors of ``check_seats_allowed``.
+    """
     running = select(Election).where(Election.meeting_id == meeting.id, Election.is_closed.is_(False))
     for election in unit.session.scalars(running.order_by(Election.id)).all():
         if election_queries.load_rounds(unit.session, election.id):
@@ -32,7 +35,10 @@ def end_started_elections(unit: WriteUnit, meeting: Meeting) -> None:
 
 
 def end_election(unit: WriteUnit, meeting: Meeting, election: Election) -> tuple[int, ...]:
-    """Close an election, create the winners' mandates from the meeting's date and return their ids."""
+    """Close an election, create the winners' mandates from the meeting's date and return their ids.
+
+    Raises the errors of ``check_seats_allowed``.
+    """
     with reapply_elections(unit, meeting.held_on):
         settle_unrenewed_terms(unit.session, meeting, election)
         check_seats_allowed(unit, meeting, election)
@@ -56,6 +62,7 @@ def sync_slate_resolution(unit: WriteUnit, meeting: Meeting, election: Election)
         for candidate in election_queries.list_contenders(election_queries.load_candidates(unit.session, election.id)):
             if not candidate.list_name:
                 raise InvalidSlateError(N_("{name} is not on any list. Enter their list."), name=candidate.name)
+
     if election.kind is not ElectionKind.TOGETHER:
         if resolution is not None:
             delete_slate_resolution(unit, resolution)
@@ -65,6 +72,7 @@ def sync_slate_resolution(unit: WriteUnit, meeting: Meeting, election: Election)
         resolution.election_id = election.id
         body = unit.get(Committee, election.body_id).name
         resolution.text = _("The candidates for the seats of “{body}” are put to one vote, all together.", body=body)
+
     resolution.title = election.title
     if election.is_secret != (resolution.method is VoteProcedure.SECRET):
         resolution.method = VoteProcedure.SECRET if election.is_secret else VoteProcedure.SHOW_OF_HANDS
@@ -81,40 +89,47 @@ def check_slate(unit: WriteUnit, resolution: Resolution) -> None:
     """Raise ``InvalidSlateError`` unless a slate has candidates, each with a person record and a seat."""
     if resolution.election_id is None:
         return
+
     election = unit.get(Election, resolution.election_id)
     candidates = [
         candidate
         for candidate in election_queries.load_candidates(unit.session, election.id)
         if not candidate.withdrawn_at
     ]
-    count = len(candidates)
+
     for candidate in candidates:
         if candidate.person_id is None:
             raise InvalidSlateError(
                 N_("{name} has no record and cannot hold a seat. Choose the candidate from the list."),
                 name=candidate.name,
             )
-    if not count:
+
+    if not candidates:
         raise InvalidSlateError(N_("“{title}” has no candidates. Enter them first."), title=election.title)
-    if count > election.seats:
+    if len(candidates) > election.seats:
         raise InvalidSlateError(
             N_(
                 "There are more candidates ({count}) than seats ({seats}). Correct the number of seats, or vote "
                 "on each candidate."
             ),
-            count=count,
+            count=len(candidates),
             seats=election.seats,
         )
 
 
 def apply_slate_result(unit: WriteUnit, meeting: Meeting, resolution: Resolution) -> None:
-    """Grant all mandates if a slate was adopted, else switch the election to a vote on each candidate."""
+    """Grant all mandates if a slate was adopted, else switch the election to a vote on each candidate.
+
+    Raises the errors of ``check_slate`` and ``end_election``.
+    """
     if resolution.election_id is None:
         return
     election = unit.get(Election, resolution.election_id)
+
     if resolution.state is not ResolutionState.ADOPTED:
         election.kind = ElectionKind.APPROVAL
         return
+
     check_slate(unit, resolution)
     for candidate in election_queries.list_contenders(election_queries.load_candidates(unit.session, election.id)):
         unit.get(Candidate, candidate.id).elected_in = 1
