@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+import enum
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date
-from typing import Any
+from typing import NamedTuple
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_validation import FieldValidator
@@ -162,6 +163,21 @@ class SaveCandidate:
             raise ValidationError({"name": UserError(N_("Choose a candidate or enter a name."))})
 
 
+class RoundCountKind(enum.Enum):
+    BALLOTS = enum.auto()
+    BLANK = enum.auto()
+    NULL = enum.auto()
+    FOR = enum.auto()
+    AGAINST = enum.auto()
+
+
+class RoundCountKey(NamedTuple):
+    """Identify one number of an election round. Only votes for and against have a ``candidate_id``."""
+
+    kind: RoundCountKind
+    candidate_id: int = 0
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecordRound:
     """Record the counts of an election round, in votes.
@@ -203,11 +219,15 @@ class RecordRound:
             against=self.against,
         )
 
-    def flatten_counts(self) -> dict[Any, int]:
-        """Return all counts in one dict, keyed by field name, candidate id or, for no votes, negated id."""
-        ballot_counts = {
-            "ballot_count": self.ballot_count,
-            "blank_count": self.blank_count,
-            "null_count": self.null_count,
+    def flatten_counts(self) -> dict[RoundCountKey, int]:
+        """Return all the numbers of the round in one dict."""
+        counts = {
+            RoundCountKey(RoundCountKind.BALLOTS): self.ballot_count,
+            RoundCountKey(RoundCountKind.BLANK): self.blank_count,
+            RoundCountKey(RoundCountKind.NULL): self.null_count,
         }
-        return {**ballot_counts, **self.votes, **{-id_: votes for id_, votes in self.against.items()}}
+        for candidate_id, votes in self.votes.items():
+            counts[RoundCountKey(RoundCountKind.FOR, candidate_id)] = votes
+        for candidate_id, votes in self.against.items():
+            counts[RoundCountKey(RoundCountKind.AGAINST, candidate_id)] = votes
+        return counts

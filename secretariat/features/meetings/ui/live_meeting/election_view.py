@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import Any
 
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
@@ -36,7 +35,7 @@ from secretariat.features.meetings.ui.live_meeting.resolution_card import (
     set_card_compact,
 )
 from secretariat.features.meetings.ui.live_meeting.voter_checklist_card import VoterChecklistCard
-from secretariat.features.meetings.voting.commands import RecordRound
+from secretariat.features.meetings.voting.commands import RecordRound, RoundCountKey, RoundCountKind
 from secretariat.features.meetings.voting.rows import CandidateRow, ElectionRow, RoundRow, VoterRow
 from secretariat.features.meetings.voting.rules.election_winners import (
     RoundOutcome,
@@ -213,7 +212,7 @@ def add_advance_votes(room: RecordRound, round_: RoundRow, candidate_ids: set[in
     )
 
 
-def fill_round_fields(fields: Mapping[Any, VoteCountField], saved: RoundRow, typed: RecordRound) -> None:
+def fill_round_fields(fields: Mapping[RoundCountKey, VoteCountField], saved: RoundRow, typed: RecordRound) -> None:
     """Fill the count fields of a round from its saved counts, except fields with unsaved edits."""
     is_open = saved.state is RoundState.OPEN
     now = typed.flatten_counts()
@@ -223,16 +222,17 @@ def fill_round_fields(fields: Mapping[Any, VoteCountField], saved: RoundRow, typ
     valid = saved.ballot_count - saved.blank_count - saved.null_count
     for key, field in fields.items():
         total = numbers.get(key)
-        is_candidate = isinstance(key, int) and key > 0
+        is_candidate = key.kind is RoundCountKind.FOR
+        is_against = key.kind is RoundCountKind.AGAINST
         room = max((total or 0) - online.get(key, 0), 0)
         if now.get(key) != before.get(key):
             continue
         if is_candidate and not (is_open and saved.online_ballots):
             field.setText("" if total is None else str(total))
         elif not is_open:
-            field.setText(str(total or 0) if isinstance(key, str) or -key in saved.votes else "")
+            field.setText(str(total or 0) if not is_against or key.candidate_id in saved.votes else "")
         elif typed.before is None or field.number != room:  # Keep a typed zero.
-            has_every_yes = isinstance(key, int) and 0 < valid == saved.votes.get(-key)
+            has_every_yes = is_against and 0 < valid == saved.votes.get(key.candidate_id)
             field.setText(str(room) if room or has_every_yes else "")
 
 
@@ -411,11 +411,16 @@ class ElectionView(QWidget):
         self._refresh()
 
     def _show_counts(self, current_round: RoundRow) -> None:
-        total_fields = {"ballot_count": self.ballots, "blank_count": self.blank, "null_count": self.null}
-        against_fields = {-id_: field for id_, field in self.candidates.against_fields.items()}
-        fill_round_fields(
-            {**total_fields, **self._fields, **against_fields}, current_round, self._build_command(current_round)
-        )
+        fields = {
+            RoundCountKey(RoundCountKind.BALLOTS): self.ballots,
+            RoundCountKey(RoundCountKind.BLANK): self.blank,
+            RoundCountKey(RoundCountKind.NULL): self.null,
+        }
+        for candidate_id, field in self._fields.items():
+            fields[RoundCountKey(RoundCountKind.FOR, candidate_id)] = field
+        for candidate_id, field in self.candidates.against_fields.items():
+            fields[RoundCountKey(RoundCountKind.AGAINST, candidate_id)] = field
+        fill_round_fields(fields, current_round, self._build_command(current_round))
         self.set_baseline(RecordRound.from_row(current_round))
 
     def update_presence(self, live: LiveMeetingState) -> None:

@@ -94,9 +94,7 @@ def load_vote_detail(
     voted = sum(mark.votes for mark in marks.values())
     has_colleges = load_meeting_statutes(session, meeting).votes_by_college
     excess = find_excess_votes(voters, counted, has_colleges)
-    in_box = sum(count.tally.total for count in counted if count.counted_as not in ADVANCE_CHANNELS)
-    marked_live = sum(mark.votes for mark in marks.values() if mark.counted_as not in ADVANCE_CHANNELS)
-    missing = find_uncounted_votes(voters.votes, tally.total) or find_ballot_box_excess(in_box, marked_live)
+    missing = find_count_mismatch(voters, counted, marks.values())
     if obstacle is None:
         obstacle = excess or missing
         if obstacle is None and decision is not None and decision.awaits_casting:
@@ -154,6 +152,16 @@ def find_excess_votes(voters: Electorate, counted: tuple[GroupTally, ...], has_c
                     "present": voters.count_college_votes(college),
                 }
     return None
+
+
+def find_count_mismatch(
+    voters: Electorate, counted: tuple[GroupTally, ...], marks: Iterable[BallotMark]
+) -> Reason | None:
+    """Return a message if the counts differ from the votes present or marked, in a way that must be explained."""
+    total = sum(count.tally.total for count in counted)
+    in_box = sum(count.tally.total for count in counted if count.counted_as not in ADVANCE_CHANNELS)
+    marked_live = sum(mark.votes for mark in marks if mark.counted_as not in ADVANCE_CHANNELS)
+    return find_uncounted_votes(voters.votes, total) or find_ballot_box_excess(in_box, marked_live)
 
 
 def find_uncounted_votes(present: int, counted: int) -> Reason | None:

@@ -17,7 +17,7 @@ from secretariat.features.meetings.queries.meetings import load_meeting_statutes
 from secretariat.features.meetings.rules.presence import PresenceSnapshot
 from secretariat.features.meetings.rules.states import AssemblyPart, MeetingState
 from secretariat.features.meetings.rules.vote_enums import ElectionKind, ResolutionState, RoundState
-from secretariat.features.meetings.voting.commands import RecordRound
+from secretariat.features.meetings.voting.commands import RecordRound, RoundCountKey, RoundCountKind
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.live_vote_detail import build_voter_rows, compute_round_end_time
 from secretariat.features.meetings.voting.queries.resolutions import load_ballot_marks, load_electorate
@@ -59,21 +59,30 @@ class LotRequiredError(UserError):
 
 
 class RoundActions(VotingServiceBase):
-    """Run the rounds of an election."""
+    """Run the rounds of an election.
+
+    Every change raises ``VoteStateError`` if the election, or the round that it names, is closed.
+    """
 
     def open_round(self, election_id: int, at: datetime | None = None) -> int:
-        """Open an election's next round and return its id. The meeting must be in session with a quorum."""
+        """Open an election's next round and return its id.
+
+        Raises ``MeetingNotInSessionError``, ``NoQuorumError``, ``AnotherVoteOpenError``, ``NoCandidatesError``,
+        ``ChairRulingRequiredError``, or ``VoteStateError`` if no round is due.
+        """
         with self._store.write() as unit:
             meeting, election = self._lock_running_election(unit, election_id)
             rounds = election_queries.load_round_rows(unit.session, election_id)
             candidates = election_queries.load_candidates(unit.session, election_id)
             unit.label(N_("Round {number} of “{title}” opened"), number=len(rounds) + 1, title=election.title)
+
             when = at or unit.now
             self._load_quorate_attendance(unit, meeting, AssemblyPart.ORDINARY, when)
             others = load_resolutions(unit.session, meeting.id)
             is_busy = election_queries.find_open_round(unit.session, meeting.id) is not None
             if is_busy or any(resolution.state is ResolutionState.OPEN for resolution in others):
                 raise AnotherVoteOpenError(N_("Another vote is open. Close it first."))
+
             if election.kind is ElectionKind.TOGETHER:
                 raise VoteStateError(
                     N_("“{title}” is a single vote on the whole list. Open that vote."), title=election.title
@@ -83,16 +92,21 @@ class RoundActions(VotingServiceBase):
             if not election_queries.list_contenders(candidates):
                 raise NoCandidatesError(N_("“{title}” has no candidates. Enter them first."), title=election.title)
             check_no_pending_ruling(unit, meeting.id, build_poll_key(election_id, is_election=True))
+
             round_ = unit.add(ElectionRound(election_id=election_id, number=len(rounds) + 1, opened_at=when))
             add_advance_ballots(unit, round_)
             return round_.id
 
     def record_round(self, command: RecordRound) -> None:
-        """Save an election round's counts; they can be corrected until the round is closed."""
+        """Save an election round's counts; they can be corrected until the round is closed.
+
+        Raises ``InconsistentCountsError`` if they are impossible.
+        """
         with self._store.write() as unit:
             meeting, election, round_ = self._lock_open_round(unit, command.round_id)
             unit.load(ElectionRound, command.round_id, command.version)
             unit.label(N_("Round {number} of “{title}” counted"), number=round_.number, title=election.title)
+
             if command.before is not None:
                 command = _merge_concurrent_counts(command, command.before, _load_round_count(unit, round_))
             count = command.to_count()
@@ -107,8 +121,8 @@ class RoundActions(VotingServiceBase):
             now = self._store.clock.now()
             today = self._today(unit)
             at = compute_round_end_time(unit.session, meeting, round_, round_.ballot_count, now, today)
-            moment = self._load_attendance(unit, meeting, AssemblyPart.ORDINARY, at)
-            voters = load_electorate(unit.session, meeting, moment, round_id=round_id)
+            attendance = self._load_attendance(unit, meeting, AssemblyPart.ORDINARY, at)
+            voters = load_electorate(unit.session, meeting, attendance, round_id=round_id)
             marks = load_ballot_marks(unit.session, round_id=round_id)
             return build_voter_rows(voters, {}, marks, is_sealed=True)
 
@@ -131,13 +145,15 @@ class RoundActions(VotingServiceBase):
         with self._store.write() as unit:
             meeting, election, round_ = self._lock_open_round(unit, round_id)
             unit.label(N_("Round {number} of “{title}” closed"), number=round_.number, title=election.title)
+
             when = at or compute_round_end_time(
                 unit.session, meeting, round_, round_.ballot_count, unit.now, self._today(unit)
             )
             if when < round_.opened_at:
                 raise InvalidVoteTimeError(N_("The vote was not open yet at that time. Correct the time."))
-            moment = self._load_quorate_attendance(unit, meeting, AssemblyPart.ORDINARY, when)
-            figures = self._close_round(unit, meeting, election, round_, moment, when, leaves_tie=leaves_tie)
+
+            attendance = self._load_quorate_attendance(unit, meeting, AssemblyPart.ORDINARY, when)
+            figures = self._close_round(unit, meeting, election, round_, attendance, when, leaves_tie=leaves_tie)
             if proclaims and not figures.vacant:
                 unit.label(N_("Election “{title}” closed"), title=election.title)
                 end_election(unit, meeting, election)
@@ -149,24 +165,25 @@ class RoundActions(VotingServiceBase):
         meeting: Meeting,
         election: Election,
         round_: ElectionRound,
-        moment: PresenceSnapshot,
+        attendance: PresenceSnapshot,
         when: datetime,
         *,
         leaves_tie: bool = False,
     ) -> RoundFigures:
-        voters = load_electorate(unit.session, meeting, moment, round_id=round_.id)
+        voters = load_electorate(unit.session, meeting, attendance, round_id=round_.id)
         self._check_round(unit, meeting, election, round_, _load_round_count(unit, round_), when)
         outcome = self._compute_round_outcome(unit, meeting, election, round_)
         tied_ids = outcome.tie.contender_ids if outcome.tie is not None else ()
         if outcome.tie is not None and not (leaves_tie and outcome.tie.may_wait):
             names = [unit.get(Candidate, id_).name for id_ in tied_ids]
             raise LotRequiredError(N_("{names} are tied for the last seats. Draw lots."), names=", ".join(names))
+
         figures = RoundFigures(
             at=when,
             opened_at=round_.opened_at,
             ways=compute_turnout_by_channel(voters),
             votes_present=voters.votes,
-            quorum=record_vote_quorum(unit, meeting, moment.quorum),
+            quorum=record_vote_quorum(unit, meeting, attendance.quorum),
             expressed=_load_round_count(unit, round_).expressed,
             needed=outcome.needed,
             is_absolute=outcome.is_absolute,
@@ -178,6 +195,7 @@ class RoundActions(VotingServiceBase):
             needs_next=outcome.needs_next or bool(tied_ids),
             level=tied_ids,
         )
+
         for candidate_id in outcome.elected:
             unit.get(Candidate, candidate_id).elected_in = round_.number
         round_.state = RoundState.CLOSED
@@ -186,25 +204,34 @@ class RoundActions(VotingServiceBase):
         return figures
 
     def draw_lot(self, round_id: int, order: Sequence[int] = ()) -> tuple[int, ...]:
-        """Record the drawn order of tied candidates, drawing it at random if not given, and return it."""
+        """Record the drawn order of tied candidates, drawing it at random if not given, and return it.
+
+        Raises ``VoteStateError`` if there is no tie, or if ``order`` does not name each tied candidate once.
+        """
         with self._store.write() as unit:
             meeting, election, round_ = self._lock_open_round(unit, round_id)
             unit.label(N_("Lots drawn in “{title}”"), title=election.title)
             tie = self._compute_round_outcome(unit, meeting, election, round_).tie
             if tie is None:
                 raise VoteStateError(N_("There is no need to draw lots, as the candidates are not tied."))
+
             drawn = list(order) or list(tie.contender_ids)
             if not order:
                 SystemRandom().shuffle(drawn)
             if sorted(drawn) != sorted(tie.contender_ids):
                 raise VoteStateError(N_("The draw must include each tied candidate once."))
+
             for rank, candidate_id in enumerate(drawn, start=1):
                 unit.get(Candidate, candidate_id).drawn_rank = rank
             unit.touch(round_)
             return tuple(drawn)
 
     def record_birth_dates(self, round_id: int, birth_dates: Mapping[int, date]) -> None:
-        """Record the birth dates, by candidate id, needed to break a tie in an open round."""
+        """Record the birth dates, by candidate id, needed to break a tie in an open round.
+
+        Raises ``VoteStateError`` unless these candidates are tied, and ``InvalidVoteTimeError`` for a date that is not
+        before the meeting.
+        """
         with self._store.write() as unit:
             meeting, election, round_ = self._lock_open_round(unit, round_id)
             unit.label(N_("Dates of birth recorded for “{title}”"), title=election.title)
@@ -213,6 +240,7 @@ class RoundActions(VotingServiceBase):
                 raise VoteStateError(N_("There is no need to draw lots, as the candidates are not tied."))
             if any(day >= meeting.held_on for day in birth_dates.values()):
                 raise InvalidVoteTimeError(N_("A date of birth is after the meeting. Check the year."))
+
             for candidate_id, day in birth_dates.items():
                 unit.get(Candidate, candidate_id).born_on = day
             unit.touch(round_)
@@ -222,13 +250,17 @@ class RoundActions(VotingServiceBase):
 
         A further round that is due is waived with ``leaves_vacant``, or once the meeting is closed. Allowed until the
         minutes are signed.
+
+        Raises ``VoteStateError`` without a closed round or while another is due, and the errors of ``end_election``.
         """
         with self._store.write() as unit:
             meeting, election = self._lock_running_election(unit, election_id, until_signed=True)
             unit.label(N_("Election “{title}” closed"), title=election.title)
+
             rounds = election_queries.load_round_rows(unit.session, election_id)
             if not rounds or rounds[-1].state is RoundState.OPEN:
                 raise VoteStateError(N_("“{title}” has no result yet. Finish the vote first."), title=election.title)
+
             candidates = election_queries.load_candidates(unit.session, election_id)
             is_over = leaves_vacant or meeting.state is MeetingState.CLOSED
             if not is_over and election_queries.needs_another_round(election, candidates, rounds):
@@ -264,6 +296,7 @@ class RoundActions(VotingServiceBase):
             is_first_absolute=statutes.first_round_is_absolute,
             tie_break=election.tie_break,
         )
+
         has_no_tie_rule = election.tie_break is TieBreak.LOT and not statutes.specifies("tie_break")
         if outcome.tie is not None and has_no_tie_rule and round_.number < election.rounds:
             return replace(outcome, tie=replace(outcome.tie, may_wait=True))
@@ -284,6 +317,7 @@ class RoundActions(VotingServiceBase):
         runners = find_list_heads(contenders) if election.kind is ElectionKind.LIST else contenders
         check_only_candidates_counted(count, {contender.id for contender in runners})
         check_count_includes_online_votes(unit, round_, count)
+
         at = compute_round_end_time(unit.session, meeting, round_, count.ballot_count, at, self._today(unit))
         present = self._load_round_voters(unit, meeting, round_, at).votes
         check_round_count(count, election.kind, count_vacant_seats(election.seats, candidates), votes_present=present)
@@ -303,11 +337,13 @@ def save_round_count(unit: WriteUnit, round_: ElectionRound, count: RoundCount) 
     round_.ballot_count = count.ballot_count
     round_.blank_count = count.blank_count
     round_.null_count = count.null_count
+
     for candidate_id in {**count.votes, **count.against}:
         row = former.pop(candidate_id, None) or CandidateVotes(round_id=round_.id, candidate_id=candidate_id)
         row.votes = count.votes.get(candidate_id, 0)
         row.against = count.against.get(candidate_id, 0)
         unit.add(row)
+
     for row in former.values():
         unit.delete(row)
     unit.touch(round_)
@@ -328,11 +364,15 @@ def _merge_concurrent_counts(edited: RecordRound, before: RecordRound, count: Ro
     """Merge the numbers edited by the user with those saved meanwhile from another window."""
     current = RecordRound.from_count(edited.round_id, count)
     merged = merge_edited_numbers(before.flatten_counts(), edited.flatten_counts(), current.flatten_counts())
+
+    def get_numbers(kind: RoundCountKind) -> dict[int, int]:
+        return {key.candidate_id: votes for key, votes in merged.items() if key.kind is kind}
+
     return replace(
         edited,
-        ballot_count=merged["ballot_count"],
-        blank_count=merged["blank_count"],
-        null_count=merged["null_count"],
-        votes={key: votes for key, votes in merged.items() if isinstance(key, int) and key > 0},
-        against={-key: votes for key, votes in merged.items() if isinstance(key, int) and key < 0},
+        ballot_count=merged[RoundCountKey(RoundCountKind.BALLOTS)],
+        blank_count=merged[RoundCountKey(RoundCountKind.BLANK)],
+        null_count=merged[RoundCountKey(RoundCountKind.NULL)],
+        votes=get_numbers(RoundCountKind.FOR),
+        against=get_numbers(RoundCountKind.AGAINST),
     )

@@ -63,11 +63,16 @@ class ElectionSetupActions(VotingServiceBase):
             return election_queries.load_election_row(unit.session, unit.get(Election, election_id), self._today(unit))
 
     def save_election(self, command: SaveElection) -> int:
-        """Add an election, or update one before its first round, and return its id."""
+        """Add an election, or update one before its first round, and return its id.
+
+        Raises ``VoteStateError`` once voting has begun, or to make secret an election whose ballots were imported
+        openly, and ``VotesAlreadyCountedError`` to change the kind or the seats after an import.
+        """
         with self._store.write() as unit:
             body = _prepare_committee(unit, command)
             title = collapse_spaces(command.title) or body.name
             unit.label(N_("Election “{title}” recorded"), title=title)
+
             has_public_ballots = False
             if command.election_id is None:
                 meeting = self._lock_meeting(unit, command.meeting_id)
@@ -79,10 +84,12 @@ class ElectionSetupActions(VotingServiceBase):
                 has_public_ballots = not existing.is_secret and has_imported_ballots(
                     unit.session, OnlineBox.election_id, existing.id
                 )
+
             statutes = load_meeting_statutes(unit.session, meeting)
             is_secret = statutes.elections_are_secret
             if command.agenda_item_id is not None:
-                is_secret |= unit.get(MeetingAgendaItem, command.agenda_item_id).ballot is Ballot.SECRET
+                is_item_secret = unit.get(MeetingAgendaItem, command.agenda_item_id).ballot is Ballot.SECRET
+                is_secret = is_secret or is_item_secret
                 delete_placeholder_resolutions(unit, meeting.id, command.agenda_item_id)
             default_kind = ElectionKind.APPROVAL if statutes.candidates_approved else ElectionKind.SEVERAL
             election = unit.save(
@@ -94,21 +101,27 @@ class ElectionSetupActions(VotingServiceBase):
                 tie_break=command.tie_break or statutes.tie_break,
                 is_secret=is_secret if command.is_secret is None else command.is_secret,
             )
+
             if has_public_ballots and election.is_secret:
                 raise VoteStateError(IMPORTED_OPENLY_MESSAGE)
             sync_slate_resolution(unit, meeting, election)
             return election.id
 
     def remove_election(self, election_id: int, version: int | None = None) -> None:
-        """Remove an election and its candidates before the first round."""
+        """Remove an election and its candidates before the first round.
+
+        Raises ``VoteStateError`` once voting has begun.
+        """
         with self._store.write() as unit:
             _meeting, election = self._lock_unstarted_election(unit, election_id, version)
             unit.label(N_("Election “{title}” removed"), title=election.title)
+
             for resolution in load_records_by(unit.session, Resolution.election_id, election_id):
                 if resolution.state is ResolutionState.PENDING:
                     delete_slate_resolution(unit, resolution)
                 else:
                     resolution.election_id = None
+
             for candidate in election_queries.load_candidates(unit.session, election_id):
                 unit.delete(candidate)
             unit.delete(election)
@@ -126,12 +139,14 @@ class ElectionSetupActions(VotingServiceBase):
             party = person or organisation
             name = collapse_spaces(command.name) or (party.name if party else "")
             unit.label(N_("Candidacy of {name} recorded"), name=name)
+
             _check_not_duplicate(unit, command, name)
             _check_person_may_change(unit, command)
             if election.kind is ElectionKind.LIST and not command.list_name.strip():
                 raise CandidateListRequiredError(
                     N_("This election is between lists. Enter the name of the candidate’s list.")
                 )
+
             joined_on = _load_join_date(unit, command, meeting.held_on)
             candidate = unit.save(
                 Candidate,
@@ -143,6 +158,7 @@ class ElectionSetupActions(VotingServiceBase):
                 joined_on=command.joined_on or joined_on,
             )
             self._check_eligibility(unit, meeting, election, candidate)
+
             if adds_seat:
                 contenders = election_queries.list_contenders(
                     election_queries.load_candidates(unit.session, election.id)
@@ -160,6 +176,7 @@ class ElectionSetupActions(VotingServiceBase):
             unit.label(N_("Candidacy of {name} withdrawn"), name=candidate.name)
             election = unit.get(Election, candidate.election_id)
             meeting = self._lock_meeting(unit, election.meeting_id, until_signed=True)
+
             if election.is_closed:
                 raise VoteStateError(N_("The election “{title}” is closed."), title=election.title)
             round_ = election_queries.find_open_round(unit.session, meeting.id)

@@ -28,30 +28,31 @@ def add_box_to_round(unit: WriteUnit, round_: ElectionRound, box: OnlineBox, cha
     """Add an imported box's voters and counts to a round; votes for withdrawn candidates are ignored."""
     marks = [
         {"round_id": round_.id, "party_id": party_id, "votes": votes, "counted_as": channel}
-        for party_id, votes, _by in box.voters
+        for party_id, votes, _caster_id in box.voters
     ]
     unit.insert_rows(BallotMark, marks)
-    _apply_box_counts(unit, round_, box, 1)
+    _apply_box_counts(unit, round_, box, sign=1)
 
 
 def remove_box_from_round(unit: WriteUnit, round_: ElectionRound, box: OnlineBox) -> None:
     """Subtract an imported box's voters and counts from an election round."""
     marks = load_ballot_marks(unit.session, round_id=round_.id)
-    for party_id, _votes, _by in box.voters:
+    for party_id, _votes, _caster_id in box.voters:
         if party_id in marks:
             unit.delete(marks[party_id])
-    _apply_box_counts(unit, round_, box, -1)
+    _apply_box_counts(unit, round_, box, sign=-1)
 
 
 def _apply_box_counts(unit: WriteUnit, round_: ElectionRound, box: OnlineBox, sign: int) -> None:
+    """Add the counts of a box to a round, or subtract them if ``sign`` is -1."""
     count = election_queries.sum_imported_counts(unit.session, round_.election_id, [box.counts])
     round_.ballot_count += sign * count.ballot_count
     round_.blank_count += sign * count.blank_count
     round_.null_count += sign * count.null_count
+
     rows = {row.candidate_id: row for row in election_queries.load_candidate_votes(unit.session, round_.id)}
-    for contender in election_queries.list_contenders(
-        election_queries.load_candidates(unit.session, round_.election_id)
-    ):
+    candidates = election_queries.load_candidates(unit.session, round_.election_id)
+    for contender in election_queries.list_contenders(candidates):
         is_runner = not contender.list_name or contender.id in count.votes
         if box.counts and is_runner:
             row = rows.get(contender.id) or CandidateVotes(
@@ -60,6 +61,7 @@ def _apply_box_counts(unit: WriteUnit, round_: ElectionRound, box: OnlineBox, si
             row.votes = max(0, row.votes + sign * count.votes.get(contender.id, 0))
             row.against = max(0, row.against + sign * count.against.get(contender.id, 0))
             unit.add(row)
+
     unit.touch(round_)
 
 
@@ -67,6 +69,7 @@ def check_count_includes_online_votes(unit: WriteUnit, round_: ElectionRound, co
     """Raise ``InconsistentCountsError`` if any of a round's totals is below the votes cast online."""
     online = election_queries.load_online_count(unit.session, round_)
     contenders = election_queries.list_contenders(election_queries.load_candidates(unit.session, round_.election_id))
+
     pairs = [
         (count.ballot_count, online.ballot_count),
         (count.blank_count, online.blank_count),
@@ -74,6 +77,7 @@ def check_count_includes_online_votes(unit: WriteUnit, round_: ElectionRound, co
     ]
     for entered, imported in ((count.votes, online.votes), (count.against, online.against)):
         pairs += [(entered.get(contender.id, 0), imported.get(contender.id, 0)) for contender in contenders]
+
     if any(typed < cast for typed, cast in pairs):
         raise InconsistentCountsError(
             N_("These counts are below the votes cast online. Enter the total of online and room votes.")

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from itertools import takewhile
 
 from sqlalchemy import select
 
@@ -56,9 +55,11 @@ from secretariat.features.meetings.voting.service.service_base import (
 from secretariat.features.meetings.voting.service.vote_reset import IMPORTED_OPENLY_MESSAGE
 from secretariat.features.meetings.voting.subject_questions import ask_for_voted_subject
 
-_EDITABLE_STATES = (ResolutionState.PENDING,)
 _RENUMBERABLE_STATES = frozenset({ResolutionState.PENDING, ResolutionState.WITHDRAWN})
 _PARTS = tuple(AssemblyPart)
+_VOTING_STARTED_MESSAGE = N_(
+    "Voting has started, so resolutions cannot be renumbered. Choose “Do not put it to the vote” instead."
+)
 
 
 class VotingStartedError(UserError):
@@ -70,7 +71,11 @@ class VoteSkipReasonRequiredError(UserError):
 
 
 class ResolutionSetupActions(VotingServiceBase):
-    """Prepare resolutions before they are voted on."""
+    """Prepare resolutions before they are voted on.
+
+    Every change raises ``MeetingEndedError`` once the meeting is over, and ``VoteStateError`` if the vote has gone too
+    far for that change.
+    """
 
     resolutions = query_method(load_resolution_rows)
 
@@ -92,6 +97,7 @@ class ResolutionSetupActions(VotingServiceBase):
                 for subject in (AgendaSubject.OTHER, *SPECIAL_RULE_SUBJECTS)
             }
             rules = dict.fromkeys(AgendaSubject, rules[AgendaSubject.OTHER]) | rules
+
             resolution = None if item_id is None else find_item_resolution(unit, item_id)
             if resolution is not None and resolution.item is not None:
                 stored = get_resolution_rule(resolution)
@@ -110,6 +116,7 @@ class ResolutionSetupActions(VotingServiceBase):
         with self._store.write() as unit:
             meeting = self._lock_meeting(unit, meeting_id)
             unit.label(N_("Resolutions of “{title}” prepared from the agenda"), title=meeting.title)
+
             existing = load_resolutions(unit.session, meeting_id)
             covered = {record.agenda_item_id for record in existing}
             election_items = select(Election.agenda_item_id).where(Election.meeting_id == meeting_id)
@@ -121,21 +128,21 @@ class ResolutionSetupActions(VotingServiceBase):
                 and item.id not in covered
                 and not is_office_election_title(item.title)
             ]
+
             created = []
             for item in items:
                 part = resolve_part(meeting, item.part)
                 resolution = _build_resolution(unit, meeting, part, item, item.title)
                 resolution.has_item_text = True
                 created.append(resolution)
-            order: dict[int | None, int] = {
+
+            ranks: dict[int | None, int] = {
                 item.id: rank for rank, item in enumerate(load_agenda_records(unit.session, meeting_id))
             }
-            if any(record.state not in _RENUMBERABLE_STATES for record in existing):
-                _renumber(unit, [*existing, *created])
-            else:
-                _renumber(
-                    unit, sorted([*existing, *created], key=lambda record: order.get(record.agenda_item_id, len(order)))
-                )
+            resolutions = [*existing, *created]
+            if all(record.state in _RENUMBERABLE_STATES for record in existing):
+                resolutions.sort(key=lambda record: ranks.get(record.agenda_item_id, len(ranks)))
+            _renumber(unit, resolutions)
             return tuple(unit.add(record).id for record in created)
 
     def save_resolution(self, command: SaveResolution) -> int:
@@ -148,45 +155,56 @@ class ResolutionSetupActions(VotingServiceBase):
         with self._store.write(message, title=title) as unit:
             item = None if command.agenda_item_id is None else unit.get(MeetingAgendaItem, command.agenda_item_id)
             if command.resolution_id is not None:
-                meeting, resolution = self._lock_resolution(unit, command.resolution_id, *_EDITABLE_STATES)
+                meeting, resolution = self._lock_resolution(unit, command.resolution_id, ResolutionState.PENDING)
                 unit.edit(Resolution, resolution.id, command.version)
-                others = load_resolutions(unit.session, meeting.id)
+                resolutions = load_resolutions(unit.session, meeting.id)
             else:
                 meeting = self._lock_meeting(unit, command.meeting_id)
-                others = load_resolutions(unit.session, meeting.id)
+                resolutions = load_resolutions(unit.session, meeting.id)
                 resolution = _build_resolution(unit, meeting, resolve_part(meeting, command.part), item, title)
-                others.append(resolution)
+                resolutions.append(resolution)
+
             former_text = resolution.text
             resolution.title = title
             resolution.agenda_item_id = command.agenda_item_id
             _write_text(unit, meeting, resolution, command.text.strip())
             resolution.explanation = command.explanation.strip()
-            if command.resolution_id is not None and resolution.part is not resolve_part(meeting, command.part):
-                resolution.part = resolve_part(meeting, command.part)
+            part = resolve_part(meeting, command.part)
+            if resolution.part is not part:
+                resolution.part = part
             if command.rule is not None:
                 set_majority_rule(resolution, command.rule)
             if command.method is not None:
                 change_vote_procedure(unit, meeting, resolution, command.method)
-            _renumber(unit, others)
+
+            _renumber(unit, resolutions)
             settle_vote_subject(unit, meeting, unit.add(resolution), former_text)
             return resolution.id
 
     def amend(self, resolution_id: int, text: str, proposed_by: str = "") -> None:
-        """Amend a resolution's text before its vote opens; during the meeting the original is kept too."""
+        """Amend a resolution's text before its vote opens; during the meeting the original is kept too.
+
+        Raises ``VoteStateError`` if the text is empty.
+        """
         with self._store.write() as unit:
-            meeting, resolution = self._lock_resolution(unit, resolution_id, *_EDITABLE_STATES)
+            meeting, resolution = self._lock_resolution(unit, resolution_id, ResolutionState.PENDING)
             unit.label(N_("Resolution “{title}” changed"), title=resolution.title)
             if not text.strip():
                 raise VoteStateError(N_("Enter the text that was put to the vote."))
+
             former_text = resolution.text
             _write_text(unit, meeting, resolution, text.strip())
             settle_vote_subject(unit, meeting, resolution, former_text)
-            resolution.amended_by = (
-                (collapse_spaces(proposed_by) or resolution.amended_by) if resolution.presented_text else ""
-            )
+            if resolution.presented_text:
+                resolution.amended_by = collapse_spaces(proposed_by) or resolution.amended_by
+            else:
+                resolution.amended_by = ""
 
     def set_method(self, resolution_id: int, method: VoteProcedure, version: int | None = None) -> None:
-        """Change the procedure (show of hands, roll call, secret ballot…) of a pending or open vote."""
+        """Change the procedure (show of hands, roll call, secret ballot…) of a pending or open vote.
+
+        Raises the errors of ``check_vote_procedure``.
+        """
         with self._store.write() as unit:
             states = (ResolutionState.PENDING, ResolutionState.OPEN)
             meeting, resolution = self._lock_resolution(unit, resolution_id, *states, version=version)
@@ -194,7 +212,10 @@ class ResolutionSetupActions(VotingServiceBase):
             change_vote_procedure(unit, meeting, resolution, method)
 
     def mark_not_put_to_vote(self, resolution_id: int, reason: str) -> None:
-        """Record that a resolution's vote was skipped or abandoned, with the mandatory reason."""
+        """Record that a resolution's vote was skipped or abandoned, with the mandatory reason.
+
+        Raises ``VoteSkipReasonRequiredError`` without a reason.
+        """
         with self._store.write() as unit:
             states = (ResolutionState.PENDING, ResolutionState.OPEN)
             meeting, resolution = self._lock_resolution(unit, resolution_id, *states)
@@ -203,8 +224,10 @@ class ResolutionSetupActions(VotingServiceBase):
                 raise VoteSkipReasonRequiredError(
                     N_("Enter why the resolution is not put to the vote. The reason will appear in the minutes.")
                 )
+
             resolution.state = ResolutionState.NOT_PUT
             _switch_slate_to_approval(unit, resolution)
+
             # The minutes describe the situation at that time, such as a lost quorum.
             live_meeting = live_meeting_queries.load_live_meeting_record(unit.session, meeting.id)
             is_in_live_meeting = (
@@ -234,25 +257,26 @@ def add_resolution(unit: WriteUnit, meeting: Meeting, item_id: int | None, title
     """Add a resolution with the statutes' rule, numbered in agenda order unless later ones were voted."""
     items = load_agenda_records(unit.session, meeting.id)
     item = next((record for record in items if record.id == item_id), None)
-    later = {None, *(record.id for record in items[items.index(item) + 1 :])} if item is not None else set()
     existing = load_resolutions(unit.session, meeting.id)
-    resolution = _build_resolution(
-        unit,
-        meeting,
-        resolve_part(meeting, item.part if item is not None else AssemblyPart.ORDINARY),
-        item,
-        title,
-    )
+    part = resolve_part(meeting, item.part if item is not None else AssemblyPart.ORDINARY)
+    resolution = _build_resolution(unit, meeting, part, item, title)
     resolution.has_item_text = item is not None and all(record.agenda_item_id != item_id for record in existing)
 
     # The amendments of one item all need the same majority, even if it was set by hand.
-    if item is not None and item.subject in SPECIAL_RULE_SUBJECTS and (first := find_item_resolution(unit, item.id)):
-        set_majority_rule(resolution, get_resolution_rule(first))
+    if item is not None and item.subject in SPECIAL_RULE_SUBJECTS:
+        first = find_item_resolution(unit, item.id)
+        if first is not None:
+            set_majority_rule(resolution, get_resolution_rule(first))
 
-    after = list(takewhile(lambda record: _may_renumber(record) and record.agenda_item_id in later, reversed(existing)))
-    resolution.number = after[-1].number if after else max((record.number for record in existing), default=0) + 1
-    for record in after:
-        record.number += 1
+    # It goes before the last resolutions if they belong to a later item, or to none, and may be renumbered.
+    resolution.number = max((record.number for record in existing), default=0) + 1
+    if item is not None:
+        later_item_ids = {None, *(record.id for record in items[items.index(item) + 1 :])}
+        for record in reversed(existing):
+            if not _may_renumber(record) or record.agenda_item_id not in later_item_ids:
+                break
+            resolution.number = record.number
+            record.number += 1
     return unit.add(resolution)
 
 
@@ -281,11 +305,13 @@ def delete_votes(unit: WriteUnit, meeting_id: int, item_id: int | None) -> None:
     to_delete = [record for record in existing if item_id in (None, record.agenda_item_id)]
     meeting_elections = unit.session.scalars(select(Election).where(Election.meeting_id == meeting_id))
     elections = [record for record in meeting_elections if item_id in (None, record.agenda_item_id)]
+
     is_begun = any(election_queries.load_rounds(unit.session, record.id) for record in elections)
     if is_begun or any(_has_votes(unit, record.id) for record in to_delete):
         raise VotingStartedError(_VOTING_STARTED_MESSAGE)
     if to_delete:
         _check_none_voted(existing)
+
     for resolution in to_delete:
         _delete(unit, resolution)
     _renumber(unit, [record for record in existing if record not in to_delete])
@@ -309,11 +335,6 @@ def _delete(unit: WriteUnit, resolution: Resolution) -> None:
     unit.delete(resolution)
 
 
-_VOTING_STARTED_MESSAGE = N_(
-    "Voting has started, so resolutions cannot be renumbered. Choose “Do not put it to the vote” instead."
-)
-
-
 def _build_resolution(
     unit: WriteUnit, meeting: Meeting, part: AssemblyPart, item: MeetingAgendaItem | None, title: str
 ) -> Resolution:
@@ -334,6 +355,7 @@ def _build_resolution(
         state=ResolutionState.PENDING,
         explanation="",
     )
+
     statutes = load_statutes_for_part(unit.session, meeting, part, resolution.agenda_item_id)
     if statutes.statutes_vote_secret and item is not None and item.subject is AgendaSubject.STATUTES:
         resolution.method = VoteProcedure.SECRET
@@ -390,7 +412,10 @@ def set_majority_rule(resolution: Resolution, rule: MajorityRule) -> None:
 
 
 def change_vote_procedure(unit: WriteUnit, meeting: Meeting, resolution: Resolution, method: VoteProcedure) -> None:
-    """Change a resolution's voting procedure, discarding all its counts except advance votes."""
+    """Change a resolution's voting procedure, discarding all its counts except advance votes.
+
+    Raises the errors of ``check_vote_procedure``.
+    """
     check_vote_procedure(unit, meeting, resolution, method)
     if method is not resolution.method:
         counts = load_count_records(unit.session, resolution.id)
@@ -413,6 +438,7 @@ def check_vote_procedure(unit: WriteUnit, meeting: Meeting, resolution: Resoluti
     allowed = statutes.electronic_vote_allowed and not statutes.advance_for_elections_only
     if method is VoteProcedure.ELECTRONIC and resolution.method is not method and not allowed:
         raise VotingNotAllowedError(N_("The statutes do not allow electronic voting. Choose another procedure."))
+
     if method is not VoteProcedure.SECRET or resolution.id is None:
         return
     if load_named_votes(unit.session, resolution.id):
@@ -439,6 +465,7 @@ def _write_text(unit: WriteUnit, meeting: Meeting, resolution: Resolution, text:
         # A change during the meeting is an amendment: the minutes give both texts.
         presented = resolution.presented_text or resolution.text
         resolution.presented_text = "" if presented.split() == text.split() else presented
+
     has_item_text = False
     if resolution.agenda_item_id is not None and resolution.election_id is None:
         item = unit.get(MeetingAgendaItem, resolution.agenda_item_id)
@@ -449,6 +476,7 @@ def _write_text(unit: WriteUnit, meeting: Meeting, resolution: Resolution, text:
             if meeting.state is not MeetingState.OPEN:
                 item.details = text
             has_item_text = text == item.details
+
     resolution.has_item_text = has_item_text
     resolution.own_text = "" if has_item_text else text
 
@@ -456,11 +484,11 @@ def _write_text(unit: WriteUnit, meeting: Meeting, resolution: Resolution, text:
 def _renumber(unit: WriteUnit, resolutions: Sequence[Resolution]) -> None:
     """Renumber resolutions, part by part (AG-33). Once voting has begun, number only new ones."""
     if any(record.state not in _RENUMBERABLE_STATES for record in resolutions):
-        free = max((record.number for record in resolutions), default=0)
+        last_number = max((record.number for record in resolutions), default=0)
         for record in resolutions:
             if not record.number:
-                free += 1
-                record.number = free
+                last_number += 1
+                record.number = last_number
         return
 
     with unit.session.no_autoflush:  # The caller may still be editing a resolution.
@@ -493,6 +521,7 @@ class SecretBallotRequestActions(VotingServiceBase):
             states = (ResolutionState.PENDING, ResolutionState.OPEN)
             meeting, resolution = self._lock_resolution(unit, resolution_id, *states, version=version)
             unit.label(N_("Secret ballot requested for resolution {number}"), number=resolution.number)
+
             rules = load_statutes_for_subject(unit.session, meeting, resolution.part, resolution.subject)
             attendees = self._load_attendance(unit, meeting, resolution.part, unit.now).present
             needed = rules.compute_secret_ballot_threshold(len(attendees))
@@ -513,6 +542,7 @@ class SecretBallotRequestActions(VotingServiceBase):
                     needed=max(needed, 1),
                     count=requester_count,
                 )
+
             present = len(self._load_resolution_voters(unit, meeting, resolution, unit.now).channels)
             if requester_count > present:
                 raise TooManyRequestersError(
@@ -520,6 +550,7 @@ class SecretBallotRequestActions(VotingServiceBase):
                     count=requester_count,
                     present=present,
                 )
+
             change_vote_procedure(unit, meeting, resolution, VoteProcedure.SECRET)
             unit.add(
                 LiveMeetingNote(

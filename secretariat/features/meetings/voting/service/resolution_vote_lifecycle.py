@@ -14,14 +14,13 @@ from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import Recusal, Resolution
 from secretariat.features.meetings.queries.meetings import load_meeting_statutes, load_resolutions
 from secretariat.features.meetings.rules.presence import PresenceSnapshot
-from secretariat.features.meetings.rules.vote_enums import ADVANCE_CHANNELS, BallotChoice, ResolutionState
+from secretariat.features.meetings.rules.vote_enums import BallotChoice, ResolutionState
 from secretariat.features.meetings.voting.mutations import set_vote_result
 from secretariat.features.meetings.voting.queries.elections import find_open_round
 from secretariat.features.meetings.voting.queries.live_vote_detail import (
     compute_vote_end_time,
-    find_ballot_box_excess,
+    find_count_mismatch,
     find_excess_votes,
-    find_uncounted_votes,
     load_vote_detail,
 )
 from secretariat.features.meetings.voting.queries.resolutions import (
@@ -60,7 +59,6 @@ from secretariat.features.meetings.voting.service.service_base import (
 )
 from secretariat.features.members.models import Party
 
-_OPEN = (ResolutionState.OPEN,)
 _UNDECIDED_STATES = (ResolutionState.PENDING, ResolutionState.OPEN)
 
 
@@ -117,6 +115,7 @@ class ResolutionVotingActions(VotingServiceBase):
             unit.label(N_("Vote on resolution {number} opened"), number=resolution.number)
             when = at or unit.now
             self._load_quorate_attendance(unit, meeting, resolution.part, when, resolution)
+
             for other in load_resolutions(unit.session, meeting.id):
                 if other.state is ResolutionState.OPEN:
                     raise AnotherVoteOpenError(
@@ -124,17 +123,23 @@ class ResolutionVotingActions(VotingServiceBase):
                     )
             if find_open_round(unit.session, meeting.id) is not None:
                 raise AnotherVoteOpenError(N_("Another vote is open. Close it first."))
+
             check_resolution_votable(unit, meeting, resolution)
             check_no_pending_ruling(unit, meeting.id, build_poll_key(resolution.id, is_election=False))
             resolution.state = ResolutionState.OPEN
             resolution.opened_at = when
 
     def recuse(self, resolution_id: int, party_id: int, reason: str = "") -> None:
-        """Exclude a voter from one vote and from its majority base (CA-8)."""
+        """Exclude a voter from one vote and from its majority base (CA-8).
+
+        Raises ``NotAVoterError``, ``AlreadyRecusedError``, ``AlreadyVotedError``, or ``VoteStateError`` once the vote
+        is decided.
+        """
         with self._store.write() as unit:
             meeting, resolution = self._lock_resolution(unit, resolution_id, *_UNDECIDED_STATES)
             party = unit.get(Party, party_id)
             unit.label(N_("{name} takes no part in resolution {number}"), name=party.name, number=resolution.number)
+
             if party_id not in self._load_attendance(unit, meeting, resolution.part, unit.now).electors:
                 raise build_not_a_voter_error(unit, party_id)
             if find_recusal(unit.session, resolution_id, party_id) is not None:
@@ -142,11 +147,15 @@ class ResolutionVotingActions(VotingServiceBase):
             marked = load_ballot_marks(unit.session, resolution_id=resolution_id)
             if party_id in load_named_votes(unit.session, resolution_id) or party_id in marked:
                 raise build_already_voted_error(unit, party_id)
+
             unit.add(Recusal(resolution_id=resolution_id, party_id=party_id, reason=reason.strip()))
             unit.touch(resolution)
 
     def unrecuse(self, resolution_id: int, party_id: int) -> None:
-        """Cancel a voter's recusal from a vote."""
+        """Cancel a voter's recusal from a vote.
+
+        Raises ``NotAVoterError`` if the voter is not recused, and ``VoteStateError`` once the vote is decided.
+        """
         with self._store.write() as unit:
             _meeting, resolution = self._lock_resolution(unit, resolution_id, *_UNDECIDED_STATES)
             party = unit.get(Party, party_id)
@@ -175,27 +184,28 @@ class ResolutionVotingActions(VotingServiceBase):
             explanation: Why the counts differ from the votes present.
         """
         with self._store.write() as unit:
-            meeting, resolution = self._lock_resolution(unit, resolution_id, *_OPEN, version=version)
+            meeting, resolution = self._lock_resolution(unit, resolution_id, ResolutionState.OPEN, version=version)
             when = at or compute_vote_end_time(unit.session, meeting, resolution, unit.now, self._today(unit))
             if resolution.opened_at is not None and when < resolution.opened_at:
                 raise InvalidVoteTimeError(N_("The vote was not open yet at that time. Correct the time."))
-            moment = self._load_quorate_attendance(unit, meeting, resolution.part, when, resolution)
-            return self._proclaim(unit, meeting, resolution, moment, when, casting, explanation)
+            attendance = self._load_quorate_attendance(unit, meeting, resolution.part, when, resolution)
+            return self._proclaim(unit, meeting, resolution, attendance, when, casting, explanation)
 
     def _proclaim(
         self,
         unit: WriteUnit,
         meeting: Meeting,
         resolution: Resolution,
-        moment: PresenceSnapshot,
+        attendance: PresenceSnapshot,
         when: datetime,
         casting: BallotChoice | None,
         explanation: str = "",
     ) -> VoteFigures:
         resolution_id = resolution.id
-        voters = load_electorate(unit.session, meeting, moment, resolution_id=resolution_id)
+        voters = load_electorate(unit.session, meeting, attendance, resolution_id=resolution_id)
         counted = load_counts(unit.session, resolution_id)
         self._check_counts(unit, meeting, resolution, voters, counted, explanation)
+
         rule = load_rule_at(unit.session, resolution, voters, when)
         if casting is not None and not resolution.has_casting_vote:
             raise NoCastingVoteError(
@@ -208,7 +218,8 @@ class ResolutionVotingActions(VotingServiceBase):
                     "resolution will be rejected."
                 )
             )
-        quorum = record_vote_quorum(unit, meeting, moment.quorum)
+
+        quorum = record_vote_quorum(unit, meeting, attendance.quorum)
         figures = compute_vote_figures(unit, meeting, resolution, voters, quorum, when, casting)
         figures = replace(figures, opened_at=resolution.opened_at, explanation=explanation.strip())
         label_with_vote_result(unit, resolution, figures)
@@ -226,15 +237,11 @@ class ResolutionVotingActions(VotingServiceBase):
         explanation: str,
     ) -> None:
         check_no_excess_votes(unit, meeting, voters, counted)
-        marks = load_ballot_marks(unit.session, resolution_id=resolution.id).values()
-        missing = find_uncounted_votes(
-            voters.votes, sum(count.tally.total for count in counted)
-        ) or find_ballot_box_excess(
-            sum(count.tally.total for count in counted if count.counted_as not in ADVANCE_CHANNELS),
-            sum(mark.votes for mark in marks if mark.counted_as not in ADVANCE_CHANNELS),
-        )
-        if missing is not None and not explanation.strip():
-            raise VoteCountMismatchError(missing[0], **missing[1])
+        marks = load_ballot_marks(unit.session, resolution_id=resolution.id)
+        mismatch = find_count_mismatch(voters, counted, marks.values())
+        if mismatch is not None and not explanation.strip():
+            message, values = mismatch
+            raise VoteCountMismatchError(message, **values)
 
 
 def check_no_excess_votes(
@@ -244,7 +251,8 @@ def check_no_excess_votes(
     has_colleges = load_meeting_statutes(unit.session, meeting).votes_by_college
     excess = find_excess_votes(voters, counted, has_colleges)
     if excess is not None:
-        raise TooManyVotesError(excess[0], **excess[1])
+        message, values = excess
+        raise TooManyVotesError(message, **values)
 
 
 def compute_vote_figures(
@@ -262,6 +270,7 @@ def compute_vote_figures(
     rule = load_rule_at(session, resolution, voters, at)
     casting = find_chair_choice(session, meeting.id, resolution.id, at) or casting
     decision = compute_resolution_decision(session, meeting, rule, counted, voters, casting)
+
     if decision.awaits_casting:
         raise UnsettledTieError(TIED_VOTE)
     return VoteFigures(
@@ -289,14 +298,13 @@ def compute_vote_figures(
 
 def label_with_vote_result(unit: WriteUnit, resolution: Resolution, figures: VoteFigures) -> None:
     """Label the journal entry with a vote's result: text adopted or slate elected."""
-    if resolution.election_id is not None:
-        message = (
-            N_("“{title}”: the list is elected") if figures.is_adopted else N_("“{title}”: the list is not elected")
-        )
-        unit.label(message, title=resolution.title)
-    else:
+    if resolution.election_id is None:
         message = N_("Resolution {number} adopted") if figures.is_adopted else N_("Resolution {number} rejected")
         unit.label(message, number=resolution.number)
+    elif figures.is_adopted:
+        unit.label(N_("“{title}”: the list is elected"), title=resolution.title)
+    else:
+        unit.label(N_("“{title}”: the list is not elected"), title=resolution.title)
 
 
 def check_resolution_votable(unit: WriteUnit, meeting: Meeting, resolution: Resolution) -> None:

@@ -26,6 +26,15 @@ from secretariat.features.meetings.voting.rules.electorate import Electorate
 from secretariat.features.meetings.voting.rules.result_snapshots import QuorumSnapshot
 from secretariat.features.members.models import Party
 
+_WRONG_STATE_MESSAGES = {
+    ResolutionState.PENDING: N_("The vote on resolution {number} is not open. Open it first."),
+    ResolutionState.OPEN: N_("The vote on resolution {number} is open. Declare its result first."),
+    ResolutionState.ADOPTED: N_("Resolution {number} is already adopted. To vote again, undo this result (Ctrl+Z)."),
+    ResolutionState.REJECTED: N_("Resolution {number} is already rejected. To vote again, undo this result (Ctrl+Z)."),
+    ResolutionState.WITHDRAWN: N_("Resolution {number} was withdrawn."),
+    ResolutionState.NOT_PUT: N_("Resolution {number} was not put to the vote."),
+}
+
 
 class MeetingNotInSessionError(UserError):
     """Raised when a vote is opened, counted or proclaimed while the meeting is not in session."""
@@ -97,6 +106,7 @@ class VotingServiceBase(MeetingsServiceBase):
             raise MeetingNotInSessionError(N_("The meeting “{title}” is not open. Open it first."), title=meeting.title)
         if at > unit.now or at < live_meeting.opened_at:
             raise InvalidVoteTimeError(N_("Enter a time between the opening of the meeting and now."))
+
         paused = select(LiveMeetingPause.id).where(
             LiveMeetingPause.meeting_id == meeting.id, LiveMeetingPause.from_at <= at, LiveMeetingPause.to_at.is_(None)
         )
@@ -104,15 +114,16 @@ class VotingServiceBase(MeetingsServiceBase):
             raise MeetingNotInSessionError(
                 N_("The meeting “{title}” is suspended. Resume it first."), title=meeting.title
             )
-        moment = self._load_attendance(unit, meeting, part, at, resolution)
-        check_quorum_reached(moment)
-        return moment
+
+        attendance = self._load_attendance(unit, meeting, part, at, resolution)
+        check_quorum_reached(attendance)
+        return attendance
 
     def _load_resolution_voters(
         self, unit: WriteUnit, meeting: Meeting, resolution: Resolution, at: datetime
     ) -> Electorate:
-        moment = self._load_attendance(unit, meeting, resolution.part, at)
-        return load_electorate(unit.session, meeting, moment, resolution_id=resolution.id)
+        attendance = self._load_attendance(unit, meeting, resolution.part, at)
+        return load_electorate(unit.session, meeting, attendance, resolution_id=resolution.id)
 
     def _lock_open_round(self, unit: WriteUnit, round_id: int) -> tuple[Meeting, Election, ElectionRound]:
         """Return the locked meeting, the election and the round. Raises ``VoteStateError`` if it is closed."""
@@ -129,17 +140,17 @@ class VotingServiceBase(MeetingsServiceBase):
         return meeting, election, round_
 
     def _load_round_voters(self, unit: WriteUnit, meeting: Meeting, round_: ElectionRound, at: datetime) -> Electorate:
-        moment = self._load_attendance(unit, meeting, AssemblyPart.ORDINARY, at)
-        return load_electorate(unit.session, meeting, moment, round_id=round_.id)
+        attendance = self._load_attendance(unit, meeting, AssemblyPart.ORDINARY, at)
+        return load_electorate(unit.session, meeting, attendance, round_id=round_.id)
 
 
-def check_quorum_reached(moment: PresenceSnapshot) -> None:
+def check_quorum_reached(attendance: PresenceSnapshot) -> None:
     """Raise ``NoQuorumError`` if the quorum is not reached, unless the chair has decided to go on."""
-    if not moment.quorum.allows_voting:
+    if not attendance.quorum.allows_voting:
         raise NoQuorumError(
             N_("The quorum is not reached: {counted} of the {threshold} needed. The chair may decide to vote anyway."),
-            counted=moment.quorum.counted,
-            threshold=moment.quorum.threshold or 0,
+            counted=attendance.quorum.counted,
+            threshold=attendance.quorum.threshold or 0,
         )
 
 
@@ -161,13 +172,3 @@ def build_not_a_voter_error(unit: WriteUnit, party_id: int) -> NotAVoterError:
 
 def build_already_voted_error(unit: WriteUnit, party_id: int) -> AlreadyVotedError:
     return AlreadyVotedError(N_("{name} has already voted and cannot vote again."), name=unit.get(Party, party_id).name)
-
-
-_WRONG_STATE_MESSAGES = {
-    ResolutionState.PENDING: N_("The vote on resolution {number} is not open. Open it first."),
-    ResolutionState.OPEN: N_("The vote on resolution {number} is open. Declare its result first."),
-    ResolutionState.ADOPTED: N_("Resolution {number} is already adopted. To vote again, undo this result (Ctrl+Z)."),
-    ResolutionState.REJECTED: N_("Resolution {number} is already rejected. To vote again, undo this result (Ctrl+Z)."),
-    ResolutionState.WITHDRAWN: N_("Resolution {number} was withdrawn."),
-    ResolutionState.NOT_PUT: N_("Resolution {number} was not put to the vote."),
-}

@@ -39,7 +39,6 @@ from secretariat.features.meetings.voting.service.service_base import (
     build_not_a_voter_error,
 )
 
-_OPEN = (ResolutionState.OPEN,)
 _LIVE_CHANNELS = (VoteChannel.ROOM, VoteChannel.REMOTE, VoteChannel.PROXY)
 
 
@@ -48,13 +47,19 @@ class SecretVoteError(UserError):
 
 
 class CountActions(VotingServiceBase):
-    """Record the counts of a vote in progress."""
+    """Record the counts of a vote in progress. Every action raises ``VoteStateError`` unless that vote is open."""
 
     def record_counts(self, command: RecordCounts) -> None:
-        """Save the counts of a vote in progress; they can be corrected until the result is proclaimed."""
+        """Save the counts of a vote in progress; they can be corrected until the result is proclaimed.
+
+        Raises ``VoteStateError`` for a roll call, for advance votes, or if a vote by college lacks its breakdown.
+        """
         with self._store.write() as unit:
-            meeting, resolution = self._lock_resolution(unit, command.resolution_id, *_OPEN, version=command.version)
+            meeting, resolution = self._lock_resolution(
+                unit, command.resolution_id, ResolutionState.OPEN, version=command.version
+            )
             unit.label(N_("Votes on resolution {number} counted"), number=resolution.number)
+
             if resolution.method is VoteProcedure.ROLL_CALL:
                 raise VoteStateError(
                     N_("This vote is by roll call. Enter each voter’s choice, or change the voting procedure.")
@@ -66,6 +71,7 @@ class CountActions(VotingServiceBase):
                 for count in command.counts:
                     if count.tally.total and count.college not in weights:
                         raise VoteStateError(N_("This vote is counted by college. Enter the votes of each college."))
+
             counts = command.counts
             if command.before is not None:
                 current = [
@@ -78,22 +84,30 @@ class CountActions(VotingServiceBase):
             unit.touch(resolution)
 
     def record_named_votes(self, command: RecordNamedVotes) -> None:
-        """Record or correct roll-call choices; a proxy holder's choice also applies to the givers."""
+        """Record or correct roll-call choices; a proxy holder's choice also applies to the givers.
+
+        Raises ``SecretVoteError`` unless the vote is a roll call, ``NotAVoterError``, or ``AlreadyVotedError`` for an
+        advance voter.
+        """
         with self._store.write() as unit:
-            meeting, resolution = self._lock_resolution(unit, command.resolution_id, *_OPEN)
+            meeting, resolution = self._lock_resolution(unit, command.resolution_id, ResolutionState.OPEN)
             unit.label(N_("Roll call on resolution {number}"), number=resolution.number)
             if resolution.method is not VoteProcedure.ROLL_CALL:
                 raise SecretVoteError(
                     N_("Each voter’s choice is only recorded in a roll call. Change the voting procedure.")
                 )
+
             voters = self._load_resolution_voters(unit, meeting, resolution, unit.now)
             choices: dict[int, BallotChoice] = {}
             for party_id, choice in command.choices.items():
-                for voter_id in (party_id, *voters.get_proxy_givers(party_id)):
-                    if voter_id == party_id or voter_id not in command.choices:
-                        choices[voter_id] = choice
-                if party_id not in voters.channels and not voters.get_proxy_givers(party_id):
+                giver_ids = voters.get_proxy_givers(party_id)
+                choices[party_id] = choice
+                for giver_id in giver_ids:
+                    if giver_id not in command.choices:
+                        choices[giver_id] = choice
+                if party_id not in voters.channels and not giver_ids:
                     raise build_not_a_voter_error(unit, party_id)
+
             named = {voter_id: choice for voter_id, choice in choices.items() if voter_id in voters.channels}
             for voter_id in named:
                 if voters.channels[voter_id] in ADVANCE_CHANNELS:
@@ -111,6 +125,7 @@ class CountActions(VotingServiceBase):
             marked = set(
                 load_ballot_marks(unit.session, resolution_id=command.resolution_id, round_id=command.round_id)
             )
+
             for party_id in command.party_ids:
                 voter_ids = (party_id, *voters.get_proxy_givers(party_id))
                 casting = [
@@ -122,6 +137,7 @@ class CountActions(VotingServiceBase):
                     raise build_not_a_voter_error(unit, party_id)
                 if not casting:
                     raise build_already_voted_error(unit, party_id)
+
                 marked.update(casting)
                 for voter_id in casting:
                     unit.add(
@@ -148,9 +164,10 @@ class CountActions(VotingServiceBase):
     def _begin_marking(self, unit: WriteUnit, command: MarkVoted) -> Electorate:
         """Lock the command's open resolution or round, label the journal entry and return the voters."""
         if command.resolution_id is not None:
-            meeting, resolution = self._lock_resolution(unit, command.resolution_id, *_OPEN)
+            meeting, resolution = self._lock_resolution(unit, command.resolution_id, ResolutionState.OPEN)
             unit.label(N_("Voters checked off for resolution {number}"), number=resolution.number)
             return self._load_resolution_voters(unit, meeting, resolution, unit.now)
+
         assert command.round_id is not None
         meeting, election, round_ = self._lock_open_round(unit, command.round_id)
         unit.label(N_("Voters checked off for round {number} of “{title}”"), number=round_.number, title=election.title)
@@ -191,14 +208,21 @@ def recount_named_votes(unit: WriteUnit, resolution_id: int, voters: Electorate)
     resolution = unit.get(Resolution, resolution_id)
     meeting = unit.get(Meeting, resolution.meeting_id)
     has_colleges = load_meeting_statutes(unit.session, meeting).votes_by_college
+
     tallies: dict[tuple[str, VoteChannel], VoteTally] = {}
     for vote in unit.session.scalars(select(NamedVote).where(NamedVote.resolution_id == resolution_id)):
         elector = voters.electors.get(vote.party_id)
         key = (elector.college if has_colleges and elector else "", vote.counted_as)
         tallies[key] = tallies.get(key, VoteTally()).with_added_votes(vote.choice, vote.votes)
+
+    # Anonymous advance totals cannot be derived from named votes, so they stay as they are.
     marked = {mark.counted_as for mark in load_ballot_marks(unit.session, resolution_id=resolution_id).values()}
-    named = {way for _college, way in tallies}
-    # Not derivable from named votes.
-    keep = tuple(way for way in ADVANCE_CHANNELS if way in marked or way not in named)
-    counts = (GroupTally(college=college, counted_as=way, tally=tally) for (college, way), tally in tallies.items())
-    replace_counts(unit, resolution_id, (count for count in counts if count.counted_as not in keep), keep=keep)
+    named = {channel for _college, channel in tallies}
+    keep = tuple(channel for channel in ADVANCE_CHANNELS if channel in marked or channel not in named)
+
+    counts = [
+        GroupTally(college=college, counted_as=channel, tally=tally)
+        for (college, channel), tally in tallies.items()
+        if channel not in keep
+    ]
+    replace_counts(unit, resolution_id, counts, keep=keep)
