@@ -18,14 +18,11 @@ def ask_for_voted_subject(former: AgendaSubject, suggested: AgendaSubject) -> Ag
 
 def choose_subject(former: AgendaSubject, suggested: AgendaSubject, title: str, text: str) -> AgendaSubject:
     """Ask the question with this ``title`` and ``text``, and return the subject chosen."""
-    answers = [(suggested, _("Change the type")), (former, _("Keep the type"))]
-    if suggested is AgendaSubject.OTHER:  # The lack of any keyword is weak evidence.
-        answers.reverse()
-    (proposed, proposed_label), (alternative, alternative_label) = answers
-    question = ActionQuestion(
-        title=title,
-        text=text,
-        proposed=proposed_label,
-        alternative=alternative_label,
-    )
-    return alternative if chooses_alternative(question) else proposed
+    change = _("Change the type")
+    keep = _("Keep the type")
+    if suggested is AgendaSubject.OTHER:  # The lack of any keyword is weak evidence, so keeping is proposed.
+        question = ActionQuestion(title=title, text=text, proposed=keep, alternative=change)
+        return suggested if chooses_alternative(question) else former
+
+    question = ActionQuestion(title=title, text=text, proposed=change, alternative=keep)
+    return former if chooses_alternative(question) else suggested

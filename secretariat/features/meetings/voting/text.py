@@ -80,10 +80,12 @@ def format_round_explanation(row: RoundRow, election: ElectionRow) -> tuple[str,
     figures = row.figures
     if figures is None:
         return ()
+
     blank = ngettext("{count} blank", "{count} blank", row.blank_count)
     null = ngettext("{count} spoilt", "{count} spoilt", row.null_count)
     ballots = ngettext("{count} ballot", "{count} ballots", row.ballot_count)
     cast = ngettext("{count} vote cast", "{count} votes cast", figures.expressed)
+
     summary = RoundSummary(
         is_absolute=figures.is_absolute,
         needed=figures.needed,
@@ -94,12 +96,10 @@ def format_round_explanation(row: RoundRow, election: ElectionRow) -> tuple[str,
         preferred=tuple(candidate.name for candidate in election.candidates if candidate.id in figures.by_tie_break),
         tie_break=find_tie_break_used(election.candidates, row.votes, figures.by_tie_break, election.tie_break),
     )
+
     base = _("{cast}: {ballots} less {blank} and {null}.", cast=cast, ballots=ballots, blank=blank, null=null)
-    return tuple(
-        sentence
-        for sentence in (base, format_round_majority(summary), format_seats_filled(summary), format_tie_break(summary))
-        if sentence
-    )
+    sentences = (base, format_round_majority(summary), format_seats_filled(summary), format_tie_break(summary))
+    return tuple(sentence for sentence in sentences if sentence)
 
 
 def format_advance_vote_issue(issue: AdvanceVoteIssue) -> str:
@@ -155,14 +155,15 @@ def format_vote_import_summary(
     """
     heading = _("Vote by post") if summary.counted_as is VoteChannel.POSTAL else _("Online vote")
     if summary.first_at is not None and summary.last_at is not None:
-        heading = (
-            f"{heading} {_format_period(summary.first_at.astimezone(zone), summary.last_at.astimezone(zone), held_on)}"
-        )
+        period = _format_period(summary.first_at.astimezone(zone), summary.last_at.astimezone(zone), held_on)
+        heading = f"{heading} {period}"
+
     sentences = [_("{vote}: {turnout}.", vote=heading, turnout=format_turnout(summary.voter_count, summary.votes))]
     if summary.aside_count:
         sentences.append(
             ngettext("One answer was not counted.", "{count} answers were not counted.", summary.aside_count)
         )
+
     if titles:
         quoted = format_list([_("“{title}”", title=title) for title in titles])
         sentences.append(_("This vote is about {titles}.", titles=quoted))

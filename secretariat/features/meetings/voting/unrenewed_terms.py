@@ -78,12 +78,12 @@ def is_replaced(session: Session, election: Election, member: SittingMember) -> 
 
 def load_departed_ids(session: Session, meeting: Meeting, election: Election) -> set[int]:
     """Load the ids of the people who leave an election's committee, or the board, at any election of that day."""
-    return {
-        resolve_merged_party_id(session, person_id)
-        for other in _load_elections_of_day(session, meeting)
-        if other.body_id == election.body_id or session.get_one(Committee, other.body_id).kind is CommitteeKind.BOARD
-        for person_id in load_leaving_ids(session, other)
-    }
+    departed_ids = set()
+    for other in _load_elections_of_day(session, meeting):
+        if other.body_id == election.body_id or session.get_one(Committee, other.body_id).kind is CommitteeKind.BOARD:
+            for person_id in load_leaving_ids(session, other):
+                departed_ids.add(resolve_merged_party_id(session, person_id))
+    return departed_ids
 
 
 def _load_elections_of_day(session: Session, meeting: Meeting) -> list[Election]:
@@ -97,6 +97,7 @@ def _ask_whether_leaving(meeting: Meeting, body: Committee, members: list[Sittin
     count = len(members)
     leave = ngettext("End this mandate", "End these mandates", count)
     stay = _("Keep in office")
+
     question = ActionQuestion(
         title=ngettext("Does this person stay in office?", "Do these people stay in office?", count),
         text=ngettext(

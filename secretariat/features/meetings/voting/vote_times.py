@@ -73,6 +73,7 @@ def check_replay_preserves_votes(unit: WriteUnit, changes: Sequence[RowChange]) 
     """
     if any(change.table == MeetingMinutes.__tablename__ for change in changes):
         return
+
     for change in changes:
         if change.operation == "block":
             continue
@@ -93,21 +94,13 @@ def _check_proceedings_change(session: Session, change: RowChange, values: Mappi
     else:
         query = select(columns.meeting_id).where(columns.id == change.first_id)
     meeting_id = values.get("meeting_id") or session.scalar(query)
+
     opening = select(LiveMeeting.opened_at).where(LiveMeeting.meeting_id == meeting_id)
     if change.table in (Proxy.__tablename__, ProxyAssignment.__tablename__) and session.scalar(opening) is None:
         return  # Typed up afterwards, proxies and votes come in any order.
+
     decided_at = None if meeting_id is None else load_voting_progress(session, int(meeting_id)).decided_at
-    timestamps = [
-        from_journal_value(column, value)
-        for column in columns
-        if isinstance(column.type, UtcDateTime) and column.name != "closed_at"
-        for side in (change.before, change.after)
-        if (value := (side or {}).get(column.name)) is not None
-    ]
-    if (change.before or {}).get("chair_id") and (change.after or {}).get("chair_id"):
-        # A corrected chair applies from the opening, or from the handover.
-        since = columns.opened_at if change.table == LiveMeeting.__tablename__ else columns.at
-        timestamps += filter(None, [session.scalar(select(since).where(columns.id == change.first_id))])
+    timestamps = _load_changed_times(session, change)
     if decided_at is not None and any(timestamp < decided_at for timestamp in timestamps):
         raise LaterVoteConflictError(
             N_(
@@ -117,17 +110,38 @@ def _check_proceedings_change(session: Session, change: RowChange, values: Mappi
         )
 
 
+def _load_changed_times(session: Session, change: RowChange) -> list[datetime]:
+    """Return the times that a change adds or removes, other than a closing, and the start of a corrected chair."""
+    columns = Base.metadata.tables[change.table].c
+    before = change.before or {}
+    after = change.after or {}
+
+    times = []
+    for column in columns:
+        if isinstance(column.type, UtcDateTime) and column.name != "closed_at":
+            values = (before.get(column.name), after.get(column.name))
+            times += [from_journal_value(column, value) for value in values if value is not None]
+
+    if before.get("chair_id") and after.get("chair_id"):
+        # A corrected chair applies from the opening, or from the handover.
+        start_column = columns.opened_at if change.table == LiveMeeting.__tablename__ else columns.at
+        if since := session.scalar(select(start_column).where(columns.id == change.first_id)):
+            times.append(since)
+    return times
+
+
 def _check_roll_change(session: Session, change: RowChange) -> None:
     """Reject a correction of the roll that a decided vote has relied on."""
     query = select(Roll.meeting_id).join(RollLine, RollLine.roll_id == Roll.id).where(RollLine.id == change.first_id)
     meeting_id = session.scalar(query)
     decided_at = None if meeting_id is None else load_voting_progress(session, meeting_id).decided_at
+
     column = Base.metadata.tables[change.table].c.history
-    times = [
-        RollChange.from_json(correction).at
-        for side in (change.before, change.after)
-        for correction in from_journal_value(column, (side or {}).get("history")) or ()
-    ]
+    times = []
+    for side in (change.before, change.after):
+        corrections = from_journal_value(column, (side or {}).get("history")) or ()
+        times += [RollChange.from_json(correction).at for correction in corrections]
+
     if decided_at is not None and (not times or max(times) <= decided_at):
         raise LaterVoteConflictError(N_("The roll cannot be changed because a vote was already held."))
 
@@ -136,16 +150,19 @@ def _check_vote_state_change(session: Session, change: RowChange, values: Mappin
     """Reject replaying a vote's opening or result if another vote is open or was opened later."""
     columns = Base.metadata.tables[change.table].c
     row = session.execute(select(*columns).where(columns.id == change.first_id)).mappings().first()
-    opened_at = from_journal_value(columns["opened_at"], values.get("opened_at")) or (row["opened_at"] if row else None)
+    stored = dict(row) if row else {}
+    opened_at = from_journal_value(columns["opened_at"], values.get("opened_at")) or stored.get("opened_at")
     if opened_at is None:
         return
+
     if change.table == Resolution.__tablename__:
-        meeting_id = values.get("meeting_id") or (row["meeting_id"] if row else None)
+        meeting_id = values.get("meeting_id") or stored.get("meeting_id")
     else:
-        election_id = values.get("election_id") or (row["election_id"] if row else None)
+        election_id = values.get("election_id") or stored.get("election_id")
         meeting_id = session.scalar(select(Election.meeting_id).where(Election.id == election_id))
     if meeting_id is None:
         return
+
     others = [
         vote
         for vote in _load_opened_votes(session, int(meeting_id))
@@ -163,6 +180,7 @@ def _load_opened_votes(session: Session, meeting_id: int) -> list[_VoteTimes]:
         .join(Election, Election.id == ElectionRound.election_id)
         .where(Election.meeting_id == meeting_id)
     )
+
     votes = [
         _VoteTimes(
             table=Resolution.__tablename__,
@@ -174,6 +192,7 @@ def _load_opened_votes(session: Session, meeting_id: int) -> list[_VoteTimes]:
         for row in session.scalars(resolutions)
         if row.opened_at is not None
     ]
+
     votes += [
         _VoteTimes(
             table=ElectionRound.__tablename__,

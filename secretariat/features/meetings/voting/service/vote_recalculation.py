@@ -13,7 +13,7 @@ from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import ASSEMBLIES, MajorityBase
 from secretariat.features.meetings.models.meetings import Meeting
-from secretariat.features.meetings.models.voting import Election, Resolution
+from secretariat.features.meetings.models.voting import Election, ElectionRound, Resolution
 from secretariat.features.meetings.queries import live_meeting as live_meeting_queries
 from secretariat.features.meetings.queries.meetings import load_meeting_statutes, load_resolutions
 from secretariat.features.meetings.rules.states import AssemblyPart
@@ -54,33 +54,40 @@ def recompute_votes_since(unit: WriteUnit, meeting: Meeting, since: datetime) ->
     """
     session = unit.session
     for resolution in load_resolutions(session, meeting.id):
-        if resolution.result_text:
-            continue
-        if resolution.figures is None or (stored := VoteFigures.from_json(resolution.figures)).at < since:
-            continue
-        figures = recompute_vote(unit, meeting, resolution, stored)
-        if figures.is_adopted != stored.is_adopted:
-            raise ResultWouldChangeError(
-                N_("This would change the result of resolution {number}. Correct its vote first."),
-                number=resolution.number,
-            )
-        if figures != stored:
-            resolution.figures = figures.to_json()
+        if resolution.figures is not None and not resolution.result_text:
+            stored = VoteFigures.from_json(resolution.figures)
+            if stored.at >= since:
+                _update_figures(unit, meeting, resolution, stored)
+
     for election in load_records_by(session, Election.meeting_id, meeting.id):
         for round_ in election_queries.load_rounds(session, election.id):
             if round_.closed_at is not None and round_.closed_at >= since:
-                moment = load_attendance_at(session, meeting, AssemblyPart.ORDINARY, round_.closed_at, meeting.held_on)
-                votes = load_electorate(session, meeting, moment, round_id=round_.id).votes
-                if round_.ballot_count > votes:
-                    raise TooManyVotesError(
-                        N_(
-                            "“{title}” has {count} ballots, but only {votes} could have been cast at that time. Check"
-                            " the time."
-                        ),
-                        title=election.title,
-                        count=round_.ballot_count,
-                        votes=votes,
-                    )
+                _check_round_ballots(unit, meeting, election, round_, round_.closed_at)
+
+
+def _update_figures(unit: WriteUnit, meeting: Meeting, resolution: Resolution, stored: VoteFigures) -> None:
+    figures = recompute_vote(unit, meeting, resolution, stored)
+    if figures.is_adopted != stored.is_adopted:
+        raise ResultWouldChangeError(
+            N_("This would change the result of resolution {number}. Correct its vote first."),
+            number=resolution.number,
+        )
+    if figures != stored:
+        resolution.figures = figures.to_json()
+
+
+def _check_round_ballots(
+    unit: WriteUnit, meeting: Meeting, election: Election, round_: ElectionRound, closed_at: datetime
+) -> None:
+    attendance = load_attendance_at(unit.session, meeting, AssemblyPart.ORDINARY, closed_at, meeting.held_on)
+    votes = load_electorate(unit.session, meeting, attendance, round_id=round_.id).votes
+    if round_.ballot_count > votes:
+        raise TooManyVotesError(
+            N_("“{title}” has {count} ballots, but only {votes} could have been cast at that time. Check the time."),
+            title=election.title,
+            count=round_.ballot_count,
+            votes=votes,
+        )
 
 
 def compute_vote_figures_at(
@@ -132,7 +139,10 @@ def confirm_excess_votes(
 
 
 def recompute_vote(unit: WriteUnit, meeting: Meeting, resolution: Resolution, stored: VoteFigures) -> VoteFigures:
-    """Decide a recorded vote again after its voters or its majority changed, keeping what the user stated."""
+    """Decide a recorded vote again after its voters or its majority changed, keeping what the user stated.
+
+    Raises the errors of ``compute_vote_figures_at`` and ``apply_stated_outcome``.
+    """
     figures = compute_vote_figures_at(unit, meeting, resolution, stored.at, stored.casting)
     return _keep_entered_values(resolution, figures, stored)
 
@@ -144,6 +154,7 @@ def decide_typed_up_vote_again(unit: WriteUnit, meeting: Meeting, resolution: Re
     """
     if resolution.stated is None or resolution.figures is None or resolution.result_text or resolution.election_id:
         return
+
     stored = VoteFigures.from_json(resolution.figures)
     voters, quorum = _load_voters_and_quorum(unit, meeting, resolution, stored.at)
     figures = compute_vote_figures(unit, meeting, resolution, voters, quorum, stored.at, stored.casting)
@@ -172,6 +183,7 @@ def _leaves_result_open(figures: VoteFigures, stated: StatedResult) -> bool:
         return False
     if not figures.is_adopted:
         return BallotChoice.FOR in stated.empty_boxes
+
     rule = figures.rule
     needed = compute_votes_needed(figures.votes_present, rule.fraction or HALF, rule.is_strict or rule.fraction is None)
     return BallotChoice.AGAINST in stated.empty_boxes and figures.tally.for_count < needed
@@ -191,9 +203,11 @@ def apply_stated_outcome(figures: VoteFigures, stated: StatedResult, outcome: Re
         raise VoteStateError(
             N_("These figures are not enough to determine the result. Complete them, or choose the result.")
         )
+
     is_adopted = figures.is_adopted if outcome is None else outcome is ResolutionState.ADOPTED
     if is_adopted != figures.is_adopted and not is_open:
         raise VoteStateError(N_("The figures give the opposite result. Correct the figures or the result."))
+
     if is_open:
         verdict = Verdict.REACHED if is_adopted else Verdict.NOT_REACHED
         figures = replace(figures, is_adopted=is_adopted, verdict=verdict, needed=0)
@@ -235,12 +249,13 @@ def _load_voters_and_quorum(
 ) -> tuple[Electorate, QuorumSnapshot]:
     """Load the voters and quorum at an instant, or from the attendance list if not run live."""
     session = unit.session
-    moment = load_attendance_at(session, meeting, resolution.part, at, meeting.held_on, resolution, from_list=True)
+    attendance = load_attendance_at(session, meeting, resolution.part, at, meeting.held_on, resolution, from_list=True)
     live_meeting = live_meeting_queries.load_live_meeting_record(session, meeting.id)
     if live_meeting is not None and live_meeting.closed_at is not None and at > live_meeting.closed_at:
         # Voted online after the closing, without the room.
-        moment = replace(moment, present={}, represented={})
-    voters = load_electorate(session, meeting, moment, resolution_id=resolution.id)
+        attendance = replace(attendance, present={}, represented={})
+
+    voters = load_electorate(session, meeting, attendance, resolution_id=resolution.id)
     reason = VoteFigures.from_json(resolution.figures).quorum.reason if resolution.figures else ""
-    quorum = replace(QuorumSnapshot.from_count(moment.quorum), reason=reason)
+    quorum = replace(QuorumSnapshot.from_count(attendance.quorum), reason=reason)
     return voters, quorum

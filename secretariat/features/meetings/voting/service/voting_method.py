@@ -26,18 +26,21 @@ class VotingMethodActions(VotingServiceBase):
     """Change how an election is voted on."""
 
     def set_election_kind(self, election_id: int, kind: ElectionKind, *, starts_again: bool = False) -> None:
-        """Change an election's kind of ballot, as long as no round is closed.
+        """Change an election's kind of ballot.
 
-        Raises ``VotesAlreadyCountedError`` if votes were cast; ``starts_again`` discards them instead.
+        Raises ``VoteStateError`` once a round is closed, and ``VotesAlreadyCountedError`` if votes were cast, unless
+        ``starts_again`` allows discarding them.
         """
         with self._store.write() as unit:
             election = unit.get(Election, election_id)
             meeting = self._lock_meeting(unit, election.meeting_id)
             unit.session.refresh(election)
             unit.label(N_("Voting method of “{title}” changed"), title=election.title)
+
             rounds = election_queries.load_rounds(unit.session, election_id)
             if election.is_closed or any(round_.state is RoundState.CLOSED for round_ in rounds):
                 raise VoteStateError(N_("A round of “{title}” is already closed. Undo it first."), title=election.title)
+
             if kind is not election.kind:
                 _discard_election_votes(unit, election, starts_again=starts_again)
                 election.kind = kind
@@ -52,9 +55,11 @@ def _discard_election_votes(unit: WriteUnit, election: Election, *, starts_again
             raise VotesAlreadyCountedError(ALREADY_COUNTED_MESSAGE)
         clear_resolution_votes(unit, resolution)
         delete_poll_boxes(unit, OnlineBox.resolution_id, resolution.id)
+
     if load_round_ballot_boxes(unit.session, election.id, 1) and not starts_again:
         raise VotesAlreadyCountedError(ALREADY_COUNTED_MESSAGE)
     delete_poll_boxes(unit, OnlineBox.election_id, election.id)
+
     for round_ in election_queries.load_rounds(unit.session, election.id):
         marks = unit.session.scalars(select(BallotMark).where(BallotMark.round_id == round_.id)).all()
         cast = (*election_queries.load_candidate_votes(unit.session, round_.id), *marks)
