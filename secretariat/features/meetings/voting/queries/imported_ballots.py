@@ -117,7 +117,7 @@ def count_imported_votes_before(session: Session, resolution_id: int, at: dateti
 
 def map_givers_to_holders(boxes: Iterable[OnlineBox]) -> dict[int, int]:
     """Map each proxy giver's id to the id of the holder that cast the giver's imported votes."""
-    holders = {}
+    holders: dict[int, int] = {}
     for box in boxes:
         holders |= {party_id: caster_id for party_id, _votes, caster_id in box.voters if party_id != caster_id}
     return holders
