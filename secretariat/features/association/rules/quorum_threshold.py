@@ -22,6 +22,6 @@ def clamp_quorum(threshold: int, base: int, floor: int | None, cap: int | None, 
     """
     minimum = floor or 0
     if is_floor_halved:
-        minimum = min(minimum, math.ceil(base / 2))
+        minimum = min(minimum, (base + 1) // 2)
     raised = max(threshold, minimum)
     return raised if cap is None else min(raised, cap)
