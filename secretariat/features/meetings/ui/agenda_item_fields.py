@@ -49,12 +49,13 @@ class AgendaItemFields(QObject):
         self._context = context
         self._meeting_id = 0
         self._kind = MeetingKind.ORDINARY
-        self._is_secret = False
+        self._elections_are_secret = False
         self._item: AgendaRow | None = None
         self._usual_part = AssemblyPart.ORDINARY
         self._usual_ballot = Ballot.OPEN
         self._guessed_subject = AgendaSubject.OTHER
         self._majorities: Mapping[AssemblyPart, Mapping[AgendaSubject, MajorityRule]] = {}
+
         self._text = QPlainTextEdit()
         self._subject = EnumField(AgendaSubject, get_choice_labels(AgendaSubject))
         self._ballot = EnumField(Ballot, BALLOT_LABELS)
@@ -64,6 +65,7 @@ class AgendaItemFields(QObject):
             _("Insert the standard text"), "link", compact=True, on=self._insert_standard_text
         )
         self._standard_text_row = wrap_layout(row(self.standard_text_button, None))
+
         title = QLineEdit()
         form.add("title", _("Title"), title, required=True)
         form.add("subject", _("Item type"), self._subject)
@@ -73,6 +75,7 @@ class AgendaItemFields(QObject):
         form.add_widget(self._standard_text_row)
         form.add("details", _("Text of the resolution or details"), self._text)
         form.add("presenter", _("Presented by"), presenter)
+
         title.textEdited.connect(self._guess_subject)
         self._subject.activated.connect(self._propose_part)
         self._part.currentIndexChanged.connect(self._update_hints)
@@ -91,21 +94,25 @@ class AgendaItemFields(QObject):
         """Start editing an item, or a new one with ``part`` and ``ballot``, and return the form's initial values."""
         self._meeting_id = detail.id
         self._kind = detail.kind
-        self._is_secret = detail.statutes.elections_are_secret
+        self._elections_are_secret = detail.statutes.elections_are_secret
         self._item = item
         self._usual_part = item.part if item else part
         self._part_field.setVisible(detail.kind is MeetingKind.MIXED)
         self._usual_ballot = ballot
         self._guessed_subject = AgendaSubject.OTHER
+
         self._show_majorities({})
         voting = self._context.opened.voting
         item_id = item.id if item else None
         act(
             self._context,
-            lambda _progress: {each: voting.load_item_majorities(detail.id, each, item_id) for each in AssemblyPart},
+            lambda _progress: {
+                each_part: voting.load_item_majorities(detail.id, each_part, item_id) for each_part in AssemblyPart
+            },
             on_done=self._show_majorities,
             owner=self,
         )
+
         values = {
             "title": "",
             "subject": AgendaSubject.OTHER,
@@ -129,21 +136,24 @@ class AgendaItemFields(QObject):
         self._update_hints()
 
     def _guess_subject(self, title: str) -> None:
-        before = self._guessed_subject
-        if self._item is None and self._subject.value() is before:
-            self._guessed_subject = guess_subject(title)
-            self._subject.set_value(self._guessed_subject)
-            if self._guessed_subject is not before:
-                self._propose_part()
-            if self._ballot.value() is self._get_default_ballot(before):
-                self._ballot.set_value(self._get_default_ballot(self._guessed_subject))
+        """Guess the subject of a new item from its title, as long as the user has not chosen another subject."""
+        previous_guess = self._guessed_subject
+        if self._item is not None or self._subject.value() is not previous_guess:
+            return
+
+        self._guessed_subject = guess_subject(title)
+        self._subject.set_value(self._guessed_subject)
+        if self._guessed_subject is not previous_guess:
+            self._propose_part()
+        if self._ballot.value() is self._get_default_ballot(previous_guess):
+            self._ballot.set_value(self._get_default_ballot(self._guessed_subject))
 
     def _propose_part(self) -> None:
         self._part.set_value(get_default_part(self._subject.value(), self._kind, self._usual_part))
 
     def _get_default_ballot(self, subject: AgendaSubject) -> Ballot:
         usual = self._usual_ballot if subject is AgendaSubject.OTHER else Ballot.OPEN
-        return get_default_ballot(subject, usual, elections_are_secret=self._is_secret)
+        return get_default_ballot(subject, usual, elections_are_secret=self._elections_are_secret)
 
     def _get_standard_text(self) -> str:
         if self._ballot.value() is Ballot.NONE:
@@ -161,6 +171,7 @@ class AgendaItemFields(QObject):
     def _update_hints(self) -> None:
         self._standard_text_row.setVisible(bool(self._get_standard_text()) and not self._text.toPlainText().strip())
         self.standard_text_button.setToolTip(self._get_standard_text())
+
         subject = self._subject.value()
         rule = self._majorities.get(self._part.value(), {}).get(subject)
         self.majority.setText(format_majority_hint(rule) if rule else "")

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import partial
+from typing import NamedTuple
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeyEvent, QKeySequence, QMouseEvent
@@ -62,12 +63,18 @@ from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
 from secretariat.ui.widgets.table_model import RowTableModel
 
-_PRESENCE_STYLES: dict[AttendanceStatus, tuple[Tone, str]] = {
-    AttendanceStatus.PRESENT: ("ok", "done"),
-    AttendanceStatus.REMOTE: ("info", "done"),
-    AttendanceStatus.REPRESENTED: ("plum", "part"),
-    AttendanceStatus.EXCUSED: ("neutral", "none"),
-    AttendanceStatus.ABSENT: ("neutral", "none"),
+
+class _PillStyle(NamedTuple):
+    tone: Tone
+    sign: str
+
+
+_PRESENCE_STYLES = {
+    AttendanceStatus.PRESENT: _PillStyle("ok", "done"),
+    AttendanceStatus.REMOTE: _PillStyle("info", "done"),
+    AttendanceStatus.REPRESENTED: _PillStyle("plum", "part"),
+    AttendanceStatus.EXCUSED: _PillStyle("neutral", "none"),
+    AttendanceStatus.ABSENT: _PillStyle("neutral", "none"),
 }
 _PRESENCE_KEYS = {
     Qt.Key.Key_P: AttendanceStatus.PRESENT,
@@ -76,6 +83,7 @@ _PRESENCE_KEYS = {
     Qt.Key.Key_E: AttendanceStatus.EXCUSED,
     Qt.Key.Key_A: AttendanceStatus.ABSENT,
 }
+_MAX_REASONS_SHOWN = 2
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -93,10 +101,14 @@ def _has_void_proxy(line: _AttendanceTableRow) -> bool:
     return line.row.proxy is not None and line.row.proxy.standing in VOID_STATUSES
 
 
-def _get_style(line: _AttendanceTableRow) -> tuple[Tone, str]:
+def _takes_part(line: _AttendanceTableRow) -> bool:
+    return _is_attending(line) or line.row.proxy is not None
+
+
+def _get_style(line: _AttendanceTableRow) -> _PillStyle:
     if _has_void_proxy(line) or (line.row.proxy is not None and line.row.proxy.waived):
-        return "warn", "act"
-    return _PRESENCE_STYLES[line.row.presence] if line.row.presence else ("neutral", "wait")
+        return _PillStyle("warn", "act")
+    return _PRESENCE_STYLES[line.row.presence] if line.row.presence else _PillStyle("neutral", "wait")
 
 
 def _format_presence(line: _AttendanceTableRow) -> str:
@@ -106,10 +118,9 @@ def _format_presence(line: _AttendanceTableRow) -> str:
         return _("Proxy given to {name}", name=line.row.represented_by)
     if line.row.presence is None:
         return _("Not recorded")
-    text = _(PRESENCE_LABELS[line.row.presence])
     if line.row.presence is AttendanceStatus.REPRESENTED:
         return _("Represented by {name}", name=line.row.represented_by)
-    return text
+    return _(PRESENCE_LABELS[line.row.presence])
 
 
 def _build_columns() -> tuple[TableColumn, ...]:
@@ -141,8 +152,8 @@ def _build_columns() -> tuple[TableColumn, ...]:
             text=_format_presence,
             kind="pill",
             width=280,
-            tone=lambda line: _get_style(line)[0],
-            sign=lambda line: _get_style(line)[1],
+            tone=lambda line: _get_style(line).tone,
+            sign=lambda line: _get_style(line).sign,
         ),
     )
 
@@ -164,68 +175,56 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self._detail: MeetingDetail | None = None
         self._may_admit = False
         self._live = LiveQuery(self, context)
+
         self.search = SearchField(_("Type a name, then press Enter…"), widths=(120, 248))
         set_accepts_scans(self.search)
         self.chips = ChipBar()
         for key, text in (
             ("all", pgettext("attendance", "Expected")),
-            ("there", _("Attending")),
+            ("attending", _("Attending")),
             ("missing", _("Not recorded yet")),
         ):
             self.chips.add_state(key, text)
+
         self.model = RowTableModel(_build_columns())
         self.table = _AttendanceTable(self.model)
         card = wrap_in_card(self.table)
+
         self.holder: NamePicker[MeetingAttendanceRow] = NamePicker(hint=_("Name of the holder"))
         with_accessible_name(self.holder, _("Name of the holder"), width=180)
-        marks = FlowLayout(spacing=6)
-        marks.addWidget(label(_("Mark the selection as:"), "small"))
-        for letter, presence in _PRESENCE_KEYS.items():
-            mark_button = button(_(PRESENCE_LABELS[presence]), compact=True, on=partial(self.mark_selected, presence))
-            mark = wrap_layout(row(mark_button, KeyCap(letter.name.removeprefix("Key_")), spacing=4))
-            marks.addWidget(mark)
-            if presence is AttendanceStatus.REMOTE:
-                self._remote_mark = mark
-            if presence is AttendanceStatus.REPRESENTED:
-                marks.addWidget(self.holder)
-        self.clear_button = button(_("Clear the attendance"), "quiet", compact=True, on=self._clear_attendance)
-        marks.addWidget(self.clear_button)
+        marks = self._build_marks()
+
         self.guest = PersonNameEdit(_("Name of a guest or other person"))
         with_accessible_name(self.guest, self.guest.placeholderText(), width=248)
         self.lists_names = QCheckBox(_("List the names in the minutes"))
         self.lists_names.clicked.connect(self._set_names_listed)
         restrict(Permission.SECRETARIAT, self.holder, self.guest, self.lists_names)
         self.quorum_label = label("", wrap=True)
-        guest = row(
+        guest_row = row(
             self.guest,
             button(_("Add as present"), icon="plus", on=self._add_guest),
             None,
             self.lists_names,
             spacing=6,
         )
+
         self.tick_all = button(
             _("Tick all"),
             compact=True,
             on=lambda: self._tick(self.model.shown_rows(), True),
             needs=Permission.SECRETARIAT,
         )
+
         self.no_vote_strip = ResultStrip("warn", "")
         self.admit_ticked = button(_("Let them vote"), compact=True, on=partial(self._admit, everybody=False))
         self.admit_all = button(_("Let all members vote"), compact=True, on=partial(self._admit, everybody=True))
         for action in (self.admit_ticked, self.admit_all):
             self.no_vote_strip.add_action(action)
+
         tools = row((self.search, 9), 8, self.chips, None, self.tick_all)
-        self._committee: tuple[CommitteeKind, int] | None = None
-        self.members_question = ResultStrip("info", "")
-        self.members_question.add_action(button(_("Enter their names"), "primary", compact=True, on=self._ask_members))
-        self.totals_strip = ResultStrip("info", "")
-        self.clear_totals = button(_("Delete the totals"), compact=True, on=self._clear_totals)
-        self.totals_strip.add_action(self.clear_totals)
-        self.roll_strip = OutdatedRollStrip(context, self)
-        self.proxy_strip = VoidProxyStrip(context)
-        self.adjourned_strip = ResultStrip("info", "")
-        self.second_button = button(_("Call a second meeting…"), compact=True, on=self._call_second_meeting)
-        self.adjourned_strip.add_action(self.second_button)
+        self._committee: tuple[CommitteeKind, int] | None = None  # its kind and id, while its minutes are unfinished
+        self._build_strips()
+
         # The proxy strip comes and goes while people are ticked: below the list, it moves no row.
         fill_layout(
             self.body,
@@ -239,14 +238,51 @@ class AttendanceView(MeetingSubview, ScanHandler):
             self.quorum_label,
             self.proxy_strip,
             marks,
-            guest,
+            guest_row,
         )
+        self._connect_signals()
+
+    def _build_marks(self) -> FlowLayout:
+        """Build the buttons that mark the selected rows, each beside its shortcut key."""
+        marks = FlowLayout(spacing=6)
+        marks.addWidget(label(_("Mark the selection as:"), "small"))
+
+        for letter, presence in _PRESENCE_KEYS.items():
+            mark_button = button(_(PRESENCE_LABELS[presence]), compact=True, on=partial(self.mark_selected, presence))
+            mark = wrap_layout(row(mark_button, KeyCap(letter.name.removeprefix("Key_")), spacing=4))
+            marks.addWidget(mark)
+            if presence is AttendanceStatus.REMOTE:
+                self._remote_mark = mark
+            if presence is AttendanceStatus.REPRESENTED:
+                marks.addWidget(self.holder)
+
+        self.clear_button = button(_("Clear the attendance"), "quiet", compact=True, on=self._clear_attendance)
+        marks.addWidget(self.clear_button)
+        return marks
+
+    def _build_strips(self) -> None:
+        self.members_question = ResultStrip("info", "")
+        self.members_question.add_action(button(_("Enter their names"), "primary", compact=True, on=self._ask_members))
+
+        self.totals_strip = ResultStrip("info", "")
+        self.clear_totals = button(_("Delete the totals"), compact=True, on=self._clear_totals)
+        self.totals_strip.add_action(self.clear_totals)
+
+        self.roll_strip = OutdatedRollStrip(self._context, self)
+        self.proxy_strip = VoidProxyStrip(self._context)
+
+        self.adjourned_strip = ResultStrip("info", "")
+        self.second_button = button(_("Call a second meeting…"), compact=True, on=self._call_second_meeting)
+        self.adjourned_strip.add_action(self.second_button)
+
+    def _connect_signals(self) -> None:
         self.table.current_changed.connect(lambda _line: self._show_void_proxy())
         self.table.ticked.connect(self._tick)
         self.search.searched.connect(self.model.set_search)
         self.search.list_focus_requested.connect(self._leave_search)
         self.search.entered.connect(self._tick_sole_match)
         self.chips.chosen.connect(self._filter)
+
         self._spelling = TypedNameDetector(self._is_name_or_code_prefix, self)
         self._spelling.spelled.connect(self._start_search)
         self.table.typed.connect(self._on_letter_typed)
@@ -262,9 +298,10 @@ class AttendanceView(MeetingSubview, ScanHandler):
             self.guest.clear()
         self._meeting_id = detail.id
         self.roll_strip.open_meeting(detail.id)
-        is_to_write = detail.held_on <= detail.today and detail.minutes_state not in LOCKED_MINUTES
-        self._may_admit = is_to_write and detail.state is not MeetingState.OPEN
-        self.next_button.setVisible(is_to_write)
+
+        has_minutes_to_write = detail.held_on <= detail.today and detail.minutes_state not in LOCKED_MINUTES
+        self._may_admit = has_minutes_to_write and detail.state is not MeetingState.OPEN
+        self.next_button.setVisible(has_minutes_to_write)
         self._remote_mark.setVisible(detail.shows_remote or self._context.member_kind.has_organisations)
         is_committee = detail.kind not in ASSEMBLIES and detail.minutes_state not in LOCKED_MINUTES
         self._committee = (CommitteeKind(detail.kind.value), detail.body_id) if is_committee else None
@@ -310,14 +347,14 @@ class AttendanceView(MeetingSubview, ScanHandler):
     def _show_totals(self, detail: MeetingDetail) -> None:
         """Show an assembly's totals, and the choices that remain open until its minutes are finished."""
         is_unfinished = detail.minutes_state not in LOCKED_MINUTES
-        is_to_write = detail.kind in ASSEMBLIES and detail.held_on <= detail.today and is_unfinished
-        self.totals_button.setVisible(is_to_write and not detail.statutes.votes_by_college)
+        has_minutes_to_write = detail.kind in ASSEMBLIES and detail.held_on <= detail.today and is_unfinished
+        self.totals_button.setVisible(has_minutes_to_write and not detail.statutes.votes_by_college)
         self.totals_button.setText(_("Edit the totals…") if detail.totals else _("Enter the totals…"))
         self.totals_strip.set_result("info", format_attendance_totals(detail.totals) if detail.totals else "")
         self.clear_totals.setVisible(is_unfinished)
         self.chips.setVisible(detail.totals is None)
 
-        self.lists_names.setVisible(is_to_write)
+        self.lists_names.setVisible(has_minutes_to_write)
         self.lists_names.setChecked(detail.lists_attendees)
 
     def select_member(self, party_id: int) -> None:
@@ -338,15 +375,21 @@ class AttendanceView(MeetingSubview, ScanHandler):
         """Ask what the list leaves open, then go to the minutes, or stay to offer the second convocation."""
         meeting_id = self._meeting_id
 
-        def go_on(is_adjourned: bool) -> None:
+        def continue_to_minutes(is_adjourned: bool) -> None:
             if not is_adjourned:
                 self.minutes_requested.emit()
 
-        act(self._context, lambda _p: self._app.meetings.settle_quorum(meeting_id), on_done=go_on, owner=self)
+        act(
+            self._context,
+            lambda _p: self._app.meetings.settle_quorum(meeting_id),
+            on_done=continue_to_minutes,
+            owner=self,
+        )
 
     @needs(Permission.SECRETARIAT)
     def _call_second_meeting(self) -> None:
-        if (detail := self._detail) is None:
+        detail = self._detail
+        if detail is None:
             return
 
         def ask(window: SecondMeetingWindow) -> None:
@@ -384,6 +427,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
             self._context.notify(_("Type the name of the proxy holder, and choose it from the list."), kind="refused")
             self.holder.setFocus()
             return
+
         meeting_id = self._meeting_id
         service = self._app.meetings
         expected = [row.party_id for row in rows if row.party_id is not None]
@@ -422,14 +466,20 @@ class AttendanceView(MeetingSubview, ScanHandler):
         rows = [line.row for line in lines if _is_attending(line) != is_ticked]
         meeting_id = self._meeting_id
         service = self._app.meetings
-        party_ids = [attendee.party_id for attendee in rows if attendee.party_id is not None]
-        if is_ticked and party_ids:
-            command = RecordPresence(meeting_id=meeting_id, presence=AttendanceStatus.PRESENT, party_id=party_ids[0])
-            act(self._context, lambda _p: service.record_presences(party_ids, command), owner=self)
-        elif not is_ticked and len(rows) == 1 and rows[0].proxy is not None:
+
+        if is_ticked:
+            party_ids = [attendee.party_id for attendee in rows if attendee.party_id is not None]
+            if party_ids:
+                command = RecordPresence(
+                    meeting_id=meeting_id, presence=AttendanceStatus.PRESENT, party_id=party_ids[0]
+                )
+                act(self._context, lambda _p: service.record_presences(party_ids, command), owner=self)
+        elif len(rows) == 1 and rows[0].proxy is not None:
             self._remove_proxy(rows[0].proxy.proxy_id)
-        elif not is_ticked and (ids := [attendee.attendance_id for attendee in rows if attendee.attendance_id]):
-            act(self._context, lambda _p: service.clear_presences(meeting_id, ids), owner=self)
+        else:
+            attendance_ids = [attendee.attendance_id for attendee in rows if attendee.attendance_id]
+            if attendance_ids:
+                act(self._context, lambda _p: service.clear_presences(meeting_id, attendance_ids), owner=self)
 
     def _remove_proxy(self, proxy_id: int) -> None:
         act(self._context, lambda _p: self._app.proxies.remove(proxy_id), owner=self)
@@ -441,21 +491,19 @@ class AttendanceView(MeetingSubview, ScanHandler):
         party_ids = [
             line.row.party_id
             for line in self.model.rows
-            if line.row.no_vote_reason and (everybody or _is_attending(line) or line.row.proxy)
+            if line.row.no_vote_reason and (everybody or _takes_part(line))
         ]
         act(self._context, lambda _p: self._app.meetings.admit_voters(meeting_id, party_ids), owner=self)
 
     def _show_voteless(self, lines: Sequence[_AttendanceTableRow]) -> None:
         """Say how many ticked members had no vote on the day of the meeting according to their records, and why."""
-        reasons = [
-            line.row.no_vote_reason
-            for line in lines
-            if line.row.no_vote_reason and (_is_attending(line) or line.row.proxy)
-        ]
+        reasons = [line.row.no_vote_reason for line in lines if line.row.no_vote_reason and _takes_part(line)]
+
         title = ngettext(
             "{count} ticked member had no vote that day", "{count} ticked members had no vote that day", len(reasons)
         )
-        detail = _("According to your records: {reasons}.", reasons=", ".join(list(dict.fromkeys(reasons))[:2]))
+        shown_reasons = list(dict.fromkeys(reasons))[:_MAX_REASONS_SHOWN]
+        detail = _("According to your records: {reasons}.", reasons=", ".join(shown_reasons))
         self.no_vote_strip.set_result("warn", title if reasons and self._may_admit else "", detail)
 
     @needs(Permission.SECRETARIAT)
@@ -473,22 +521,25 @@ class AttendanceView(MeetingSubview, ScanHandler):
 
     def _on_letter_typed(self, letter: str, presence: AttendanceStatus | None) -> None:
         """Mark the row for the keys P, D, R, E and A, unless the letter begins a name or a scanned card code."""
-        if self._spelling.detect_word(letter, is_key=presence is not None, is_roll_call=True) or presence is None:
+        is_spelling = self._spelling.detect_word(letter, is_key=presence is not None, is_roll_call=True)
+        if is_spelling or presence is None:
             return
         if presence is AttendanceStatus.REPRESENTED and not self.holder.text().strip():
             self._spelling.defer_shortcut(letter, partial(self.mark_selected, presence))
-        else:
-            undo = make_undo_checkpoint(self._context, self)
-            line = self.table.currentIndex().row()
-            if presence is not AttendanceStatus.REPRESENTED and not self.table.selected_rows():
-                self.table.selectRow(line)  # The list was reached with Tab.
+            return
 
-            def undo_mark() -> None:
-                undo()
-                self.table.selectRow(line)
+        undo = make_undo_checkpoint(self._context, self)
+        row_index = self.table.currentIndex().row()
+        if presence is not AttendanceStatus.REPRESENTED and not self.table.selected_rows():
+            self.table.selectRow(row_index)  # The list was reached with Tab.
 
-            self._spelling.record_shortcut(letter, undo_mark)
-            self.mark_selected(presence)
+        def undo_mark() -> None:
+            undo()
+            self.table.selectRow(row_index)
+
+        # The next letters may show that this one began a name; the mark is then undone.
+        self._spelling.record_shortcut(letter, undo_mark)
+        self.mark_selected(presence)
 
     def _is_name_or_code_prefix(self, text: str) -> bool:
         names = (f"{line.row.name} {line.row.organisation}" for line in self.model.rows)
@@ -532,8 +583,13 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self.adjourned_strip.set_result(
             "info", _("The meeting was adjourned for lack of a quorum.") if is_adjourned else ""
         )
-        committee = None if any(attendee.party_id for attendee in rows) else self._committee
-        self.members_question.set_result("info", format_members_question(committee[0]) if committee else "")
+
+        members_question = ""
+        if self._committee is not None and not any(attendee.party_id for attendee in rows):
+            committee_kind, _body_id = self._committee
+            members_question = format_members_question(committee_kind)
+        self.members_question.set_result("info", members_question)
+
         lines = [
             _AttendanceTableRow(
                 id=attendee.key,
@@ -544,11 +600,13 @@ class AttendanceView(MeetingSubview, ScanHandler):
         ]
         attending_count = sum(map(_is_attending, lines))
         missing = sum(attendee.presence is None for attendee in rows)
-        self.chips.set_counts({"all": len(rows), "there": attending_count, "missing": missing})
+        self.chips.set_counts({"all": len(rows), "attending": attending_count, "missing": missing})
+
         self.model.replace(lines)
         self._show_voteless(lines)
         self._show_void_proxy()
         self.holder.set_choices(NameChoice(attendee, attendee.name, number=attendee.number) for attendee in rows)
+
         votes = sum(line.row.votes for line in lines if _is_attending(line))
         if detail.totals is not None:
             votes = detail.totals.vote_count
@@ -558,7 +616,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
 
     def _filter(self, key: str) -> None:
         tests = {
-            "there": _is_attending,
+            "attending": _is_attending,
             "missing": lambda line: line.row.presence is None,
         }
         self.model.set_filter("presence", tests.get(key))
@@ -576,10 +634,12 @@ class AttendanceView(MeetingSubview, ScanHandler):
     def _tick_sole_match(self) -> None:
         """Tick the only person that the search matches, and get ready for the next name."""
         lines: Sequence[_AttendanceTableRow] = self.model.shown_rows()
+
         # A parent's name also finds the children, whose lines mention it.
         named = [line for line in lines if is_name_prefix(self.search.text(), line.row.name)]
         if len(named) == 1 and all(line is named[0] or named[0].row.name in line.row.organisation for line in lines):
             lines = named
+
         if self.search.text().strip() and len(lines) == 1:
             self._tick(lines, True)
             self.search.clear()

@@ -99,14 +99,15 @@ class DecisionsPage(ListPage[DecisionRow]):
         if not meetings:
             self.context.notify(_("A decision belongs to a meeting. Create the meeting first."), kind="refused")
             return
+
         responsible = build_person_picker(people, Outsiders.AS_TYPED)
         bodies: dict[int | None, str] = {None: _("The committee that met")}
         bodies.update((body.id, body.name) for body in committees)
         if row is not None:
-            responsible.set_value(
-                next((person for person in people if person.person_id == row.person_id), row.responsible)
-            )
+            known_person = next((person for person in people if person.person_id == row.person_id), None)
+            responsible.set_value(known_person or row.responsible)
             bodies.setdefault(row.body_id, row.body)
+
         form = FormWidget(self.context, "decision", row)
         text = form.add_paragraphs("text", _("Decision"), row.text if row else "", required=True)
         if row is None:
@@ -139,9 +140,11 @@ class DecisionsPage(ListPage[DecisionRow]):
         self.open_form(form, title, build_command, self.context.opened.decisions.save_decision)
 
     def _add_meeting_field(self, form: FormWidget, meetings: Sequence[MeetingRow]) -> None:
+        """Add the choice of a meeting, proposing the one from which the user came, or else the last one held."""
         meetings = sorted(meetings, key=lambda meeting: meeting.sort_key, reverse=True)
         last_held = next((meeting for meeting in meetings if meeting.held_on <= self.context.today()), meetings[-1])
         proposed = next((meeting for meeting in meetings if meeting.id == self._meeting_id), last_held)
+
         choices = [(meeting.id, f"{format_short_date(meeting.held_on)} · {meeting.title}") for meeting in meetings]
         form.add_choice("meeting_id", _("Meeting"), proposed.id, choices)
 

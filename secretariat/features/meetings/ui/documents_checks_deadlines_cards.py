@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 from pathlib import Path
+from typing import NamedTuple
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QDragEnterEvent, QDropEvent
@@ -12,6 +13,7 @@ from PySide6.QtWidgets import QGridLayout, QPushButton, QSizePolicy, QWidget
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_date, format_weekday, join_details
 from secretariat.core.roles import Permission
+from secretariat.core.tones import OptionalTone
 from secretariat.features.meetings.planning.rows import MeetingPlan
 from secretariat.features.meetings.planning.rules import DeadlineStatus, MeetingDeadline, PlanningStep
 from secretariat.features.meetings.planning.text import (
@@ -52,6 +54,32 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.layout_containers import CardPanel, SectionTitle
 
+_SOON_DAYS = 3
+_DEADLINE_STYLES = {
+    DeadlineStatus.DONE: ("checkcircle", "ok"),
+    DeadlineStatus.LATE: ("alert", "bad"),
+    DeadlineStatus.TODAY: ("alert", "warn"),
+    DeadlineStatus.COMING: ("clock", "text2"),
+    DeadlineStatus.CLOSED: ("checkcircle", "text2"),
+}
+
+
+class _Check(NamedTuple):
+    """Describe one line of the card « Points to check »."""
+
+    icon: str
+    colour_token: str
+    title: str
+    explanation: str
+
+
+def _warn(title: str, explanation: str) -> _Check:
+    return _Check("alert", "warn", title, explanation)
+
+
+def _inform(title: str, explanation: str) -> _Check:
+    return _Check("info", "text2", title, explanation)
+
 
 class DocumentsCard(CardPanel):
     """List the attached and expected documents of a meeting, and accept dropped files."""
@@ -78,12 +106,14 @@ class DocumentsCard(CardPanel):
                 role="sub",
             )
         )
+
         self._holder = QWidget()
         self._grid = QGridLayout(self._holder)
         set_layout_spacing(self._grid, spacing=2)
         self._grid.setHorizontalSpacing(32)
         self._documents: tuple[DocumentRow, ...] = ()
         self._is_narrow = False
+
         self.empty = label(_("Click “Add” or drop a file here."), "small", wrap=True)
         self.announce = button(
             _("Plan a document to attach later"),
@@ -108,9 +138,10 @@ class DocumentsCard(CardPanel):
     def _lay_out(self) -> None:
         documents = self._documents
         clear_layout(self._grid)
-        half = len(documents) if self._is_narrow else (len(documents) + 1) // 2
+        row_count = len(documents) if self._is_narrow else (len(documents) + 1) // 2
         for index, document in enumerate(documents):
-            self._grid.addWidget(self._build_document_row(document), index % half, index // half)
+            self._grid.addWidget(self._build_document_row(document), index % row_count, index // row_count)
+
         self._grid.setColumnStretch(0, 1)
         self._grid.setColumnStretch(1, 0 if self._is_narrow else 1)
         self._holder.setVisible(bool(documents))
@@ -198,155 +229,158 @@ class StatuteChecksCard(CardPanel):
     ) -> None:
         """Show the statute checks of a meeting. ``plan`` adds the gaps in the agenda of an upcoming one."""
         clear_layout(self._lines)
-        for picture, token, title, detail in _evaluate_rules(meeting, plan):
-            self._lines.addWidget(_build_check_row(picture, token, title, detail))
+
+        for check in _evaluate_rules(meeting, plan):
+            self._lines.addWidget(_build_check_row(check))
         if has_children:
             rule = format_voting_age_rule(meeting.statutes)
-            self._lines.addWidget(_build_check_row("info", "text2", _("Vote of minors"), rule))
+            self._lines.addWidget(_build_check_row(_inform(_("Vote of minors"), rule)))
+
         if self.heading.link is not None:
             self.heading.link.setVisible(meeting.shows_deadline)
         steps = explain_sending_deadline(meeting.sending, meeting.held_on) if meeting.shows_deadline else ()
         self.steps.setText("\n".join(f"{number}. {step}" for number, step in enumerate(steps, start=1)))
 
 
-def _build_check_row(picture: str, token: str, title: str, detail: str) -> QWidget:
-    title_label = label(title, "medium", tone="bad" if token == "bad" else "", wrap=True)
+def _build_check_row(check: _Check) -> QWidget:
+    title_label = label(check.title, "medium", tone="bad" if check.colour_token == "bad" else "", wrap=True)
     texts = column(title_label, spacing=0)
-    if detail:
-        texts.addWidget(label(detail, "small", wrap=True))
-    return wrap_layout(row((ThemedIcon(picture, token, 16), Qt.AlignmentFlag.AlignTop), (texts, 1), spacing=10))
+    if check.explanation:
+        texts.addWidget(label(check.explanation, "small", wrap=True))
+    icon = ThemedIcon(check.icon, check.colour_token, 16)
+    return wrap_layout(row((icon, Qt.AlignmentFlag.AlignTop), (texts, 1), spacing=10))
 
 
-def _evaluate_rules(detail: MeetingDetail, plan: MeetingPlan | None) -> list[tuple[str, str, str, str]]:
-    """Return ``(icon, tone, title, explanation)`` for each rule that applies to the meeting."""
-    checks: list[tuple[str, str, str, str]] = []
-    if detail.sending_progress is not None:
-        explanation = _("Some convocations remain to be sent.") if detail.state is MeetingState.DRAFT else ""
-        checks.append(("send", "warn", format_sending_progress(detail.sending_progress), explanation))
+def _evaluate_rules(detail: MeetingDetail, plan: MeetingPlan | None) -> list[_Check]:
+    """Return a check for each rule that applies to the meeting."""
+    checks = [*_evaluate_sending(detail), *_evaluate_agenda(detail, plan)]
     is_coming = not detail.is_past
-    if detail.postponements:
-        history = format_postponement_history(detail.postponements, detail.held_on, detail.convened_on)
-        if detail.convened_on is None:
-            checks.append(("alert", "warn", _("No convocation gives the new date"), history))
-        else:
-            checks.append(("info", "text2", _("The date was changed"), history))
-    if detail.shows_deadline:
-        checks += _evaluate_notice(detail)
-    if detail.unconvened:
-        checks.append(
-            (
-                "alert",
-                "warn",
-                format_to_convene_count(len(detail.unconvened)),
-                format_truncated_names(detail.unconvened),
-            )
-        )
-    agenda_warnings = _build_agenda_warnings(plan) if plan is not None else []
-    # After the meeting, the minutes ask for the statutes, and only if the amendment was adopted.
-    is_in_preparation = is_coming and detail.state not in ENDED_MEETING_STATES
-    if is_in_preparation and any(
-        item.subject is AgendaSubject.STATUTES and lacks_amended_statutes(item.details, detail.attached_titles)
-        for item in detail.agenda
-    ):
-        advice = _("Attach the new statutes, or enter the amended articles in the agenda item.")
-        agenda_warnings.append(("alert", "warn", _("The amended statutes are not attached"), advice))
-    checks += agenda_warnings
-    if detail.agenda and not agenda_warnings:
-        count = ngettext("{count} item.", "{count} items.", len(detail.agenda))
-        checks.append(("info", "text2", _("Agenda complete"), count))
+
     if detail.convened_by and (is_coming or detail.convened_on is not None):
         article = detail.statutes.articles.get("convening_organ", "")
-        checks.append(("info", "text2", _("Convened by “{who}”", who=detail.convened_by), article))
+        checks.append(_inform(_("Convened by “{who}”", who=detail.convened_by), article))
+
     if detail.video_link and not detail.statutes.remote_allowed:
         if detail.statutes.allows_remote:
             reason = _("The chair decides whether members attending by video count towards the quorum.")
         else:
             reason = _("Your statutes do not allow attendance by video.")
-        checks.append(("alert", "warn", _("The recorded rules do not provide for video attendance"), reason))
+        checks.append(_warn(_("The recorded rules do not provide for video attendance"), reason))
+
     if detail.latest_on is not None and detail.held_on > detail.latest_on:
-        checks.append(
-            (
-                "alert",
-                "warn",
-                _("Under the statutes, the assembly must be held by {date}", date=format_date(detail.latest_on)),
-                "",
-            )
-        )
+        title = _("Under the statutes, the assembly must be held by {date}", date=format_date(detail.latest_on))
+        checks.append(_warn(title, ""))
+
     if detail.gaps and is_coming:
-        checks.append(
-            ("alert", "warn", _("Convocation to complete"), _("Missing: {what}.", what=format_reasons(detail.gaps)))
-        )
+        checks.append(_warn(_("Convocation to complete"), _("Missing: {what}.", what=format_reasons(detail.gaps))))
+
     expected = [document.title for document in detail.documents if document.state is DocumentState.EXPECTED]
     if expected:
         title = ngettext("{count} document expected", "{count} documents expected", len(expected))
-        checks.append(("clock", "warn", title, ", ".join(expected)))
+        checks.append(_Check("clock", "warn", title, ", ".join(expected)))
+
     return [*checks, *_evaluate_added_items(detail)]
 
 
-def _evaluate_notice(detail: MeetingDetail) -> list[tuple[str, str, str, str]]:
+def _evaluate_sending(detail: MeetingDetail) -> list[_Check]:
+    """Report the progress of the convocations, changes of date, the notice period and who remains to be convened."""
+    checks = []
+    if detail.sending_progress is not None:
+        explanation = _("Some convocations remain to be sent.") if detail.state is MeetingState.DRAFT else ""
+        checks.append(_Check("send", "warn", format_sending_progress(detail.sending_progress), explanation))
+
+    if detail.postponements:
+        history = format_postponement_history(detail.postponements, detail.held_on, detail.convened_on)
+        if detail.convened_on is None:
+            checks.append(_warn(_("No convocation gives the new date"), history))
+        else:
+            checks.append(_inform(_("The date was changed"), history))
+
+    if detail.shows_deadline:
+        checks += _evaluate_notice(detail)
+    if detail.unconvened:
+        checks.append(_warn(format_to_convene_count(len(detail.unconvened)), format_truncated_names(detail.unconvened)))
+    return checks
+
+
+def _evaluate_notice(detail: MeetingDetail) -> list[_Check]:
     """Report the notice period. Only a period that the statutes set can be shown as met."""
     sending = detail.sending
     rule = format_sending_deadline(replace(sending, days_left=0), detail.held_on)
     if warning := format_notice_warning(detail):
-        return [("alert", "warn", warning, rule)]
+        return [_warn(warning, rule)]
+
     if not detail.is_past and (detail.state is MeetingState.DRAFT or detail.to_send_count):
-        texts = (format_sending_title(sending), format_sending_deadline(sending, detail.held_on))
+        title = format_sending_title(sending)
+        deadline = format_sending_deadline(sending, detail.held_on)
         if sending.days_left > _SOON_DAYS:
-            return [("clock", "text2", *texts)]
-        return [("alert", "bad" if sending.days_left <= 0 else "warn", *texts)]
+            return [_Check("clock", "text2", title, deadline)]
+        return [_Check("alert", "bad" if sending.days_left <= 0 else "warn", title, deadline)]
+
     if detail.convened_on is None:
         return []
     if sending.is_advised:
-        return [("info", "text2", _("Convened on {date}", date=format_date(detail.convened_on)), rule)]
-    return [("checkcircle", "ok", _("Convened in time"), rule)]
+        return [_inform(_("Convened on {date}", date=format_date(detail.convened_on)), rule)]
+    return [_Check("checkcircle", "ok", _("Convened in time"), rule)]
 
 
-def _build_agenda_warnings(plan: MeetingPlan) -> list[tuple[str, str, str, str]]:
+def _evaluate_agenda(detail: MeetingDetail, plan: MeetingPlan | None) -> list[_Check]:
+    """Report what the agenda still lacks, or else that it is complete."""
+    warnings = _build_agenda_warnings(plan) if plan is not None else []
+
+    # After the meeting, the minutes ask for the statutes, and only if the amendment was adopted.
+    is_in_preparation = not detail.is_past and detail.state not in ENDED_MEETING_STATES
+    if is_in_preparation and any(
+        item.subject is AgendaSubject.STATUTES and lacks_amended_statutes(item.details, detail.attached_titles)
+        for item in detail.agenda
+    ):
+        advice = _("Attach the new statutes, or enter the amended articles in the agenda item.")
+        warnings.append(_warn(_("The amended statutes are not attached"), advice))
+
+    if detail.agenda and not warnings:
+        count = ngettext("{count} item.", "{count} items.", len(detail.agenda))
+        return [_inform(_("Agenda complete"), count)]
+    return warnings
+
+
+def _build_agenda_warnings(plan: MeetingPlan) -> list[_Check]:
     """Return warnings for elections without seats or candidates and for resolutions without a text."""
     checks = []
     if plan.to_elect:
-        checks.append(("alert", "warn", _("Seats and candidates to enter"), format_truncated_names(plan.to_elect)))
+        checks.append(_warn(_("Seats and candidates to enter"), format_truncated_names(plan.to_elect)))
     if plan.to_write:
         count = len(plan.to_write)
         title = ngettext("{count} resolution to write", "{count} resolutions to write", count)
-        checks.append(("alert", "warn", title, format_truncated_names(plan.to_write)))
+        checks.append(_warn(title, format_truncated_names(plan.to_write)))
     return checks
 
 
-def _evaluate_added_items(detail: MeetingDetail) -> list[tuple[str, str, str, str]]:
+def _evaluate_added_items(detail: MeetingDetail) -> list[_Check]:
     """Report agenda items added after the convocations as unannounced, announced late or in time (AG-10)."""
-    last = format_date(detail.sending.adding_until)
+    last_day = format_date(detail.sending.adding_until)
     checks = []
+
     unannounced = [item.title for item in detail.agenda if item.is_late and item.announced_on is None]
     if unannounced:
         text = _("No vote can be held on: {items}.", items=", ".join(unannounced))
         if detail.state is MeetingState.CONVENED and detail.today <= detail.sending.adding_until:
-            remedy = _("To allow this vote, send everyone a corrected convocation by {date}.", date=last)
+            remedy = _("To allow this vote, send everyone a corrected convocation by {date}.", date=last_day)
             text = f"{text} {remedy}"
-        checks.append(("alert", "warn", _("Item added after the convocations were sent"), text))
+        checks.append(_warn(_("Item added after the convocations were sent"), text))
+
     for day in sorted({item.announced_on for item in detail.agenda if item.announced_on is not None}):
         titles = ", ".join(item.title for item in detail.agenda if item.announced_on == day)
         if day > detail.sending.adding_until:
             title = _("Corrected convocation of {date} sent too late", date=format_date(day))
-            text = _("The sending deadline was {last}. No vote can be held on: {items}.", last=last, items=titles)
-            checks.append(("alert", "warn", title, text))
+            text = _("The sending deadline was {last}. No vote can be held on: {items}.", last=last_day, items=titles)
+            checks.append(_warn(title, text))
         else:
             title = _("Item added by the corrected convocation of {date}", date=format_date(day))
             if detail.sending.is_advised and not detail.statutes.agenda_days:
-                checks.append(("info", "text2", title, titles))
+                checks.append(_inform(title, titles))
             else:
-                checks.append(("checkcircle", "ok", title, titles))
+                checks.append(_Check("checkcircle", "ok", title, titles))
     return checks
-
-
-_DEADLINE_STYLES = {
-    DeadlineStatus.DONE: ("checkcircle", "ok"),
-    DeadlineStatus.LATE: ("alert", "bad"),
-    DeadlineStatus.TODAY: ("alert", "warn"),
-    DeadlineStatus.COMING: ("clock", "text2"),
-    DeadlineStatus.CLOSED: ("checkcircle", "text2"),
-}
-_SOON_DAYS = 3
 
 
 class MeetingDeadlinesCard(CardPanel):
@@ -365,6 +399,7 @@ class MeetingDeadlinesCard(CardPanel):
                 role="sub",
             )
         )
+
         self._holder = QWidget()
         self._grid = QGridLayout(self._holder)
         set_layout_spacing(self._grid, spacing=6)
@@ -378,38 +413,47 @@ class MeetingDeadlinesCard(CardPanel):
         self.setVisible(plan is not None)
         if plan is None:
             return
+
         for index, deadline in enumerate(plan.deadlines):
-            picture, tone = _get_deadline_style(deadline)
+            icon, tone = _get_deadline_style(deadline)
             top = Qt.AlignmentFlag.AlignTop
-            self._grid.addWidget(ThemedIcon(picture, tone, 16), index, 0, top)
+            self._grid.addWidget(ThemedIcon(icon, tone, 16), index, 0, top)
             self._grid.addWidget(_build_description_cell(deadline, plan), index, 1, top)
             self._grid.addWidget(_build_date_cell(deadline), index, 2, top)
 
 
 def _get_deadline_style(deadline: MeetingDeadline) -> tuple[str, str]:
-    picture, tone = _DEADLINE_STYLES[deadline.status]
+    """Return the icon of a deadline and its colour token."""
+    icon, tone = _DEADLINE_STYLES[deadline.status]
     if deadline.is_advisory and deadline.status is DeadlineStatus.DONE:
-        is_short = (
-            deadline.step is PlanningStep.SENDING and deadline.notice_given + deadline.is_cautious < deadline.days
-        )
-        return ("alert", "warn") if is_short else (picture, "text2")
+        safety_days = 1 if deadline.is_cautious else 0
+        is_short = deadline.step is PlanningStep.SENDING and deadline.notice_given + safety_days < deadline.days
+        return ("alert", "warn") if is_short else (icon, "text2")
     if deadline.is_advisory and deadline.status is DeadlineStatus.LATE:
         return "clock", "text2"
+
     if deadline.status is DeadlineStatus.COMING and deadline.days_left <= _SOON_DAYS:
         return "clock", "warn"
-    return ("alert", "warn") if deadline.status is DeadlineStatus.DONE and deadline.breaks_rule else (picture, tone)
+    if deadline.status is DeadlineStatus.DONE and deadline.breaks_rule:
+        return "alert", "warn"
+    return icon, tone
+
+
+def _get_text_tone(deadline: MeetingDeadline) -> OptionalTone:
+    return "bad" if deadline.status is DeadlineStatus.LATE and not deadline.is_advisory else ""
 
 
 def _build_description_cell(deadline: MeetingDeadline, plan: MeetingPlan) -> QWidget:
-    is_bad = deadline.status is DeadlineStatus.LATE and not deadline.is_advisory
-    texts = column(label(format_deadline_name(deadline), "medium", tone="bad" if is_bad else "", wrap=True), spacing=0)
+    tone = _get_text_tone(deadline)
+    texts = column(label(format_deadline_name(deadline), "medium", tone=tone, wrap=True), spacing=0)
     count = _format_count(deadline, plan)
     explanation = join_details(format_deadline_rule(deadline, plan.held_on), count)
     warning = format_late_warning(deadline)
     if explanation:
         texts.addWidget(label(explanation, "small", wrap=True))
     if warning:
-        texts.addWidget(label(warning, "small", tone="bad" if is_bad else "", wrap=True))
+        texts.addWidget(label(warning, "small", tone=tone, wrap=True))
+
     holder = wrap_layout(texts)
     holder.setToolTip("\n".join(explain_deadline(deadline, plan.held_on)))
     return holder
@@ -424,11 +468,9 @@ def _format_count(deadline: MeetingDeadline, plan: MeetingPlan) -> str:
 
 
 def _build_date_cell(deadline: MeetingDeadline) -> QWidget:
-    day = label(
-        _("{weekday} {date}", weekday=format_weekday(deadline.on)[:3] + ".", date=format_date(deadline.on)), "medium"
-    )
-    is_bad = deadline.status is DeadlineStatus.LATE and not deadline.is_advisory
-    status_label = label(format_deadline_status(deadline), "small", tone="bad" if is_bad else "")
+    short_weekday = format_weekday(deadline.on)[:3] + "."
+    day = label(_("{weekday} {date}", weekday=short_weekday, date=format_date(deadline.on)), "medium")
+    status_label = label(format_deadline_status(deadline), "small", tone=_get_text_tone(deadline))
     for widget in (day, status_label):
         widget.setAlignment(Qt.AlignmentFlag.AlignRight)
     return wrap_layout(row(column(day, status_label, spacing=0)))

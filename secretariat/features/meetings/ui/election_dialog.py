@@ -5,7 +5,7 @@ from __future__ import annotations
 import enum
 import re
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import fields, replace
+from dataclasses import replace
 from datetime import date
 from functools import partial
 from typing import Any
@@ -52,13 +52,11 @@ _SPARE_LINES = 24
 _MEMBER_LINES_IN_VIEW = 3
 _ROUNDS = (0, 1)
 _MAIN_OFFICES = (MandateFunction.PRESIDENT, MandateFunction.TREASURER, MandateFunction.SECRETARY)
-_BALLOT_LABELS = dict(
-    zip((spec.name for spec in fields(StatedBallots)), (N_("Voters"), N_("Blank"), N_("Null")), strict=True)
-)
-_COUNT_KEYS = [spec.name for spec in fields(TypeUpElection) if spec.name.endswith("_count")]
-_COUNT_LABELS = dict(zip(_COUNT_KEYS, (N_("For"), N_("Against"), N_("Abstentions")), strict=True))
+_BALLOT_LABELS = {"ballot_count": N_("Voters"), "blank_count": N_("Blank"), "null_count": N_("Null")}
+_COUNT_LABELS = {"for_count": N_("For"), "against_count": N_("Against"), "abstention_count": N_("Abstentions")}
+_COUNT_KEYS = tuple(_COUNT_LABELS)
 # The counts and the yes-or-no options have the same name in the form, the command and the record.
-_COPIED_KEYS = (*_COUNT_KEYS, *(spec.name for spec in fields(TypeUpElection) if spec.default is False))
+_COPIED_KEYS = (*_COUNT_KEYS, "is_by_board", "is_accepted", "ends_at_next_assembly")
 
 
 class _Result(enum.StrEnum):
@@ -68,6 +66,34 @@ class _Result(enum.StrEnum):
     NEWCOMER = "newcomer"
     NOT_ELECTED = "not_elected"
     LEAVES = "leaves"
+
+
+def _name_member_line(person_id: int | None) -> str:
+    return f"of_{person_id}"
+
+
+def _name_person_field(line: str) -> str:
+    return f"person_{line}"
+
+
+def _name_office_field(line: str) -> str:
+    return f"office_{line}"
+
+
+def _name_result_field(line: str) -> str:
+    return f"result_{line}"
+
+
+def _name_votes_field(line: str, round_index: int) -> str:
+    return f"votes_{line}_{round_index}"
+
+
+def _name_ballot_field(count_key: str, round_index: int) -> str:
+    return f"{count_key}_{round_index}"
+
+
+def _name_college_field(rank: int, count_key: str) -> str:
+    return f"college_{rank}_{count_key}"
 
 
 def open_election_dialog(
@@ -89,11 +115,13 @@ def open_election_dialog(
             subtitle = _("The list does not have the required majority: nobody is elected.")
         dialog = FactDialog(context, owner, _("Election"), subtitle, height=640, width=1040)
         form = _ElectionForm(dialog.form, choices, context.today)
+
         if add_actions is not None and not form.is_counted:
             add_actions(dialog)
         elif election_id is not None and not form.is_counted:
             remove = partial(service.drop_result, meeting_id, None, election_id=election_id)
             dialog.add_secondary_action(_("Remove this election"), remove)
+
         draft_name = f"election result:{meeting_id}:{election_id or 0}:{item_id or 0}"
         dialog.open_with(
             draft_name, form.initial_values, partial(form.build_command, spot), service.type_up_election, "body_id"
@@ -107,22 +135,33 @@ def open_election_dialog(
 
 
 class _ElectionForm:
-    """Fill a form with a line per person in office, then per other candidate; a filled line reveals an empty one."""
+    """Fill a form with a line per person in office, then per other candidate; a filled line reveals an empty one.
+
+    A line is a row of fields, whose keys hold the name of the line: ``of_12`` for the person in office whose id is 12,
+    and ``0``, ``1``… for the other candidates.
+    """
 
     def __init__(self, form: FormWidget, choices: ElectionChoices, today: Callable[[], date]) -> None:
         election = choices.election
         self._form = form
         self._choices = choices
+
         # The figures of a live count are not typed again.
         self.is_counted = election is not None and election.is_closed and election.stated is None
         candidates = election.active_candidates if election else ()
         self._candidates = [row for row in candidates if keeps_seat(row) or not self.is_counted]
-        self._members = {f"of_{row.person_id}": row for body in reversed(choices.bodies) for row in body.members}
+
+        self._members: dict[str, SittingMember] = {}
+        for body in reversed(choices.bodies):
+            for member in body.members:
+                self._members[_name_member_line(member.person_id)] = member
+        self._college_keys: list[str] = []
         self._people: dict[str, NamePicker[CommitteePersonChoice]] = {}
         self._offices: dict[str, OfficeField] = {}
         self._results: dict[str, SegmentedField] = {}
         self._shown_body = choices.bodies[0]
         self.initial_values: dict[str, Any] = {"body_id": self._shown_body.key}
+
         self._add_body_fields()
         self._reelect_button = button(_("All re-elected"), on=self._reelect_all)
         self._reelect_button.setSizePolicy(QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Fixed)
@@ -132,11 +171,14 @@ class _ElectionForm:
         for index in range(len(self._candidates) + _SPARE_LINES):
             self._add_candidate(str(index))
         self._add_vote_fields(today)
+
         if election is not None:
             self._load_election(election)
         if election is None or not election.is_closed:
             self.initial_values["is_by_board"] = None if self._must_ask_voters(self._shown_body) else False
-        self.initial_values |= {f"office_{line}": office for line, office in self._propose_offices(self._shown_body)}
+        for line, office in self._propose_offices(self._shown_body):
+            self.initial_values[_name_office_field(line)] = office
+
         form.changed.connect(lambda key: self._follow_body() if key == "body_id" else self.show_fields())
 
     def _add_body_fields(self) -> None:
@@ -174,15 +216,17 @@ class _ElectionForm:
         body = self._get_body()
         if body is self._shown_body:
             return
+
         for line, office in self._propose_offices(self._shown_body):
-            if self._form.value(f"office_{line}") == office:
-                self._set_value(f"office_{line}", "")
+            if self._form.value(_name_office_field(line)) == office:
+                self._set_value(_name_office_field(line), "")
         for line, office in self._propose_offices(body):
-            if not self._people[line].text() and not self._form.value(f"office_{line}"):
-                self._set_value(f"office_{line}", office)
+            if not self._people[line].text() and not self._form.value(_name_office_field(line)):
+                self._set_value(_name_office_field(line), office)
         for line, member in self._members.items():
-            if self._form.value(f"office_{line}") == self._propose_title(member, self._shown_body):
-                self._set_value(f"office_{line}", self._propose_title(member, body))
+            if self._form.value(_name_office_field(line)) == self._propose_title(member, self._shown_body):
+                self._set_value(_name_office_field(line), self._propose_title(member, body))
+
         if not self._form.value("is_by_board"):
             self._set_value("is_by_board", None if self._must_ask_voters(body) else False)
             self._form.fields["is_by_board"].set_state("")
@@ -191,7 +235,7 @@ class _ElectionForm:
     def _reelect_all(self) -> None:
         """Re-elect the people in office, except those for whom something else was chosen."""
         for line in self._list_member_lines():
-            key = f"result_{line}"
+            key = _name_result_field(line)
             if self._form.value(key) is _Result.STAYS:
                 self._set_value(key, _Result.ELECTED)
                 self._form.validate(key)
@@ -200,30 +244,35 @@ class _ElectionForm:
     def focus_first_line(self) -> None:
         """Focus the first candidate, unless that would scroll the people in office out of view."""
         lines = self._list_member_lines()
-        key = f"result_{lines[0]}" if len(lines) > _MEMBER_LINES_IN_VIEW else "person_0"
+        key = _name_result_field(lines[0]) if len(lines) > _MEMBER_LINES_IN_VIEW else _name_person_field("0")
         self._form.focus(key)
 
-    def _focus_next_line(self, line: str, column: str) -> None:
-        """Go down a column, whose key has ``{}`` for the line; go to the name if it is empty, and last to the vote."""
+    def _focus_next_line(self, line: str, name_field: Callable[[str], str]) -> None:
+        """Focus the same column of the next line, or its name if that line is empty; after the last line, the vote.
+
+        ``name_field`` gives the key of the column's field on a line.
+        """
         form = self._form
-        if not form.validate(column.format(line)):
+        if not form.validate(name_field(line)):
             return
+
         lines = [*self._list_member_lines(), *self._people]
-        keys = [
-            column.format(later) if form.value(f"person_{later}") else f"person_{later}"
-            for later in lines[lines.index(line) + 1 :]
-        ]
-        keys += ["for_count", "college_0_for_count", "is_accepted"]
+        keys = []
+        for later_line in lines[lines.index(line) + 1 :]:
+            person_key = _name_person_field(later_line)
+            keys.append(name_field(later_line) if form.value(person_key) else person_key)
+        keys += ["for_count", _name_college_field(0, "for_count"), "is_accepted"]
         form.focus(next(key for key in keys if key in form.fields and not form.fields[key].isHidden()))
 
-    def _move_down_on_enter(self, line: str, column: str) -> None:
-        EnterKeyFilter(self._form.fields[column.format(line)].control, partial(self._focus_next_line, line, column))
+    def _move_down_on_enter(self, line: str, name_field: Callable[[str], str]) -> None:
+        EnterKeyFilter(self._form.fields[name_field(line)].control, partial(self._focus_next_line, line, name_field))
 
     def _add_member(self, line: str, member: SittingMember) -> None:
         name = QLineEdit(member.name)
         name.setReadOnly(True)
         name.setFocusPolicy(Qt.FocusPolicy.NoFocus)
-        self._form.add(f"person_{line}", _("In office"), name, 3)
+        self._form.add(_name_person_field(line), _("In office"), name, 3)
+
         results = [
             (_Result.STAYS, _("Stays on")),
             (_Result.ELECTED, _("Re-elected")),
@@ -232,15 +281,16 @@ class _ElectionForm:
         if member.is_undated:
             results.append((_Result.NEWCOMER, _("First election")))
         self._add_result_fields(line, results)
-        self.initial_values[f"office_{line}"] = self._propose_title(member, self._shown_body)
+        self.initial_values[_name_office_field(line)] = self._propose_title(member, self._shown_body)
 
     def _add_candidate(self, line: str) -> None:
         field = build_person_picker(self._choices.people, Outsiders.ADDED)
         field.lists_on_click = True
         field.textChanged.connect(lambda _text: self.show_fields())
         self._people[line] = field
-        self._form.add(f"person_{line}", _("Candidate"), field, 3, check=announce_new_person)
-        self._move_down_on_enter(line, "person_{}")
+        self._form.add(_name_person_field(line), _("Candidate"), field, 3, check=announce_new_person)
+        self._move_down_on_enter(line, _name_person_field)
+
         results = [
             (_Result.ELECTED, pgettext("candidate", "Elected")),
             (_Result.REELECTED, _("Re-elected")),
@@ -251,12 +301,12 @@ class _ElectionForm:
     def _add_result_fields(self, line: str, results: list[tuple[_Result, str]]) -> None:
         self._offices[line] = OfficeField()
         self._results[line] = SegmentedField(results)
-        self._form.add(f"office_{line}", pgettext("mandate", "Position"), self._offices[line], 3)
-        self._form.add(f"result_{line}", _("Result"), self._results[line], 4)
-        self._move_down_on_enter(line, "office_{}")
-        for round_, text in zip(_ROUNDS, (_("Votes"), _("2nd round")), strict=True):
-            self._form.add(f"votes_{line}_{round_}", text, QLineEdit(), 1)
-            self._move_down_on_enter(line, f"votes_{{}}_{round_}")
+        self._form.add(_name_office_field(line), pgettext("mandate", "Position"), self._offices[line], 3)
+        self._form.add(_name_result_field(line), _("Result"), self._results[line], 4)
+        self._move_down_on_enter(line, _name_office_field)
+        for round_index, text in zip(_ROUNDS, (_("Votes"), _("2nd round")), strict=True):
+            self._form.add(_name_votes_field(line, round_index), text, QLineEdit(), 1)
+            self._move_down_on_enter(line, partial(_name_votes_field, round_index=round_index))
 
     def _add_vote_fields(self, today: Callable[[], date]) -> None:
         form = self._form
@@ -266,14 +316,19 @@ class _ElectionForm:
         for rank, college in enumerate(self._choices.colleges):
             for key, text in _COUNT_LABELS.items():
                 title = _("{name}: {title}", name=college, title=_(text).lower())
-                form.add(f"college_{rank}_{key}", title, CountEdit(minimum=0, max_digits=6), 4)
+                college_key = _name_college_field(rank, key)
+                form.add(college_key, title, CountEdit(minimum=0, max_digits=6), 4)
+                self._college_keys.append(college_key)
         casting = ComboField([(None, "—"), (BallotChoice.FOR, _("For")), (BallotChoice.AGAINST, _("Against"))])
         form.add("casting", _("Chair’s vote in a tie"), casting)
+
         for key, text, span in (
             ("is_accepted", _("The people elected accept their offices"), 8),
             ("shows_more", _("More options"), 4),
         ):
             form.add(key, text, QCheckBox(text), span).title.hide()
+
+        # The fields from here on are shown by « More options ».
         common_count = len(form.fields)
         form.add("ends_on", _("The mandates end on"), DateEdit(DateTense.COMING, today=today), 4)
         form.add_checkbox("ends_at_next_assembly", _("End of the mandates"), text=_("At the next assembly"), span=4)
@@ -281,53 +336,28 @@ class _ElectionForm:
         methods = [(None, _("Not specified")), *((method, _(method.label)) for method in VoteProcedure)]
         form.add("method", _("Voting method"), ComboField(methods), 4)
         form.add_checkbox("has_second_round", _("Second round"), text=_("Yes"), span=4)
-        for round_ in _ROUNDS:
+        for round_index in _ROUNDS:
             for key, name in _BALLOT_LABELS.items():
-                text = _("{label}, second round", label=_(name)) if round_ else _(name)
-                form.add(f"{key}_{round_}", text, CountEdit(minimum=0, max_digits=6), 4)
-        self._rare_keys = list(form.fields)[common_count:]
+                text = _("{label}, second round", label=_(name)) if round_index else _(name)
+                form.add(_name_ballot_field(key, round_index), text, CountEdit(minimum=0, max_digits=6), 4)
+        self._more_options_keys = list(form.fields)[common_count:]
 
     def _load_election(self, election: ElectionRow) -> None:
+        """Fill the initial values from a recorded election."""
         values = self.initial_values
-        people = {(person.person_id, person.organisation_id): person for person in self._choices.people}
-        by_id = {person.person_id: person for person in self._choices.people}
-        sitting_ids = {member.person_id for member in self._choices.bodies[0].members}
-        free_lines = iter(self._people)
         vote = ListVote.from_json(election.stated)
         for rank, college in enumerate(self._choices.colleges):
             if tally := vote.by_college.get(college):
-                values |= {f"college_{rank}_{key}": getattr(tally, key) for key in _COUNT_KEYS}
+                values |= {_name_college_field(rank, key): getattr(tally, key) for key in _COUNT_KEYS}
+
         for leaving_id in election.leaving_ids or ():
-            values[f"result_of_{leaving_id}"] = _Result.LEAVES
-        for candidate in self._candidates:
-            person_id = candidate.person_id
-            is_elected = keeps_seat(candidate) or candidate.id in vote.rejected_ids or not election.is_closed
-            if person_id in sitting_ids and is_elected:
-                line = f"of_{person_id}"
-                values[f"result_{line}"] = _Result.NEWCOMER if candidate.is_newcomer else _Result.ELECTED
-            else:
-                line = next(free_lines)
-                person = None
-                if person_id is not None:
-                    person = people.get((person_id, candidate.organisation_id)) or by_id.get(person_id)
-                values[f"person_{line}"] = person or candidate.name
-                values[f"result_{line}"] = _Result.ELECTED if is_elected else _Result.NOT_ELECTED
-                if is_elected and candidate.is_reelected:
-                    values[f"result_{line}"] = _Result.REELECTED
-            if candidate.offices and not candidate.title:
-                values[f"office_{line}"] = format_offices_title(
-                    candidate.offices, "Mme" if candidate.gender is Gender.WOMAN else ""
-                )
-            elif candidate.title:
-                values[f"office_{line}"] = candidate.title
-            elif candidate.replaces_offices and line in self._members and self._members[line].title:
-                # An empty field could mean that the office is kept.
-                values[f"office_{line}"] = format_offices_title([MandateFunction.MEMBER], "")
-            if not self.is_counted:
-                for round_ in election.round_rows:
-                    values[f"votes_{line}_{round_.number - 1}"] = round_.votes.get(candidate.id)
-        for round_ in election.round_rows:
-            values |= {f"{key}_{round_.number - 1}": getattr(round_, key) or None for key in _BALLOT_LABELS}
+            values[_name_result_field(_name_member_line(leaving_id))] = _Result.LEAVES
+        self._load_candidates(election, vote)
+
+        for round_row in election.round_rows:
+            for key in _BALLOT_LABELS:
+                values[_name_ballot_field(key, round_row.number - 1)] = getattr(round_row, key) or None
+
         stated = StatedResult.from_json(election.stated) or StatedResult()
         values |= {key: getattr(election, key) for key in _COPIED_KEYS}
         values |= {
@@ -336,9 +366,49 @@ class _ElectionForm:
             "is_unanimous": stated.is_unanimous,
             "casting": vote.casting,
             "method": stated.method,
-            "has_second_round": any(round_.number > 1 for round_ in election.round_rows),
+            "has_second_round": any(round_row.number > 1 for round_row in election.round_rows),
         }
-        values["shows_more"] = any(values.get(key) for key in self._rare_keys)
+        values["shows_more"] = any(values.get(key) for key in self._more_options_keys)
+
+    def _load_candidates(self, election: ElectionRow, vote: ListVote) -> None:
+        """Put each recorded candidate on a line: her own if she is in office and elected, or else the next free one."""
+        values = self.initial_values
+        people = {(person.person_id, person.organisation_id): person for person in self._choices.people}
+        people_by_id = {person.person_id: person for person in self._choices.people}
+        sitting_ids = {member.person_id for member in self._choices.bodies[0].members}
+        free_lines = iter(self._people)
+
+        for candidate in self._candidates:
+            person_id = candidate.person_id
+            is_elected = keeps_seat(candidate) or candidate.id in vote.rejected_ids or not election.is_closed
+            if person_id in sitting_ids and is_elected:
+                line = _name_member_line(person_id)
+                result = _Result.NEWCOMER if candidate.is_newcomer else _Result.ELECTED
+            else:
+                line = next(free_lines)
+                person = None
+                if person_id is not None:
+                    person = people.get((person_id, candidate.organisation_id)) or people_by_id.get(person_id)
+                values[_name_person_field(line)] = person or candidate.name
+                result = _Result.NOT_ELECTED
+                if is_elected:
+                    result = _Result.REELECTED if candidate.is_reelected else _Result.ELECTED
+            values[_name_result_field(line)] = result
+
+            office_key = _name_office_field(line)
+            if candidate.title:
+                values[office_key] = candidate.title
+            elif candidate.offices:
+                values[office_key] = format_offices_title(
+                    candidate.offices, "Mme" if candidate.gender is Gender.WOMAN else ""
+                )
+            elif candidate.replaces_offices and line in self._members and self._members[line].title:
+                # An empty field could mean that the office is kept.
+                values[office_key] = format_offices_title([MandateFunction.MEMBER], "")
+
+            if not self.is_counted:
+                for round_row in election.round_rows:
+                    values[_name_votes_field(line, round_row.number - 1)] = round_row.votes.get(candidate.id)
 
     def _get_body(self) -> ElectableBody:
         bodies = self._choices.bodies
@@ -352,11 +422,13 @@ class _ElectionForm:
         """List the fields that the vote on the whole list needs."""
         if self.is_counted:
             return []
+
         form = self._form
-        college_keys = [key for key in form.fields if key.startswith("college_") and not form.value("is_by_board")]
+        college_keys = [] if form.value("is_by_board") else self._college_keys
         keys = ["is_unanimous", *college_keys]
         if not college_keys or any(form.value(key) is not None for key in _COUNT_KEYS):
             keys += _COUNT_KEYS
+
         is_tie = form.value("for_count") and form.value("for_count") == form.value("against_count")
         if is_tie or (college_keys and self._choices.has_casting_vote):
             keys.append("casting")
@@ -364,7 +436,7 @@ class _ElectionForm:
 
     def _read_college_counts(self, typed: dict[str, Any]) -> Iterator[GroupTally]:
         for rank, college in enumerate(self._choices.colleges):
-            tally = VoteTally.from_json({key: typed[f"college_{rank}_{key}"] or 0 for key in _COUNT_KEYS})
+            tally = VoteTally.from_json({key: typed[_name_college_field(rank, key)] or 0 for key in _COUNT_KEYS})
             if tally.total and not typed["is_by_board"]:
                 yield GroupTally(college=college, tally=tally)
 
@@ -372,33 +444,40 @@ class _ElectionForm:
         """Show the lines in use, with titles above the first of each group, and the options that apply."""
         form = self._form
         has_second = form.value("has_second_round")
-        filled = max((int(line) + 1 for line, field in self._people.items() if field.text()), default=0)
+        rounds = _ROUNDS if has_second else _ROUNDS[:1]
         body = self._get_body()
         self._shown_body = body
-        count = max(filled + 1, len(self._propose_offices(body)))
+
+        filled_numbers = [number for number, field in enumerate(self._people.values(), start=1) if field.text()]
+        candidate_line_count = max(max(filled_numbers, default=0) + 1, len(self._propose_offices(body)))
         shown = {"body_id", "is_accepted", "shows_more", *self._list_vote_keys()}
-        for lines in (self._list_member_lines(), list(self._people)[:count]):
+        for lines in (self._list_member_lines(), list(self._people)[:candidate_line_count]):
             for line in lines:
-                keys = [f"person_{line}", f"office_{line}", f"result_{line}"]
+                keys = [_name_person_field(line), _name_office_field(line), _name_result_field(line)]
                 if not self.is_counted:
-                    keys += [f"votes_{line}_{round_}" for round_ in _ROUNDS if has_second or not round_]
+                    keys += [_name_votes_field(line, round_index) for round_index in rounds]
                 shown.update(keys)
                 for key in keys:
                     form.fields[key].title.setVisible(line == lines[0])
         self._reelect_button.setVisible(len(body.members) > 1 and not self.is_counted)
+
         if form.value("shows_more"):
-            shown.update(self._rare_keys)
+            shown.update(self._more_options_keys)
         if not has_second:
-            shown -= {f"{key}_1" for key in _BALLOT_LABELS}
+            shown -= {_name_ballot_field(key, round_index=1) for key in _BALLOT_LABELS}
         asks_voters = self._must_ask_voters(body) or form.value("is_by_board") or form.value("shows_more")
         if asks_voters and self._choices.is_assembly and not self.is_counted:
             shown.add("is_by_board")
         if self.is_counted:
-            shown -= {"body_id", "shows_more", *self._rare_keys}
+            shown -= {"body_id", "shows_more", *self._more_options_keys}
             shown |= {"ends_on", "ends_at_next_assembly"}
+
         for key, field in form.fields.items():
             field.setVisible(key in shown)
+        self._show_line_hints(body)
 
+    def _show_line_hints(self, body: ElectableBody) -> None:
+        """Offer « Re-elected » to candidates if the body has no history, and recall the offices that are kept."""
         for line in self._people:
             self._results[line].offer(_Result.REELECTED, is_offered=not body.has_history)
         for line, member in self._members.items():
@@ -406,15 +485,17 @@ class _ElectionForm:
             self._offices[line].show_kept_office(member.title if keeps_office else "")
 
     def build_command(self, spot: MinutesPosition | None, typed: dict[str, Any]) -> TypeUpElection:
+        """Build the command from the form's values. Raises ``ValidationError`` if a line is filled in wrongly."""
         rounds = _ROUNDS if typed["has_second_round"] else _ROUNDS[:1]
         election = self._choices.election
         member_lines = self._list_member_lines()
-        candidates = tuple(
-            filter(None, (self._read_line(line, typed, rounds) for line in (*member_lines, *self._people)))
-        )
+        lines = [*member_lines, *self._people]
+        candidates = tuple(candidate for line in lines if (candidate := self._read_line(line, typed, rounds)))
+
         elected = {candidate.person for candidate in candidates if candidate.is_elected}
-        results = {self._members[line].person_id: typed[f"result_{line}"] for line in member_lines}
-        stay_ids = {row.person_id for row in self._get_body().members if row.person_id not in elected}
+        results = {self._members[line].person_id: typed[_name_result_field(line)] for line in member_lines}
+        unelected_ids = {row.person_id for row in self._get_body().members if row.person_id not in elected}
+
         return TypeUpElection(
             meeting_id=self._choices.meeting_id,
             election_id=election.id if election else None,
@@ -423,10 +504,11 @@ class _ElectionForm:
             body_id=self._get_body().key,
             seats=typed["seats"],
             candidates=candidates,
-            leaving_ids=frozenset(id_ for id_, result in results.items() if result is _Result.LEAVES),
-            staying_ids=frozenset(id_ for id_ in stay_ids if results[id_] is _Result.STAYS),
+            leaving_ids=frozenset(person_id for person_id, result in results.items() if result is _Result.LEAVES),
+            staying_ids=frozenset(person_id for person_id in unelected_ids if results[person_id] is _Result.STAYS),
             rounds=tuple(
-                StatedBallots(**{key: typed[f"{key}_{round_}"] for key in _BALLOT_LABELS}) for round_ in rounds
+                StatedBallots(**{key: typed[_name_ballot_field(key, round_index)] for key in _BALLOT_LABELS})
+                for round_index in rounds
             ),
             stated=StatedResult(is_unanimous=typed["is_unanimous"], method=typed["method"]),
             college_counts=tuple(self._read_college_counts(typed)),
@@ -438,37 +520,43 @@ class _ElectionForm:
 
     def _read_line(self, line: str, typed: dict[str, Any], rounds: Sequence[int]) -> StatedCandidate | None:
         """Return the candidate of a line; None if it is empty or the person did not stand."""
-        result = typed[f"result_{line}"]
-        texts = [typed[f"votes_{line}_{round_}"] for round_ in rounds]
+        result_key = _name_result_field(line)
+        result = typed[result_key]
+        texts = [typed[_name_votes_field(line, round_index)] for round_index in rounds]
         if not all(re.fullmatch("[0-9]{0,6}", text) for text in texts):
             # The box of the votes is too narrow for a message.
-            raise ValidationError({f"result_{line}": UserError(N_("Enter the votes as a whole number."))})
+            raise ValidationError({result_key: UserError(N_("Enter the votes as a whole number."))})
         votes = tuple(int(text) if text else None for text in texts)
         has_votes = any(count is not None for count in votes)
-        offices, title = parse_offices(typed[f"office_{line}"])
-        person = typed[f"person_{line}"]
-        keeps_office = not typed[f"office_{line}"] and self._leaves_offices_to_board(self._get_body())
+
+        typed_office = typed[_name_office_field(line)]
+        offices, title = parse_offices(typed_office)
+        keeps_office = not typed_office and self._leaves_offices_to_board(self._get_body())
+
+        person = typed[_name_person_field(line)]
         if member := self._members.get(line):
             person = member
             changes_office = not keeps_office and (offices, title) != parse_offices(member.title)
             if result is _Result.STAYS and (has_votes or changes_office):
                 message = N_("Choose “Re-elected” to enter another office or votes.")
-                raise ValidationError({f"result_{line}": UserError(message)})
+                raise ValidationError({result_key: UserError(message)})
             if result in (_Result.STAYS, _Result.LEAVES) and not has_votes:
                 return None
         if not person:
             return None
+
         candidate = StatedCandidate(
             person=person,
             votes=votes,
             is_elected=result in (_Result.ELECTED, _Result.REELECTED, _Result.NEWCOMER),
             is_reelected=result is _Result.REELECTED,
             offices=offices,
-            title=title or find_feminine_title(typed[f"office_{line}"]),
+            title=title or find_feminine_title(typed_office),
             replaces_offices=member is not None and not keeps_office,
         )
         if isinstance(person, str):
             return candidate
+
         # Once recorded, a newcomer is no longer listed among those in office before the meeting.
         was_newcomer = any(row.is_newcomer and row.person_id == person.person_id for row in self._candidates)
         return replace(
