@@ -51,6 +51,7 @@ from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _SIZE = QSize(760, 600)
 _MAX_SEATS = 999
+_TERM_CHOICES_IN_YEARS = range(1, 7)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -86,18 +87,22 @@ class ElectionSetupDialog(ModalDialog):
         self._is_seat_count_set = True  # by the user, or from the number of expiring mandates
         self._committees_with_term: set[int] = set()  # those that already had a term length
         self._kind = kind or (ElectionKind.APPROVAL if detail.statutes.candidates_approved else ElectionKind.SEVERAL)
+
         self.form = FormWidget()
         seats = QLineEdit()
         seats.setValidator(QIntValidator(1, _MAX_SEATS, seats))
         self.form.add("seats", _("Seats to fill"), seats, 4, required=True, check=self._check_seat_count)
-        self.form.add("body_id", _("Body"), body := ComboField(), 8)
+        self._body_field = ComboField()
+        self.form.add("body_id", _("Body"), self._body_field, 8)
         kinds = [(election_kind, _(ELECTION_KIND_LABELS[election_kind])) for election_kind in ElectionKind]
-        self.form.add("kind", _("Voting method"), method_field := ComboField(kinds), 5)
+        method_field = ComboField(kinds)
+        self.form.add("kind", _("Voting method"), method_field, 5)
         self.form.add("rounds", _("Number of rounds"), ComboField([(count, str(count)) for count in (1, 2, 3)]), 2)
         self.form.add_checkbox("is_secret", _("Secret ballot"), text=_("Yes"), span=2)
-        terms = [(12 * count, ngettext("{count} year", "{count} years", count)) for count in range(1, 7)]
+        terms = [(12 * years, ngettext("{count} year", "{count} years", years)) for years in _TERM_CHOICES_IN_YEARS]
         self.form.add("term_months", _("Term of office"), ComboField([(0, _("not set")), *terms]), 3)
         self.other_methods = button(_("Other voting methods…"), "link", compact=True, on=self._offer_other_methods)
+
         self.error_strip = ResultStrip("bad", "")
         self.count = label("", "group")
         holder = QWidget()
@@ -109,10 +114,11 @@ class ElectionSetupDialog(ModalDialog):
         )
         self._received_box = wrap_layout(row(label(_("Received on"), "field"), self.received))
         self.list_name = make_placeholder_edit(_("Name of the list"), max_width=150)
-        for combo in (body, method_field):
+        for combo in (self._body_field, method_field):
             combo.currentIndexChanged.connect(lambda _index: self._update_fields())
         self.add = button(_("Add"), icon="plus", on=self.add_candidate)
         self.person.returnPressed.connect(self.add_candidate)
+
         fill_layout(
             self.body,
             self.form,
@@ -121,6 +127,7 @@ class ElectionSetupDialog(ModalDialog):
             row(self.list_name, (self.person, 1), self._received_box, self.add),
             self.error_strip,
         )
+
         self._is_folded = not context.member_kind.has_organisations
         if self._is_folded:
             self.other_methods.hide()
@@ -128,10 +135,12 @@ class ElectionSetupDialog(ModalDialog):
         self._folded_summary = label("", "small")
         self._more_row = wrap_layout(row(self._folded_summary, self.more, None))
         self.form.add_widget(self._more_row)
+
         self.delete_button = button(_("Delete the election"), "quiet", icon="trash", on=self._delete_election)
         self.footer.insertWidget(0, self.delete_button)
         self.delete_button.hide()
         self.record = self.add_form_buttons(_("Save"), on=self.save)
+
         self.form.submitted.connect(self.save)
         seats.textEdited.connect(self._on_seats_edited)
         context.feed.changed.connect(self._on_data_changed)
@@ -157,10 +166,8 @@ class ElectionSetupDialog(ModalDialog):
         if self._is_folded:
             for key, field in self.form.fields.items():
                 field.setVisible(key == "seats")
-            body = self.form.fields["body_id"].control
-            assert isinstance(body, ComboField)
             secrecy = _("Secret ballot") if self.form.value("is_secret") else ""
-            self._folded_summary.setText(join_details(body.currentText(), secrecy))
+            self._folded_summary.setText(join_details(self._body_field.currentText(), secrecy))
 
     def _unfold(self) -> None:
         self._is_folded = False
@@ -215,74 +222,87 @@ class ElectionSetupDialog(ModalDialog):
         act(self._context, read, on_done=self._show_election, owner=self)
 
     def _show_election(self, loaded: _CandidatesData) -> None:
-        previous_ids = (
-            {candidate.id for candidate in self._election.active_candidates} if self._election is not None else set()
-        )
-        is_first = not self._is_shown
+        previous_candidates = self._election.active_candidates if self._election is not None else ()
+        previous_ids = {candidate.id for candidate in previous_candidates}
+        is_first_load = not self._is_shown
         self._is_shown = True
-        self._election = loaded.election
         election = loaded.election
-        body = self.form.fields["body_id"].control
-        assert isinstance(body, ComboField)
-        kinds = GOVERNING_KINDS | JOINABLE_KINDS if "volunteering" in self._context.features else GOVERNING_KINDS
-        options = [
-            (committee.id, committee.name)
-            for committee in loaded.committees
-            if committee.kind in kinds or (election is not None and election.body_id == committee.id)
-        ]
-        missing_kinds = [
-            kind
-            for kind in (CommitteeKind.BOARD, CommitteeKind.BUREAU)
-            if all(e.kind is not kind for e in loaded.committees)
-        ]
-        typed = self.form.build_draft()  # read before the "to be made" committee leaves the options
-        body.set_options(
-            [*options, *((kind, _("{body} (to be created)", body=_(kind.label))) for kind in missing_kinds)]
-        )
+        self._election = election
+
+        # Read the draft first: a committee that was « to be created » may now leave the options.
+        typed = self.form.build_draft()
+        self._body_field.set_options(self._list_body_options(loaded))
         self.person.set_choices(map(describe_person, loaded.people))
         self.delete_button.setVisible(election is not None)
-        if is_first:
+
+        if is_first_load:
             self._committees_with_term = {committee.id for committee in loaded.committees if committee.term_months}
         if election is not None:
-            values = {key: getattr(election, key) for key in self.form.fields}
-            self.form.set_values(values | {"term_months": election.term_months or 0})
-            is_new_committee = isinstance(typed.get("body_id"), str)  # created together with the election
-            self.form.restore_draft(
-                {} if is_first else {k: v for k, v in typed.items() if k != "body_id" or not is_new_committee}
-            )
-        elif is_first:
-            ids = {committee.kind: committee.id for committee in reversed(loaded.committees)}
-            board = ids.get(CommitteeKind.BOARD)
-            if board is None and self._is_folded:  # Many clubs have only a bureau.
-                board = ids.get(CommitteeKind.BUREAU)
-            self._is_seat_count_set = bool(loaded.open_seats.get(board or 0))
-            seats = str(max(1, loaded.open_seats.get(board or 0, 1)))
-            is_secret = self._detail.statutes.elections_are_secret or self._item.ballot is Ballot.SECRET
-            self.form.set_values(
-                {
-                    "body_id": board or CommitteeKind.BOARD,
-                    "seats": seats,
-                    "rounds": 2,
-                    "kind": self._kind,
-                    "is_secret": is_secret,
-                    "term_months": 0,
-                }
-            )
+            self._fill_form(election, {} if is_first_load else typed)
+        elif is_first_load:
+            self._propose_defaults(loaded)
         self._update_fields()
-        if is_first:
+        if is_first_load:
             self.enable_draft(self._context.drafts, f"election:{self._item.id}", self.form)
             self.person.setFocus()
+
         candidates = []
         if election is not None:
             candidates = [candidate for candidate in election.candidates if candidate.withdrawn_at is None]
         self.count.setText(ngettext("{count} candidate", "{count} candidates", len(candidates)))
         clear_layout(self._rows)
         for candidate in candidates:
-            self._rows.addWidget(line := self._build_candidate_row(candidate))
-            if not is_first and candidate.id not in previous_ids:
+            line = self._build_candidate_row(candidate)
+            self._rows.addWidget(line)
+            if not is_first_load and candidate.id not in previous_ids:
                 scroll_into_view(line)
         self._rows.addStretch(1)
         show_added_widgets(self._rows)
+
+    def _list_body_options(self, loaded: _CandidatesData) -> list[tuple[int | CommitteeKind, str]]:
+        """List the committees that can be elected, then the kinds of governing body that remain to be created."""
+        election = loaded.election
+        kinds = GOVERNING_KINDS | JOINABLE_KINDS if "volunteering" in self._context.features else GOVERNING_KINDS
+        options: list[tuple[int | CommitteeKind, str]] = [
+            (committee.id, committee.name)
+            for committee in loaded.committees
+            if committee.kind in kinds or (election is not None and election.body_id == committee.id)
+        ]
+
+        for kind in (CommitteeKind.BOARD, CommitteeKind.BUREAU):
+            if all(committee.kind is not kind for committee in loaded.committees):
+                options.append((kind, _("{body} (to be created)", body=_(kind.label))))
+        return options
+
+    def _fill_form(self, election: ElectionRow, typed: dict[str, Any]) -> None:
+        """Show a saved election, and put back the values that the user has typed since."""
+        values = {key: getattr(election, key) for key in self.form.fields}
+        self.form.set_values(values | {"term_months": election.term_months or 0})
+
+        # A committee chosen by its kind was created together with the election, and now has an id.
+        if isinstance(typed.get("body_id"), str):
+            typed = {key: value for key, value in typed.items() if key != "body_id"}
+        self.form.restore_draft(typed)
+
+    def _propose_defaults(self, loaded: _CandidatesData) -> None:
+        """Fill the form of a new election, with the seats that the board has to fill."""
+        ids_by_kind = {committee.kind: committee.id for committee in reversed(loaded.committees)}
+        body_id = ids_by_kind.get(CommitteeKind.BOARD)
+        if body_id is None and self._is_folded:  # Many clubs have only a bureau.
+            body_id = ids_by_kind.get(CommitteeKind.BUREAU)
+
+        open_seats = loaded.open_seats.get(body_id or 0, 0)
+        self._is_seat_count_set = bool(open_seats)
+        self.form.set_values(
+            {
+                "body_id": body_id or CommitteeKind.BOARD,
+                "seats": str(max(1, open_seats)),
+                "rounds": 2,
+                "kind": self._kind,
+                "is_secret": self._detail.statutes.elections_are_secret or self._item.ballot is Ballot.SECRET,
+                "term_months": 0,
+            }
+        )
 
     def _build_candidate_row(self, candidate: CandidateRow) -> QWidget:
         received = candidate.received_on
@@ -328,6 +348,7 @@ class ElectionSetupDialog(ModalDialog):
         except UserError as error:
             self.error_strip.set_result("bad", str(error))
             return
+
         voting = self._app.voting
         list_name = self.list_name.text().strip() if election_command.kind is ElectionKind.LIST else ""
         existing = self._election.candidates if self._election is not None else ()
@@ -342,13 +363,16 @@ class ElectionSetupDialog(ModalDialog):
         )
 
         edited = self.form.build_draft()
-        self._is_seat_count_set |= "seats" in edited
+        if "seats" in edited:
+            self._is_seat_count_set = True
         brings_seat = election_command.kind is ElectionKind.TOGETHER and not self._is_seat_count_set
 
         def work(commands: tuple[SaveElection, SaveCandidate]) -> int:
             election, candidate_command = commands
-            election_id = None if closes or edited else election.election_id
-            candidate_command = replace(candidate_command, election_id=election_id or voting.save_election(election))
+            election_id = election.election_id
+            if not election_id or closes or edited:
+                election_id = voting.save_election(election)
+            candidate_command = replace(candidate_command, election_id=election_id)
             return voting.save_candidate(candidate_command, adds_seat=brings_seat)
 
         def on_added(_id: int) -> None:

@@ -8,7 +8,7 @@ from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _, pgettext
-from secretariat.core.locale_formatting import format_long_date, format_time
+from secretariat.core.locale_formatting import format_long_date, format_time, join_details
 from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import search_key
 from secretariat.features.association.rules import ASSEMBLIES
@@ -37,7 +37,7 @@ from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 
 # Below this width the college column is hidden, to leave space for names and voting rights.
-_NARROW = 760
+_NARROW_WIDTH = 760
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -123,6 +123,7 @@ class ElectoralRollView(MeetingSubview):
         self._app = context.opened
         self._detail: MeetingDetail | None = None
         self._is_narrow = False
+
         self.freeze = button(_("Freeze the roll"), "primary", icon="lock", on=self._freeze)
         self.newcomers = button(
             _("New members"),
@@ -136,26 +137,29 @@ class ElectoralRollView(MeetingSubview):
             tip=_("See what has changed in the records, then update the roll"),
         )
         super().__init__(_("Electoral roll"), self.update_button, self.newcomers, self.freeze, parent=parent)
+
         self.pill = Pill()
         self.header.add_filters(self.pill)
         self.search = SearchField(_("Member, number, reason…"), widths=(120, 248))
         self.chips = ChipBar()
         self.chips.add_state("all", pgettext("roll", "All"), checked=True)
         self.chips.add_state("voting", _("May vote"))
-        self.chips.add_state("silent", _("Not entitled to vote"))
+        self.chips.add_state("voteless", _("Not entitled to vote"))
+
         self.model = RowTableModel(_build_columns(context.member_kind.has_organisations))
         self.table = RowTableView(self.model, row_height=36, name=_("Electoral roll"))
         self.figures = label("", "small", wrap=True)
         card = wrap_in_card(self.table)
         tools = row((self.search, 9), 8, self.chips, None)
         fill_layout(self.body, tools, (card, 1), self.figures)
+
         self.search.connect_table(self.table)
         self.chips.chosen.connect(self._filter)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Hide the college column when the view is narrow."""
         super().resizeEvent(event)
-        is_narrow = self.width() < theme.current().px(_NARROW)
+        is_narrow = self.width() < theme.current().px(_NARROW_WIDTH)
         if is_narrow != self._is_narrow and self._context.member_kind.has_organisations:
             self._is_narrow = is_narrow
             self.table.column_layout.set_shown("college", not is_narrow)
@@ -163,26 +167,29 @@ class ElectoralRollView(MeetingSubview):
     def show_roll(self, detail: MeetingDetail, roll: RollDetail) -> None:
         """Show the electoral roll of a meeting."""
         self._detail = detail
+
         day = format_long_date(roll.reference_on)
         if roll.frozen_at is not None:
             frozen_at = self._context.to_local_time(roll.frozen_at)
             self.pill.set_state(_("Frozen"), "ok", "done")
-            subtitle = _("{title} · as of {day}", title=detail.title, day=day)
-            subtitle += " · " + _(
+            frozen_text = _(
                 "frozen on {date} at {hour}",
                 date=format_long_date(frozen_at.date()),
                 hour=format_time(frozen_at.time()),
             )
+            subtitle = join_details(_("{title} · as of {day}", title=detail.title, day=day), frozen_text)
         else:
             self.pill.set_state(_("Forecast"), "info", "wait")
             subtitle = _("{title} · forecast for {day}", title=detail.title, day=day)
         self.header.set_texts(_("Electoral roll"), subtitle)
+
         self.freeze.setVisible(roll.frozen_at is None and detail.kind in ASSEMBLIES)
         is_coming = detail.kind in ASSEMBLIES and detail.state not in ENDED_MEETING_STATES
         self.newcomers.setVisible(roll.frozen_at is not None and is_coming and not roll.can_be_updated)
         self.update_button.setVisible(roll.can_be_updated)
+
         voting = sum(entry.may_vote for entry in roll.entries)
-        self.chips.set_counts({"all": len(roll.entries), "voting": voting, "silent": len(roll.entries) - voting})
+        self.chips.set_counts({"all": len(roll.entries), "voting": voting, "voteless": len(roll.entries) - voting})
         self.model.replace([_build_row(entry) for entry in roll.entries])
         self.figures.setText(format_quorum_summary(roll.quorum))
 
@@ -209,8 +216,11 @@ class ElectoralRollView(MeetingSubview):
             act(self._context, lambda _p: self._app.live_meeting.add_newcomers(detail.id), owner=self)
 
     def _filter(self, key: str) -> None:
-        wanted = {"voting": True, "silent": False}.get(key)
-        self.model.set_filter("vote", None if wanted is None else lambda line: line.entry.may_vote is wanted)
+        tests = {
+            "voting": lambda line: line.entry.may_vote,
+            "voteless": lambda line: not line.entry.may_vote,
+        }
+        self.model.set_filter("vote", tests.get(key))
 
 
 def _build_row(entry: RollEntry) -> _RollTableRow:

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import _, pgettext
+from secretariat.core.i18n import _
 from secretariat.db.idempotency import get_current_operation
 from secretariat.features.meetings.live_meeting.commands import (
     CorrectRoll,
@@ -26,6 +26,7 @@ from secretariat.features.meetings.rules.vote_enums import BallotChoice, Electio
 from secretariat.features.meetings.text.meeting_phrases import format_vote_count, join_clauses
 from secretariat.features.meetings.ui.live_meeting import captions as live_meeting_text
 from secretariat.features.meetings.ui.live_meeting.election_view import ElectionView, format_vacant_seats
+from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeetingState
 from secretariat.features.meetings.ui.live_meeting.view import LiveMeetingView
 from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import VoteCountEntryModel
 from secretariat.features.meetings.ui.live_meeting.vote_prompts import (
@@ -67,20 +68,19 @@ class LiveVoteActions:
             page.load()
 
         page.typed_ahead.begin()
-        act(self._context, lambda _progress: self._app.voting.open_vote(resolution_id), owner=page).ended.connect(
-            reload
-        )
+        job = act(self._context, lambda _progress: self._app.voting.open_vote(resolution_id), owner=page)
+        job.ended.connect(reload)
 
     def create_restore_point(self) -> Callable[[], None]:
         """Return a function that undoes every action from now on, including unsaved counts."""
         undo = make_undo_checkpoint(self._context, self._page)
         voter_list = self._page.vote.voters.list
-        line = voter_list.currentIndex().row()
+        row_index = voter_list.currentIndex().row()
 
         def restore() -> None:
             self._page.vote.flush_autosave()
             undo()
-            voter_list.select_row(line)
+            voter_list.select_row(row_index)
 
         return restore
 
@@ -138,6 +138,7 @@ class LiveVoteActions:
         point = self._page.current_point()
         if point is None or point.resolution is None:
             return
+
         resolution_id = point.resolution.id
         page.vote.flush_autosave()
         act(
@@ -176,7 +177,8 @@ class LiveVoteActions:
         """Open the dialog that imports online votes; unlabelled columns apply to the current vote."""
         page = self._page
         point = self._page.current_point()
-        current_poll = point.poll if point is not None and page.live is not None and page.live.is_open else ""
+        is_open = page.live is not None and page.live.is_open
+        current_poll = point.poll if point is not None and is_open else ""
         if page.vote_tool is not None:
             page.flush_counts()
             request = MeetingToolRequest(meeting_id=page.meeting_id, files=files, poll_key=current_poll)
@@ -197,7 +199,7 @@ class LiveVoteActions:
         """Connect the signals of the election view to the voting service."""
         voting = self._app.voting
         view.open_requested.connect(
-            lambda id_: self._run_action(lambda: voting.open_round(id_), then=self._focus_after_reload)
+            lambda election_id: self._run_action(lambda: voting.open_round(election_id), then=self._focus_after_reload)
         )
         view.counts_typed.connect(
             lambda typed: self._run_action(
@@ -206,14 +208,17 @@ class LiveVoteActions:
         )
         view.lot_requested.connect(self._break_tie)
         view.withdraw_requested.connect(
-            lambda id_: self._run_action(lambda: voting.withdraw_candidate(id_), then=self._focus_after_reload)
+            lambda candidate_id: self._run_action(
+                lambda: voting.withdraw_candidate(candidate_id), then=self._focus_after_reload
+            )
         )
         view.end_requested.connect(self._end_election)
         view.close_requested.connect(self._close_round)
         view.marked.connect(self._mark_round)
 
     def _break_tie(self, round_id: int, undated: tuple[CandidateRow, ...]) -> None:
-        if undated and (live := self._page.live) is not None:
+        live = self._page.live
+        if undated and live is not None:
             dialog = ask_birth_dates(self._context, self._page, round_id, undated, live.detail.meeting.held_on)
             dialog.accepted.connect(lambda: self._focus_after_reload(None))
         else:
@@ -234,26 +239,25 @@ class LiveVoteActions:
         live = page.live
         if election is None or live is None or election.id != election_id:
             return
+
         is_explicit = election.kind is ElectionKind.APPROVAL  # Its button already reads « Leave vacant ».
-        if (
-            live.is_open
-            and election.needs_next
-            and not is_explicit
-            and not self._context.ask(
+        if live.is_open and election.needs_next and not is_explicit:
+            is_confirmed = self._context.ask(
                 page,
                 _("End the election without another round?"),
                 format_vacant_seats(election),
                 verb=_("End the election"),
                 is_final=False,
             )
-        ):
-            return
+            if not is_confirmed:
+                return
+
         self._run_action(lambda: voting.close_election(election_id, leaves_vacant=True), then=self._focus_after_reload)
 
-    def _mark_round(self, round_id: int, party_id: int, is_on: bool) -> None:
+    def _mark_round(self, round_id: int, party_id: int, has_voted: bool) -> None:
         command = MarkVoted(party_ids=(party_id,), round_id=round_id)
         voting = self._app.voting
-        self._run_action(lambda: voting.mark_voted(command) if is_on else voting.unmark_voted(command))
+        self._run_action(lambda: voting.mark_voted(command) if has_voted else voting.unmark_voted(command))
 
     def _close_round(self, round_id: int, command: RecordRound, proclaims: bool, leaves_tie: bool) -> None:
         """Save and close a round. With ``proclaims``, the election also ends if all seats are filled."""
@@ -301,26 +305,7 @@ class LiveMeetingActions(LiveVoteActions):
         def on_done(result: MeetingCheckInResult) -> None:
             live = page.live
             if live is not None and live.detail.meeting.id == command.meeting_id:
-                before = live.snapshot
-                live.apply_check_in(result)
-                page.on_checked_in()
-                if result.has_children:
-                    page.load()
-                givers = len(live.snapshot.givers_of(result.party_id))
-                detail = _(
-                    "{time}, {votes}",
-                    time=live.format_time(result.at),
-                    votes=live_meeting_text.format_votes_held(live.snapshot, result.party_id, givers),
-                )
-                consequence = live_meeting_text.format_arrival_proxy_notice(before, live.snapshot, result.party_id)
-                detail = f"{detail}. {consequence}" if consequence else detail
-                advance_warning = live_meeting_text.format_arrival_advance_warning(live, result.party_id, page.points)
-                page.presence.check_in.show_status(
-                    "warn" if advance_warning else "ok",
-                    result.person or result.name,
-                    join_clauses((detail, advance_warning, card_note)),
-                    undo_entry_id=page.last_entry_id,
-                )
+                self._show_arrival(live, result, card_note)
 
         def on_error(error: UserError) -> None:
             page.presence.check_in.show_status("warn", str(error))
@@ -330,6 +315,31 @@ class LiveMeetingActions(LiveVoteActions):
             return service.check_in(command)
 
         act(self._context, work, on_done=on_done, on_refused=on_error, owner=page)
+
+    def _show_arrival(self, live: LiveMeetingState, result: MeetingCheckInResult, card_note: str) -> None:
+        page = self._page
+        before = live.snapshot
+        live.apply_check_in(result)
+        page.on_checked_in()
+        if result.has_children:
+            page.load()
+
+        proxy_count = len(live.snapshot.givers_of(result.party_id))
+        detail = _(
+            "{time}, {votes}",
+            time=live.format_time(result.at),
+            votes=live_meeting_text.format_votes_held(live.snapshot, result.party_id, proxy_count),
+        )
+        if consequence := live_meeting_text.format_arrival_proxy_notice(before, live.snapshot, result.party_id):
+            detail = f"{detail}. {consequence}"
+        advance_warning = live_meeting_text.format_arrival_advance_warning(live, result.party_id, page.points)
+
+        page.presence.check_in.show_status(
+            "warn" if advance_warning else "ok",
+            result.person or result.name,
+            join_clauses((detail, advance_warning, card_note)),
+            undo_entry_id=page.last_entry_id,
+        )
 
     def check_in_all(self, arrivals: list[MeetingCheckIn]) -> None:
         meeting_id = self._page.meeting_id
@@ -348,11 +358,11 @@ class LiveMeetingActions(LiveVoteActions):
         )
         arrival = MeetingCheckIn(meeting_id=page.meeting_id, party_id=party_id, mode=panel.chosen_mode)
         name = live.name(party_id)
-        is_there = live.is_present(party_id)
+        is_present = live.is_present(party_id)
 
         def work(_progress: object) -> None:
             service.correct_roll(correction)
-            if not is_there:
+            if not is_present:
                 service.check_in(arrival)
 
         def on_done(_none: object) -> None:
@@ -400,10 +410,7 @@ class LiveMeetingActions(LiveVoteActions):
             live = page.live
             name = live.name(party_id) if live is not None else ""
             holder = live.name(holder_id) if live is not None and holder_id is not None else ""
-            detail = (
-                pgettext("movement", "left, proxy to {name}", name=holder) if holder else pgettext("movement", "left")
-            )
-            panel.show_status("ok", name, detail, undo_entry_id=page.last_entry_id)
+            panel.show_status("ok", name, live_meeting_text.format_departure(holder), undo_entry_id=page.last_entry_id)
             panel.end_departure()
 
         def work(_progress: object) -> int:
@@ -518,14 +525,41 @@ class LiveMeetingActions(LiveVoteActions):
         page = self._page
         if page.live is None or not page.live.is_open:
             return
+
         page.agenda.notes.submit_pending()
         if self._has_quorum_failed():
             self._confirm_quorum_failure()
             return
-        votes = [point for point in page.points if point.has_vote]
+
+        warnings = self._list_closing_warnings()
+        if always_confirm and not warnings:  # Enter steps through the items and is easily pressed once too often.
+            warnings.append(_("No vote will be possible afterwards."))
+
+        if warnings:
+            is_confirmed = self._context.ask(
+                page,
+                _("Close the meeting?"),
+                " ".join(warnings),
+                verb=_("Close the meeting"),
+                safe=_("Back"),
+                is_final=True,
+            )
+            if not is_confirmed:
+                return
+
+        meeting_id = page.meeting_id
+        page.current = "end"
+        self._run_action(
+            lambda: self._app.live_meeting.close_meeting(meeting_id), then=lambda _none: self.go_to_minutes()
+        )
+
+    def _list_closing_warnings(self) -> list[str]:
+        """Name the votes that were not held, and the elections that would leave seats vacant."""
+        votes = [point for point in self._page.points if point.has_vote]
         running_elections = [point.election for point in votes if point.election is not None and point.is_running]
         unvoted = [point.title for point in votes if not point.is_done and point.election not in running_elections]
         unfinished = [election.title for election in running_elections if election.needs_next]
+
         warnings = []
         if unvoted:
             warnings.append(_("Not voted yet: {titles}.", titles=", ".join(unvoted)))
@@ -533,22 +567,7 @@ class LiveMeetingActions(LiveVoteActions):
             warnings.append(
                 _("There will be no further round, so seats will stay vacant: {titles}.", titles=", ".join(unfinished))
             )
-        if always_confirm and not warnings:  # Enter steps through the items and is easily pressed once too often.
-            warnings.append(_("No vote will be possible afterwards."))
-        if warnings and not self._context.ask(
-            page,
-            _("Close the meeting?"),
-            " ".join(warnings),
-            verb=_("Close the meeting"),
-            safe=_("Back"),
-            is_final=True,
-        ):
-            return
-        meeting_id = page.meeting_id
-        page.current = "end"
-        self._run_action(
-            lambda: self._app.live_meeting.close_meeting(meeting_id), then=lambda _none: self.go_to_minutes()
-        )
+        return warnings
 
     def go_to_second_convocation(self) -> None:
         self._context.go_to(MeetingRoute(self._page.meeting_id, MeetingStep.SECOND))
@@ -576,6 +595,7 @@ class LiveMeetingActions(LiveVoteActions):
         live = page.live
         if live is None or not live.is_open or page.centre.is_editing:
             return
+
         page.vote.flush_autosave()
         meeting = live.detail.meeting
         voting = self._app.voting

@@ -45,6 +45,7 @@ def _format_progress(point: AgendaPoint) -> str:
     if point.slate is not None and point.is_done:
         resolution = None
         election = point.slate
+
     if resolution is not None:
         if resolution.figures is not None:
             return live_meeting_text.format_agenda_result(resolution.figures)
@@ -54,6 +55,7 @@ def _format_progress(point: AgendaPoint) -> str:
         if format_state is not None:
             return format_state()
         return live_meeting_text.format_majority_name(resolution.rule).lower()
+
     if election is not None:
         if election.is_closed:
             return _("{count} elected", count=sum(map(keeps_seat, election.candidates)))
@@ -69,6 +71,7 @@ class _PointRow(RowButton):
         super().__init__()
         self.setCheckable(False)
         self._is_current = is_current
+
         title = label(point.title, "medium", wrap=True)
         title.setMinimumWidth(1)
         if is_current:
@@ -79,12 +82,16 @@ class _PointRow(RowButton):
         status = format_point_status(point)
         status_label = label(status, "small", wrap=True)
         status_label.setMinimumWidth(1)
+
         inside = row(number, (column(title, status_label, spacing=0), 1), spacing=4, margins=(8, 4, 8, 4))
         if point.is_done:
-            is_good = point.resolution is None or point.resolution.state is ResolutionState.ADOPTED
-            inside.addWidget(ThemedIcon("checkcircle" if is_good else "x", "ok" if is_good else "bad", 16))
+            if point.resolution is None or point.resolution.state is ResolutionState.ADOPTED:
+                inside.addWidget(ThemedIcon("checkcircle", "ok", 16))
+            else:
+                inside.addWidget(ThemedIcon("x", "bad", 16))
         elif is_current:
             inside.addWidget(ThemedIcon("right", "accent_text", 16))
+
         inside.setSizeConstraint(QLayout.SizeConstraint.SetNoConstraint)
         self.setLayout(inside)
         for child in self.findChildren(QWidget):
@@ -137,9 +144,8 @@ class NoteField(QPlainTextEdit):
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Submit a non-empty note on Enter and cancel on Escape; Shift+Enter adds a line."""
-        if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter) and not event.modifiers() & (
-            Qt.KeyboardModifier.ShiftModifier
-        ):
+        is_enter = event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter)
+        if is_enter and not event.modifiers() & Qt.KeyboardModifier.ShiftModifier:
             if self.toPlainText().strip():
                 self.submitted.emit(self.toPlainText().strip())
         elif event.key() == Qt.Key.Key_Escape:
@@ -220,6 +226,7 @@ class AgendaColumn(Panel):
         head = row(
             label(_("Agenda"), "sub"), None, self.count, self.offices_button, self.add_button, margins=(20, 8, 12, 4)
         )
+
         self._holder = Panel("surface", margins=(12, 0, 12, 8), spacing=3)
         self.notes = NotesCard()
         foot = Panel("surface", margins=(12, 8, 12, 12), spacing=0)
@@ -241,9 +248,11 @@ class AgendaColumn(Panel):
             self._holder.add(point_row)
             rows.append((point.key, point_row))
         self._holder.add(None)
-        voted = [point for point in points if point.has_vote]
-        done = sum(point.is_done for point in voted)
-        self.count.setText(_("{done} of {count}", done=done, count=len(voted)) if voted and has_opened else "")
+
+        votes = [point for point in points if point.has_vote]
+        done = sum(point.is_done for point in votes)
+        self.count.setText(_("{done} of {count}", done=done, count=len(votes)) if votes and has_opened else "")
+
         for key, point_row in rows:
             if key == current:
                 self._current = point_row

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from typing import NamedTuple
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QLabel, QWidget
@@ -41,6 +42,14 @@ _RESULT_WIDTH = 140
 _WITHDRAW_WIDTH = 28
 
 
+class _Status(NamedTuple):
+    """Describe the pill that shows a candidate's result."""
+
+    text: str
+    tone: Tone
+    sign: str
+
+
 class _CandidateLine(QWidget):
     """Show one candidate or list below a separator."""
 
@@ -48,16 +57,27 @@ class _CandidateLine(QWidget):
         super().__init__()
         self.rule = divider_line()
         self.state = Pill(small=True)
+
         yes = _("Yes for {name}", name=name) if is_approved else _("Votes of {name}", name=name)
-        self.fields = [VoteCountField(yes, _FIELD_WIDTH)]
+        self.votes_field = VoteCountField(yes, _FIELD_WIDTH)
+        self.against_field: VoteCountField | None = None
+        self.fields = [self.votes_field]
         self.bars = [StackBar(thickness=6, sentence=yes)]
         if is_approved:
-            self.fields.append(VoteCountField(no := _("No for {name}", name=name), _FIELD_WIDTH))
+            no = _("No for {name}", name=name)
+            self.against_field = VoteCountField(no, _FIELD_WIDTH)
+            self.fields.append(self.against_field)
             self.bars.append(StackBar(thickness=6, sentence=no))
-        labels = [label(name, "medium", wrap=True), *([label(detail, "small", wrap=True)] if detail else [])]
-        labels += [label(warning, "small", tone="warn", wrap=True)] if warning else []
-        for field, placeholder in zip(self.fields, (_("Yes"), _("No")) if is_approved else (), strict=False):
-            field.setPlaceholderText(placeholder)  # the headings scroll away
+            # Placeholders repeat the headings, which scroll away.
+            self.votes_field.setPlaceholderText(_("Yes"))
+            self.against_field.setPlaceholderText(_("No"))
+
+        labels = [label(name, "medium", wrap=True)]
+        if detail:
+            labels.append(label(detail, "small", wrap=True))
+        if warning:
+            labels.append(label(warning, "small", tone="warn", wrap=True))
+
         self.bars_box = wrap_layout(column(None, *self.bars, None, spacing=3))
         result = _with_width(wrap_layout(row(self.state, None, spacing=0)), _RESULT_WIDTH)
         self.end = row(spacing=0)
@@ -79,7 +99,7 @@ def _with_width(widget: QWidget, width: int) -> QWidget:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _CandidateScores:
-    """The votes of the latest round by candidate id; ``no`` is empty unless the election is by approval."""
+    """Hold the votes of the latest round by candidate id; ``no`` is empty unless the election is by approval."""
 
     yes: dict[int, int]
     no: dict[int, int]
@@ -91,19 +111,19 @@ class _CandidateScores:
     has_preview: bool
 
 
-def _describe_winner(candidate: CandidateRow, scores: _CandidateScores) -> tuple[str, Tone, str] | None:
-    """Return the status (text, tone, sign) of a candidate who is or would be elected, else ``None``."""
+def _describe_winner(candidate: CandidateRow, scores: _CandidateScores) -> _Status | None:
+    """Return the status of a candidate who is or would be elected, else ``None``."""
     is_woman = candidate.gender is Gender.WOMAN
     is_elected = candidate.elected_in is not None
     if is_elected and not keeps_seat(candidate):
-        return _("Declines the seat"), "neutral", ""
+        return _Status(_("Declines the seat"), "neutral", "")
     if scores.no and candidate.id in scores.winner_ids and (is_elected or scores.are_fields_filled):
-        return pgettext("woman", "Elected") if is_woman else pgettext("man", "Elected"), "ok", "done"
+        return _Status(pgettext("woman", "Elected") if is_woman else pgettext("man", "Elected"), "ok", "done")
     if is_elected:
         text = _("She is elected in round {number}") if is_woman else _("Elected in round {number}")
-        return text.format(number=candidate.elected_in), "ok", "done"
+        return _Status(text.format(number=candidate.elected_in), "ok", "done")
     if candidate.id in scores.winner_ids:
-        return _("She would be elected") if is_woman else _("Would be elected"), "info", "part"
+        return _Status(_("She would be elected") if is_woman else _("Would be elected"), "info", "part")
     return None
 
 
@@ -121,19 +141,20 @@ class CandidateVoteCountsCard(CardPanel):
         self.order: list[int] = []
         self._layout_key: tuple[object, ...] = ()
         self._bar_boxes: list[QWidget] = []
-        self._is_compact = self.is_sorted = False
+        self._is_compact = False
+        self.is_sorted = False
         self._rows = column(spacing=0)
         self.add(self._rows)
 
     @property
     def fields(self) -> dict[int, VoteCountField]:
         """Return the votes (or yes) field of each candidate by id, in ballot order."""
-        return {id_: candidate_line.fields[0] for id_, candidate_line in self.lines.items()}
+        return {id_: line.votes_field for id_, line in self.lines.items()}
 
     @property
     def against_fields(self) -> dict[int, VoteCountField]:
         """Return the « no » field of each candidate by id; empty except in an approval election."""
-        return {id_: field for id_, candidate_line in self.lines.items() for field in candidate_line.fields[1:]}
+        return {id_: line.against_field for id_, line in self.lines.items() if line.against_field is not None}
 
     @property
     def boxes(self) -> list[VoteCountField]:
@@ -157,14 +178,17 @@ class CandidateVoteCountsCard(CardPanel):
         ]
         if is_list:
             listed = _find_list_leaders(listed)
-        withdrawable_ids = (
-            [] if is_fixed or is_list else [candidate.id for candidate in listed if candidate.withdrawn_at is None]
-        )
+        withdrawable_ids = []
+        if not is_fixed and not is_list:
+            withdrawable_ids = [candidate.id for candidate in listed if candidate.withdrawn_at is None]
+
         identities = [(candidate.id, candidate.name, candidate.warnings) for candidate in listed]
-        layout_key = (election.id, election.kind, identities, withdrawable_ids, round_ and round_.id)
-        if is_new := layout_key != self._layout_key:
+        layout_key = (election.id, election.kind, identities, withdrawable_ids, round_.id if round_ else None)
+        is_new = layout_key != self._layout_key
+        if is_new:
             self._layout_key = layout_key
             self._build(election, listed, withdrawable_ids)
+
         for candidate in listed:
             for field in self.lines[candidate.id].fields:
                 field.setEnabled(round_ is None or candidate.elected_in is None)
@@ -175,17 +199,21 @@ class CandidateVoteCountsCard(CardPanel):
         scores = self._collect_scores(election, preview.outcome if preview is not None else None)
         is_sorted = self._sort_by_approval(scores)
         self.is_sorted = is_sorted and scores.has_preview
+
         for candidate in election.candidates:
-            if (widget := self.lines.get(candidate.id)) is None:
+            if (line := self.lines.get(candidate.id)) is None:
                 continue
-            for bar, field, token in zip(widget.bars, widget.fields, ("ok_fill", "bad_fill"), strict=False):
+            for bar, field, token in zip(line.bars, line.fields, ("ok_fill", "bad_fill"), strict=False):
                 bar.set_parts([BarPart(value=field.number, token=token)], total=max(expressed, field.number, 1))
+
             # A stronger line separates the winners from the others.
-            set_prop(widget.rule, strong=is_sorted and 0 < len(scores.winner_ids) == self.order.index(candidate.id))
+            is_first_loser = bool(scores.winner_ids) and self.order.index(candidate.id) == len(scores.winner_ids)
+            set_prop(line.rule, strong=is_sorted and is_first_loser)
+
             status = _describe_winner(candidate, scores)
             if status is None:
                 status = self._describe_unelected(candidate.id, scores, election.seats, is_sorted=is_sorted)
-            widget.state.set_state(*status)
+            line.state.set_state(*status)
 
     def _collect_scores(self, election: ElectionRow, outcome: RoundOutcome | None) -> _CandidateScores:
         """Combine the typed votes, the online votes and the previewed outcome of the latest round."""
@@ -195,11 +223,13 @@ class CandidateVoteCountsCard(CardPanel):
         if outcome is not None and outcome.tie is not None:
             tied_ids = outcome.tie.contender_ids
         elected_ids = {candidate.id for candidate in election.candidates if keeps_seat(candidate)}
+
         yes = {id_: field.number for id_, field in self.fields.items()}
         no = {id_: field.number for id_, field in self.against_fields.items()}
         if last_round is not None and figures is None:  # in an open round, the fields hold only the votes of the room
             yes = {id_: votes + last_round.online.votes.get(id_, 0) for id_, votes in yes.items()}
             no = {id_: votes + last_round.online.against.get(id_, 0) for id_, votes in no.items()}
+
         return _CandidateScores(
             yes=yes,
             no=no,
@@ -215,29 +245,32 @@ class CandidateVoteCountsCard(CardPanel):
         yes = scores.yes
         no = scores.no
         winner_ids = scores.winner_ids
+
         if not no or not (scores.is_round_closed or scores.are_fields_filled):
             return False
         if scores.is_round_closed or scores.has_preview:
+            # Winners come first, then those with more yes than no votes; each group is sorted by its yes votes.
             self._reorder(sorted(self.lines, key=lambda id_: (id_ not in winner_ids, yes[id_] <= no[id_], -yes[id_])))
         return set(self.order[: len(winner_ids)]) == winner_ids
 
     def _describe_unelected(
         self, candidate_id: int, scores: _CandidateScores, seats: int, *, is_sorted: bool
-    ) -> tuple[str, Tone, str]:
-        """Return the status (text, tone, sign) that explains why a candidate has no seat; the text may be empty."""
+    ) -> _Status:
+        """Return the status that explains why a candidate has no seat; its text may be empty."""
         if candidate_id in scores.tied_ids:
-            return _("Tied"), "warn", "act"
+            return _Status(_("Tied"), "warn", "act")
+
         is_counted = all(field.text() for field in self.lines[candidate_id].fields)
         if scores.no and is_counted and (scores.is_round_closed or scores.has_preview):
             yes = scores.yes[candidate_id]
             no = scores.no[candidate_id]
             if yes <= no:
-                return _("More no votes") if yes < no else _("Yes and no tied"), "bad", "none"
+                return _Status(_("More no votes") if yes < no else _("Yes and no tied"), "bad", "none")
             if is_sorted:
                 rank = self.order.index(candidate_id) + 1
                 text = ngettext("No. {rank} for {count} seat", "No. {rank} for {count} seats", seats, rank=rank)
-                return text, "neutral", "none"
-        return "", "neutral", ""
+                return _Status(text, "neutral", "none")
+        return _Status("", "neutral", "")
 
     def _reorder(self, order: list[int]) -> None:
         if order != self.order:
@@ -257,21 +290,18 @@ class CandidateVoteCountsCard(CardPanel):
         result = _with_width(label(_("Result"), "small"), _RESULT_WIDTH + _WITHDRAW_WIDTH + 8)
         first = label(_("Lists") if is_list else _("Candidates"), "small")
         self._rows.addWidget(wrap_layout(row((first, 1), *heads, *self._bar_boxes, result, margins=(20, 2, 8, 6))))
+
         self.lines = {}
         for candidate in listed:
-            names = ", ".join(
-                other.name for other in election.active_candidates if other.list_name == candidate.list_name
-            )
-            texts = (candidate.list_name, names) if is_list else (candidate.name, candidate.organisation)
-            warning = format_reasons(candidate.warnings)
             if is_list:
-                warned = (
-                    member
-                    for member in election.active_candidates
-                    if member.list_name == candidate.list_name and member.warnings
+                candidate_line = _build_list_line(election, candidate.list_name)
+            else:
+                warning = format_reasons(candidate.warnings)
+                candidate_line = _CandidateLine(
+                    candidate.name, candidate.organisation, warning, is_approved=is_approved
                 )
-                warning = join_clauses([f"{member.name}, {format_reasons(member.warnings)}" for member in warned])
-            candidate_line = self.lines[candidate.id] = _CandidateLine(*texts, warning, is_approved=is_approved)
+            self.lines[candidate.id] = candidate_line
+
             for field in candidate_line.fields:
                 field.textEdited.connect(self.typed)
                 field.moved.connect(self.moved)
@@ -279,6 +309,7 @@ class CandidateVoteCountsCard(CardPanel):
                 candidate_line.end.addWidget(self._build_withdraw_button(candidate))
             self._bar_boxes.append(candidate_line.bars_box)
             self._rows.addWidget(candidate_line)
+
         self.order = list(self.lines)
         if not listed:
             self._rows.addWidget(wrap_layout(row(label(_("No candidates yet."), "muted"), margins=(20, 4, 8, 8))))
@@ -294,6 +325,13 @@ class CandidateVoteCountsCard(CardPanel):
             on=lambda: self.withdraw_requested.emit(candidate.id),
             compact=True,
         )
+
+
+def _build_list_line(election: ElectionRow, list_name: str) -> _CandidateLine:
+    members = [candidate for candidate in election.active_candidates if candidate.list_name == list_name]
+    names = ", ".join(member.name for member in members)
+    warnings = [f"{member.name}, {format_reasons(member.warnings)}" for member in members if member.warnings]
+    return _CandidateLine(list_name, names, join_clauses(warnings), is_approved=False)
 
 
 def _build_heading(text: str) -> QLabel:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
@@ -39,47 +40,48 @@ def format_votes_held(snapshot: PresenceSnapshot, party_id: int, proxy_count: in
     """Format an attendee's own votes and proxies, e.g. « 1 voix + 2 pouvoirs »."""
     elector = snapshot.electors.get(party_id)
     if elector is not None and party_id in snapshot.present:
-        own = format_vote_count(elector.votes)
+        own_votes = format_vote_count(elector.votes)
     else:
-        own = _("no voting right")
+        own_votes = _("no voting right")
     if not proxy_count:
-        return own
-    return _("{votes} + {proxies}", votes=own, proxies=ngettext("{count} proxy", "{count} proxies", proxy_count))
+        return own_votes
+    return _("{votes} + {proxies}", votes=own_votes, proxies=ngettext("{count} proxy", "{count} proxies", proxy_count))
 
 
 def build_movement_lines(live: LiveMeetingState, limit: int = 400) -> list[PersonLine]:
     """Build the list rows of arrivals and departures, newest first."""
-    proxy_counts: dict[int, int] = {}
-    for holder in live.snapshot.represented.values():
-        proxy_counts[holder] = proxy_counts.get(holder, 0) + 1
+    proxy_counts = Counter(live.snapshot.represented.values())
     lines = []
     for row in list(reversed(live.detail.movements))[:limit]:
-        picture, token = MODE_ICONS[row.mode] if row.kind is MovementKind.ARRIVED else ("back", "bad")
+        icon, token = MODE_ICONS[row.mode] if row.kind is MovementKind.ARRIVED else ("back", "bad")
         lines.append(
             PersonLine(
                 id=row.party_id,
-                icon=picture,
+                icon=icon,
                 token=token,
                 text=row.person or row.name,
-                detail=_format_movement_detail(live, row, proxy_counts.get(row.party_id, 0)),
+                detail=_format_movement_detail(live, row, proxy_counts[row.party_id]),
                 right=live.format_time(row.at),
             )
         )
     return lines
 
 
+def format_departure(holder: str) -> str:
+    """Say that somebody left, and to whom they gave a proxy if ``holder`` is not empty."""
+    if holder:
+        return pgettext("movement", "left, proxy to {name}", name=holder)
+    return pgettext("movement", "left")
+
+
 def _format_movement_detail(live: LiveMeetingState, row: MovementRow, proxy_count: int) -> str:
     organisation = row.name if row.person and row.person != row.name else ""
     if row.kind is MovementKind.LEFT:
-        if row.holder:
-            text = pgettext("movement", "left, proxy to {name}", name=row.holder)
-        else:
-            text = pgettext("movement", "left")
+        text = format_departure(row.holder)
+    elif live.is_present(row.party_id):
+        text = format_votes_held(live.snapshot, row.party_id, proxy_count)
     else:
-        if live.is_present(row.party_id):
-            text = format_votes_held(live.snapshot, row.party_id, proxy_count)
-        else:
-            text = pgettext("movement", "arrived")
+        text = pgettext("movement", "arrived")
     return join_details(organisation, text)
 
 
@@ -129,18 +131,22 @@ def format_agenda_result(figures: VoteFigures) -> str:
     return _("adopted, {counts}", counts=counts) if figures.is_adopted else _("rejected, {counts}", counts=counts)
 
 
+def _format_percent(count: int, total: int) -> str:
+    """Format a share as a whole percentage, rounding halves up."""
+    percent = (count * 200 + total) // (2 * total)
+    return f"{percent}\u00a0%"
+
+
 def format_share_of_base(count: int, base: int) -> str:
     """Format a count as a percentage of the votes on which the majority is computed, e.g. « 45 % de 22 voix »."""
-    percent = (count * 200 + base) // (2 * base)
-    return _("{percent} of {votes}", percent=f"{percent}\u00a0%", votes=format_vote_count(base))
+    return _("{percent} of {votes}", percent=_format_percent(count, base), votes=format_vote_count(base))
 
 
 def format_vote_share(count: int, tally: VoteTally) -> str:
     """Format a count as a percentage of the votes cast, e.g. « 83 % des suffrages exprimés »."""
     if not tally.expressed:
         return _("of the votes cast")
-    percent = (count * 200 + tally.expressed) // (2 * tally.expressed)
-    return _("{percent} of the votes cast", percent=f"{percent}\u00a0%")
+    return _("{percent} of the votes cast", percent=_format_percent(count, tally.expressed))
 
 
 STATE_LINES = {
@@ -159,10 +165,11 @@ def format_quorum_progress(quorum: QuorumCount) -> str:
 
 def format_uncounted_remote(quorum: QuorumCount) -> str:
     """Explain why members on video are missing from the count; empty if none are."""
-    is_left_out = quorum.remote and not quorum.counts_remote
-    if is_left_out and quorum.video_counts is not None:
+    if not quorum.remote or quorum.counts_remote:
+        return ""
+    if quorum.video_counts is not None:
         return _("By decision of the chair, the members on video do not count for the quorum.")
-    return _("Under your statutes, members on video do not count.") if is_left_out else ""
+    return _("Under your statutes, members on video do not count.")
 
 
 def format_uncounted_attendees(live: LiveMeetingState) -> str:
@@ -176,7 +183,8 @@ def format_uncounted_attendees(live: LiveMeetingState) -> str:
 
 def format_arrival_proxy_notice(before: PresenceSnapshot, now: PresenceSnapshot, party_id: int) -> str:
     """Explain which proxies are cancelled or lapsed when a member arrives; empty if none."""
-    if (holder := now.electors.get(before.represented.get(party_id, 0))) is not None:
+    holder = now.electors.get(before.represented.get(party_id, 0))
+    if holder is not None:
         votes = format_vote_count(now.votes_of(holder.party_id))
         return _("Their proxy is cancelled: {name} now has {votes}.", name=holder.name, votes=votes)
     if any(proxy.holder_id == party_id and proxy.standing is ProxyStatus.LAPSED for proxy in now.evaluated_proxies):
@@ -190,11 +198,10 @@ def format_arrival_proxy_notice(before: PresenceSnapshot, now: PresenceSnapshot,
 def format_arrival_advance_warning(live: LiveMeetingState, party_id: int, points: Sequence[AgendaPoint]) -> str:
     """Warn that an arriving member, or someone they represent, voted in advance; empty otherwise."""
     if party_id in live.advance_polls:
+        voted_polls = live.advance_polls[party_id]
         waiting = [point for point in points if point.poll and not point.is_done]
-        voted_numbers = list(
-            dict.fromkeys(str(point.number) for point in waiting if point.poll in live.advance_polls[party_id])
-        )
-        if voted_numbers and any(point.poll not in live.advance_polls[party_id] for point in waiting):
+        voted_numbers = list(dict.fromkeys(str(point.number) for point in waiting if point.poll in voted_polls))
+        if voted_numbers and any(point.poll not in voted_polls for point in waiting):
             return ngettext(
                 "has already voted on item {numbers} only",
                 "has already voted on items {numbers} only",
@@ -202,6 +209,7 @@ def format_arrival_advance_warning(live: LiveMeetingState, party_id: int, points
                 numbers=format_list(voted_numbers),
             )
         return _("has already voted in advance")
+
     names = [live.name(giver) for giver in live.snapshot.givers_of(party_id) if giver in live.advance_polls]
     return _("does not vote for {names} (vote already received)", names=format_list(names)) if names else ""
 
