@@ -66,6 +66,7 @@ def format_version_line(earlier: Sequence[SignedDocumentRow], dated: date) -> st
     """Format the line under the title of corrected minutes; empty for a first version."""
     if not earlier:
         return ""
+
     if earlier[-1].signed_on == dated:
         return _(
             "Version {number} of {date}, replacing version {earlier}",
@@ -159,8 +160,9 @@ class MinuteBookVerification:
     @property
     def faults(self) -> tuple[str, ...]:
         """Return one sentence for each inconsistency found."""
-        outside = (check.text for check in self.evidence_checks if not check.agrees)
-        return (*((str(self.broken),) if self.broken else ()), *outside)
+        faults = [str(self.broken)] if self.broken else []
+        faults += [check.text for check in self.evidence_checks if not check.agrees]
+        return tuple(faults)
 
     @property
     def has_external_evidence(self) -> bool:
@@ -172,6 +174,7 @@ class MinuteBookVerification:
         """Return the first fault, or a sentence stating that the file is internally consistent."""
         if self.faults:
             return self.faults[0]
+
         verdict = ngettext(
             "No problem found in the minute book: {count} document verified.",
             "No problem found in the minute book: {count} documents verified.",

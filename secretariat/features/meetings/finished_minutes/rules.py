@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, timedelta
-from typing import Any
+from typing import Any, NamedTuple
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, Reason, TextChoices, _, get_choice_labels
@@ -20,6 +20,9 @@ CONTENT_FORMAT = 2
 
 APPROVAL_COLUMNS = ("approved_on", "approved_in_id")
 """Columns of the minutes that may be filled in after they are finished."""
+
+# The earliest and latest time zones, and UTC between them, give every date that one moment can have.
+_UTC_OFFSET_HOURS = (-12, 0, 14)
 
 
 class SealKind(TextChoices):
@@ -107,11 +110,13 @@ def find_first_broken_link(
         if expected > len(seals) or seals[expected - 1].number != expected:
             missing = N_("Entry no. {number} is missing from the minute book.")
             return BrokenLink(number=expected, reason=(missing, {"number": expected}))
+
     return (
         _find_chain_break(seals)
         or _find_chain_break(signed)
         or _find_broken_quote((*seals, *signed))
-        or _find_unsigned_or_duplicate(seals, signed)
+        or _find_unsigned_seal(seals, signed)
+        or _find_duplicate_minutes(seals, signed)
     )
 
 
@@ -130,55 +135,76 @@ def _find_broken_quote(links: Sequence[ChainLink]) -> BrokenLink | None:
     """Find a link whose quoted fingerprints and PDF digests no longer match the other chain."""
     digest_by_fingerprint = {link.fingerprint: link.pdf_digest for link in links}
     for link in links:
-        if not json.loads(link.content).get("quotes", {}).items() <= digest_by_fingerprint.items():
+        quotes = json.loads(link.content).get("quotes", {})
+        if not quotes.items() <= digest_by_fingerprint.items():
             message = N_("{paper} refers to a document that was changed or deleted.")
             return BrokenLink(number=link.number, reason=(message, {"paper": link.name}))
     return None
 
 
-def _find_unsigned_or_duplicate(seals: Sequence[ChainLink], signed: Sequence[ChainLink]) -> BrokenLink | None:
-    """Find a non-legacy seal without a signed document, or a meeting with two first versions."""
+class _DocumentKey(NamedTuple):
+    """Identify a document in both chains."""
 
-    def document_key(link: ChainLink) -> tuple[int, SealKind, str]:
-        return link.stated["meeting_id"], link.kind, link.pdf_digest
+    meeting_id: int
+    kind: SealKind
+    pdf_digest: str
 
-    signed_keys = set(map(document_key, signed))
+
+def _get_document_key(link: ChainLink) -> _DocumentKey:
+    return _DocumentKey(link.stated["meeting_id"], link.kind, link.pdf_digest)
+
+
+def _find_unsigned_seal(seals: Sequence[ChainLink], signed: Sequence[ChainLink]) -> BrokenLink | None:
+    """Find a seal without a signed document. Legacy seals, made before the first signature, need none."""
+    signed_keys = {_get_document_key(link) for link in signed}
     legacy_count = signed[0].stated["after_seal"] if signed else len(seals)
     for index, link in enumerate(seals):
         is_legacy = index < legacy_count and link.kind is not SealKind.SHORT  # short minutes were always signed
-        if not is_legacy and document_key(link) not in signed_keys:
+        if not is_legacy and _get_document_key(link) not in signed_keys:
             message = N_("{paper}: the archived PDF is not the one that was signed.")
             return BrokenLink(number=link.number, reason=(message, {"paper": link.name}))
-    corrections = {document_key(link) for link in signed if json.loads(link.content).get("version", 1) > 1}
-    minutes: dict[int, str] = {}
+    return None
+
+
+def _find_duplicate_minutes(seals: Sequence[ChainLink], signed: Sequence[ChainLink]) -> BrokenLink | None:
+    """Find a meeting with two first versions of its minutes."""
+    corrections = {_get_document_key(link) for link in signed if json.loads(link.content).get("version", 1) > 1}
+    original_by_meeting: dict[int, str] = {}
     for link in (*seals, *signed):
-        if document_key(link) in corrections:
+        key = _get_document_key(link)
+        if key in corrections or key.kind is SealKind.ERRATUM:
             continue
-        meeting_id, kind, pdf = document_key(link)
-        original = pdf if kind is SealKind.MINUTES else kind.value  # short minutes may have several versions
-        if kind is not SealKind.ERRATUM and minutes.setdefault(meeting_id, original) != original:
+
+        # Short minutes may have several versions, so their PDFs are not compared.
+        original = key.pdf_digest if key.kind is SealKind.MINUTES else key.kind.value
+        first_original = original_by_meeting.setdefault(key.meeting_id, original)
+        if original != first_original:
             message = N_("{paper}: this meeting already has other minutes.")
             return BrokenLink(number=link.number, reason=(message, {"paper": link.name}))
     return None
 
 
 def _find_flaw(link: ChainLink, previous: str, previous_pdf: str) -> str | None:
+    """Return the untranslated message for the first flaw of a link, given the fingerprint and PDF digest before it."""
     if link.previous != previous:
         return N_("{paper} is no longer linked to the previous entry.")
     if compute_chain_fingerprint(link.previous, link.content) != link.fingerprint:
         return N_("{paper}: the content no longer matches its fingerprint.")
+
     content = json.loads(link.content)
     if content["previous_pdf"] != previous_pdf:
         return N_("{paper}: the PDF of the previous entry was replaced.")
     has_its_date = link.sealed_at is None or _is_local_date(content.get("sealed_on", ""), link.sealed_at)
     if not has_its_date or any(content.get(name) != value for name, value in link.stated.items()):
         return N_("{paper}: its number, title or date was changed.")
+
     if not link.pdf_found:
         return N_("{paper}: the archived PDF is missing.")
     if link.pdf_found != link.pdf_digest or link.pdf_found != content.get("pdf", link.pdf_found):
         return N_("{paper}: the archived PDF was changed.")
     if not link.has_annexes:
         return N_("{paper}: an annex was changed or deleted.")
+
     if link.facts is None:
         return None
     if not link.is_marked:
@@ -188,13 +214,15 @@ def _find_flaw(link: ChainLink, previous: str, previous_pdf: str) -> str | None:
         return None
     if "body" in stored["minutes"] and not matches_sealed_facts({"minutes": stored["minutes"]}, link.facts):
         return N_("{paper}: the text of the minutes was changed.")
-    return None if matches_sealed_facts(stored, link.facts) else N_("{paper}: the meeting’s records were changed.")
+    if not matches_sealed_facts(stored, link.facts):
+        return N_("{paper}: the meeting’s records were changed.")
+    return None
 
 
 def _is_local_date(iso_date: str, moment: datetime) -> bool:
     """Return whether a moment falls on a date in some time zone: the association may have changed its own since."""
     utc = moment.astimezone(UTC)
-    return iso_date in [(utc + timedelta(hours=offset)).date().isoformat() for offset in (-12, 0, 14)]
+    return iso_date in [(utc + timedelta(hours=offset)).date().isoformat() for offset in _UTC_OFFSET_HOURS]
 
 
 def matches_sealed_facts(sealed: Mapping[str, Any], snapshot: Mapping[str, Any]) -> bool:
@@ -216,7 +244,9 @@ def _matches_sealed(sealed: Any, current: Any) -> bool:
 
 
 _NUMBER = r"\d+(?:[.-]\d+)*(?:er\b)?(?: (?:bis|ter)\b)?"
-_ARTICLES = re.compile(rf"\bart(?:icles?|\.)? ?({_NUMBER}(?:(?: ?, ?| et | and ){_NUMBER})*)(.{{0,24}})")
+_ARTICLES = re.compile(
+    rf"\bart(?:icles?|\.)? ?(?P<numbers>{_NUMBER}(?:(?: ?, ?| et | and ){_NUMBER})*)(?P<following>.{{0,24}})"
+)
 _OF_ANOTHER_TEXT = re.compile(r" (de la loi|du decret|du code|du reglement|of the (law|decree|code|internal))")
 
 
@@ -229,9 +259,9 @@ def parse_article_numbers(text: str) -> tuple[str, ...]:
     numbers = list[str]()
     offset = 0
     while (match := _ARTICLES.search(normalized, offset)) is not None:
-        if not _OF_ANOTHER_TEXT.match(match[2]):
-            numbers += ["1" if number == "1er" else number for number in re.findall(_NUMBER, match[1])]
-        offset = match.end(1)
+        if not _OF_ANOTHER_TEXT.match(match["following"]):
+            numbers += ["1" if number == "1er" else number for number in re.findall(_NUMBER, match["numbers"])]
+        offset = match.end("numbers")
     return tuple(dict.fromkeys(numbers))
 
 
@@ -301,7 +331,10 @@ def extract_fingerprints(page: str) -> list[FingerprintEvidence]:
 
 
 def parse_typed_fingerprint(text: str) -> FingerprintEvidence:
-    """Parse a whole or partial fingerprint entered by the user. Raises ``NoFingerprintError``."""
+    """Parse a whole or partial fingerprint entered by the user.
+
+    Raises ``NoFingerprintError`` unless the text ends with enough hexadecimal digits.
+    """
     digits = _strip_separators(re.split(r"(?:sha.?256|code)[\s:]*", text.lower())[-1])
     if not _TYPED.fullmatch(digits):
         raise NoFingerprintError(
@@ -312,9 +345,9 @@ def parse_typed_fingerprint(text: str) -> FingerprintEvidence:
 
 
 def matches_archived_pages(evidence: FingerprintEvidence, archived: Sequence[str]) -> bool:
-    """Return whether the pages that a fingerprint closes read like the archived ones.
+    """Return whether the pages of a document, up to its fingerprint, have the same text as the archived pages.
 
-    Earlier program versions printed it on every page, so that each page stands alone.
+    Earlier program versions printed the fingerprint on every page, so each of their pages is compared alone.
     """
     expected = ["".join(page.split()) for page in archived]
     compact_pages = ["".join(page.split()) for page in (*evidence.earlier_pages, evidence.page)]

@@ -1,4 +1,4 @@
-"""Keep what a correction of finished minutes, formal or short, needs to know until it ends."""
+"""Record the state from which a correction of finished minutes, formal or short, starts."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def end_correction(minutes: MeetingMinutes) -> None:
 def has_changed_records(session: Session, meeting: Meeting, minutes: MeetingMinutes) -> bool:
     """Return whether the records are known to have changed during a correction; for short minutes, their elections.
 
-    An old seal cannot tell, since it lacks the tables and columns that were added later.
+    The seal cannot be used for this: an old one lacks the tables and columns that were added later.
     """
     return minutes.correction_hash not in (None, _hash_records(session, meeting, minutes))
 

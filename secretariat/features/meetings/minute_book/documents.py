@@ -31,6 +31,7 @@ def build_extract_source_notes(draft: MinutesDraft, documents: Sequence[SignedDo
     """Return the lines by which an extract cites its source minutes and their errata."""
     if not documents and draft.meeting.minutes_state not in LOCKED_MINUTES:
         return (_("This extract comes from minutes that are not finished yet."),)
+
     names = [document.name for document in documents]
     if documents and documents[0].version_number > 1:
         names[0] = _("{title} (version {number})", title=names[0], number=documents[0].version_number)
@@ -43,6 +44,10 @@ def build_minute_book_listing(
     association: AssociationDetail, logo: bytes | None, rows: Sequence[SealRow], zone: ZoneInfo, latest_citation: str
 ) -> PrintedList:
     """Build the printable index of the minute book: number, date, meeting and fingerprints."""
+    notes = [_("The fingerprints show whether a document was altered. Keep this page separately, in a safe place.")]
+    if latest_citation:
+        notes.append(latest_citation)
+
     return PrintedList(
         letterhead=build_letterhead(association, logo),
         title=_("Register of minutes"),
@@ -65,10 +70,7 @@ def build_minute_book_listing(
             )
             for row in rows
         ),
-        notes=(
-            _("The fingerprints show whether a document was altered. Keep this page separately, in a safe place."),
-            *filter(None, (latest_citation,)),
-        ),
+        notes=tuple(notes),
     )
 
 
@@ -112,6 +114,7 @@ def build_filing_guide(
     blocks = [format_markdown_heading(_("In this folder")), _format_bullets(file_names)]
     if missing:
         blocks += [format_markdown_heading(_("To be completed")), _format_bullets(missing)]
+
     blocks.append(format_markdown_heading(_("For the prefecture")))
     if tasks.deadline is None:
         blocks.append(_("The officers and the statutes have not changed. There is nothing to declare."))
@@ -122,9 +125,9 @@ def build_filing_guide(
                 date=f"**{format_long_date(tasks.deadline.target)}**",
             )
         )
-        blocks.append(
-            _format_bullets(_build_steps(tasks, has_forms=draft.association.territory is Territory.METROPOLE))
-        )
+        has_forms = draft.association.territory is Territory.METROPOLE
+        blocks.append(_format_bullets(_build_steps(tasks, has_forms=has_forms)))
+
     blocks += [
         format_markdown_heading(_("For the bank")),
         _(
@@ -132,6 +135,7 @@ def build_filing_guide(
             "officers, the statutes, the prefecture’s receipt and proof of identity for each signatory."
         ),
     ]
+
     return MinutesContent(
         letterhead=build_letterhead(draft.association, draft.logo),
         title=_("What to do with this folder"),
@@ -146,6 +150,7 @@ def _build_steps(tasks: PostMeetingTasks, *, has_forms: bool) -> list[str]:
         steps.append(_("Enclose the list of officers."))
     if tasks.amending:
         steps.append(_("Enclose the updated statutes, dated and signed by two officers."))
+
     if has_forms:
         steps.append(_("Declare online, or by post to the associations registry of your department."))
         if tasks.has_other_officers:
@@ -154,6 +159,7 @@ def _build_steps(tasks: PostMeetingTasks, *, has_forms: bool) -> list[str]:
             steps.append(_("By post, declare a change to the statutes on Cerfa form no. 13972."))
         if tasks.moves_head_office:
             steps.append(_("By post, declare the new registered office on Cerfa form no. 13972."))
+
     return [*steps, _("Keep the receipt and record the declaration in the program.")]
 
 

@@ -24,13 +24,15 @@ from secretariat.features.meetings.pdf.minutes import Attendee, AttendeeGroup
 from secretariat.pdf.markdown_layout import MARGIN_TIME_PATTERN
 from secretariat.pdf.signature_blocks import DocumentSignatory
 
-_HEADING = re.compile(r"#+ (?:(\d+)\\?\. )?(.*)")
+_HEADING = re.compile(r"#+ (?:(?P<position>\d+)\\?\. )?(?P<title>.*)")
 _ATTENDANCE = re.compile(r"on compte|quorum|^Au total|^Sur seconde convocation|^- \*\*Présent", re.IGNORECASE)
 _RULES = re.compile(r"Sauf mention contraire|Les résolutions sont votées|Majorité requise|Pour chaque résolution")
 _RESOLUTION = re.compile(r"\*\*([\w-]+ r|R)ésolution\b")
 _RESULT = re.compile(r"\*\*(adoptée|rejetée|retenue)\*\*|\*\*élue?s\*\* ensemble|pas mise aux voix")
 _ELECTION = re.compile(r"\b(ré)?él(it|ue?s?)\b|à pourvoir|quitte(nt)? (ses|leurs) fonctions")
 _NOT_A_VOTE = re.compile(r"Fait (à|le) |La séance(, suspendue| est levée| est suspendue)|Annexe \d|Présenté par")
+_PRINTED_HYPHEN = re.compile(r"(?<=\w)(-\n|[\x02\ufffe]\n?)")
+_BODY_START_WORD_COUNT = 6
 _GROUPS = {
     "Présents": AttendeeGroup.PRESENT,
     "À distance": AttendeeGroup.REMOTE,
@@ -77,6 +79,7 @@ def add_legacy_passages(minutes: QuotableMinutes, sealed: Mapping[str, Any], dra
         votes.append(VotePassage(number=None, title=title, heading=heading or title, text="\n\n".join(paragraphs)))
 
     votes.sort(key=lambda vote: minutes.document.body.find(vote.text.partition("\n")[0]))
+
     opening = [part for section in sections if section.position is None for part in section.paragraphs]
     attendance = reworded.get("attendance", [part for part in opening if _ATTENDANCE.search(part)])
     rules = reworded.get("rules", [part for part in opening if _RULES.match(part) and part not in attendance])
@@ -89,8 +92,9 @@ def _split_sections(body: str, typed: set[str]) -> list[_Section]:
         if paragraph in typed or MARGIN_TIME_PATTERN.fullmatch(paragraph) or _NOT_A_VOTE.match(paragraph):
             continue
         if heading := _HEADING.fullmatch(paragraph):
-            position = int(heading[1]) if heading[1] else None
-            sections.append(_Section(position, re.sub(r"\\(.)", r"\1", heading[2])))
+            position = int(heading["position"]) if heading["position"] else None
+            unescaped_title = re.sub(r"\\(.)", r"\1", heading["title"])
+            sections.append(_Section(position, unescaped_title))
         else:
             sections[-1].paragraphs.append(paragraph)
     return sections
@@ -118,18 +122,19 @@ def _take_resolution(sections: Sequence[_Section], name: re.Pattern[str], wordin
 
 def _measure_resolution(paragraphs: Sequence[str]) -> int:
     """Count the paragraphs of the first resolution: up to its last result, since it may have had several rounds."""
-    own = [paragraphs[0], *takewhile(lambda part: not _RESOLUTION.match(part), paragraphs[1:])]
-    return max((count for count, part in enumerate(own, start=1) if _RESULT.search(part)), default=len(own))
+    before_next = [paragraphs[0], *takewhile(lambda part: not _RESOLUTION.match(part), paragraphs[1:])]
+    result_positions = [position for position, part in enumerate(before_next, start=1) if _RESULT.search(part)]
+    return max(result_positions, default=len(before_next))
 
 
 def _list_election_items(sealed: Mapping[str, Any]) -> dict[int | None, str]:
     """Return the title of an election for each agenda position that had one; None stands for no item."""
     positions = {item["id"]: item["position"] for item in sealed.get("agenda_item", ())}
     counted_ids = {row["election_id"] for row in sealed.get("election_round", ())}
-    held = [row for row in sealed.get("election", ()) if row.get("stated") or row["id"] in counted_ids]
+    held_elections = [row for row in sealed.get("election", ()) if row.get("stated") or row["id"] in counted_ids]
     return {
         positions.get(row.get("agenda_item_id")): row.get("title", "Élection du bureau")
-        for row in (*held, *sealed.get("office_election", ()))
+        for row in (*held_elections, *sealed.get("office_election", ()))
     }
 
 
@@ -157,17 +162,20 @@ def join_pages(pages: Sequence[str], association: str) -> str:
     for page in pages:
         text = [" ".join(line.split()) for line in page.splitlines()[1:] if line.strip() != "DÉMONSTRATION"]
         lines += takewhile(lambda line: not footer.search(line), text)
-    return re.sub(r"(?<=\w)(-\n|[\x02\ufffe]\n?)", "-", "\n".join(lines))
+    return _PRINTED_HYPHEN.sub("-", "\n".join(lines))
 
 
 def find_attendees(printed: str, body: str) -> tuple[Attendee, ...]:
     """Return the lists of names in the ``printed`` text of a PDF. They end it, or come just before its ``body``."""
+    # Splitting gives three parts for each list: its label, its count and the text that follows.
     _before, *parts = re.split(rf"^({'|'.join(_GROUPS)}) \((\d+)\) : ", printed, flags=re.MULTILINE)
-    first_words = re.findall(r"\w+", body)[:6]
+    first_words = re.findall(r"\w+", body)[:_BODY_START_WORD_COUNT]
+    body_start = r"\n\W*" + r"\W+".join(first_words)
 
     attendees = []
     for label, count, text in zip(parts[::3], parts[1::3], parts[2::3], strict=True):
-        names = " ".join(re.split(r"\n\W*" + r"\W+".join(first_words), text)[0].split())
+        before_body = re.split(body_start, text)[0]
+        names = " ".join(before_body.split())
         # A name may hold a comma and be cut wrongly: the parts are only counted and joined again.
         attendees += [Attendee(name=name, mode=_GROUPS[label]) for name in names.split(", ", int(count) - 1)]
     return tuple(attendees)
@@ -185,9 +193,14 @@ def find_signatories(printed: str, minutes: Mapping[str, Any]) -> tuple[Document
     text = " ".join(printed.split())
     signatories = []
     for column, role in (("chaired_by", "Président"), ("secretary", "Secrétaire")):
-        if name := " ".join(minutes[column].split()):
-            pattern = rf"({role}\S* de séance) .{{0,80}}?((?:Mme |M\. )?{re.escape(name)}(?: \((?:\(\w+\)|[^()])+\))?)"
-            found = re.findall(pattern, text) or [(f"{role} de séance", name)]
-            printed_role, printed_name = found[-1]
-            signatories.append(DocumentSignatory(role=printed_role, name=printed_name))
+        name = " ".join(minutes[column].split())
+        if not name:
+            continue
+
+        role_pattern = rf"{role}\S* de séance"
+        # The name may follow « Mme » or « M. », and be followed by an office in brackets.
+        name_pattern = rf"(?:Mme |M\. )?{re.escape(name)}(?: \((?:\(\w+\)|[^()])+\))?"
+        found = re.findall(rf"({role_pattern}) .{{0,80}}?({name_pattern})", text)
+        printed_role, printed_name = found[-1] if found else (f"{role} de séance", name)
+        signatories.append(DocumentSignatory(role=printed_role, name=printed_name))
     return tuple(signatories)

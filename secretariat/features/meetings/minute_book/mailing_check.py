@@ -12,13 +12,15 @@ from secretariat.features.meetings.models.meetings import Meeting
 def check_mailed_minutes_current(unit: WriteUnit, mailing: Mailing, stamp: str) -> None:
     """Reject a mailing of minutes that were corrected since it was prepared.
 
-    ``stamp`` is the latest fingerprint at preparation time; a mismatch raises a stale-record error.
+    ``stamp`` is the latest fingerprint at preparation time. Raises ``StaleRecordError`` if it is no longer the latest.
     """
     from secretariat.features.meetings.finished_minutes.queries.seals import load_signed_document_rows
     from secretariat.features.meetings.text.letter_templates import MINUTES
 
     if mailing.kind != MINUTES.name or mailing.about_id is None:
         return
+
     documents = load_signed_document_rows(unit.session, unit.get(Meeting, mailing.about_id))
-    if stamp != (documents[-1].fingerprint if documents else ""):
+    latest_fingerprint = documents[-1].fingerprint if documents else ""
+    if stamp != latest_fingerprint:
         raise StaleRecordError(N_("These minutes were corrected in the meantime. Start the mailing again."))

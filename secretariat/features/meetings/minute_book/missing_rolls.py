@@ -14,6 +14,7 @@ def freeze_missing_rolls(store: Store) -> None:
     """Give a roll to the finished formal minutes that have an attendance list but no roll."""
     if store.is_read_only:
         return
+
     query = select(Meeting).where(
         Meeting.minutes_state.in_(LOCKED_MINUTES),
         Meeting.id.not_in(select(Roll.meeting_id)),
@@ -23,6 +24,7 @@ def freeze_missing_rolls(store: Store) -> None:
     with store.read() as reading:
         if reading.session.scalar(query.limit(1)) is None:
             return
+
     # Imported here so that an ordinary start does not load the services of meetings.
     from secretariat.features.meetings.service.roll import restore_roll
 

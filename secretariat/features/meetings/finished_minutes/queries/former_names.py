@@ -41,10 +41,16 @@ def load_former_association(session: Session, meeting_id: int) -> AssociationDet
 
 
 def load_association_of_the_day(session: Session, meeting_id: int) -> AssociationDetail:
-    """Load the association for a new paper on a finished meeting. An address entered only afterwards is no move."""
+    """Load the association's details for a new document about a finished meeting.
+
+    The name is that of the last version. So is the address, unless it was still incomplete then: entering it afterwards
+    does not mean that the association moved.
+    """
     former = load_former_association(session, meeting_id)
     current = load_association_detail(session)
-    if former.street or former.locality or former.city not in ("", current.city):
+    had_address = former.street or former.locality
+    was_in_other_city = former.city not in ("", current.city)
+    if had_address or was_in_other_city:
         return former
     return replace(current, name=former.name)
 
@@ -93,12 +99,12 @@ def _load_former_values(session: Session, meeting_id: int, table: str, row_id: i
         SignedDocument.meeting_id == meeting_id, SignedDocument.kind != SealKind.ERRATUM
     )
     version_id = max(session.scalars(versions), default=0)
-    finishing = load_journal_history(session, table=SignedDocument.__tablename__, row_id=version_id, limit=1)
-    if not finishing:
+    finishing_entries = load_journal_history(session, table=SignedDocument.__tablename__, row_id=version_id, limit=1)
+    if not finishing_entries:
         return {}
 
     values = {}
     for entry in load_journal_history(session, table=table, row_id=row_id, limit=_HISTORY_LIMIT):  # newest first
-        if entry.id > finishing[0].id:
+        if entry.id > finishing_entries[0].id:
             values.update({name: old for name, (old, _new) in entry.changed.items() if old is not None})
     return values

@@ -36,16 +36,23 @@ def load_last_draft(session: Session, minutes: MeetingMinutes, *, finished_body:
     """
     if draft := load_last_content(session, minutes.meeting_id).get("draft"):
         return dict(draft)
+
+    body = finished_body or minutes.body
     for entry in load_journal_history(session, table=MeetingMinutes.__tablename__, row_id=minutes.id):
-        changed = entry.changed
-        if "signed_on" in changed and "body" in changed and changed["body"][1] == (finished_body or minutes.body):
-            return {name: changed[name][0] for name in DRAFT_COLUMNS if name in changed}
+        if "signed_on" not in entry.changed or "body" not in entry.changed:
+            continue
+        _old_body, new_body = entry.changed["body"]
+        if new_body == body:
+            old_values = {name: old for name, (old, _new) in entry.changed.items()}
+            return {name: old_values[name] for name in DRAFT_COLUMNS if name in old_values}
+
     return {"body": remove_signing_line(minutes.body)}
 
 
 def has_only_text_changes(session: Session, meeting: Meeting) -> bool:
     """Return whether a correction of formal minutes has changed nothing but their text so far."""
     sealed = load_last_content(session, meeting.id).get("facts", {})
-    return "meeting" in sealed and matches_sealed_facts(
-        sealed | {"minutes": {}}, build_meeting_snapshot(session, meeting)
-    )
+    if "meeting" not in sealed:
+        return False
+    facts_without_text = sealed | {"minutes": {}}
+    return matches_sealed_facts(facts_without_text, build_meeting_snapshot(session, meeting))

@@ -46,6 +46,7 @@ def load_seal_rows(session: Session, meeting_id: int | None = None) -> tuple[Sea
     )
     if meeting_id is not None:
         query = query.where(Seal.meeting_id == meeting_id)
+
     return tuple(
         copy_fields(SealRow, seal, reference=reference, held_on=held_on, printed=signed or seal.fingerprint)
         for seal, reference, held_on, signed in session.execute(query.order_by(Seal.number))
@@ -78,6 +79,7 @@ def load_signed_document_rows(session: Session, meeting: Meeting) -> tuple[Signe
     """
     seals = {seal.pdf_digest: seal for seal in load_seal_rows(session, meeting.id)}
     records = load_signed_records(session, meeting.id)
+
     signed = []
     for record in records:
         reference = _read_reference(record, meeting, is_last=record is records[-1])
@@ -95,12 +97,20 @@ def load_signed_document_rows(session: Session, meeting: Meeting) -> tuple[Signe
         )
         for seal in seals.values()
     ]
+
     rows = [*legacy, *signed]
-    return tuple(replace(row, version_number=len(select_versions(rows[:end]))) for end, row in enumerate(rows, start=1))
+    numbered = []
+    for position, row in enumerate(rows, start=1):
+        versions_so_far = select_versions(rows[:position])
+        numbered.append(replace(row, version_number=len(versions_so_far)))
+    return tuple(numbered)
 
 
 def _read_reference(record: SignedDocument, meeting: Meeting, *, is_last: bool) -> str:
-    """Return the reference that a document bears. A corrected year gives its meeting another one."""
+    """Return the reference that a document bears.
+
+    It may differ from the meeting's, which changes when a correction moves the meeting to another year.
+    """
     if not is_last or meeting.minutes_state not in LOCKED_MINUTES:
         with suppress(ValueError, KeyError):  # Verification reports a damaged content.
             return str(json.loads(record.content)["reference"])
@@ -146,10 +156,11 @@ def record_latest_fingerprint(store: Store, *, reset: bool = False) -> None:
         with store.read() as unit:
             last = find_latest_fingerprint(unit.session)
             file = _get_log_path(unit.session)
-            before = [] if reset or last is None else load_recorded_fingerprints(unit.session)
+            recorded = [] if reset or last is None else load_recorded_fingerprints(unit.session)
+
         if reset:
             file.unlink(missing_ok=True)
-        if last is not None and all(entry.fingerprint != last.fingerprint for entry in before):
+        if last is not None and all(entry.fingerprint != last.fingerprint for entry in recorded):
             ensure_folder(file.parent)
             with file.open("a", encoding="utf-8") as log:
                 log.write(f"{last.fingerprint} {last.pdf_digest} {last.about}\n")
@@ -161,15 +172,18 @@ def load_recorded_fingerprints(session: Session) -> list[FingerprintEvidence]:
         lines = _get_log_path(session).read_text(encoding="utf-8", errors="replace").splitlines()
     except OSError:
         return []
-    parts = (line.split(" ", 2) for line in lines)
-    return [
-        FingerprintEvidence(fingerprint=fields[0], pdf_digest=fields[1], about=fields[2])
-        for fields in parts
-        if len(fields) == 3
-    ]
+
+    recorded = []
+    for line in lines:
+        fields = line.split(" ", 2)
+        if len(fields) == 3:
+            fingerprint, pdf_digest, about = fields
+            recorded.append(FingerprintEvidence(fingerprint=fingerprint, pdf_digest=pdf_digest, about=about))
+    return recorded
 
 
 def _get_log_path(session: Session) -> Path:
     """Return the log path, derived from the card key so that it survives any renaming."""
     key = session.scalar(select(Association.card_key)) or ""
-    return seen_fingerprints_folder() / f"{sha256(f'seen {key}'.encode()).hexdigest()[:16]}.txt"
+    file_stem = sha256(f"seen {key}".encode()).hexdigest()[:16]
+    return seen_fingerprints_folder() / f"{file_stem}.txt"

@@ -77,6 +77,10 @@ MEETING_TABLES: tuple[tuple[type[Record], str, type[Record] | None], ...] = (
     (Candidate, "election_id", Election),
     (ElectionRound, "election_id", Election),
 )
+MAX_ANNEX_BYTES = 8 * 1024 * 1024
+"""Maximum total size of the annexes in one PDF, which must fit in an e-mail."""
+_MAX_ANNEX_NAME_LENGTH = 60
+
 # Columns that still change after the meeting.
 MUTABLE_COLUMNS = frozenset({"version", "mandate_id", Election.mandate_changes.key})
 
@@ -88,22 +92,24 @@ def build_meeting_snapshot(session: Session, meeting: Meeting) -> dict[str, Any]
         "minutes": _dump_minutes(session, meeting.id),
         "convocations": len(list(session.scalars(select_all_convocations(meeting.id, Message.id)))),
     }
+
     ids: dict[type[Record], list[int]] = {}
     for model, column, parent in MEETING_TABLES:
         parent_ids = [meeting.id] if parent is None else ids.get(parent, [])
         rows = _dump_rows(session, model, column, parent_ids)
         ids[model] = [row["id"] for row in rows]
         facts[model.__tablename__] = rows
+
+    # Older seals cover tables and columns that have moved since, so the snapshot gives them too.
     _add_last_holders(facts[Proxy.__tablename__], facts[ProxyAssignment.__tablename__])
     _add_former_vote_columns(facts[Resolution.__tablename__], facts[VoteCount.__tablename__])
     _restore_office_elections(session, facts)
-    rounds = ids[ElectionRound]
-    facts[CandidateVotes.__tablename__] = _dump_rows(session, CandidateVotes, "round_id", rounds)
-    facts[BallotMark.__tablename__] = sorted(
-        _dump_rows(session, BallotMark, "resolution_id", ids[Resolution])
-        + _dump_rows(session, BallotMark, "round_id", rounds),
-        key=lambda row: int(row["id"]),
-    )
+
+    round_ids = ids[ElectionRound]
+    facts[CandidateVotes.__tablename__] = _dump_rows(session, CandidateVotes, "round_id", round_ids)
+    marks = _dump_rows(session, BallotMark, "resolution_id", ids[Resolution])
+    marks += _dump_rows(session, BallotMark, "round_id", round_ids)
+    facts[BallotMark.__tablename__] = sorted(marks, key=lambda row: int(row["id"]))
     return facts
 
 
@@ -113,21 +119,28 @@ def _restore_office_elections(session: Session, facts: dict[str, Any]) -> None:
     facts["elected_officer"] = []
     for row in list(facts["election"]):
         election = session.get_one(Election, row["id"])
-        if (former := election.former_ids) is None:
+        former_ids = election.former_ids
+        if former_ids is None:
             continue
+
         facts["election"].remove(row)
         is_unanimous = (election.stated or {}).get("is_unanimous")
-        facts["office_election"].append(row | {"id": former["election"], "is_unanimous": is_unanimous})
-        officer_ids = iter(former["officers"])
+        facts["office_election"].append(row | {"id": former_ids["election"], "is_unanimous": is_unanimous})
+
+        # An elected candidate had one row for each of her offices.
+        officer_ids = iter(former_ids["officers"])
         for candidate in list(facts["candidate"]):
             offices = session.get_one(Candidate, candidate["id"]).functions
             if candidate["election_id"] == election.id and candidate["elected_in"] and offices:
                 facts["candidate"].remove(candidate)
-                facts["elected_officer"] += [
-                    candidate
-                    | {"id": next(officer_ids, 0), "office_election_id": former["election"], "function": office}
-                    for office in offices
-                ]
+                for office in offices:
+                    officer = {
+                        "id": next(officer_ids, 0),
+                        "office_election_id": former_ids["election"],
+                        "function": office,
+                    }
+                    facts["elected_officer"].append(candidate | officer)
+
     facts["elected_officer"].sort(key=lambda officer: officer["id"])
 
 
@@ -176,10 +189,6 @@ def _dump_columns(row: Record, *, exclude: frozenset[str]) -> dict[str, Any]:
     }
 
 
-MAX_ANNEX_BYTES = 8 * 1024 * 1024
-"""Maximum total size of the annexes in one PDF, which must fit in an e-mail."""
-
-
 def load_embedded_annexes(session: Session, meeting_id: int) -> tuple[EmbeddedFile, ...]:
     """Load the annex files to embed in the minutes, in order, skipping those over the size budget."""
     files = []
@@ -189,7 +198,13 @@ def load_embedded_annexes(session: Session, meeting_id: int) -> tuple[EmbeddedFi
         if 0 < len(content) <= remaining_bytes:
             remaining_bytes -= len(content)
             title = _("Annex {number}: {title}", number=annex.number, title=annex.title)
-            suffix = re.sub(r"[^a-z0-9.]", "", Path(annex.file_name).suffix.lower())
-            name = re.sub(r"[^a-z0-9]+", "-", normalize(title))[:60].strip("-") + suffix
+            name = _build_annex_file_name(title, annex.file_name)
             files.append(EmbeddedFile(name, guess_media_type(name), title, content, ANNEX_RELATION))
     return tuple(files)
+
+
+def _build_annex_file_name(title: str, original_name: str) -> str:
+    """Build an ASCII file name from the title of an annex and the suffix of its original file."""
+    stem = re.sub(r"[^a-z0-9]+", "-", normalize(title))[:_MAX_ANNEX_NAME_LENGTH].strip("-")
+    suffix = re.sub(r"[^a-z0-9.]", "", Path(original_name).suffix.lower())
+    return stem + suffix

@@ -41,13 +41,16 @@ def load_chain_links(session: Session) -> tuple[tuple[ChainLink, ...], tuple[Cha
         # The tables hold the last version, except while it is being corrected.
         if meeting.minutes_state is MinutesState.DRAFT or document.pdf_digest != last_digests.get(meeting.id):
             return None
-        return build_signed_facts(session, meeting) if document.kind is SealKind.SHORT else load_snapshot(meeting.id)
+        if document.kind is SealKind.SHORT:
+            return build_signed_facts(session, meeting)
+        return load_snapshot(meeting.id)
 
     def build_link(document: Seal | SignedDocument, number: int, stated: dict[str, Any]) -> ChainLink:
         meeting = session.get_one(Meeting, document.meeting_id)
         state = meeting.minutes_state
         is_intact = compute_chain_fingerprint(document.previous, document.content) == document.fingerprint
         annexes = json.loads(document.content).get("annexes", ()) if is_intact else ()
+
         return copy_fields(
             ChainLink,
             document,
@@ -64,6 +67,7 @@ def load_chain_links(session: Session) -> tuple[tuple[ChainLink, ...], tuple[Cha
     seals = []
     for seal in session.scalars(select(Seal).order_by(Seal.number)).all():
         seals.append(build_link(seal, seal.number, {"number": seal.number, "title": seal.title}))
+
     numbers = {link.pdf_digest: link.number for link in seals}
     signed = []
     for document in session.scalars(select(SignedDocument).order_by(SignedDocument.id)).all():
@@ -90,10 +94,11 @@ def load_undone_fingerprints(session: Session) -> set[str]:
     """Return the fingerprints of the signatures that were undone, as earlier program versions allowed."""
     change = journal_change.c
     table = SignedDocument.__tablename__
-    entries = session.scalars(select(change.entry_id).where(change.table_name == table, change.operation == "delete"))
-    row_changes = (row_change for entry_id in entries.all() for row_change in load_row_changes(session, entry_id))
-    return {
-        row_change.before["fingerprint"]
-        for row_change in row_changes
-        if row_change.table == table and row_change.operation == "delete"
-    }
+    deletions = select(change.entry_id).where(change.table_name == table, change.operation == "delete")
+
+    fingerprints = set()
+    for entry_id in session.scalars(deletions).all():
+        for row_change in load_row_changes(session, entry_id):
+            if row_change.table == table and row_change.operation == "delete":
+                fingerprints.add(row_change.before["fingerprint"])
+    return fingerprints

@@ -25,12 +25,17 @@ def load_approval_row(session: Session, meeting: Meeting, today: date) -> Approv
     minutes = load_minutes_record(session, meeting.id)
     approved_on = minutes.approved_on if minutes else None
     positions = {item.meeting_id: item.position for item in load_approving_items(session, meeting)}
+
     if minutes is not None and approved_on is not None:
         later = session.get(Meeting, minutes.approved_in_id) if minutes.approved_in_id is not None else None
     elif (later := find_approving_meeting(session, meeting)) is not None:
         approved_on = later.held_on
+    elif positions:
+        last_meeting_id = list(positions)[-1]
+        later = session.get(Meeting, last_meeting_id)
     else:
-        later = session.get(Meeting, list(positions)[-1]) if positions else _find_next_meeting(session, meeting)
+        later = _find_next_meeting(session, meeting)
+
     return ApprovalRow(
         meeting_id=meeting.id,
         state=meeting.minutes_state,

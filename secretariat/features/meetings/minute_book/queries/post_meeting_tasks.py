@@ -54,12 +54,13 @@ def load_adopted_resolutions(session: Session, meeting: Meeting, *subjects: Agen
     query = select(Resolution).where(Resolution.meeting_id == meeting.id, Resolution.state == ResolutionState.ADOPTED)
     # Minutes typed up and finished in version 1.0 kept the hidden type of a renamed item, without asking.
     reads_titles = meeting.quorum_counts_list_only and not subjects
-    return [
-        resolution
-        for resolution in session.scalars(query.order_by(Resolution.number))
-        if _find_subjects(resolution, meeting.kind).intersection(subjects or _DECLARABLE_SUBJECTS)
-        or (reads_titles and guess_subject(resolution.title) is AgendaSubject.STATUTES)
-    ]
+
+    adopted = []
+    for resolution in session.scalars(query.order_by(Resolution.number)):
+        has_subject = _find_subjects(resolution, meeting.kind).intersection(subjects or _DECLARABLE_SUBJECTS)
+        if has_subject or (reads_titles and guess_subject(resolution.title) is AgendaSubject.STATUTES):
+            adopted.append(resolution)
+    return adopted
 
 
 def _find_subjects(resolution: Resolution, kind: MeetingKind) -> set[AgendaSubject]:
@@ -88,8 +89,10 @@ def load_sent_minutes(session: Session, meeting: Meeting, today: date) -> Mappin
     documents = load_signed_document_rows(session, meeting)
     if len(documents) < 2:
         return messages
+
     if documents[-1].kind is SealKind.ERRATUM:
         return {key: row for key, row in messages.items() if (row.sent_on or today) >= documents[-1].signed_on}
+
     corrected_at = load_seal_rows(session, meeting.id)[-1].sealed_at
     later_ids = set(session.scalars(select(Mailing.id).where(Mailing.created_at >= corrected_at)))
     return {key: row for key, row in messages.items() if row.mailing_id in later_ids}
@@ -102,10 +105,11 @@ def load_post_meeting_tasks(session: Session, meeting: Meeting, *, now: datetime
     change = load_officers_change(session, day - timedelta(days=1), day)
     amending = load_adopted_resolutions(session, meeting, AgendaSubject.STATUTES)
     moves_head_office = bool(load_adopted_resolutions(session, meeting, AgendaSubject.HEAD_OFFICE))
-    must_declare = (
-        bool(amending or moves_head_office or load_adopted_resolutions(session, meeting, AgendaSubject.DISSOLUTION))
-        or not change.is_empty
+    has_vote_to_declare = bool(
+        amending or moves_head_office or load_adopted_resolutions(session, meeting, AgendaSubject.DISSOLUTION)
     )
+    must_declare = has_vote_to_declare or not change.is_empty
+
     declared_on = select(func.min(Declaration.declared_on)).where(Declaration.changed_on >= day)
     if change.is_empty:
         # A later filing pack holds the earlier meetings that changed officers, and no others.
@@ -113,11 +117,14 @@ def load_post_meeting_tasks(session: Session, meeting: Meeting, *, now: datetime
 
     candidates = select(Candidate).join(Election).where(Election.meeting_id == meeting.id)
     elected = session.scalars(candidates.where(Candidate.mandate_id.is_not(None))).all()
-    has_plain_seats = any(not (row.offices or row.title) for row in elected)
+    has_elected_without_office = any(not (row.offices or row.title) for row in elected)
+
     deadline = None
     if must_declare:
         territory = association_queries.load_association_detail(session).territory
-        deadline = compute_declaration_deadline(min(load_days_to_declare(session, day, today), default=day), territory)
+        first_change_on = min(load_days_to_declare(session, day, today), default=day)
+        deadline = compute_declaration_deadline(first_change_on, territory)
+
     return PostMeetingTasks(
         incoming_count=len(change.incoming),
         has_other_officers=not change.is_empty,
@@ -130,7 +137,7 @@ def load_post_meeting_tasks(session: Session, meeting: Meeting, *, now: datetime
         sent_count=len(load_sent_minutes(session, meeting, today)),
         has_votes=any(item.resolutions or item.elections for item in facts.all_items),
         mandate_count=len(elected),
-        lacks_offices=has_plain_seats and bool(build_vacant_office_notices(session, today)),
+        lacks_offices=has_elected_without_office and bool(build_vacant_office_notices(session, today)),
     )
 
 
@@ -147,18 +154,23 @@ def load_earlier_meetings_to_declare(session: Session, meeting: Meeting, today: 
 
 
 def _find_outdated_articles(session: Session, amending: list[Resolution], day: date) -> tuple[str, ...]:
-    """Return the amended articles whose recorded rules all predate the meeting."""
+    """Return the amended articles whose recorded rules all predate the meeting.
+
+    If the resolutions name no article and every rule predates the meeting, return one empty string.
+    """
     rules = association_queries.load_statute_rows(session)
-    amended = [
-        article
-        for resolution in amending
-        for article in parse_article_numbers(f"{resolution.title}. {resolution.text}")
-    ]
+    amended: list[str] = []
+    for resolution in amending:
+        amended += parse_article_numbers(f"{resolution.title}. {resolution.text}")
     if not amended:
         return ("",) if amending and all(row.effective_on < day for row in rules) else ()
+
     latest: dict[str, date] = {}
     for rule in rules:
         for article in parse_article_numbers(rule.article) or parse_article_numbers(f"art. {rule.article}"):
-            for whole in {article, article.replace("-", ".").partition(".")[0]}:
-                latest[whole] = max(rule.effective_on, latest.get(whole, date.min))
+            # A rule of article 9.2 or 9-2 is also a rule of article 9.
+            main_article = article.replace("-", ".").partition(".")[0]
+            for number in {article, main_article}:
+                latest[number] = max(rule.effective_on, latest.get(number, date.min))
+
     return tuple(article for article in dict.fromkeys(amended) if article in latest and latest[article] < day)
