@@ -25,8 +25,11 @@ LIMIT_S = 300.0
 OLDEST_PYTHON = (3, 13, 15)
 OLDEST_SQLITE = (3, 51, 3)  # earlier ones can corrupt a file that is written during a checkpoint (« WAL-reset »)
 _NO_ERROR_DIALOGS = 0x8007  # Windows error mode: no dialog for a missing disk, library or file, or for a crash
+_DEMO_MEMBER_COUNT = 184
 
 Check = Callable[[dict[str, Any]], str]
+"""A check returns a summary, or raises. Its argument is shared by all checks, and holds the temporary ``folder``, then
+the ``app`` of the demonstration and the ``context`` of the window once their checks have run."""
 
 
 def main(report: str) -> NoReturn:
@@ -56,6 +59,7 @@ def run_self_test(report: str, checks: tuple[tuple[str, Check], ...] | None = No
         with suppress(Exception):  # a windowed build has no stderr
             sys.stderr.write(f"{report}: {error}\n")
         return UNWRITABLE
+
     try:
         with _watchdog(file, limit), _collect_uncaught_errors() as uncaught:
             return _run(file, CHECKS if checks is None else checks, uncaught)
@@ -77,30 +81,41 @@ def _run(file: TextIO, checks: tuple[tuple[str, Check], ...], uncaught: list[str
 
     failures = 0
     echo(f"Secrétariat {__version__}, Python {sys.version.split()[0]}, {sys.platform}")
+    with _use_temporary_home() as folder:
+        state: dict[str, Any] = {"folder": folder}
+        for name, check in (*checks, ("closing", _check_closing)):
+            try:
+                summary = check(state)
+            except BaseException as error:
+                summary = str(error)
+                uncaught.append(traceback.format_exc())
+
+            # An error in a slot or a thread also fails the check, although it returned.
+            if uncaught:
+                failures += 1
+                echo(f"FAILED  {name}: {summary}")
+            else:
+                echo(f"ok      {name}: {summary}")
+            for line in "".join(uncaught).splitlines():
+                echo("        " + line)
+            uncaught.clear()
+
+    echo("passed" if not failures else f"{failures} failed")
+    return FAILED if failures else PASSED
+
+
+@contextmanager
+def _use_temporary_home() -> Iterator[Path]:
+    """Yield a temporary folder, and point ``SECRETARIAT_HOME`` into it meanwhile."""
     home = os.environ.get("SECRETARIAT_HOME")
     with tempfile.TemporaryDirectory(prefix="secretariat-", ignore_cleanup_errors=True) as folder:
         os.environ["SECRETARIAT_HOME"] = str(Path(folder, "home"))
-        state: dict[str, Any] = {"folder": Path(folder)}
         try:
-            for name, check in (*checks, ("closing", _check_closing)):
-                try:
-                    result = f"ok      {name}: {check(state)}"
-                except BaseException as error:
-                    result = f"FAILED  {name}: {error}"
-                    uncaught.append(traceback.format_exc())
-                if uncaught:
-                    failures += 1
-                    result = result.replace("ok      ", "FAILED  ", 1)
-                echo(result)
-                for line in "".join(uncaught).splitlines():
-                    echo("        " + line)
-                uncaught.clear()
+            yield Path(folder)
         finally:
             os.environ.pop("SECRETARIAT_HOME")
             if home is not None:
                 os.environ["SECRETARIAT_HOME"] = home
-    echo("passed" if not failures else f"{failures} failed")
-    return FAILED if failures else PASSED
 
 
 def _open_report(report: str) -> TextIO:
@@ -239,17 +254,20 @@ def _check_migration(state: dict[str, Any]) -> str:
 
     folder = state["folder"] / "migrations"
     file = state["folder"] / "ancien.secretariat"
-    scripts = migrate.get_migrations_folder
+    get_real_folder = migrate.get_migrations_folder
     revisions = migrate.list_revisions()
+
     (folder / "versions").mkdir(parents=True)
-    for source in scripts().rglob("*.py"):
+    for source in get_real_folder().rglob("*.py"):
         if source.parent.name != "versions" or source.name.startswith(revisions[0]):
-            shutil.copyfile(source, folder / source.relative_to(scripts()))
+            shutil.copyfile(source, folder / source.relative_to(get_real_folder()))
+
     migrate.get_migrations_folder = lambda: folder
     try:
         Store.create(file).close()
     finally:
-        migrate.get_migrations_folder = scripts
+        migrate.get_migrations_folder = get_real_folder
+
     store = Store.open(file)
     try:
         assert migrate.read_current_revision(store.engine) == revisions[-1]
@@ -274,12 +292,14 @@ def _check_encryption(state: dict[str, Any]) -> str:
     file = state["folder"] / "ancien.secretariat"
     copy = state["folder"] / "protégé"
     change_file_key(file, key, now=read_system_time(), actor="", workstation="")
+
     store = Store.open(file)
     try:
         assert (store.key, store.check_integrity()) == (key, "ok")
         copy_database(file, copy)
     finally:
         store.close()
+
     assert b"CREATE TABLE" not in copy.read_bytes()
     assert decrypt_bytes(encrypt_bytes(b"draft", key)) == b"draft"
     with raw_connection(copy) as connection:
@@ -293,12 +313,15 @@ def _check_demo(state: dict[str, Any]) -> str:
     from secretariat.startup.demo.build import build_demo
 
     file = state["folder"] / "é è.secretariat"
-    app = state["app"] = new_association(file, load_settings())
+    app = new_association(file, load_settings())
+    state["app"] = app
     build_demo(app)
     app.close()
-    app = state["app"] = open_association(file, load_settings())
+
+    app = open_association(file, load_settings())
+    state["app"] = app
     report = build_integrity_report(app)
-    assert (report["members"], report["integrity"]) == (184, "ok"), report
+    assert (report["members"], report["integrity"]) == (_DEMO_MEMBER_COUNT, "ok"), report
     return f"{report['members']} members, {report['jobs_represented']} jobs"
 
 
@@ -311,7 +334,7 @@ def _check_import_and_undo(state: dict[str, Any]) -> str:
     report = app.imports.import_file(source, {}, False, None)
     assert report.new == 1, report
     app.undo()
-    assert build_integrity_report(app)["members"] == 184
+    assert build_integrity_report(app)["members"] == _DEMO_MEMBER_COUNT
     return "1 member imported and undone"
 
 
@@ -325,7 +348,7 @@ def _check_member_exports(state: dict[str, Any]) -> str:
         for suffix in (".csv", ".xlsx", ".ods", ".vcf"):
             file = state["folder"] / f"adhérents{suffix}"
             count = app.overview.export_members(file).count
-            assert count >= 184, (suffix, count)
+            assert count >= _DEMO_MEMBER_COUNT, (suffix, count)
             report = app.imports.import_file(file, {}, True, None)
             results.append(f"{suffix} {count} written, {report.new} new")
     return ", ".join(results)
@@ -345,6 +368,7 @@ def _check_documents(state: dict[str, Any]) -> str:
     for name in ("cartes.pdf", "convocations.pdf"):
         with pypdfium2.PdfDocument(folder / name) as document:
             assert document[0].render(scale=0.5).width > 100, name
+
     # Every Word document has headers and footers, which python-docx reads from its template files.
     text = "# Essai\n\n1. [Lien](https://example.org)\n\n| a | b |\n|---|---|"
     write_docx(folder / "essai.docx", WordDocument(letterhead=Letterhead(name="Essai"), title="Essai", body=text))
@@ -366,12 +390,14 @@ def _check_window(state: dict[str, Any]) -> str:
     window.show()
     window.opening.rebuild_pages(state["app"], "members")
     window.context.runner.wait_idle()
+
     for page in (page for page in PAGES.enabled(window.context.features) if page.tab is not None):
         window.show_page(page.key)
         window.context.runner.wait_idle()
         qt.processEvents()
         assert not window.grab().isNull(), page.key
     assert window.isVisible()
+
     title = window.windowTitle()
     state["context"] = window.context
     window.context.app = None
@@ -392,14 +418,16 @@ def _check_guide(state: dict[str, Any]) -> str:
     reader = HelpReader()
     count = 0
     pages = load_guide(list_passage_names(context.features, context.member_kind))
+
     for page in pages.values():
         reader.show_markdown(page.text)
         assert reader.toPlainText()[:1] not in ("", "#"), page.name
-        for picture in PICTURE.finditer(page.text):
-            image = reader.document().resource(QTextDocument.ResourceType.ImageResource, QUrl(picture[2]))
-            assert image, picture[2]
-            assert not image.isNull(), picture[2]
+        for _caption, source in PICTURE.findall(page.text):
+            image = reader.document().resource(QTextDocument.ResourceType.ImageResource, QUrl(source))
+            assert image, source
+            assert not image.isNull(), source
             count += 1
+
     assert count, "no page has a picture"
     return f"{len(pages)} pages shown, {count} pictures"
 

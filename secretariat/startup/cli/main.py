@@ -69,7 +69,7 @@ _ARGPARSE_MESSAGES = (
 
 def build_parser(command_name: str = "") -> argparse.ArgumentParser:
     """Build the argument parser, with only the feature that declares ``command_name``, or all if none does."""
-    vars(argparse)["_"] = _
+    vars(argparse)["_"] = _  # argparse then translates its messages with our catalogue
     parser = argparse.ArgumentParser(prog="secretariat", description=_("The secretariat of an association."))
     version = _("show program's version number and exit")
     parser.add_argument("--version", action="version", version=f"Secrétariat {__version__}", help=version)
@@ -96,7 +96,8 @@ def build_parser(command_name: str = "") -> argparse.ArgumentParser:
     database_commands.add_commands(commands)
     if command_name not in commands.choices:
         declared = CLI_COMMANDS.all()
-        for group in [group for group in declared if command_name in group.names] or declared:
+        owners = [group for group in declared if command_name in group.names]
+        for group in owners or declared:
             group.add(commands)
         _group_help_by_tab(parser, commands)
     return parser
@@ -120,14 +121,12 @@ def run(
     has_screen: Callable[[], bool],
 ) -> CommandResult:
     """Run one command line (without the program's name)."""
-    command_args = [argument for argument in argv if argument != "--yes"]
-    while command_args and command_args[0] in ("--db", "--user"):
-        command_args = command_args[2:]
-    parser = build_parser(command_args[0] if command_args else "")
+    parser = build_parser(_find_command_name(argv))
     try:
         arguments: argparse.Namespace = parser.parse_args(argv)
     except SystemExit as stop:
         return CommandResult(code=int(stop.code or 0))
+
     context = CommandContext(
         settings=settings,
         target=arguments.db,
@@ -170,6 +169,14 @@ def run(
     return CommandResult(code=0, open_target=context.open_target, fill_target=context.fill_target)
 
 
+def _find_command_name(argv: Sequence[str]) -> str:
+    """Return the first argument after the options ``--db``, ``--user`` and ``--yes``, or an empty string."""
+    remaining = [argument for argument in argv if argument != "--yes"]
+    while remaining and remaining[0] in ("--db", "--user"):
+        remaining = remaining[2:]  # the option and its value
+    return remaining[0] if remaining else ""
+
+
 def _run_command(context: CommandContext, arguments: argparse.Namespace) -> None:
     """Run a command, and again whenever it stopped for a key or a consent that the terminal could provide."""
     unlocked: set[bytes] = set()
@@ -199,7 +206,8 @@ def _run_command(context: CommandContext, arguments: argparse.Namespace) -> None
 
 def _check_feature_enabled(context: CommandContext, handler: Callable[..., object]) -> None:
     """Raise ``UserError`` if a command's handler belongs to a feature that is switched off."""
-    feature = find_feature((handler.func if isinstance(handler, partial) else handler).__module__)
+    function = handler.func if isinstance(handler, partial) else handler
+    feature = find_feature(function.__module__)
     if feature is not None and feature.is_optional and feature.name not in context.app.enabled_features:
         raise UserError(
             N_("The feature “{title}” is switched off. To switch it on: secretariat --db FILE features on {name}"),
@@ -215,8 +223,10 @@ def _close(context: CommandContext) -> None:
     except SecretariatError as error:
         from secretariat.db.shared_folder import NotPublishedError
 
-        is_about_backup = not isinstance(error, NotPublishedError)
-        echo_error(_("No backup could be made on closing. {reason}", reason=error) if is_about_backup else str(error))
+        if isinstance(error, NotPublishedError):
+            echo_error(str(error))
+        else:
+            echo_error(_("No backup could be made on closing. {reason}", reason=error))
 
 
 UNEXPECTED_ERROR_MESSAGE = N_(

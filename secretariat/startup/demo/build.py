@@ -42,6 +42,7 @@ def remove_old_demo(file: Path) -> None:
             N_("“{name}” holds a real association: the demonstration will not replace it. Choose another name."),
             name=file.name,
         )
+
     check_file_not_open(file)
     delete_backups(file)
     for suffix in ("", "-wal", "-shm"):
@@ -50,9 +51,13 @@ def remove_old_demo(file: Path) -> None:
 
 def check_demo_member_count(profile: str, members: int | None) -> None:
     """Raise ``UserError`` if there are too few members to fill the profile's past and present board."""
-    if members and profile == CLUB_PROFILE:
+    if not members:
+        return
+    if profile == CLUB_PROFILE:
         raise UserError(N_("The demonstration club has a fixed size. Leave out --members."))
-    if members and members < (minimum := PROFILES[profile].board + BOARD_RESERVE_COUNT):
+
+    minimum = PROFILES[profile].board + BOARD_RESERVE_COUNT
+    if members < minimum:
         raise UserError(N_("The demonstration needs at least {count} members."), count=minimum)
 
 
@@ -76,9 +81,13 @@ def _inspect_file(file: Path) -> tuple[bool, str]:
     with raw_connection(file) as connection:
         if connection.execute("SELECT 1 FROM sqlite_schema WHERE name = 'association'").fetchone() is None:
             return True, ""
-        row = connection.execute("SELECT is_demonstration FROM association").fetchone()
+        association = connection.execute("SELECT is_demonstration FROM association").fetchone()
         (last_meeting,) = connection.execute("SELECT max(held_on) FROM meeting").fetchone()
-    return row is None or bool(row[0]), last_meeting or ""
+
+    if association is None:
+        return True, last_meeting or ""
+    (is_demonstration,) = association
+    return bool(is_demonstration), last_meeting or ""
 
 
 @document_language()

@@ -11,7 +11,7 @@ from itertools import cycle
 from pathlib import Path
 from random import Random
 from tempfile import TemporaryDirectory
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.member_kind import MemberKind
@@ -58,6 +58,19 @@ from secretariat.features.tasks.commands import SaveTask
 if TYPE_CHECKING:
     from secretariat.application import Application
 
+
+class _Person(NamedTuple):
+    civility: str
+    first_name: str
+    last_name: str
+
+
+class _Officer(NamedTuple):
+    function: MandateFunction
+    person: _Person
+
+
+_ADULT_AGE = 18
 _ADULT = "Adulte"
 _YOUTH = "Jeune"
 _FAMILY = "Famille"
@@ -74,10 +87,11 @@ _LEVELS = ("Balade", "Randonnée", "Marche sportive")
 _TOWNS = (("79510", "Coulon"), ("79510", "Coulon"), ("79460", "Magné"), ("79000", "Niort"))
 _HALL: dict[str, Any] = dict(zip(LOCATION_FACTS, ("2, place de la Coutume", "79510", "Coulon"), strict=True))
 _WALKS = ("Les conches du marais", "Le chemin de halage", "La forêt de Chizé", "Le tour de Magné", "Les bords de Sèvre")
+_PRESIDENT = _Person("Mme", "Hélène", "Barreau")
 _OFFICERS = (
-    (MandateFunction.PRESIDENT, "Mme", "Hélène", "Barreau"),
-    (MandateFunction.TREASURER, "M.", "Marc", "Texier"),
-    (MandateFunction.SECRETARY, "Mme", "Camille", "Morel"),
+    _Officer(MandateFunction.PRESIDENT, _PRESIDENT),
+    _Officer(MandateFunction.TREASURER, _Person("M.", "Marc", "Texier")),
+    _Officer(MandateFunction.SECRETARY, _Person("Mme", "Camille", "Morel")),
 )
 # Each household: its rate, its family name, then (civility, first name, age) for each person, adults first.
 _HOUSEHOLDS = (
@@ -102,7 +116,8 @@ _BUREAU_NOTES = (
     "## 2. Repas de fin de saison\n\nDeux formules sont possibles\u00a0:\n\n- un pique-nique\n- un traiteur\n\n"
     "**→ À faire\u00a0:** Camille demande un devis au traiteur, avant le {due}.",
 )
-_LONE_CHILD = ("M.", "Samuel", "Vasseur", 15)  # his guardian is no member
+_LONE_CHILD = _Person("M.", "Samuel", "Vasseur")  # his guardian is no member
+_LONE_CHILD_AGE = 15
 _SINGLE_COUNT = 38
 _NEWCOMER_COUNT = 6
 _LEAVER_COUNT = 2
@@ -145,6 +160,7 @@ def build_club_demo(app: Application, random: Random, progress: Progress) -> Non
             **_HALL,
         )
     )
+
     season = app.association.period()
     club = _ClubBuilder(app, random, app.today, season, app.association.period(season.starts_on - timedelta(days=1)))
     steps: tuple[Callable[[], None], ...] = (
@@ -164,6 +180,7 @@ def build_club_demo(app: Application, random: Random, progress: Progress) -> Non
         club.add_tasks,
         club.add_report,
     )
+
     for done, step in enumerate(steps):
         progress.update(done, len(steps))
         step()
@@ -190,40 +207,66 @@ class _ClubBuilder:
             self.categories[name] = service.save_category(category)
         service.save_custom_field(SaveCustomField(name="Niveau", kind=ExtraKind.CHOICE, choices=_LEVELS))
 
-        taken = {_LONE_CHILD[2], *(officer[3] for officer in _OFFICERS), *(household[1] for household in _HOUSEHOLDS)}
-        last_names = [name for name in sample_names.LAST_NAMES if name not in taken][:_SINGLE_COUNT]
-        singles = [(*first, last) for first, last in zip(cycle(sample_names.FIRST_NAMES), last_names)]
-        names = [officer[1:] for officer in _OFFICERS] + singles
-        people = [self._build_member(_ADULT, *name, self.random.randint(28, 78)) for name in names]
-        for index in range(len(people) - _NEWCOMER_COUNT, len(people)):
-            people[index] = replace(people[index], joined_on=self._pick_early_day(self.season))
+        self._add_singles()
+        self._add_households()
+        self._add_lone_child()
+
+    def _add_singles(self) -> None:
+        """Add the adults who live alone, the officers first, and choose those whom later steps treat apart."""
+        officers = [officer.person for officer in _OFFICERS]
+        taken_names = {person.last_name for person in (*officers, _LONE_CHILD)}
+        taken_names.update(last_name for _rate, last_name, *_persons in _HOUSEHOLDS)
+        last_names = [name for name in sample_names.LAST_NAMES if name not in taken_names][:_SINGLE_COUNT]
+        others = [
+            _Person(civility, first_name, last_name)
+            for (civility, first_name), last_name in zip(cycle(sample_names.FIRST_NAMES), last_names)
+        ]
+
+        singles = [self._build_member(_ADULT, person, self.random.randint(28, 78)) for person in officers + others]
+        for index in range(len(singles) - _NEWCOMER_COUNT, len(singles)):
+            singles[index] = replace(singles[index], joined_on=self._pick_early_day(self.season))
         for index in (5, 14, 23):  # they get their letters by post
-            people[index] = replace(people[index], email="")
-        single_ids = self._save_members(people)
+            singles[index] = replace(singles[index], email="")
+        single_ids = self._save_members(singles)
+
         self.leaver_ids = single_ids[10 : 10 + _LEAVER_COUNT]
         self.unrenewed_ids = single_ids[19:23]
         self.online_payer_ids = single_ids[31:34]  # without an activity, since their orders have no option
         self.walk_leader_ids = single_ids[6:8]
-        offices = tuple((officer[0], party_id) for officer, party_id in zip(_OFFICERS, single_ids, strict=False))
+
+        offices = tuple((officer.function, party_id) for officer, party_id in zip(_OFFICERS, single_ids, strict=False))
         self.app.committees.name_officers(NameOfficers(officers=offices))
 
+    def _add_households(self) -> None:
+        """Add the families. Each shares the address of its first adult, who is the guardian of its children."""
         for rate, last_name, *persons in _HOUSEHOLDS:
-            head, *others = (self._build_member(rate, title, first, last_name, age) for title, first, age in persons)
+            head, *others = [
+                self._build_member(rate, _Person(civility, first_name, last_name), age)
+                for civility, first_name, age in persons
+            ]
             shared: dict[str, Any] = {key: getattr(head, key) for key in (*LOCATION_FACTS, "joined_on")}
             party_ids = self._save_members([head, *(replace(person, email="", **shared) for person in others)])
-            service.group_into_household(party_ids)
+
+            self.app.members.group_into_household(party_ids)
             for party_id, (_civility, _first_name, age) in zip(party_ids, persons, strict=True):
-                if age < 18:
-                    service.set_guardian(party_id, party_ids[0])
+                if age < _ADULT_AGE:
+                    self.app.members.set_guardian(party_id, party_ids[0])
 
-        (child_id,) = self._save_members([replace(self._build_member(_YOUTH, *_LONE_CHILD), email="")])
-        guardian = NewGuardian(first_name="Céline", last_name=_LONE_CHILD[2], email="celine.vasseur@example.org")
-        service.set_guardian(child_id, guardian)
+    def _add_lone_child(self) -> None:
+        child = replace(self._build_member(_YOUTH, _LONE_CHILD, _LONE_CHILD_AGE), email="")
+        (child_id,) = self._save_members([child])
+        guardian = NewGuardian(first_name="Céline", last_name=_LONE_CHILD.last_name, email="celine.vasseur@example.org")
+        self.app.members.set_guardian(child_id, guardian)
 
-    def _build_member(self, rate: str, civility: str, first_name: str, last_name: str, age: int) -> NewMemberData:
+    def _list_officer_ids(self) -> list[int]:
+        return list(self.members)[: len(_OFFICERS)]
+
+    def _build_member(self, rate: str, person: _Person, age: int) -> NewMemberData:
         random = self.random
+        civility, first_name, last_name = person
         postcode, city = random.choice(_TOWNS)
-        mailbox = ".".join("".join(filter(str.isalpha, normalize(name))) for name in (first_name, last_name))
+        mailbox = f"{_keep_letters(first_name)}.{_keep_letters(last_name)}"
+
         return NewMemberData(
             kind=PartyKind.PERSON,
             civility=civility,
@@ -231,7 +274,8 @@ class _ClubBuilder:
             last_name=last_name,
             born_on=self.today - timedelta(days=round(365.25 * age) + random.randint(20, 340)),
             email=f"{mailbox}@example.org",
-            mobile=f"+3363998{random.randint(0, 9999):04d}" if age >= 18 else "",  # numbers reserved for fiction
+            # These numbers are reserved for fiction.
+            mobile=f"+3363998{random.randint(0, 9999):04d}" if age >= _ADULT_AGE else "",
             street=f"{random.randint(1, 48)}, {random.choice(sample_names.STREETS[:-1])}",
             postcode=postcode,
             city=city,
@@ -265,6 +309,7 @@ class _ClubBuilder:
         last = self.last_season
         lines = tuple(ScaleLineRow(category_id=self.categories[name], amount=Decimal(price)) for name, price in _RATES)
         scale_id = dues.save_scale(SaveScale(name=f"Tarifs {last.label}", effective_on=last.starts_on, lines=lines))
+
         dues.call_dues(
             CallDues(
                 year=last.year,
@@ -277,6 +322,7 @@ class _ClubBuilder:
             )
         )
         dues.record_payments(self._build_payments(last, unpaid_share=0))
+
         for party_id in self.leaver_ids:
             self.app.members.change_state(ChangeState(party_id=party_id, state=State.RESIGNED, since=last.ends_on))
 
@@ -315,15 +361,17 @@ class _ClubBuilder:
             order = f"{_FIRST_ORDER_NUMBER + rank};{day:%d/%m/%Y};Validé"
             name = f"{member.last_name};{member.first_name}"
             lines.append(f"{order};{name};{name};{member.email};Carte bancaire;{_ADULT};{price},00")
+
         source = replace(self.app.imports.read_source("\n".join(lines).encode()), file_name="HelloAsso.csv")
         self.app.imports.run(ImportMembers(source=source, mapping=source.mapping))
 
     def _build_payments(self, season: MembershipPeriod, unpaid_share: float) -> list[RecordPayment]:
-        officer_ids = list(self.members)[: len(_OFFICERS)]
+        officer_ids = self._list_officer_ids()
         payments = []
         for due in self.app.dues.campaign_detail(season.year).rows:
             if due.balance <= 0 or (due.party_id not in officer_ids and self.random.random() < unpaid_share):
                 continue
+
             method = self.random.choice((PaymentMethod.CHEQUE, PaymentMethod.TRANSFER, PaymentMethod.CASH))
             payments.append(
                 RecordPayment(
@@ -334,6 +382,7 @@ class _ClubBuilder:
                     allocation={due.id: due.balance},
                 )
             )
+
         return sorted(payments, key=lambda payment: payment.paid_on)
 
     def add_events(self) -> None:
@@ -346,6 +395,7 @@ class _ClubBuilder:
                 events.append(_build_event(next(walks), EventKind.OUTING, first_sunday + timedelta(weeks=weeks), 9))
             meal_on = first_sunday + timedelta(weeks=41, days=-1)
             events.append(_build_event("Repas de fin de saison", EventKind.PARTY, meal_on, 19))
+
         self.app.events.add_events_in_bulk(
             [replace(event, registrations=self._pick_attendees(event.details.starts_on)) for event in events]
         )
@@ -372,21 +422,13 @@ class _ClubBuilder:
 
     def add_assemblies(self) -> None:
         """Hold last year's general assembly with its minutes, and prepare the next one."""
-        app = self.app
-        for rule in iter_customary_statutes(SINCE_ALWAYS):
-            if rule.name == "minutes_approved":  # rare in a club
-                continue
-            if rule.meeting_kind is MeetingKind.ORDINARY and "remote" not in rule.name:
-                app.association.set_statute(rule)
-        quorum = SetStatute(meeting_kind=MeetingKind.ORDINARY, name="quorum", value="1/4")
-        app.association.set_statute(replace(quorum, article="art. 9"))
+        self._set_statutes()
 
         coming_on = compute_next_assembly_date(self.today) + timedelta(days=1)
         held_on = coming_on - timedelta(weeks=52)
-        president_id = next(iter(self.members))
         if held_on.month in (9, 10):  # too few members have paid by then to make a quorum
             held_on += timedelta(weeks=9)
-        president = " ".join(_OFFICERS[0][2:])
+
         assembly = SaveMeeting(
             kind=MeetingKind.ORDINARY,
             held_on=held_on,
@@ -396,16 +438,36 @@ class _ClubBuilder:
             with_typical_agenda=True,
             **_HALL,
         )
-        meeting_id = app.meetings.save_meeting(assembly)
+        self._hold_assembly(self.app.meetings.save_meeting(assembly), held_on)
+        self._add_election(self.app.meetings.save_meeting(replace(assembly, held_on=coming_on)))
+
+    def _set_statutes(self) -> None:
+        app = self.app
+        for rule in iter_customary_statutes(SINCE_ALWAYS):
+            if rule.name == "minutes_approved":  # rare in a club
+                continue
+            if rule.meeting_kind is MeetingKind.ORDINARY and "remote" not in rule.name:
+                app.association.set_statute(rule)
+        quorum = SetStatute(meeting_kind=MeetingKind.ORDINARY, name="quorum", value="1/4")
+        app.association.set_statute(replace(quorum, article="art. 9"))
+
+    def _hold_assembly(self, meeting_id: int, held_on: date) -> None:
+        """Convene and run a past assembly, then finish its minutes."""
+        app = self.app
         for item in app.meetings.detail(meeting_id).agenda:
             if item.title.startswith(("Élection", "Approbation du procès-verbal")):  # no seat was vacant that year
                 app.meetings.remove_agenda_item(item.id)
         meeting = LiveMeetingSimulator(app=app, meeting_id=meeting_id, held_on=held_on, zone=app.zone)
         resolution_ids = app.voting.create_resolutions_from_agenda(meeting_id)
         app.meetings.convene(meeting_id, on=held_on - timedelta(days=21))
+
+        # The officers who may vote come, and so does one voter in two.
         voter_ids = [entry.party_id for entry in app.meetings.roll(meeting_id).entries if entry.may_vote]
-        officer_ids = [party_id for party_id in list(self.members)[: len(_OFFICERS)] if party_id in voter_ids]
+        officer_ids = [party_id for party_id in self._list_officer_ids() if party_id in voter_ids]
         meeting.check_in(list(dict.fromkeys([*officer_ids, *voter_ids[::2]])), meeting.time_at(18, 45))
+
+        president = f"{_PRESIDENT.first_name} {_PRESIDENT.last_name}"
+        president_id = next(iter(self.members))
         chair_id = president_id if president_id in officer_ids else None
         opening = meeting.time_at(19, 5)
         app.live_meeting.open_meeting(
@@ -414,11 +476,12 @@ class _ClubBuilder:
             )
         )
         for rank, resolution_id in enumerate(resolution_ids, start=1):
-            meeting.vote(resolution_id, opening + timedelta(minutes=10 * rank), abstentions=rank % 3 // 2)
+            abstentions = 1 if rank % 3 == 2 else 0
+            meeting.vote(resolution_id, opening + timedelta(minutes=10 * rank), abstentions=abstentions)
         app.live_meeting.close_meeting(meeting_id, meeting.time_at(20, 50))
+
         meeting.write_minutes(president)
         app.minute_book.finish(meeting_id, held_on + timedelta(days=7), place=app.association.detail().city)
-        self._add_election(app.meetings.save_meeting(replace(assembly, held_on=coming_on)))
 
     def _add_election(self, meeting_id: int) -> None:
         """Put the officers up for re-election."""
@@ -434,7 +497,7 @@ class _ClubBuilder:
                 agenda_item_id=item.id,
             )
         )
-        for person_id in list(self.members)[: len(_OFFICERS)]:
+        for person_id in self._list_officer_ids():
             voting.save_candidate(SaveCandidate(election_id=election_id, person_id=person_id, received_on=self.today))
 
     def add_bureau_meetings(self) -> None:
@@ -446,6 +509,7 @@ class _ClubBuilder:
             people = list(proposed.people)
             if weeks == 5:
                 people[1] = replace(people[1], presence=AttendanceStatus.EXCUSED)
+
             content = replace(
                 proposed,
                 starts=time(18, 30),
@@ -454,6 +518,7 @@ class _ClubBuilder:
                 followed=tuple(replace(task, is_done=True) for task in proposed.followed),
                 text=text.format(due=format_short_date(day + timedelta(weeks=3))),
             )
+
             meeting_id = service.save(None, proposed, content).meeting_id
             if meeting_id is not None and weeks > 1:
                 service.finish(meeting_id)
@@ -468,6 +533,10 @@ class _ClubBuilder:
 
 def _format_name(member: NewMemberData) -> str:
     return f"{member.first_name} {member.last_name}"
+
+
+def _keep_letters(name: str) -> str:
+    return "".join(character for character in normalize(name) if character.isalpha())
 
 
 def _build_event(title: str, kind: EventKind, day: date, hour: int) -> BulkEvent:

@@ -47,6 +47,7 @@ class AboutDialog(ModalDialog):
         fill_layout(
             self.body, row(AppLogo(44), (heading, 1), spacing=14), label(_("Licences of the components"), "strong")
         )
+
         # The built program holds the metadata of exactly the distributions that it ships.
         self.text = QPlainTextEdit(format_licences(metadata.distributions()))
         self.text.setReadOnly(True)

@@ -36,6 +36,7 @@ def make_application(arguments: list[str] | None = None) -> QApplication:
     app.setApplicationName("Secrétariat")
     app.setApplicationVersion(__version__)
     app.setDesktopFileName("secretariat")
+
     disable_automatic_gc()
     gc_timer = QTimer(app)
     gc_timer.timeout.connect(collect_garbage_if_due)
@@ -81,6 +82,7 @@ def run_window(
             fill = None
         if instance.forward_to_running_instance(target):
             return 0
+
     initial_target = settings.choose_startup_target(target)
     if initial_target:
         theme = Theme(settings.theme, settings.text_size)
@@ -109,6 +111,7 @@ def run_window(
 
             report_missing_file(window, Path(settings.last_file))
         QTimer.singleShot(0, window, lambda: instance.listen(window))
+
     window.restore_saved_geometry()
     window.show()
     return app.exec()
@@ -145,4 +148,7 @@ def _install_bug_reporter(window: MainWindow) -> None:
 
 def _format_target_name(target: str) -> str:
     """Return the name of a file or server database, never its URL, which may contain a password."""
-    return target.partition("?")[0].rpartition("/")[2] if "://" in target else Path(target).stem
+    if "://" not in target:
+        return Path(target).stem
+    address, _mark, _query = target.partition("?")
+    return address.rsplit("/", 1)[-1]

@@ -153,7 +153,7 @@ def test_an_exchange_stays_in_the_history_and_its_promise_holds_the_reminder_bac
     user.wait(200)
     assert [note.text for note in get_app(demo_window).notes.notes_of(row.id)] == ["Le comptable revient lundi"]
     assert view.list.table.current_row().held == ReminderHold(ReminderHoldReason.PROMISED, day)
-    assert "Le comptable revient lundi, Promis pour le" in view.inspector.history._paint.accessibleName()
+    assert "Le comptable revient lundi, Promis pour le" in view.inspector.history._canvas.accessibleName()
     assert view.list.table.hasFocus()
 
 
