@@ -236,7 +236,7 @@ def test_the_roll_says_why_a_member_does_not_vote_and_freezes(
     page: MeetingsPage, app: Application, settle: Settle
 ) -> None:
     page.go_to_step("roll")
-    page.roll.chips.choose("silent")
+    page.roll.chips.choose("voteless")
     shown = [line.entry.name for line in page.roll.model.shown_rows()]
     assert shown == ["Atelier Brume", "L’Amie du numérique"] or set(shown) == {"Atelier Brume", "L’Amie du numérique"}
     page.roll.freeze.click()

@@ -24,9 +24,13 @@ from secretariat.features.meetings.rules.presence import ParticipationMode
 from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.rules.vote_enums import BallotChoice, ElectionKind, VoteProcedure
 from secretariat.features.meetings.text.meeting_phrases import format_vote_count, join_clauses
-from secretariat.features.meetings.ui.live_meeting import captions as live_meeting_text
+from secretariat.features.meetings.ui.live_meeting import captions
 from secretariat.features.meetings.ui.live_meeting.election_view import ElectionView, format_vacant_seats
-from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeetingState
+from secretariat.features.meetings.ui.live_meeting.meeting_state import (
+    END_POINT_KEY,
+    LiveMeetingState,
+    build_resolution_key,
+)
 from secretariat.features.meetings.ui.live_meeting.view import LiveMeetingView
 from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import VoteCountEntryModel
 from secretariat.features.meetings.ui.live_meeting.vote_prompts import (
@@ -328,11 +332,11 @@ class LiveMeetingActions(LiveVoteActions):
         detail = _(
             "{time}, {votes}",
             time=live.format_time(result.at),
-            votes=live_meeting_text.format_votes_held(live.snapshot, result.party_id, proxy_count),
+            votes=captions.format_votes_held(live.snapshot, result.party_id, proxy_count),
         )
-        if consequence := live_meeting_text.format_arrival_proxy_notice(before, live.snapshot, result.party_id):
+        if consequence := captions.format_arrival_proxy_notice(before, live.snapshot, result.party_id):
             detail = f"{detail}. {consequence}"
-        advance_warning = live_meeting_text.format_arrival_advance_warning(live, result.party_id, page.points)
+        advance_warning = captions.format_arrival_advance_warning(live, result.party_id, page.points)
 
         page.presence.check_in.show_status(
             "warn" if advance_warning else "ok",
@@ -410,7 +414,7 @@ class LiveMeetingActions(LiveVoteActions):
             live = page.live
             name = live.name(party_id) if live is not None else ""
             holder = live.name(holder_id) if live is not None and holder_id is not None else ""
-            panel.show_status("ok", name, live_meeting_text.format_departure(holder), undo_entry_id=page.last_entry_id)
+            panel.show_status("ok", name, captions.format_departure(holder), undo_entry_id=page.last_entry_id)
             panel.end_departure()
 
         def work(_progress: object) -> int:
@@ -548,7 +552,7 @@ class LiveMeetingActions(LiveVoteActions):
                 return
 
         meeting_id = page.meeting_id
-        page.current = "end"
+        page.current = END_POINT_KEY
         self._run_action(
             lambda: self._app.live_meeting.close_meeting(meeting_id), then=lambda _none: self.go_to_minutes()
         )
@@ -618,6 +622,6 @@ class LiveMeetingActions(LiveVoteActions):
         def on_added(resolution_id: int) -> None:
             editor.close_after_save()
             if not any(point.is_running for point in page.points):
-                page.choose_point(f"resolution:{resolution_id}")
+                page.choose_point(build_resolution_key(resolution_id))
 
         editor.execute_command(self._context, command, self._app.voting.save_resolution, on_added)

@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QAbstractButton, QFrame, QLayout, QPlainTextEdit, 
 from secretariat.core.i18n import _, pgettext
 from secretariat.features.meetings.rows import MeetingNoteRow
 from secretariat.features.meetings.rules.vote_enums import ResolutionState
-from secretariat.features.meetings.ui.live_meeting import captions as live_meeting_text
+from secretariat.features.meetings.ui.live_meeting import captions
 from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint, LiveMeetingState
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
 from secretariat.ui import theme
@@ -48,13 +48,13 @@ def _format_progress(point: AgendaPoint) -> str:
 
     if resolution is not None:
         if resolution.figures is not None:
-            return live_meeting_text.format_agenda_result(resolution.figures)
+            return captions.format_agenda_result(resolution.figures)
         if resolution.result_text:
             return _(resolution.state.label).lower()
-        format_state = live_meeting_text.STATE_LINES.get(resolution.state)
+        format_state = captions.STATE_LINES.get(resolution.state)
         if format_state is not None:
             return format_state()
-        return live_meeting_text.format_majority_name(resolution.rule).lower()
+        return captions.format_majority_name(resolution.rule).lower()
 
     if election is not None:
         if election.is_closed:

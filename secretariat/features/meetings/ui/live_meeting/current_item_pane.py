@@ -16,7 +16,7 @@ from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.rules.vote_enums import METHOD_LABELS, VoteProcedure
 from secretariat.features.meetings.text.meeting_phrases import join_clauses
-from secretariat.features.meetings.ui.live_meeting import captions as live_meeting_text
+from secretariat.features.meetings.ui.live_meeting import captions
 from secretariat.features.meetings.ui.live_meeting.election_view import ElectionView
 from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint, LiveMeetingData, LiveMeetingState
 from secretariat.features.meetings.ui.live_meeting.opening_discussion_closing_cards import (
@@ -40,6 +40,7 @@ from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _NO_ITEM = 0
+_MAX_UNPINNED_CANDIDATES = 5  # With more, the result no longer fits a small screen.
 
 
 class NewResolutionEditor(FormPanel):
@@ -50,6 +51,7 @@ class NewResolutionEditor(FormPanel):
         self._rules: Mapping[AssemblyPart, MajorityRule] = {}
         self.late_warning = label("", "small", wrap=True, tone="warn")
         self.default_rule_label = label("", "small", wrap=True)
+
         form = FormWidget()
         form.add_widget(self.late_warning)
         form.add_text("title", _("Title"), required=True)
@@ -71,6 +73,7 @@ class NewResolutionEditor(FormPanel):
             6,
         )
         form.add_widget(self.default_rule_label)
+
         super().__init__(
             form, self._build_command, title=_("Add a resolution"), verb=_("Add"), drafts=drafts, parent=parent
         )
@@ -85,6 +88,7 @@ class NewResolutionEditor(FormPanel):
         """Start an empty resolution on ``item_id``, if any, with the default rule of each part."""
         self._detail = detail
         self._rules = rules
+
         items = self.form.fields["item"].control
         assert isinstance(items, ComboField)
         items.set_options(
@@ -93,6 +97,7 @@ class NewResolutionEditor(FormPanel):
         )
         self.late_warning.setText(_("This resolution was not in the convocation. The minutes will say so."))
         self.form.fields["part"].setVisible(len(rules) > 1)
+
         part = next(iter(rules))
         self.begin(
             {
@@ -117,10 +122,12 @@ class NewResolutionEditor(FormPanel):
         """Lock the base while the majority is the statutory one, and warn about an off-agenda resolution."""
         if not self._rules or self._detail is None:
             return
+
         is_sent = self._detail.convened_on is not None or self._detail.kind in ASSEMBLIES
         is_late = is_sent and not self.form.value("item")
         self.late_warning.setVisible(is_late)
         self.form.fields["explanation"].setVisible(is_late)
+
         rule = self._default_rule
         as_statutes = self.form.value("fraction") == AS_STATUTES
         base = self.form.fields["base"].control
@@ -128,23 +135,20 @@ class NewResolutionEditor(FormPanel):
         if as_statutes:
             base.set_value(rule.base)
         base.setEnabled(not as_statutes)
-        self.default_rule_label.setText(
-            join_clauses(
-                (
-                    _("Rule set by the statutes: {rule}", rule=live_meeting_text.format_majority_name(rule).lower()),
-                    _(MAJORITY_BASE_LABELS[rule.base]).lower(),
-                    rule.article,
-                )
-            )
-        )
+
+        rule_text = _("Rule set by the statutes: {rule}", rule=captions.format_majority_name(rule).lower())
+        base_text = _(MAJORITY_BASE_LABELS[rule.base]).lower()
+        self.default_rule_label.setText(join_clauses((rule_text, base_text, rule.article)))
 
     def _build_command(self, values: dict[str, Any]) -> SaveResolution:
         detail = self._detail
         assert detail is not None
-        if detail.kind in ASSEMBLIES and not (values["item"] or values["explanation"]) and values["title"]:
+        lacks_reason = not values["item"] and not values["explanation"]
+        if detail.kind in ASSEMBLIES and lacks_reason and values["title"]:
             raise ValidationError(
                 {"explanation": UserError(N_("Enter the reason for this vote, as it was not in the convocation."))}
             )
+
         part = values["part"] if len(self._rules) > 1 else next(iter(self._rules))
         proposed = self._default_rule
         rule = None
@@ -157,6 +161,7 @@ class NewResolutionEditor(FormPanel):
                 has_casting_vote=proposed.has_casting_vote,
                 article="",
             )
+
         return SaveResolution(
             meeting_id=detail.id,
             title=values["title"],
@@ -167,9 +172,6 @@ class NewResolutionEditor(FormPanel):
             agenda_item_id=values["item"] or None,
             explanation="" if values["item"] else values["explanation"],
         )
-
-
-_MAX_UNPINNED_CANDIDATES = 5  # With more, the result no longer fits a small screen.
 
 
 class CurrentItemPane(QStackedWidget):
@@ -190,13 +192,16 @@ class CurrentItemPane(QStackedWidget):
         self.prompts = (self.recusal, self.secrecy)
         self.no_candidates = NoCandidatesStrip()
         self.doubt = DisputedBallotsStrip()
+
         self._columns: dict[QWidget, ScrollColumn] = {}
         self._pages: dict[QWidget, QWidget] = {}
         self._holders: dict[QWidget, Panel] = {}
         self._is_compact = False
-        self._point = ""
+        self._point_key = ""
+
         for view in (self.opening, self.vote, self.election, self.discussion, self.closed):
-            holder = self._holders[view] = Panel("window", margins=(24, 16, 24, 12), spacing=12)
+            holder = Panel("window", margins=(24, 16, 24, 12), spacing=12)
+            self._holders[view] = holder
             if view is self.vote:
                 holder.add(*self.prompts, self.no_candidates)
             holder.add(view, None)
@@ -206,6 +211,7 @@ class CurrentItemPane(QStackedWidget):
                 self._pages[view] = wrap_layout(column((self._columns[view], 1), view.strip_slot.foot, spacing=0))
             add_page(self, self._pages[view])
         self._holders[self.vote].content.insertWidget(0, self.doubt)
+
         self.popups: list[VotingMethodPopup] = []
         self._drafts = drafts
         self._resolution_id = 0
@@ -238,8 +244,9 @@ class CurrentItemPane(QStackedWidget):
         self._is_compact = is_narrow or is_low
         self.vote.set_compact(self._is_compact)
         self.election.set_compact(is_narrow)
+        margins = (24, 8, 24, 4) if is_low else (24, 16, 24, 12)
         for holder in self._holders.values():
-            holder.content.setContentsMargins(24, *((8, 24, 4) if is_low else (16, 24, 12)))
+            holder.content.setContentsMargins(*margins)
         self._pin_result_strips()
 
     def _pin_result_strips(self) -> None:
@@ -269,7 +276,8 @@ class CurrentItemPane(QStackedWidget):
 
     def close_prompt(self) -> bool:
         """Close the open editor, popup or prompt; return False if none is open."""
-        if isinstance(editor := self.currentWidget(), FormPanel):
+        editor = self.currentWidget()
+        if isinstance(editor, FormPanel):
             editor.close_keeping()
             return True
         prompts: list[VotingMethodPopup | RecusalPanel | SecretBallotRequestPanel] = [*self.popups, *self.prompts]
@@ -288,10 +296,12 @@ class CurrentItemPane(QStackedWidget):
         self.no_candidates.show_point(point)
         self.vote.enter_key.setVisible(self.no_candidates.isHidden())
         self.vote.card.point = point.number if point is not None else 0
-        above = self._holders[self.vote if data.vote is not None else self.election]
-        if self.doubt.parentWidget() is not above:
-            above.content.insertWidget(0, self.doubt)
+
+        holder = self._holders[self.vote if data.vote is not None else self.election]
+        if self.doubt.parentWidget() is not holder:
+            holder.content.insertWidget(0, self.doubt)
         self.doubt.show_doubt(data.doubt)
+
         if data.vote is not None:
             is_done = data.vote.resolution.closed_at is not None or data.vote.has_ended
             snapshot = live.detail.snapshot(data.vote.at) if is_done else live.snapshot
@@ -306,6 +316,7 @@ class CurrentItemPane(QStackedWidget):
                 slate=point.slate if point is not None else None,
             )
             self._update_prompts(data.vote.resolution)
+
         if point is not None and point.election is not None:
             self.election.show_election(
                 point.election,
@@ -318,10 +329,12 @@ class CurrentItemPane(QStackedWidget):
             )
         elif point is not None and point.resolution is None:
             self.discussion.show_point(point, following=following)
+
         self._pin_result_strips()
         self.select_view(live, point)
-        if data.current != self._point:  # Show a new point from the top.
-            self._point = data.current
+
+        if data.current != self._point_key:  # Show a new point from the top.
+            self._point_key = data.current
             for scroll_area in self._columns.values():
                 scroll_area.verticalScrollBar().setValue(0)
 

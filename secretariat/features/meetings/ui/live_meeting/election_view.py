@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
+from typing import NamedTuple
 
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
@@ -22,7 +23,7 @@ from secretariat.features.meetings.rules.vote_enums import (
     VotingMethod,
 )
 from secretariat.features.meetings.text.meeting_phrases import format_vote_count
-from secretariat.features.meetings.ui.live_meeting import captions as live_meeting_text
+from secretariat.features.meetings.ui.live_meeting import captions
 from secretariat.features.meetings.ui.live_meeting.candidate_vote_counts_card import CandidateVoteCountsCard
 from secretariat.features.meetings.ui.live_meeting.meeting_state import ElectionRoundPreview, LiveMeetingState
 from secretariat.features.meetings.ui.live_meeting.pinnable_result_strip import ResultStripSlot
@@ -51,6 +52,28 @@ from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.tab_key_navigation import set_tab_order
 
+AUTOSAVE_DELAY_MS = 700
+
+
+class RoundAssessment(NamedTuple):
+    """Say whether an open round can be closed, with the message that explains it."""
+
+    can_close: bool
+    tone: Tone
+    text: str
+    detail: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class _ElectionPrompt:
+    """Hold the content of the result strip, with the label (``action``) and the state of its main button."""
+
+    tone: Tone
+    text: str
+    detail: str
+    action: str
+    is_enabled: bool = True
+
 
 def assess_round_counts(
     ballots: int,
@@ -62,57 +85,60 @@ def assess_round_counts(
     preview: ElectionRoundPreview | None,
     is_approved: bool = False,
     asks_age: bool = False,
-) -> tuple[bool, Tone, str, str]:
-    """Check the counts of an open round and return ``(can close, tone, message, detail)``.
+) -> RoundAssessment:
+    """Check the counts of an open round.
 
     ``votes`` has one total per candidate (yes plus no in an approval election). ``marked`` is the number of votes
     ticked on the voter list.
     """
+    # Counts that are missing or impossible.
     if not ballots:
-        return False, "neutral", _("Round open"), _("Enter the number of ballots, then each candidate’s votes.")
+        detail = _("Enter the number of ballots, then each candidate’s votes.")
+        return RoundAssessment(False, "neutral", _("Round open"), detail)
     if ballots > present:
         text = _(
             "There are {ballots} ballots for {present} votes present. Count again.", ballots=ballots, present=present
         )
-        return False, "warn", text, ""
+        return RoundAssessment(False, "warn", text)
     if expressed < 0:
-        return False, "warn", _("There are more blank and spoilt ballots than ballots. Count again."), ""
+        return RoundAssessment(False, "warn", _("There are more blank and spoilt ballots than ballots. Count again."))
     if max(votes, default=0) > expressed:
-        return False, "warn", _("A candidate has more votes than were cast. Count again."), ""
+        return RoundAssessment(False, "warn", _("A candidate has more votes than were cast. Count again."))
     if preview is not None and preview.obstacle:
-        return False, "warn", preview.obstacle, ""
+        return RoundAssessment(False, "warn", preview.obstacle)
+
+    # Ties.
     if asks_age:
-        return (
-            False,
-            "warn",
-            _("Tie for the last seat: the eldest is elected."),
-            _("Ask the candidates for their dates of birth."),
-        )
+        text = _("Tie for the last seat: the eldest is elected.")
+        return RoundAssessment(False, "warn", text, _("Ask the candidates for their dates of birth."))
     if preview is not None and preview.outcome is not None and preview.outcome.tie is not None:
         if preview.outcome.tie.may_wait:
-            return True, "warn", _("There is a tie. Draw lots or vote again."), ""
-        return False, "warn", _("There is a tie for the last seat. Draw lots."), ""
+            return RoundAssessment(True, "warn", _("There is a tie. Draw lots or vote again."))
+        return RoundAssessment(False, "warn", _("There is a tie for the last seat. Draw lots."))
+
+    # Counts that look wrong, but do not prevent closing the round.
     if marked and ballots > marked:
         text = _(
             "There are {ballots} ballots for {marked} on the voters’ list. Count again.",
             ballots=ballots,
             marked=format_vote_count(marked),
         )
-        return True, "warn", text, _("You can still close the round.")
+        return RoundAssessment(True, "warn", text, _("You can still close the round."))
     if sum(votes) < expressed and not is_approved:
         text = _(
             "The candidates have {total} in all, but {cast} were cast. Count again.",
             total=format_vote_count(sum(votes)),
             cast=expressed,
         )
-        return True, "warn", text, _("You can still close the round.")
+        return RoundAssessment(True, "warn", text, _("You can still close the round."))
+
     missing = present - ballots
     detail = ngettext(
         "{count} vote of those present is not in the ballot box.",
         "{count} votes of those present are not in the ballot box.",
         missing,
     )
-    return True, "info", _("The totals are consistent"), detail if missing else ""
+    return RoundAssessment(True, "info", _("The totals are consistent"), detail if missing else "")
 
 
 def find_tie_needing_birth_dates(
@@ -120,12 +146,11 @@ def find_tie_needing_birth_dates(
 ) -> tuple[CandidateRow, ...]:
     """Return the tied candidates if the eldest wins and a birth date is missing, else nothing."""
     tie = preview.outcome.tie if preview is not None and preview.outcome is not None else None
-    tied = tuple(
-        candidate for candidate in election.candidates if tie is not None and candidate.id in tie.contender_ids
-    )
-    return (
-        tied if election.tie_break is TieBreak.OLDEST and any(candidate.born_on is None for candidate in tied) else ()
-    )
+    if tie is None or election.tie_break is not TieBreak.OLDEST:
+        return ()
+
+    tied = tuple(candidate for candidate in election.candidates if candidate.id in tie.contender_ids)
+    return tied if any(candidate.born_on is None for candidate in tied) else ()
 
 
 def format_round_summary(election: ElectionRow, expressed: int, present: int, *, is_absolute: bool) -> str:
@@ -154,16 +179,17 @@ def format_advance_ballots_hint(round_: RoundRow | None) -> str:
     )
 
 
-def build_seats_filled_banner(election: ElectionRow, filled: int) -> tuple[Tone, str, str]:
-    """Return ``(tone, title, detail)`` for the seats filled, e.g. « 3 élus, 1 siège vacant »."""
+def _build_seats_filled_prompt(election: ElectionRow, filled: int, action: str) -> _ElectionPrompt:
+    """Return the prompt that counts the seats filled, e.g. « 3 élus, 1 siège vacant »."""
     elected = ngettext("{count} is elected", "{count} are elected", filled)
-    months = election.term_months
     if filled < election.seats:
         vacant = ngettext("{count} seat vacant", "{count} seats vacant", election.seats - filled)
-        return "warn", f"{elected}, {vacant}", format_mandates_end(election) if filled else ""
+        return _ElectionPrompt("warn", f"{elected}, {vacant}", format_mandates_end(election) if filled else "", action)
+
+    months = election.term_months
     if months and not months % 12:
         elected = ngettext("{elected} for one year", "{elected} for {count} years", months // 12, elected=elected)
-    return "ok", elected, format_mandates_end(election)
+    return _ElectionPrompt("ok", elected, format_mandates_end(election), action)
 
 
 def format_mandates_end(election: ElectionRow) -> str:
@@ -215,39 +241,29 @@ def add_advance_votes(room: RecordRound, round_: RoundRow, candidate_ids: set[in
 def fill_round_fields(fields: Mapping[RoundCountKey, VoteCountField], saved: RoundRow, typed: RecordRound) -> None:
     """Fill the count fields of a round from its saved counts, except fields with unsaved edits."""
     is_open = saved.state is RoundState.OPEN
-    now = typed.flatten_counts()
-    numbers = RecordRound.from_row(saved).flatten_counts()
-    online = RecordRound.from_count(saved.id, saved.online).flatten_counts() if is_open else {}
-    before = typed.before.flatten_counts() if typed.before is not None and is_open else now
-    valid = saved.ballot_count - saved.blank_count - saved.null_count
+    typed_counts = typed.flatten_counts()
+    saved_counts = RecordRound.from_row(saved).flatten_counts()
+    online_counts = RecordRound.from_count(saved.id, saved.online).flatten_counts() if is_open else {}
+    baseline_counts = typed.before.flatten_counts() if typed.before is not None and is_open else typed_counts
+    valid_ballots = saved.ballot_count - saved.blank_count - saved.null_count
+
     for key, field in fields.items():
-        total = numbers.get(key)
-        is_candidate = key.kind is RoundCountKind.FOR
-        is_against = key.kind is RoundCountKind.AGAINST
-        room = max((total or 0) - online.get(key, 0), 0)
-        if now.get(key) != before.get(key):
+        is_edited = typed_counts.get(key) != baseline_counts.get(key)
+        if is_edited:
             continue
-        if is_candidate and not (is_open and saved.online_ballots):
+
+        total = saved_counts.get(key)
+        is_against = key.kind is RoundCountKind.AGAINST
+        # While the round is open, the fields hold only the votes of the room.
+        room_count = max((total or 0) - online_counts.get(key, 0), 0)
+        if key.kind is RoundCountKind.FOR and not (is_open and saved.online_ballots):
             field.setText("" if total is None else str(total))
         elif not is_open:
-            field.setText(str(total or 0) if not is_against or key.candidate_id in saved.votes else "")
-        elif typed.before is None or field.number != room:  # Keep a typed zero.
-            has_every_yes = is_against and 0 < valid == saved.votes.get(key.candidate_id)
-            field.setText(str(room) if room or has_every_yes else "")
-
-
-AUTOSAVE_DELAY_MS = 700
-
-
-@dataclass(frozen=True, slots=True)
-class _ElectionPrompt:
-    """The content of the result strip, with the label (``action``) and the state of its main button."""
-
-    tone: Tone
-    text: str
-    detail: str
-    action: str
-    is_enabled: bool = True
+            is_uncounted = is_against and key.candidate_id not in saved.votes
+            field.setText("" if is_uncounted else str(total or 0))
+        elif typed.before is None or field.number != room_count:  # Keep a typed zero.
+            has_every_yes = is_against and valid_ballots > 0 and saved.votes.get(key.candidate_id) == valid_ballots
+            field.setText(str(room_count) if room_count or has_every_yes else "")
 
 
 class ElectionView(QWidget):
@@ -255,7 +271,7 @@ class ElectionView(QWidget):
 
     open_requested = Signal(int)
     counts_typed = Signal(object)
-    close_requested = Signal(int, object, bool, bool)
+    close_requested = Signal(int, object, bool, bool)  # round id, counts, whether to proclaim, whether to leave a tie
     voting_method_pressed = Signal()
     slate_vote_requested = Signal()
     print_requested = Signal()
@@ -265,7 +281,7 @@ class ElectionView(QWidget):
     end_requested = Signal(int)
     withdraw_requested = Signal(int)
     next_requested = Signal()
-    marked = Signal(int, int, bool)
+    marked = Signal(int, int, bool)  # round id, party id, whether the party has voted
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -275,6 +291,40 @@ class ElectionView(QWidget):
         self._following = ""
         self._preview: ElectionRoundPreview | None = None
         self._baseline: RecordRound | None = None  # the saved counts that are being edited
+
+        self._build_heading_card()
+        self._build_totals_card()
+        self.candidates = CandidateVoteCountsCard()
+        self.candidates.typed.connect(self._on_count_edited)
+        self.candidates.moved.connect(self._move_focus)
+        self.candidates.withdraw_requested.connect(self.withdraw_requested)
+        self.candidates.reordered.connect(self._update_tab_order)
+        self._build_result_strip()
+
+        self.voters = VoterChecklistCard()
+        self._votes = 0  # of all the voters of the open round
+        self.voters.hide()
+        self.voters.marked.connect(self._on_voter_marked)
+
+        self.setLayout(
+            column(
+                self.card,
+                self._totals,
+                self.candidates,
+                self.strip_slot,
+                build_flow_row(self.candidates_button, self.slate_button, self.import_button),
+                self.voters,
+                spacing=12,
+            )
+        )
+
+        self._autosave_timer = make_debounce_timer(self, AUTOSAVE_DELAY_MS, self._emit_counts)
+        for field in (self.ballots, self.blank, self.null):
+            field.textEdited.connect(self._on_count_edited)
+            field.moved.connect(self._move_focus)
+
+    def _build_heading_card(self) -> None:
+        """Build the card that names the election, and the links that prepare it."""
         self.card = CardPanel(margins=(20, 14, 20, 14), spacing=8)
         self.round_pill = Pill()
         self.secret = Pill()
@@ -289,6 +339,7 @@ class ElectionView(QWidget):
             on=self.slate_vote_requested.emit,
         )
         self.import_button = build_import_votes_link(self.import_requested.emit)
+
         self.title = label("", "title", wrap=True)
         self.description = label("", "lead", wrap=True)
         self.card.add(
@@ -296,9 +347,12 @@ class ElectionView(QWidget):
             self.title,
             self.description,
         )
+
+    def _build_totals_card(self) -> None:
         self.ballots = VoteCountField(_("Ballots in the box"))
         self.blank = VoteCountField(_("Blank"))
         self.null = VoteCountField(_("Null"))
+
         self._totals = CardPanel(margins=(20, 10, 20, 10), spacing=4)
         self._totals.add(
             row(
@@ -315,11 +369,8 @@ class ElectionView(QWidget):
         )
         self.expressed = label("", "small", wrap=True)
         self._totals.add(self.expressed)
-        self.candidates = CandidateVoteCountsCard()
-        self.candidates.typed.connect(self._on_count_edited)
-        self.candidates.moved.connect(self._move_focus)
-        self.candidates.withdraw_requested.connect(self.withdraw_requested)
-        self.candidates.reordered.connect(self._update_tab_order)
+
+    def _build_result_strip(self) -> None:
         self.strip = ResultStrip()
         self.strip_slot = ResultStripSlot(self.strip)
         self.main = button("", "primary", icon="right", large=True, on=self.act)
@@ -330,25 +381,6 @@ class ElectionView(QWidget):
         for widget in (self.lot, self.end, self.anyway, self.main, self.enter_key):
             self.strip.add_action(widget)
         self.anyway.hide()  # a view that was never shown still counts for the width of the page
-        self.voters = VoterChecklistCard()
-        self._votes = 0
-        self.voters.hide()
-        self.voters.marked.connect(self._on_voter_marked)
-        self.setLayout(
-            column(
-                self.card,
-                self._totals,
-                self.candidates,
-                self.strip_slot,
-                build_flow_row(self.candidates_button, self.slate_button, self.import_button),
-                self.voters,
-                spacing=12,
-            )
-        )
-        self._autosave_timer = make_debounce_timer(self, AUTOSAVE_DELAY_MS, self._emit_counts)
-        for field in (self.ballots, self.blank, self.null):
-            field.textEdited.connect(self._on_count_edited)
-            field.moved.connect(self._move_focus)
 
     # Display
 
@@ -369,28 +401,9 @@ class ElectionView(QWidget):
         self._is_paused = is_paused
         self._following = following
         self._preview = preview
+        self._show_heading(election, live, has_item=has_item)
+
         round_ = self._open_round
-        number = election.round_rows[-1].number if election.round_rows else 1
-        self.round_pill.set_state(_("Round {number} of {count}", number=number, count=election.rounds), "info")
-        self.round_pill.setVisible(election.stated is None)
-        self.voting_method_button.setVisible(election.stated is None)
-        self.voting_method_button.setText(_(ELECTION_KIND_LABELS[election.kind]))
-        self.voting_method_button.setEnabled(
-            not election.is_closed and all(round_row.figures is None for round_row in election.round_rows)
-        )
-        self.ballot.setVisible(not election.is_closed and bool(election.active_candidates))
-        self.import_button.setVisible(not election.is_closed and live.can_import_votes)
-        is_prepared = not election.round_rows and not election.is_closed
-        self.candidates_button.setVisible(is_prepared and has_item)
-        self.slate_button.setVisible(
-            is_prepared and election.can_elect_as_slate and election.voting_method is VotingMethod.FOR_AGAINST
-        )
-        self.secret.set_state(_("Secret ballot") if election.is_secret else "", "plum")
-        self.title.setText(election.title)
-        seats = ngettext("{count} seat to fill", "{count} seats to fill", election.seats)
-        body = _("{seats} in “{body}”.", seats=seats, body=election.body)
-        approved = _("Candidates with more yes than no votes are elected, up to the number of seats.")
-        self.description.setText(f"{body} {approved}" if self._is_approval_election else body)
         if self.candidates.show_candidates(election, round_):
             self._baseline = None
             self._update_tab_order()
@@ -400,7 +413,8 @@ class ElectionView(QWidget):
         for field in (self.ballots, self.blank, self.null, *self.candidates.boxes):
             field.setReadOnly(round_ is None)
         self._totals.setVisible(current_round is not None)
-        # includes advance voters and those who voted and left
+
+        # The voters include those who voted in advance, and those who voted and left.
         self._votes = sum(voter.votes for voter in voters)
         self.voters.show_voters(
             voters,
@@ -409,6 +423,31 @@ class ElectionView(QWidget):
             round_.voted_votes if round_ is not None else 0,
         )
         self._refresh()
+
+    def _show_heading(self, election: ElectionRow, live: LiveMeetingState, *, has_item: bool) -> None:
+        number = election.round_rows[-1].number if election.round_rows else 1
+        self.round_pill.set_state(_("Round {number} of {count}", number=number, count=election.rounds), "info")
+        self.round_pill.setVisible(election.stated is None)
+        self.voting_method_button.setVisible(election.stated is None)
+        self.voting_method_button.setText(_(ELECTION_KIND_LABELS[election.kind]))
+        self.voting_method_button.setEnabled(
+            not election.is_closed and all(round_row.figures is None for round_row in election.round_rows)
+        )
+
+        self.ballot.setVisible(not election.is_closed and bool(election.active_candidates))
+        self.import_button.setVisible(not election.is_closed and live.can_import_votes)
+        is_in_preparation = not election.round_rows and not election.is_closed
+        self.candidates_button.setVisible(is_in_preparation and has_item)
+        self.slate_button.setVisible(
+            is_in_preparation and election.can_elect_as_slate and election.voting_method is VotingMethod.FOR_AGAINST
+        )
+
+        self.secret.set_state(_("Secret ballot") if election.is_secret else "", "plum")
+        self.title.setText(election.title)
+        seats = ngettext("{count} seat to fill", "{count} seats to fill", election.seats)
+        body = _("{seats} in “{body}”.", seats=seats, body=election.body)
+        approved = _("Candidates with more yes than no votes are elected, up to the number of seats.")
+        self.description.setText(f"{body} {approved}" if self._is_approval_election else body)
 
     def _show_counts(self, current_round: RoundRow) -> None:
         fields = {
@@ -420,6 +459,7 @@ class ElectionView(QWidget):
             fields[RoundCountKey(RoundCountKind.FOR, candidate_id)] = field
         for candidate_id, field in self.candidates.against_fields.items():
             fields[RoundCountKey(RoundCountKind.AGAINST, candidate_id)] = field
+
         fill_round_fields(fields, current_round, self._build_command(current_round))
         self.set_baseline(RecordRound.from_row(current_round))
 
@@ -431,13 +471,15 @@ class ElectionView(QWidget):
 
     def take_focus(self) -> None:
         """Focus the ballot count if a round is open, else the main button."""
-        (self.ballots if self._open_round is not None else self.main).setFocus()
+        target = self.ballots if self._open_round is not None else self.main
+        target.setFocus()
 
     def act(self) -> None:
         """Trigger the main button: open or close a round, end the election, or go to the next point."""
         election = self._election
         if election is None or not self.main.isEnabled() or self.main.isHidden():
             return
+
         round_ = self._open_round
         if round_ is not None:
             self._autosave_timer.stop()
@@ -464,26 +506,23 @@ class ElectionView(QWidget):
 
     def fill_remainder(self) -> Callable[[], None]:
         """Fill the focused count field with the remaining ballots; return a function that undoes it."""
-        line = next(
-            (
-                candidate_line.fields
-                for candidate_line in self.candidates.lines.values()
-                if self.focusWidget() in candidate_line.fields
-            ),
-            [],
-        )
-        field = next((box for box in (self.ballots, *line) if box is self.focusWidget()), None)
-        if field is None:
+        field = self.focusWidget()
+        line_fields = next((line.fields for line in self.candidates.lines.values() if field in line.fields), [])
+        if not isinstance(field, VoteCountField) or not (line_fields or field is self.ballots):
             return lambda: None
-        before = field.text()
-        remaining = self._expressed - sum(box.number for box in line if box is not field)
+
+        if line_fields:
+            remaining = self._expressed - sum(other.number for other in line_fields if other is not field)
+        else:
+            online = self._open_round.online_ballots if self._open_round is not None else 0
+            remaining = self._votes - online
 
         def set_text(text: str) -> None:
             field.setText(text)
             self._on_count_edited(text)
 
-        online = self._open_round.online_ballots if self._open_round is not None else 0
-        set_text(str(max(remaining if line else self._votes - online, 0)))
+        before = field.text()
+        set_text(str(max(remaining, 0)))
         return lambda: set_text(before)
 
     def flush_autosave(self) -> None:
@@ -573,27 +612,31 @@ class ElectionView(QWidget):
         if self._election is not None:
             self.end_requested.emit(self._election.id)
 
-    def _on_voter_marked(self, party_id: int, is_on: bool) -> None:
+    def _on_voter_marked(self, party_id: int, has_voted: bool) -> None:
         round_ = self._open_round
         if round_ is not None:
-            self.marked.emit(round_.id, party_id, is_on)
+            self.marked.emit(round_.id, party_id, has_voted)
 
     def _refresh(self) -> None:
         election = self._election
         live = self._live
         if election is None or live is None:
             return
+
         round_ = self._open_round
         expressed = self._expressed
         present = max(live.snapshot.votes, self._votes)
         online = round_.online_ballots if round_ is not None else 0
+
         # Online votes alone would be a partial result: show none until the ballots of the room are counted.
         awaits_room = bool(online) and present > online and not self.ballots.text()
         self.candidates.show_result(election, None if awaits_room else self._preview, expressed)
-        expressed += round_.online.expressed if round_ is not None and not awaits_room else 0
+        if round_ is not None and not awaits_room:
+            expressed += round_.online.expressed
         outcome = self._preview.outcome if self._preview is not None and not awaits_room else None
         self._update_count_summary(election, live, expressed, present - online)
         self._update_secondary_buttons(election, outcome)
+
         prompt = self._build_final_prompt(election)
         self.anyway.setVisible(prompt is None and self._lacks_quorum(live))
         self.main.setVisible(self.anyway.isHidden())
@@ -613,9 +656,8 @@ class ElectionView(QWidget):
             election.kind, len(election.round_rows), election.rounds, live.detail.statutes.first_round_is_absolute
         )
         summary = format_round_summary(election, max(expressed, 0), room_votes, is_absolute=is_absolute)
-        self.expressed.setText(
-            " ".join(explanation) or f"{summary} {format_advance_ballots_hint(self._open_round)}".strip()
-        )
+        advance_hint = format_advance_ballots_hint(self._open_round)
+        self.expressed.setText(" ".join(explanation) or f"{summary} {advance_hint}".strip())
 
     def _update_secondary_buttons(self, election: ElectionRow, outcome: RoundOutcome | None) -> None:
         """Update the buttons that break a tie and that end the election between two rounds."""
@@ -651,7 +693,7 @@ class ElectionView(QWidget):
         if self._lacks_quorum(live):
             tone: Tone = "bad"
             text = _("The quorum is no longer reached")
-            detail = live_meeting_text.format_quorum_progress(live.snapshot.quorum)
+            detail = captions.format_quorum_progress(live.snapshot.quorum)
         elif self._is_paused:
             tone = "warn"
             text = _("The meeting is suspended")
@@ -666,17 +708,20 @@ class ElectionView(QWidget):
         """Check the counts typed for the open round, and return the prompt to close that round."""
         counts = self._build_command(round_)
         action = _("Go to round {number}", number=round_.number + 1) if self._may_leave_tie else _("Close the round")
-        is_enabled, tone, text, detail = assess_round_counts(
+        is_room_ticked = round_.voted_votes > round_.online_ballots
+        assessment = assess_round_counts(
             0 if awaits_room else counts.ballot_count,
             expressed,
             [counts.votes.get(id_, 0) + counts.against.get(id_, 0) for id_ in self.candidates.lines],
             present=present,
-            marked=round_.voted_votes if round_.voted_votes > round_.online_ballots else 0,  # the room is listed
+            marked=round_.voted_votes if is_room_ticked else 0,
             preview=self._preview,
             is_approved=self._is_approval_election,
             asks_age=bool(find_tie_needing_birth_dates(election, self._preview)),
         )
-        return _ElectionPrompt(tone, text, detail, action, is_enabled=is_enabled)
+        return _ElectionPrompt(
+            assessment.tone, assessment.text, assessment.detail, action, is_enabled=assessment.can_close
+        )
 
     def _adapt_prompt_to_approval(
         self, prompt: _ElectionPrompt, election: ElectionRow, outcome: RoundOutcome | None
@@ -686,17 +731,17 @@ class ElectionView(QWidget):
         if self.ballots.number and not all(field.text() for field in self._fields.values() if field.isEnabled()):
             detail = _("Enter each candidate’s yes and no votes. R fills in the remaining votes.")
             return _ElectionPrompt("neutral", _("Round open"), detail, action, is_enabled=False)
+
         is_complete = not self.ballots.number or all(field.text() for field in self.candidates.boxes)
         if prompt.tone == "info" and outcome is not None and is_complete:
-            return _ElectionPrompt(*build_seats_filled_banner(election, election.seats - outcome.vacant), action)
+            return _build_seats_filled_prompt(election, election.seats - outcome.vacant, action)
         return replace(prompt, action=action)
 
     def _build_next_round_prompt(self, election: ElectionRow) -> _ElectionPrompt:
         """Return the prompt to open the first round, or one more."""
         if self._is_approval_election and election.round_rows:
-            return _ElectionPrompt(
-                *build_seats_filled_banner(election, election.seats - election.vacant), _("New round")
-            )
+            return _build_seats_filled_prompt(election, election.seats - election.vacant, _("New round"))
+
         number = len(election.round_rows) + 1
         action = _("Open round {number}", number=number)
         text = format_elected_names(election) if number > 1 else _("The election is not open yet")

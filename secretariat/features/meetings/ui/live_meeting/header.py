@@ -41,11 +41,14 @@ class LiveMeetingHeader(QFrame):
     agenda_requested = Signal()
     officers_requested = Signal()
 
+    _is_narrow = False
+
     def __init__(self, association: str, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.setProperty("panel", "surface")
         self._association = association
         self._live: LiveMeetingState | None = None
+
         self.leave = button(
             _("Leave the live meeting screen"), "quiet", icon="back", on=self.leave_requested.emit, tip=_("Escape")
         )
@@ -55,12 +58,14 @@ class LiveMeetingHeader(QFrame):
         self.notice_warning.setProperty("tone", "warn")
         self.pill = Pill()
         self.clock = label("", "sub")
+
         self.agenda = icon_button("list", _("Agenda"), on=self.agenda_requested.emit, kind="secondary", key="F4")
         self.projector_button = button(_("Projector view"), icon="video", on=self.screen_requested.emit)
         self.pause = button(_("Suspend"), icon="pause", on=self.pause_requested.emit)
         self.end = button(_("Close the meeting"), icon="check", on=self.close_requested.emit)
         self.end.setToolTip(shortcut_hint(_("Close the meeting"), "F9"))
         self.officers = icon_button("people", _("Officers of the meeting"), on=self.officers_requested.emit)
+
         separator = divider_line(vertical=True)
         separator.setFixedHeight(24)
         bar = row(
@@ -82,6 +87,7 @@ class LiveMeetingHeader(QFrame):
         holder.setFixedHeight(HEIGHT)
         holder.setLayout(bar)
         self.setLayout(column(holder, divider_line(), spacing=0))
+
         self._tick = QTimer(self)
         self._tick.setInterval(TICK_MS)
         self._tick.timeout.connect(self._on_tick)
@@ -96,6 +102,7 @@ class LiveMeetingHeader(QFrame):
             venue = _("{place} and video", place=venue) if venue else _("By video link")
         self.venue.setText(join_details(self._association, venue))
         self.notice_warning.setText(format_notice_warning(detail.meeting))
+
         if detail.closed_at is not None:
             if detail.meeting.state is MeetingState.QUORUM_FAILED:
                 text = _("Closed without a quorum at {time}")
@@ -109,6 +116,7 @@ class LiveMeetingHeader(QFrame):
             self.pill.set_state(_("Meeting opened at {time}", time=live.format_time(detail.opened_at)), "ok", "done")
         else:
             self.pill.set_state(_("Check-in"), "info", "part")
+
         for control in (self.pause, self.end, self.officers):
             control.setVisible(live.is_open)
         self._update_layout()
@@ -137,21 +145,22 @@ class LiveMeetingHeader(QFrame):
         self._is_narrow = is_narrow
         self._update_layout()
 
-    _is_narrow = False
-
     def _update_layout(self) -> None:
         if self._live is not None:
             meeting = self._live.detail.meeting
             self.title.setText(format_short_title(meeting) if self._is_narrow else meeting.title)
+
         self.agenda.setVisible(self._is_narrow)
         self.leave.setText("" if self._is_narrow else _("Leave the live meeting screen"))
         self.leave.setAccessibleName(_("Leave the live meeting screen"))
         self.projector_button.setText("" if self._is_narrow else _("Projector view"))
         self.projector_button.setAccessibleName(_("Projector view"))
         self.projector_button.setToolTip(_("Projector view"))
+
         has_warning = bool(self.notice_warning.whole_text())
         self.notice_warning.setVisible(has_warning)
         self.venue.setVisible(not self._is_narrow and not has_warning)
+
         pause_text = _("Resume") if self._live is not None and self._live.is_paused else _("Suspend")
         self.pause.setText("" if self._is_narrow else pause_text)
         self.pause.setAccessibleName(pause_text)

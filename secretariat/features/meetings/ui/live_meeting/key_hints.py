@@ -58,26 +58,38 @@ def list_key_hints(live: LiveMeetingState, point: AgendaPoint | None) -> tuple[t
     """Return the ``(key, description)`` shortcuts available for the current point."""
     if live.detail.closed_at is not None:
         return ()
+
     enter = pgettext("key", "Enter")
     check_in_hints = (("F2", pgettext("key", "arrival")), ("F3", pgettext("key", "departure")))
     if not live.is_open:
         return (*check_in_hints, (enter, pgettext("key", "open")))
+
     common = (*check_in_hints, ("Ctrl+N", pgettext("key", "note")), ("Ctrl+Z", pgettext("key", "undo")))
     if point is None:
         return (("F9", pgettext("key", "close")), *common)
+
     method = ("M", pgettext("key", "voting method"))
     number = ("0 – 9", pgettext("key", "number"))
-    rest = pgettext("key", "remaining votes")
+    remainder = ("R", pgettext("key", "remaining votes"))
+    next_point = (enter, pgettext("key", "next"))
     if point.is_done or point.is_discussion:
-        return ((enter, pgettext("key", "next")), *common)
+        return (next_point, *common)
+
     if point.resolution is None:
-        if point.election is not None and point.election.voting_method is VotingMethod.EACH and point.is_running:
-            return (("Tab", pgettext("key", "next box")), number, ("R", rest), *common)
-        return ((enter, pgettext("key", "next")), *(() if point.is_running else (method,)), *common)
+        if not point.is_running:
+            return (next_point, method, *common)
+        if point.election is not None and point.election.voting_method is VotingMethod.EACH:
+            return (("Tab", pgettext("key", "next box")), number, remainder, *common)
+        return (next_point, *common)
+
     counts = (
         ("P", pgettext("key", "for")),
         ("C", pgettext("key", "against")),
         ("A", pgettext("key", "abstention")),
     )
-    before = (method,) if point.slate is not None else (("T", pgettext("key", "amend")),)
-    return (*(() if point.is_running else before), *counts, number, ("R", rest), *common)
+    counting = (*counts, number, remainder, *common)
+    if point.is_running:
+        return counting
+    if point.slate is not None:
+        return (method, *counting)
+    return (("T", pgettext("key", "amend")), *counting)

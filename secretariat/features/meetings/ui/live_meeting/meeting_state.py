@@ -22,6 +22,13 @@ from secretariat.features.meetings.voting.rules.election_winners import RoundOut
 from secretariat.features.meetings.voting.rules.electorate import get_allowed_advance_channels
 from secretariat.features.meetings.voting.rules.imported_ballots import build_poll_key
 
+END_POINT_KEY = "end"  # stands for the screen that follows the last point
+
+
+def build_resolution_key(resolution_id: int) -> str:
+    """Return the key of the agenda point of a resolution."""
+    return f"resolution:{resolution_id}"
+
 
 class LiveMeetingState:
     """Hold a meeting in memory; ``snapshot`` has its current attendees, proxies and quorum."""
@@ -30,11 +37,9 @@ class LiveMeetingState:
         self.detail = detail
         self.zone = ZoneInfo(detail.meeting.time_zone)
         self._electors = {elector.party_id: elector for elector in detail.electors}
-        self._last: dict[int, MovementRow] = {}
-        for row in detail.movements:
-            self._last[row.party_id] = row
-        self._newest = max((row.at for row in detail.movements), default=detail.now)
-        self.snapshot: PresenceSnapshot = detail.snapshot(max(detail.now, self._newest))
+        self._last_movements = {row.party_id: row for row in detail.movements}
+        self._newest_movement_at = max((row.at for row in detail.movements), default=detail.now)
+        self.snapshot: PresenceSnapshot = detail.snapshot(max(detail.now, self._newest_movement_at))
         self.can_import_votes = False
         self.part_quorum: QuorumCount | None = None
         self.advance_polls: dict[int, set[str]] = {}  # party id → keys of the polls voted in advance
@@ -65,10 +70,11 @@ class LiveMeetingState:
         )
         if any(movement.id == row.id for movement in reversed(self.detail.movements)):
             return
-        self._last[row.party_id] = row
-        self._newest = max(self._newest, row.at)
-        self.detail = replace(self.detail, movements=(*self.detail.movements, row), now=self._newest)
-        self.snapshot = self.detail.snapshot(self._newest)
+
+        self._last_movements[row.party_id] = row
+        self._newest_movement_at = max(self._newest_movement_at, row.at)
+        self.detail = replace(self.detail, movements=(*self.detail.movements, row), now=self._newest_movement_at)
+        self.snapshot = self.detail.snapshot(self._newest_movement_at)
 
     def elector(self, party_id: int) -> Elector | None:
         return self._electors.get(party_id)
@@ -78,7 +84,7 @@ class LiveMeetingState:
         elector = self._electors.get(party_id)
         if elector is not None:
             return elector.name
-        last = self._last.get(party_id)
+        last = self._last_movements.get(party_id)
         return last.name if last is not None else ""
 
     def is_present(self, party_id: int) -> bool:
@@ -86,7 +92,7 @@ class LiveMeetingState:
 
     def last_movement(self, party_id: int) -> MovementRow | None:
         """Return the latest arrival or departure of a party, or None."""
-        return self._last.get(party_id)
+        return self._last_movements.get(party_id)
 
     def attendee_ids(self) -> Iterable[int]:
         """Return the ids of the parties present, with or without a vote."""
@@ -116,7 +122,7 @@ class AgendaPoint:
         if self.slate is not None:
             return f"election:{self.slate.id}"
         if self.resolution is not None:
-            return f"resolution:{self.resolution.id}"
+            return build_resolution_key(self.resolution.id)
         if self.election is not None:
             return f"election:{self.election.id}"
         return f"item:{self.item.id if self.item is not None else 0}"
@@ -175,11 +181,16 @@ def build_agenda_points(
     elections: Sequence[ElectionRow],
 ) -> tuple[AgendaPoint, ...]:
     """Build the points of a meeting in agenda order, followed by the votes without an agenda item."""
+    # An election by a single vote on all candidates is shown as its latest resolution, not as a point of its own.
+    slates = {election.id: election for election in elections if election.kind is ElectionKind.TOGETHER}
+    latest_resolution_ids = {vote.election_id: vote.id for vote in sorted(resolutions, key=lambda vote: vote.id)}
+    slate_by_resolution = {
+        latest_resolution_ids[election_id]: slate
+        for election_id, slate in slates.items()
+        if election_id in latest_resolution_ids
+    }
+    elections = [election for election in elections if election not in slate_by_resolution.values()]
     points: list[AgendaPoint] = []
-    slates = {vote.id: vote for vote in elections if vote.kind is ElectionKind.TOGETHER}
-    last = {vote.election_id: vote.id for vote in sorted(resolutions, key=lambda vote: vote.id)}
-    slate_by_resolution = {last[id_]: vote for id_, vote in slates.items() if id_ in last}
-    elections = [vote for vote in elections if vote not in slate_by_resolution.values()]
 
     def add(
         item: AgendaRow | None, item_resolutions: Sequence[ResolutionRow], item_elections: Sequence[ElectionRow]
@@ -198,6 +209,7 @@ def build_agenda_points(
             add(item, item_resolutions, item_elections)
         else:
             points.append(AgendaPoint(number=len(points) + 1, item=item))
+
     add(
         None,
         [vote for vote in resolutions if vote.agenda_item_id not in item_ids],
@@ -236,13 +248,16 @@ def load_live_meeting_data(app: Application, meeting_id: int, point_key: str) ->
     detail = app.live_meeting.detail(meeting_id)
     resolutions = app.voting.resolutions(meeting_id)
     elections = app.voting.elections(meeting_id)
+
     points = build_agenda_points(detail.meeting.agenda, resolutions, elections)
     current = _choose_point_key(points, point_key, has_opened=detail.opened_at is not None)
     point = next((candidate for candidate in points if candidate.key == current), None)
+
     vote = app.voting.vote_detail(point.resolution.id) if point is not None and point.resolution is not None else None
     allows_advance = bool(get_allowed_advance_channels(detail.statutes)) and detail.closed_at is None
     doubts = app.voting.advance_vote_issues(meeting_id) if allows_advance and point is not None else ()
     election = point.election if point is not None else None
+
     return LiveMeetingData(
         advance_polls=app.voting.advance_polls_by_party(meeting_id) if allows_advance else {},
         doubt=next((doubt for doubt in doubts if point is not None and doubt.poll == point.poll), None),
@@ -261,15 +276,18 @@ def load_live_meeting_data(app: Application, meeting_id: int, point_key: str) ->
 def _choose_point_key(points: Sequence[AgendaPoint], requested_key: str, *, has_opened: bool) -> str:
     if any(point.key == requested_key for point in points):
         return requested_key
-    # Also for "end": a vote may have been reopened or added.
+
+    # This also applies when the end was requested: a vote may have been reopened or added.
     if running := [point for point in points if point.is_running]:
         return running[0].key
+
     # The opening creates the resolutions that were not prepared.
     votes = [point for point in points if point.has_vote or (point.lacks_vote and not has_opened)]
     if waiting := [point for point in votes if not point.is_done]:
         return waiting[0].key
-    if votes or requested_key == "end":
-        return "end"
+
+    if votes or requested_key == END_POINT_KEY:
+        return END_POINT_KEY
     return points[0].key if points else ""
 
 

@@ -16,7 +16,7 @@ from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.features.meetings.rules.agenda_subjects import is_office_election_title
 from secretariat.features.meetings.rules.states import MeetingState
-from secretariat.features.meetings.ui.live_meeting import captions as live_meeting_text
+from secretariat.features.meetings.ui.live_meeting import captions
 from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint, LiveMeetingState
 from secretariat.features.meetings.ui.live_meeting.pinnable_result_strip import ResultStripSlot
 from secretariat.features.meetings.ui.live_meeting.resolution_card import strip_markdown_marks
@@ -183,12 +183,12 @@ class OpeningCard(CardPanel):
                 _("The recorded statutes say nothing about video. A member could dispute the decisions."),
             )
         elif quorum.is_reached:
-            self.strip.set_result("ok", _("The quorum is reached"), live_meeting_text.format_quorum_progress(quorum))
+            self.strip.set_result("ok", _("The quorum is reached"), captions.format_quorum_progress(quorum))
         else:
             explanation = (
-                f"{live_meeting_text.format_quorum_progress(quorum)} "
-                f"{live_meeting_text.format_uncounted_attendees(live)} "
-                f"{live_meeting_text.format_uncounted_remote(quorum)}"
+                f"{captions.format_quorum_progress(quorum)} "
+                f"{captions.format_uncounted_attendees(live)} "
+                f"{captions.format_uncounted_remote(quorum)}"
             )
             self.strip.set_result(
                 "warn", _("The quorum is not reached yet"), " ".join(filter(None, explanation.split(" ")))
@@ -400,7 +400,7 @@ class MeetingClosedCard(CardPanel):
         else:
             title = _("The meeting was closed at {time}", time=closed_time)
         self.title.setText(title)
-        figures = live_meeting_text.format_quorum_progress(live.snapshot.quorum)
+        figures = captions.format_quorum_progress(live.snapshot.quorum)
         if has_failed:
             text = _("{figures} Convene a second meeting with the same agenda.", figures=figures)
         else:

@@ -12,7 +12,7 @@ from secretariat.core.tones import Tone
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.rules.presence import Elector, ParticipationMode
 from secretariat.features.meetings.text.meeting_phrases import format_no_vote, format_representative
-from secretariat.features.meetings.ui.live_meeting import captions as live_meeting_text
+from secretariat.features.meetings.ui.live_meeting import captions
 from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeetingState
 from secretariat.features.meetings.ui.live_meeting.people_list_widget import PeopleList, PersonLine
 from secretariat.features.meetings.ui.shared.vote_text import build_quorum_segments, format_quorum_margin
@@ -122,7 +122,7 @@ class QuorumPanel(Panel):
         self.title.setText(_("Quorum") if live.part_quorum is None else _("Quorum, extraordinary part"))
         parts = build_quorum_segments(quorum)
         margin = format_quorum_margin(quorum)
-        caption = live_meeting_text.format_quorum_caption(quorum)
+        caption = captions.format_quorum_caption(quorum)
         if quorum.threshold is None:
             self.pill.set_state(_("No quorum"), "neutral", "none")
         elif quorum.is_in_doubt:
@@ -143,7 +143,7 @@ class QuorumPanel(Panel):
             ),
         )
         self.legend.set_parts(parts)
-        self.sentence.setText(f"{margin} {live_meeting_text.format_uncounted_remote(quorum)}".strip())
+        self.sentence.setText(f"{margin} {captions.format_uncounted_remote(quorum)}".strip())
 
     def set_low(self, is_low: bool) -> None:
         """Shrink the gauge for a low window."""
@@ -367,7 +367,7 @@ class MeetingCheckInPanel(Panel):
                 detail=detail,
             )
         arrival_time = live.format_time(last.at) if last is not None else ""
-        picture, token = live_meeting_text.MODE_ICONS[last.mode if last is not None else ParticipationMode.ROOM]
+        picture, token = captions.MODE_ICONS[last.mode if last is not None else ParticipationMode.ROOM]
         return PersonLine(
             id=elector.party_id,
             icon=picture,
@@ -470,7 +470,7 @@ class PresenceColumn(QWidget):
     def show_live(self, live: LiveMeetingState) -> None:
         """Show the current quorum and the list of arrivals and departures."""
         self.quorum.show_quorum(live)
-        lines = live_meeting_text.build_movement_lines(live)
+        lines = captions.build_movement_lines(live)
         self.movements.show_lines(lines)
         self.empty_hint.setVisible(not lines and not self._is_low)
         self.movements.setVisible(bool(lines))

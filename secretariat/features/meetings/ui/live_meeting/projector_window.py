@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QFrame, QGridLayout, QLabel, QWidget
 from secretariat.core.i18n import _
 from secretariat.core.tones import OptionalTone
 from secretariat.features.meetings.rules.vote_enums import CHOICE_LABELS, BallotChoice, ElectionKind, ResolutionState
-from secretariat.features.meetings.ui.live_meeting import captions as live_meeting_text
+from secretariat.features.meetings.ui.live_meeting import captions
 from secretariat.features.meetings.ui.live_meeting.agenda_column import format_point_status
 from secretariat.features.meetings.ui.live_meeting.election_view import format_elected_names
 from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint, LiveMeetingState
@@ -107,7 +107,7 @@ class ProjectorWindow(QWidget):
             total=max(quorum.base, 1),
             threshold=quorum.threshold or 0,
             figure=str(quorum.counted),
-            caption=live_meeting_text.format_quorum_caption(quorum),
+            caption=captions.format_quorum_caption(quorum),
             sentence=format_quorum_margin(quorum),
         )
         self.legend.set_parts(build_quorum_segments(quorum))
@@ -141,7 +141,7 @@ class ProjectorWindow(QWidget):
             self.text.setText(", ".join(candidate.name for candidate in vote.slate.active_candidates))
         if resolution.state is ResolutionState.OPEN and not is_shown:
             self.progress.setText(
-                live_meeting_text.format_ballot_progress(max(entry.detail.voted_votes, tally.total), entry.voters.votes)
+                captions.format_ballot_progress(max(entry.detail.voted_votes, tally.total), entry.voters.votes)
             )
         self._show_counts(tally if is_shown else VoteTally())
         if figures is not None:
@@ -150,7 +150,7 @@ class ProjectorWindow(QWidget):
         elif resolution.state is ResolutionState.OPEN:
             self.state.setText(_("The vote is open"))
         else:
-            self.state.setText(live_meeting_text.format_majority_name(resolution.rule))
+            self.state.setText(captions.format_majority_name(resolution.rule))
 
     def _show_election(self, election: ElectionRow | None, live: LiveMeetingState) -> None:
         """Show the candidates, and the result of the last round once it is closed."""
@@ -161,7 +161,7 @@ class ProjectorWindow(QWidget):
         self.state.setText(_("The vote is open") if last.figures is None else format_elected_names(election))
         if last.figures is None:
             self.progress.setText(
-                live_meeting_text.format_ballot_progress(max(last.voted_votes, last.ballot_count), live.snapshot.votes)
+                captions.format_ballot_progress(max(last.voted_votes, last.ballot_count), live.snapshot.votes)
             )
 
     def _show_lines(self, lines: Sequence[ProjectorLine]) -> None:

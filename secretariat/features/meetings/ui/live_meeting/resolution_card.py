@@ -11,7 +11,7 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.vote_enums import METHOD_LABELS, ResolutionState, VoteProcedure, VotingMethod
 from secretariat.features.meetings.text.meeting_phrases import format_reasons
-from secretariat.features.meetings.ui.live_meeting import captions as live_meeting_text
+from secretariat.features.meetings.ui.live_meeting import captions
 from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint
 from secretariat.features.meetings.voting.rows import AdvanceVoteIssue, ElectionRow, VoteDetail
 from secretariat.features.meetings.voting.text import format_advance_vote_issue
@@ -136,7 +136,7 @@ class ResolutionCard(CardPanel):
             numbering = _("Election {number} of {count}")
         numbering = numbering.format(number=resolution.number, count=count, point=self.point)
         self.number_pill.set_state(numbering, "info")
-        self.rule.set_state(live_meeting_text.format_majority_name(resolution.rule), "neutral")
+        self.rule.set_state(captions.format_majority_name(resolution.rule), "neutral")
         self.voting_method_button.setText(_(VotingMethod.WHOLE_LIST.label))
         self.voting_method_button.setEnabled(not is_done)
         is_plain = slate is None

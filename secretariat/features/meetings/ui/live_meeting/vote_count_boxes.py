@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QFrame, QGridLayout, QLabel, QWidget
 from secretariat.core.i18n import _, ngettext
 from secretariat.features.meetings.rules.vote_enums import VOTE_CHANNEL_LABELS, BallotChoice, VoteChannel
 from secretariat.features.meetings.text.meeting_phrases import join_clauses
-from secretariat.features.meetings.ui.live_meeting import captions as live_meeting_text
+from secretariat.features.meetings.ui.live_meeting import captions
 from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import (
     UNGROUPED,
     CountGroup,
@@ -221,12 +221,12 @@ class CountsPanel(QWidget):
         for choice, box in self.boxes.items():
             votes = tally.get_votes(choice)
             advance_count = advance_tally.get_votes(choice)
-            caption = "" if choice in _BLANK_AND_NULL else live_meeting_text.format_vote_share(votes, tally)
+            caption = "" if choice in _BLANK_AND_NULL else captions.format_vote_share(votes, tally)
             if choice is BallotChoice.ABSTENTION:
                 caption = _("not among the votes cast")
             # The statutes may count abstentions or absent members, and the share shown must be the one that decides.
             if result is not None and result.base_count > tally.expressed and caption:
-                caption = live_meeting_text.format_share_of_base(votes, result.base_count)
+                caption = captions.format_share_of_base(votes, result.base_count)
             if advance_count:
                 caption = join_clauses((caption, _("{count} cast in advance", count=advance_count)))
             box.set_value(votes, caption, advance_count)
@@ -238,9 +238,7 @@ class CountsPanel(QWidget):
         )
         needed, base = (result.needed, result.base_count) if result is not None else (0, 0)
         shows_threshold = bool(needed and tally.total)
-        self.needed.setText(
-            live_meeting_text.format_votes_needed(needed, base, resolution.rule) if shows_threshold else ""
-        )
+        self.needed.setText(captions.format_votes_needed(needed, base, resolution.rule) if shows_threshold else "")
         parts = [
             BarPart(value=tally.get_votes(choice), token=CHOICE_COLORS[choice], text=_(choice.label))
             for choice in BallotChoice

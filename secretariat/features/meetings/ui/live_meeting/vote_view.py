@@ -17,7 +17,7 @@ from secretariat.features.association.rules import Statutes
 from secretariat.features.meetings.rules.presence import PresenceSnapshot, QuorumCount
 from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.rules.vote_enums import CHOICE_LABELS, BallotChoice, ResolutionState, VoteProcedure
-from secretariat.features.meetings.ui.live_meeting import captions as live_meeting_text
+from secretariat.features.meetings.ui.live_meeting import captions
 from secretariat.features.meetings.ui.live_meeting.captions import format_advance_voters_present
 from secretariat.features.meetings.ui.live_meeting.election_view import format_mandates_end
 from secretariat.features.meetings.ui.live_meeting.pinnable_result_strip import ResultStripSlot
@@ -71,7 +71,7 @@ def describe_vote_state(
         verb = _("Go to item {number}", number=following) if following else _("Finish")
         return VoteStripContent(tone=tone, text=text, detail=detail, verb=verb)
     if not quorum.allows_voting:
-        detail = live_meeting_text.format_quorum_progress(quorum)
+        detail = captions.format_quorum_progress(quorum)
         return VoteStripContent(
             tone="bad",
             text=_("The quorum is no longer reached"),
@@ -88,7 +88,7 @@ def describe_vote_state(
             may_act=False,
         )
     if resolution.state is ResolutionState.PENDING:
-        detail = live_meeting_text.format_votes_present(preview.present, preview.advance_votes)
+        detail = captions.format_votes_present(preview.present, preview.advance_votes)
         return VoteStripContent(
             tone="neutral", text=_("The vote is not open yet"), detail=detail, verb=_("Open the vote")
         )
