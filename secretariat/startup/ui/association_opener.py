@@ -31,6 +31,7 @@ from secretariat.ui.actions import act
 
 if TYPE_CHECKING:
     from secretariat.application import Application
+    from secretariat.core.workstation_settings import Settings
     from secretariat.startup.ui.cloud_backups import CloudBackupBanner
     from secretariat.startup.ui.database_recovery import AlteredFileBanner
     from secretariat.startup.ui.server_dialog import MovedFileBanner
@@ -52,6 +53,10 @@ class _RepairableFileError(UserError):
 
 class _FileIsCopyError(UserError):
     """Raised for a backup or copy of an association used on this computer, which opens read-only."""
+
+    def __init__(self, original: Path | str | None) -> None:
+        self.original = str(original or "")  # the association's own file, if it is known
+        super().__init__(self.original)
 
 
 class _StrayCopyError(UserError):
@@ -108,6 +113,7 @@ class AssociationOpener(QObject):
         """
         if main := self._close_if_viewer():
             return main.open_target(target)
+
         settings = self._window.settings
         self._window.overlay.notice.dismiss()
         current = self._window.context.app
@@ -116,29 +122,16 @@ class AssociationOpener(QObject):
 
         def work(_progress: Progress) -> OpenedAssociation:
             nonlocal target, is_joining
-            from secretariat.db.backup import find_original_database, is_backup
-            from secretariat.db.errors import DamagedFileError, WrongPasswordError
-            from secretariat.db.shared_folder import STRAY_COPY_MESSAGE, find_link, find_shared_original
+            from secretariat.db.shared_folder import find_link
 
             if link := find_link(Path(target)):
                 is_joining = target != link.local_file and not os.path.exists(link.local_file)
                 target = link.local_file
                 if current is not None and current.store.target == target:
                     raise _AlreadyOpenError("")
-            elif shared_file := find_shared_original(Path(target), settings.moved_files):
-                raise _StrayCopyError(STRAY_COPY_MESSAGE, name=Path(target).name, shared=shared_file.name)
-            elif (original := find_original_database(Path(target), settings.recent_files)) or is_backup(Path(target)):
-                raise _FileIsCopyError(str(original or ""))
-            try:
-                return load_association_summary(open_with(target, settings))
-            except WrongPasswordError as error:
-                raise _PasswordRequiredError(error.message) from error
-            except (DamagedFileError, ReopenRequiredError) as error:
-                from secretariat.db.repair import UNRECOVERABLE_MESSAGE, can_be_repaired
-
-                if not can_be_repaired(Path(target)):
-                    raise UserError(UNRECOVERABLE_MESSAGE, name=Path(target).name) from error
-                raise _RepairableFileError(error.message, **error.values) from error
+            else:
+                _check_not_a_copy(Path(target), settings)
+            return _open_explaining_errors(open_with, target, settings)
 
         def on_done(opened: OpenedAssociation) -> None:
             self._on_opened(opened)
@@ -153,7 +146,7 @@ class AssociationOpener(QObject):
         return act(self._window.context, work, on_done=on_done, on_refused=on_error, title=_("Opening"), owner=self)
 
     def _on_open_refused(self, target: str, error: UserError) -> None:
-        """Offer what the reason calls for: a repair, a look at a copy, a password."""
+        """Respond to the reason why an association did not open: offer a repair, show a copy, or ask for a password."""
         from secretariat.ui.dialogs.password_dialog import ask_password
 
         if isinstance(error, KeyRequiredError):
@@ -169,16 +162,18 @@ class AssociationOpener(QObject):
             self._show_welcome_if_failed("")
             self.open_read_only_copy(Path(target), str(error))
         elif isinstance(error, _FileIsCopyError):
-            if self._window.context.app is None and error.message:
-                self.open_target(error.message)
+            if self._window.context.app is None and error.original:
+                self.open_target(error.original)
             copy = Path(target)
             banner_text = _("“{name}” is a copy of your association, read-only", name=copy.name)
             self.open_read_only_copy(copy, banner_text, is_usable=True)
-        elif not isinstance(error, _PasswordRequiredError):
+        elif isinstance(error, _PasswordRequiredError):
+            password = ask_password(self._window, format_recent_target(target), str(error))
+            if password:
+                save_password(target, password)
+                self.open_target(target)
+        else:
             self._show_error(error)
-        elif password := ask_password(self._window, format_recent_target(target), str(error)):
-            save_password(target, password)
-            self.open_target(target)
 
     def reopen(
         self,
@@ -197,6 +192,7 @@ class AssociationOpener(QObject):
         app = self._window.context.app
         if app is None:  # already being reopened
             return
+
         target = app.store.target
         page_key = window.page_key
         window.leave_association()
@@ -261,6 +257,7 @@ class AssociationOpener(QObject):
         context = self._window.context
         suffix = file.suffix.casefold()
         openers = [opener for opener in FILE_OPENERS.enabled(context.features) if suffix in opener.suffixes]
+
         if suffix == ASSOCIATION_SUFFIX:
             self.open_target(str(file))
         elif context.app is not None and openers:
@@ -287,6 +284,7 @@ class AssociationOpener(QObject):
         request = ask_new_association(window, window.context, member_list)
         if request is None:
             return
+
         file = request.file
         if request.actor:
             settings.actor = request.actor
@@ -341,10 +339,13 @@ class AssociationOpener(QObject):
         is_cluster = context.member_kind.has_organisations
         profile = CLUB_PROFILE if is_cluster else CLUSTER_PROFILE
         file = self._left_demonstrations.get(profile) or _demonstration_file(profile)
-        if context.app is not None and context.is_demonstration and (current := context.app.store.file):
+
+        current = context.app.store.file if context.app is not None and context.is_demonstration else None
+        if current:
             self._left_demonstrations[CLUSTER_PROFILE if is_cluster else CLUB_PROFILE] = current
             if file.resolve() == current.resolve():  # the command line has the same default name for both
                 file = file.with_stem(f"{file.stem}-2")
+
         today = context.today()
 
         def on_checked(is_reusable: bool) -> None:
@@ -365,6 +366,7 @@ class AssociationOpener(QObject):
                 remove_old_demo(file)
             except OSError as error:
                 raise build_write_error(error, file) from error
+
             app = self.new_with(str(file), settings)
             try:
                 fill(app, progress)
@@ -421,6 +423,7 @@ class AssociationOpener(QObject):
         app = window.context.app
         if app is None or app.store.file is None or not window.context.check_permission(Permission.ADMINISTRATION):
             return
+
         file = app.store.file
         from secretariat.startup.ui.unlock import unlock_file
 
@@ -434,9 +437,10 @@ class AssociationOpener(QObject):
             try:
                 try:
                     stage_backup(backup, extracted)
-                    # no new backup, which could prune this one; the replaced file is kept anyway
+                    # A new backup could prune this one, and the replaced file is kept anyway.
                     app.close_without_backup()
-                finally:  # if the backup is damaged, the file is backed up now and reopened
+                finally:
+                    # If the backup could not be staged, the file is still open: it is backed up now, then reopened.
                     # A damaged file gets no backup, but is kept.
                     with suppress_and_log("the association was not closed cleanly", InfrastructureError):
                         _close_and_tidy(app)
@@ -492,6 +496,7 @@ class AssociationOpener(QObject):
             window.context.runner.close()
             then()
             return
+
         window.leave_association()
         self._clear_file_warning()
         target = app.store.target
@@ -512,10 +517,12 @@ class AssociationOpener(QObject):
             else:
                 title = _("The backup could not be made")
                 verb = _("Close without a backup")
+
             if fault is None or window.context.ask(window, title, str(fault), verb=verb, safe=_("Go back")):
                 # Deferred until this job has ended, because closing the window waits for all jobs.
                 QTimer.singleShot(0, then)
                 return
+
             if failed is not None:
                 failed()
             self.open_target(target).ended.connect(lambda: self._show_welcome_if_failed(target))
@@ -527,12 +534,14 @@ class AssociationOpener(QObject):
         if window.is_closing:  # the window was closed meanwhile, so close the association too
             act(window.context, lambda _progress: opened.app.close())
             return
+
         previous = window.context.app
         if previous is not None and previous is not opened.app:
             act(window.context, lambda _progress: _close_previous(previous), owner=self)
         window.show_opened(opened)
         self._show_file_warning(opened)
         self._show_upgrade_notice(opened)
+
         if opened.app.store.key is not None:
             from secretariat.startup.ui.protection import follow_opened_key
 
@@ -542,6 +551,7 @@ class AssociationOpener(QObject):
         """Say that the file was altered, can only be read or is in an unsafe folder, or else offer online backups."""
         self._clear_file_warning()
         show_missing_actions(self._window)
+
         if opened.app.store.target in self._window.settings.moved_files:
             from secretariat.startup.ui.server_dialog import MovedFileBanner
 
@@ -584,6 +594,37 @@ class AssociationOpener(QObject):
 
     def _show_error(self, error: UserError | InfrastructureError) -> None:
         self._window.context.notify(str(error), kind="warning")
+
+
+def _check_not_a_copy(file: Path, settings: Settings) -> None:
+    """Raise ``_StrayCopyError`` or ``_FileIsCopyError`` for a file that should only be viewed."""
+    from secretariat.db.backup import find_original_database, is_backup
+    from secretariat.db.shared_folder import STRAY_COPY_MESSAGE, find_shared_original
+
+    if shared_file := find_shared_original(file, settings.moved_files):
+        raise _StrayCopyError(STRAY_COPY_MESSAGE, name=file.name, shared=shared_file.name)
+
+    original = find_original_database(file, settings.recent_files)
+    if original or is_backup(file):
+        raise _FileIsCopyError(original)
+
+
+def _open_explaining_errors(
+    open_with: Callable[..., Application], target: str, settings: Settings
+) -> OpenedAssociation:
+    """Open an association. A wrong password or a damaged file raises the ``UserError`` that says what to offer."""
+    from secretariat.db.errors import DamagedFileError, WrongPasswordError
+
+    try:
+        return load_association_summary(open_with(target, settings))
+    except WrongPasswordError as error:
+        raise _PasswordRequiredError(error.message) from error
+    except (DamagedFileError, ReopenRequiredError) as error:
+        from secretariat.db.repair import UNRECOVERABLE_MESSAGE, can_be_repaired
+
+        if not can_be_repaired(Path(target)):
+            raise UserError(UNRECOVERABLE_MESSAGE, name=Path(target).name) from error
+        raise _RepairableFileError(error.message, **error.values) from error
 
 
 def _close_and_tidy(app: Application) -> None:

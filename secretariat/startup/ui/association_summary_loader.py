@@ -21,7 +21,7 @@ class OpenedAssociation:
 
     app: Application
     name: str
-    year: str
+    year: str  # the title of the running season, such as « Saison 2026-2027 »
     year_start_month: int
     zone: ZoneInfo
     features: frozenset[str]

@@ -41,6 +41,7 @@ def open_backup_viewer(
     viewer.build()
     viewer.opening.delegate_to(window.opening)
     viewer.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+
     banner = ResultStrip(
         "warn", banner_text, _("You cannot change anything here. Close this window to go back to your file.")
     )
@@ -52,12 +53,19 @@ def open_backup_viewer(
             adopt_backup(window, usable_file)
 
         banner.add_action(button(_("Work in this copy from now on"), compact=True, on=adopt_file))
+
     viewer.show_banner(banner)
     restore_window_geometry(viewer, encode_window_geometry(window))
     viewer.show()
     viewer.show_opened(opened)
     viewer.setWindowTitle(f"{banner_text} — {viewer.windowTitle()}")
+
     viewers: list[Any] = window.looks
     viewers.append(viewer)
-    viewer.destroyed.connect(lambda: viewers.remove(viewer) if viewer in viewers else None)
+
+    def forget_viewer() -> None:
+        if viewer in viewers:
+            viewers.remove(viewer)
+
+    viewer.destroyed.connect(forget_viewer)
     return viewer

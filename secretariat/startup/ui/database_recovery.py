@@ -33,6 +33,7 @@ def offer_repair(window: Any, file: Path) -> None:
     title = _("“{name}” is damaged. Repair it?", name=file.name)
     if not window.context.ask(window, title, text, verb=_("Repair"), safe=_("Change nothing"), is_final=False):
         return
+
     app = window.context.app
     is_open = app is not None and app.store.file == file
     if is_open:
@@ -52,6 +53,7 @@ def offer_repair(window: Any, file: Path) -> None:
         if isinstance(repaired, KeyRequiredError) and window.ask_key(repaired, file.name):
             act(window.context, partial(work, is_retry=True), on_done=on_done, title=_("Repairing"), owner=window)
             return
+
         if isinstance(repaired, SecretariatError):
             message = str(repaired)
             is_certain = False
@@ -60,10 +62,10 @@ def offer_repair(window: Any, file: Path) -> None:
             is_certain = not (repaired.lost or repaired.unsure)
 
         def notify_result() -> None:
-            shared = window.context.app and window.context.app.shared_folder
-            is_replaced = shared and not shared.link.is_repaired and not isinstance(repaired, SecretariatError)
-            addition = _("The file was then replaced by the sound copy in the shared folder.") if is_replaced else ""
-            window.context.notify(f"{message} {addition}".strip(), kind="done" if is_certain else "warning")
+            text = message
+            if not isinstance(repaired, SecretariatError) and _was_replaced_by_shared_copy(window):
+                text += " " + _("The file was then replaced by the sound copy in the shared folder.")
+            window.context.notify(text.strip(), kind="done" if is_certain else "warning")
 
         if is_open or not isinstance(repaired, SecretariatError):
             window.open_target(str(file)).ended.connect(notify_result)
@@ -71,6 +73,12 @@ def offer_repair(window: Any, file: Path) -> None:
             notify_result()
 
     act(window.context, work, on_done=on_done, title=_("Repairing"), owner=window)
+
+
+def _was_replaced_by_shared_copy(window: Any) -> bool:
+    """Return whether the repaired file that was just opened gave way to the copy in the shared folder."""
+    app = window.context.app
+    return app is not None and app.shared_folder is not None and not app.shared_folder.link.is_repaired
 
 
 def format_repair_summary(repaired: RepairResult) -> str:
@@ -85,11 +93,13 @@ def format_repair_summary(repaired: RepairResult) -> str:
             shown=locale_formatting.format_number(repaired.read),
         )
     ]
+
     if repaired.copied_at is not None:
         day = locale_formatting.format_long_date(repaired.copied_at.date())
         parts.append(
             _("{count} taken from the backup of {day}", count=locale_formatting.format_number(repaired.copied), day=day)
         )
+
     text = f"{', '.join(parts)}. {format_repair_losses(repaired)}".strip()
     if not repaired.unsure:
         return text
@@ -161,9 +171,9 @@ def adopt_backup(window: Any, source: Path) -> Job:
         if not is_backup(source):
             accept_replacement(source)
             return source
-        file = find_unused_path(
-            get_default_database_folder() / f"{source.parent.name.rpartition('-')[0]}{source.suffix}"
-        )
+
+        association_name, _dash, _rest = source.parent.name.rpartition("-")
+        file = find_unused_path(get_default_database_folder() / f"{association_name}{source.suffix}")
         stage_backup(source, file)
         accept_replacement(file)
         resume_cloud_mirror(file, source)

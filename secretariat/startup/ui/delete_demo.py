@@ -20,6 +20,7 @@ def delete_demonstration(window: Any, context: UiContext) -> bool:
     app = context.app
     if app is None or app.store.file is None:
         return False
+
     file = app.store.file
     target = app.store.target
     message = _(
@@ -27,6 +28,7 @@ def delete_demonstration(window: Any, context: UiContext) -> bool:
     )
     if not context.ask(window, _("Delete the example data?"), message, verb=_("Delete the example data")):
         return False
+
     window.leave_association()
 
     def work(_progress: Progress) -> None:

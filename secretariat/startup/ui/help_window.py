@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterable
 from html import escape
 from itertools import groupby
@@ -49,11 +50,12 @@ class HelpWindow(QWidget):
         super().__init__()
         self._context = context
         self._visit = _Visit()
-        self._history = list[tuple[_Visit, int]]()
+        self._history: list[tuple[_Visit, int]] = []  # each earlier visit, with its scroll position
         self._last_request: str | None = None
         self.setAttribute(Qt.WidgetAttribute.WA_QuitOnClose, False)
         self.setProperty("panel", "window")
         self.setWindowTitle(_("Help") + " — Secrétariat")
+
         self.back = button(_("Back"), "quiet", icon="left", on=self.go_back)
         self.contents = button(_("Contents"), "quiet", icon="list", on=self.show_contents)
         self.search = SearchField(_("Search the guide"))
@@ -64,6 +66,7 @@ class HelpWindow(QWidget):
         self.report = button(_("Report a problem"), "quiet", on=report_problem)
         footer = row(self.stays_on_top, None, self.report, margins=(_MARGIN, 4))
         self.setLayout(column(toolbar, divider_line(), (self.reader, 1), divider_line(), footer, spacing=0))
+
         self.search.textChanged.connect(self._on_search_changed)
         self.search.entered.connect(self._open_first_result)
         self.stays_on_top.toggled.connect(self._set_on_top)
@@ -72,6 +75,7 @@ class HelpWindow(QWidget):
         for key, action in shortcuts.items():
             QShortcut(QKeySequence(key), self).activated.connect(action)
         main_window.destroyed.connect(self.deleteLater)
+
         self.setMinimumSize(_MIN_SIZE)
         screen = main_window.screen().availableGeometry()
         self.resize(_SIZE.boundedTo(screen.size() - QSize(0, _TITLE_BAR_HEIGHT)))
@@ -86,15 +90,19 @@ class HelpWindow(QWidget):
 
         Asked again from the same screen, it stays on what the user was reading.
         """
-        request = page or default or next((other.name for other in self.pages.values() if screen in other.screens), "")
+        request = page or default or self._find_page_of_screen(screen)
         if page or request != self._last_request or not self.isVisible():
             self._open(_Visit(request))
         self._last_request = request
+
         self.setWindowState(self.windowState() & ~Qt.WindowState.WindowMinimized)
         self.show()
         self.raise_()
         self.activateWindow()
         self.reader.setFocus()
+
+    def _find_page_of_screen(self, screen: str) -> str:
+        return next((page.name for page in self.pages.values() if screen in page.screens), "")
 
     def show_contents(self) -> None:
         self._open(_Visit())
@@ -120,7 +128,7 @@ class HelpWindow(QWidget):
             self.reader.show_markdown(_format_contents(self.pages.values()))
 
     def _open(self, visit: _Visit) -> None:
-        is_typing = visit.search and self._visit.search
+        is_typing = bool(visit.search and self._visit.search)
         if visit != self._visit and not is_typing:
             self._history.append((self._visit, self.reader.verticalScrollBar().value()))
         self._visit = visit
@@ -204,11 +212,13 @@ class HelpReader(QTextBrowser):
             f"th {{ text-align: left; }} a {{ color: {look.hex('accent_text')}; }}"
             f".picture {{ line-height: 100%; margin: 10px 0; }}"
         )
-        markdown = PICTURE.sub(lambda picture: self._add_picture(picture[2], picture[1]), self._markdown)
+
+        markdown = PICTURE.sub(self._add_picture, self._markdown)
         self.setHtml(self._parser.render(markdown))
 
-    def _add_picture(self, path: str, description: str) -> str:
+    def _add_picture(self, picture: re.Match[str]) -> str:
         """Give the document a picture at its final size, since it would shrink it coarsely, and return its HTML."""
+        description, path = picture.groups()
         image = QImage(str(resource_path("guide", path)))
         ratio = self.devicePixelRatioF()
         width = min(round(image.width() / PICTURE_SCALE), self.viewport().width() - 2 * _MARGIN - _LIST_INDENT)

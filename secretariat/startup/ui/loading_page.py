@@ -32,13 +32,16 @@ class LoadingPage(Page):
         painter.fillRect(self.rect(), look.color("window"))
         painter.fillRect(QRect(0, 0, self.width(), HEADER_HEIGHT), look.color("surface"))
         painter.fillRect(QRect(0, HEADER_HEIGHT, self.width(), 1), look.color("border"))
+
         painter.translate(16, (HEADER_HEIGHT - _LOGO_SIZE) // 2)
         draw_app_logo(painter, _LOGO_SIZE)
         painter.resetTransform()
+
         painter.setPen(look.color("text2"))
         painter.setFont(look.font("body"))
         painter.drawText(self.rect(), int(Qt.AlignmentFlag.AlignCenter), self._text)
         painter.end()
+
         if not self._is_painted:
             self._is_painted = True
             QTimer.singleShot(0, self.painted.emit)  # once this paint has reached the screen
