@@ -47,23 +47,31 @@ _PATHS = _build_paths()
 def check_replay_allowed(unit: WriteUnit, changes: Sequence[RowChange]) -> None:
     """Raise ``MinutesLockedError`` if an undo or redo changes finished minutes, apart from approval and mandates."""
     for change in changes:
-        values = {**(change.before or {}), **(change.after or {})} if change.operation != "block" else {}
-        if change.table == MeetingMinutes.__tablename__ and values and values.keys() <= set(APPROVAL_COLUMNS):
+        values = {} if change.operation == "block" else {**(change.before or {}), **(change.after or {})}
+        if _changes_only_unlocked_columns(change.table, values):
             continue
-        if (
-            change.table in (Election.__tablename__, Candidate.__tablename__)
-            and values
-            and values.keys() <= MUTABLE_COLUMNS
-        ):
-            continue
+
         meeting_id = _find_meeting_id(unit.session, change.table, change.first_id, values)
-        if meeting_id is not None and (meeting := unit.session.get(Meeting, meeting_id)) is not None:
+        meeting = None if meeting_id is None else unit.session.get(Meeting, meeting_id)
+        if meeting is not None:
             check_minutes_not_signed(meeting)
+
+
+def _changes_only_unlocked_columns(table: str, values: Mapping[str, Any]) -> bool:
+    """Return whether the changed columns may all still change once the minutes are finished."""
+    if not values:
+        return False
+    if table == MeetingMinutes.__tablename__:
+        return values.keys() <= set(APPROVAL_COLUMNS)
+    if table in (Election.__tablename__, Candidate.__tablename__):
+        return values.keys() <= MUTABLE_COLUMNS
+    return False
 
 
 def _find_meeting_id(session: Session, table: str, row_id: int, values: Mapping[str, Any]) -> int | None:
     if table == Meeting.__tablename__:
         return row_id
+
     columns = Base.metadata.tables[table].c
     for column, parent_table in _PATHS.get(table, ()):
         parent_id = values.get(column)

@@ -82,6 +82,7 @@ def _archive_document(
     """Chain ``values`` after the last document, and store the document as a PDF that bears their fingerprint."""
     session = unit.session
     unit.take_number(_LOCK_SERIES)
+
     last = find_last_signed_document(session)
     seal = find_last_seal(session)
     previous = last.fingerprint if last else ""
@@ -93,18 +94,15 @@ def _archive_document(
         **values,
     }
     text = to_canonical_json(content)
-    pdf = io.BytesIO()
     fingerprint = compute_chain_fingerprint(previous, text)
-    write_minutes(
-        pdf,
-        replace(
-            document,
-            mark=format_fingerprint_footer(format_signed_name(kind, meeting.reference, signed_on), fingerprint),
-        ),
-    )
+
+    footer = format_fingerprint_footer(format_signed_name(kind, meeting.reference, signed_on), fingerprint)
+    pdf = io.BytesIO()
+    write_minutes(pdf, replace(document, mark=footer))
     digest = store_attachment(
         session, pdf.getvalue(), file_name=f"{meeting.reference}.pdf", media_type="application/pdf"
     )
+
     return unit.add(
         SignedDocument(
             meeting_id=meeting.id,
@@ -127,11 +125,13 @@ def _seal_document(unit: WriteUnit, meeting: Meeting, document: SignedDocument, 
     session.flush()
     session.expire_all()
     last = find_last_seal(session)
+
     title = meeting.title
     if document.kind is SealKind.ERRATUM:
         title = _("Erratum: {title}", title=title)
     elif version > 1:
         title = _("{title} (version {number})", title=title, number=version)
+
     content = _build_base_content(unit, meeting, document.kind, last) | {
         "number": number,
         "title": title,
@@ -141,6 +141,7 @@ def _seal_document(unit: WriteUnit, meeting: Meeting, document: SignedDocument, 
     }
     previous = last.fingerprint if last else ""
     text = to_canonical_json(content)
+
     return unit.add(
         Seal(
             number=number,

@@ -30,7 +30,8 @@ class WriteResolution:
     text: str
     presented_text: str = ""
     amended_by: str = ""
-    over: tuple[str, str, str] | None = None  # The three values as displayed, to detect concurrent edits.
+    # ``text``, ``presented_text`` and ``amended_by`` as displayed, to detect concurrent edits.
+    over: tuple[str, str, str] | None = None
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)

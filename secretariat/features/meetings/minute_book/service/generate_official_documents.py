@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import io
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
+from datetime import date
 from pathlib import Path
 
 from secretariat.core.errors import UserError
@@ -20,7 +21,7 @@ from secretariat.features.association import queries as association_queries
 from secretariat.features.association.letterhead_data import format_registered_address
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import ASSEMBLIES
-from secretariat.features.committees.documents import build_officers_list, write_officers
+from secretariat.features.committees.documents import build_officers_list
 from secretariat.features.committees.queries.mandates import load_mandate_rows
 from secretariat.features.committees.queries.officers import (
     build_remaining_bureau_notices,
@@ -63,6 +64,7 @@ from secretariat.features.meetings.minutes.documents.quotable_minutes import (
     needs_whole_text,
 )
 from secretariat.features.meetings.minutes.queries.minutes import load_annexes, load_meeting_facts
+from secretariat.features.meetings.minutes.rows import MinutesDraft
 from secretariat.features.meetings.minutes.rules.attendance_text import format_signing_line
 from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts
 from secretariat.features.meetings.minutes.service.minutes import NoSuchResolutionError
@@ -128,6 +130,7 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
             is_copy = meeting.minutes_state in LOCKED_MINUTES or (bool(documents) and not with_correction)
             load = load_quoted_text if is_copy else load_draft_text
             document = load(unit.session, meeting, now=self._store.clock.now(), today=self._today(unit)).document
+
         if not is_copy:
             write_minutes_docx(target, replace(document, mark=document.state))
             return
@@ -169,6 +172,7 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
         """
         with self._store.read() as unit:
             document = self._build_extract(unit, unit.get(Meeting, meeting_id), numbers, with_elections, name, quality)
+
         if document is None:
             raise NoSuchResolutionError(N_("Choose at least one resolution for the extract."))
         return write_minutes(target, document, progress=progress)
@@ -178,48 +182,37 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
         """Build the documents that the prefecture and the bank need after a meeting, with a guide.
 
         They include the earlier changes of officers that this meeting's declaration covers.
-        Raises ``MinutesNotFinishedError``.
+        Raises ``MinutesNotFinishedError`` if the minutes are a draft, or if a correction has changed their records.
         """
         with self._store.read() as unit:
             session = unit.session
             meeting = unit.get(Meeting, meeting_id)
             today = self._today(unit)
             _check_ready_to_declare(unit, meeting)
+
             day = meeting.held_on
             current = association_queries.load_association_detail(session)
             association = load_association_of_the_day(session, meeting_id)
             draft = replace(load_minutes_draft(session, meeting, today), association=current)
             tasks = self._load_tasks(unit, meeting)
+
             files = [(file.name, file.content) for _label, file in self._load_signed_files(unit, meeting)]
             numbers = [resolution.number for resolution in load_adopted_resolutions(session, meeting)]
-            if (extract := self._build_extract(unit, meeting, numbers, with_elections=True)) is not None:
-                files.append(
-                    (_("Certified extract") + ".pdf", _write_to_bytes(lambda file: write_minutes(file, extract)))
-                )
+            extract = self._build_extract(unit, meeting, numbers, with_elections=True)
+            if extract is not None:
+                files.append((_("Certified extract") + ".pdf", _render_pdf(extract)))
 
             earlier_meetings = load_earlier_meetings_to_declare(session, meeting, today)
             extracts, earlier_notices = self._build_earlier_extracts(unit, earlier_meetings)
             files += extracts
-            amended_on = day if tasks.amending else None
-            for earlier in reversed(earlier_meetings):
-                earlier_tasks = self._load_tasks(unit, earlier)
-                if earlier_tasks.amending and amended_on is None:
-                    amended_on = earlier.held_on
-                    tasks = replace(tasks, amending=earlier_tasks.amending)
-                if earlier_tasks.moves_head_office:
-                    tasks = replace(tasks, moves_head_office=True)
+            tasks, amended_on = self._add_earlier_tasks(unit, tasks, day, earlier_meetings)
 
             change = load_change_to_declare(session, day, today)
             first_day = change.first_changed_on or change.changed_on
             if first_day < day:
                 deadline = compute_declaration_deadline(first_day, current.territory)
                 tasks = replace(tasks, has_other_officers=True, deadline=deadline)
-                notice = _(
-                    "This folder also covers the change of officers of {date}. If it was declared separately, "
-                    "record that declaration, then prepare the folder again.",
-                    date=format_date(first_day),
-                )
-                earlier_notices.append(notice)
+                earlier_notices.append(_format_earlier_change_notice(first_day))
 
             quoted = self._load_quoted_text(unit, meeting)
             change, renamed = restore_officer_names(session, meeting_id, change, quoted.document.body)
@@ -233,31 +226,30 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
             ]
             if needs_whole_text(vote for vote in quoted.votes if vote.number in (None, *numbers)):
                 missing.append(_(WHOLE_TEXT_NOTICE))
+
             if change.incoming or change.changed or change.unchanged:
                 officers = build_officers_list(association, draft.logo, change, load_signatories_on(session, day))
-                files.append((f"{officers.title}.pdf", _write_to_bytes(lambda file: write_officers(file, officers))))
+                officers_pdf = io.BytesIO()
+                write_officers(officers_pdf, officers)
+                files.append((f"{officers.title}.pdf", officers_pdf.getvalue()))
+
             statutes = association_queries.load_statute_text(session, max(day, today) if tasks.amending else day)
-            has_statutes = statutes is not None and not (amended_on and statutes.effective_on < amended_on)
+            has_statutes = False
             if statutes is None:
                 missing.append(_("The statutes are not stored in the program. Add their PDF to the folder."))
-            elif not has_statutes:
+            elif amended_on and statutes.effective_on < amended_on:
                 missing.append(_("The stored statutes predate this meeting. Add the updated ones to the folder."))
             else:
+                has_statutes = True
                 files.append((_("Statutes") + ".pdf", load_attachment_content(session, statutes.digest)))
-        named = [(safe_file_name(f"{rank:02d} {name}"), content) for rank, (name, content) in enumerate(files, start=1)]
-        guide = build_filing_guide(draft, tasks, [name for name, _content in named], missing)
-        return FilingPack(
-            name=safe_file_name(_("Prefecture and bank {reference}", reference=draft.meeting.reference)),
-            files=(
-                (safe_file_name(f"00 {guide.title}.pdf"), _write_to_bytes(lambda file: write_minutes(file, guide))),
-                *named,
-            ),
-            missing=tuple(missing),
-            has_statutes=has_statutes,
-        )
+
+        return _assemble_filing_pack(draft, tasks, files, missing, has_statutes=has_statutes)
 
     def write_filing_pack(self, pack: FilingPack, parent: Path) -> Path:
-        """Write a filing pack to a new subfolder of ``parent`` and return it. Raises ``InfrastructureError``."""
+        """Write a filing pack to a new subfolder of ``parent``, and return that subfolder.
+
+        Raises ``InfrastructureError`` on a disk error.
+        """
         folder = ensure_folder(find_unused_path(parent / pack.name))
         for name, content in pack.files:
             write_untrusted_file(folder / name, content)
@@ -267,13 +259,14 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
     def build_minutes_letters(self, meeting_id: int) -> MinutesLetters:
         """Build the mailing of finished minutes, annexes and errata to the convened members.
 
-        Recipients who already had the latest version are excluded. Raises ``MinutesNotFinishedError``.
+        Recipients who already had the latest version are excluded. Raises ``MinutesNotFinishedError`` for a draft.
         """
         with self._store.read() as unit:
             session = unit.session
             meeting = unit.get(Meeting, meeting_id)
             today = self._today(unit)
             check_minutes_finished(meeting)
+
             detail = self._load_detail(unit, meeting_id)
             documents = load_current_documents(session, meeting)
             recipients = [
@@ -281,12 +274,14 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
                 for row in load_minutes_recipients(session, meeting, today)
             ]
             sent_messages = load_sent_minutes(session, meeting, today)
+
             files = {
                 f"document-{rank}": labelled_file
                 for rank, labelled_file in enumerate(self._load_signed_files(unit, meeting))
             }
             enclosures = [Enclosure(key=key, label=label, is_personal=False) for key, (label, _file) in files.items()]
             marks = (*(document.citation for document in documents), load_latest_citation(session))
+
             return MinutesLetters(
                 **self._load_letter_fields(unit, MINUTES, recipients, attach_letter=False, annexes=enclosures),
                 title=_("Send the minutes"),
@@ -312,20 +307,18 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
             meeting = unit.get(Meeting, meeting_id)
             today = self._today(unit)
             detail = self._load_detail(unit, meeting_id)
+
             rows = load_minutes_recipients(session, meeting, today)
             if meeting.kind in ASSEMBLIES:
-                board_ids = {
-                    party_id
-                    for mandate in load_mandate_rows(session, today)
-                    if mandate.is_sitting and mandate.body_kind in (CommitteeKind.BOARD, CommitteeKind.BUREAU)
-                    for party_id in (mandate.person_id, mandate.organisation_id)
-                }
+                board_ids = _load_board_party_ids(session, today)
                 rows = tuple(row for row in rows if row.id in board_ids) or rows
             recipients = [copy_fields(MemberAddressee, row, party_id=row.id) for row in rows]
+
             name = _("Draft minutes {reference}", reference=detail.reference)
             content = self._get_minutes_pdf(unit, meeting)
             file = MailAttachment(name=safe_file_name(f"{name}.pdf"), content=content, media_type="application/pdf")
             enclosure = Enclosure(key="document-0", label=name, is_personal=False)
+
             return MinutesLetters(
                 **self._load_letter_fields(unit, MINUTES_REVIEW, recipients, attach_letter=False, annexes=[enclosure]),
                 title=_("Send for review"),
@@ -342,6 +335,23 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
     def _load_tasks(self, unit: ReadUnit, meeting: Meeting) -> PostMeetingTasks:
         return load_post_meeting_tasks(unit.session, meeting, now=self._store.clock.now(), today=self._today(unit))
 
+    def _add_earlier_tasks(
+        self, unit: ReadUnit, tasks: PostMeetingTasks, held_on: date, earlier_meetings: Sequence[Meeting]
+    ) -> tuple[PostMeetingTasks, date | None]:
+        """Add to a meeting's tasks what earlier meetings left to declare.
+
+        Return the tasks and the date of the last of these meetings that amended the statutes, if any.
+        """
+        amended_on = held_on if tasks.amending else None
+        for earlier in reversed(earlier_meetings):
+            earlier_tasks = self._load_tasks(unit, earlier)
+            if earlier_tasks.amending and amended_on is None:
+                amended_on = earlier.held_on
+                tasks = replace(tasks, amending=earlier_tasks.amending)
+            if earlier_tasks.moves_head_office:
+                tasks = replace(tasks, moves_head_office=True)
+        return tasks, amended_on
+
     def _load_facts(self, unit: ReadUnit, meeting: Meeting) -> MeetingFacts:
         return load_meeting_facts(unit.session, meeting, now=self._store.clock.now(), today=self._today(unit))
 
@@ -349,15 +359,15 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
         documents = load_current_documents(unit.session, meeting)
         if documents and meeting.minutes_state in LOCKED_MINUTES:
             return load_attachment_content(unit.session, documents[0].pdf_digest)
+
         if is_short_minutes_started(unit.session, meeting.id):
             page = load_short_minutes_page(unit.session, meeting)
-            draft = load_short_minutes_document(unit.session, page)
-            return _write_to_bytes(lambda file: write_minutes(file, draft, progress=progress))
-        document = build_full_minutes(
-            load_minutes_draft(unit.session, meeting, self._today(unit)), self._load_facts(unit, meeting)
-        )
+            return _render_pdf(load_short_minutes_document(unit.session, page), progress)
+
+        draft = load_minutes_draft(unit.session, meeting, self._today(unit))
+        document = build_full_minutes(draft, self._load_facts(unit, meeting))
         document = replace(document, annexes=load_embedded_annexes(unit.session, meeting.id))
-        return _write_to_bytes(lambda file: write_minutes(file, document, progress=progress))
+        return _render_pdf(document, progress)
 
     def _load_signed_files(self, unit: ReadUnit, meeting: Meeting) -> list[tuple[str, MailAttachment]]:
         """Return ``(label, file)`` for the minutes, their errata and their annexes."""
@@ -366,32 +376,18 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
             pdf = load_attachment_content(session, documents[0].pdf_digest)
         else:
             pdf = self._get_minutes_pdf(unit, meeting)
+        files = [_build_labelled_file(_("Minutes {reference}", reference=meeting.reference), ".pdf", pdf)]
 
-        files = [(_("Minutes {reference}", reference=meeting.reference), ".pdf", pdf)]
-        files += [
-            (_("Erratum {number}", number=rank), ".pdf", load_attachment_content(session, erratum.pdf_digest))
-            for rank, erratum in enumerate(documents[1:], start=1)
-        ]
-        files += [
-            (
-                _("Annex {number}: {title}", number=annex.number, title=annex.title),
-                Path(annex.file_name).suffix,
-                load_attachment_content(session, annex.digest),
-            )
-            for annex in load_annexes(session, meeting.id)
-            if annex.digest
-        ]
-        return [
-            (
-                label,
-                MailAttachment(
-                    name=safe_file_name(label + suffix),
-                    content=content,
-                    media_type=guess_media_type(f"a{suffix}"),
-                ),
-            )
-            for label, suffix, content in files
-        ]
+        for rank, erratum in enumerate(documents[1:], start=1):
+            content = load_attachment_content(session, erratum.pdf_digest)
+            files.append(_build_labelled_file(_("Erratum {number}", number=rank), ".pdf", content))
+
+        for annex in load_annexes(session, meeting.id):
+            if annex.digest:
+                label = _("Annex {number}: {title}", number=annex.number, title=annex.title)
+                content = load_attachment_content(session, annex.digest)
+                files.append(_build_labelled_file(label, Path(annex.file_name).suffix, content))
+        return files
 
     def _build_earlier_extracts(
         self, unit: ReadUnit, meetings: Sequence[Meeting]
@@ -409,9 +405,7 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
             numbers = [resolution.number for resolution in load_adopted_resolutions(unit.session, meeting)]
             extract = self._build_extract(unit, meeting, numbers, with_elections=True)
             if extract is not None:
-                file = io.BytesIO()
-                write_minutes(file, extract)
-                files.append((_("Certified extract") + f" {meeting.reference}.pdf", file.getvalue()))
+                files.append((_("Certified extract") + f" {meeting.reference}.pdf", _render_pdf(extract)))
         return files, notices
 
     def _build_extract(
@@ -472,8 +466,51 @@ def _list_association_changes(former: AssociationDetail, current: AssociationDet
     ]
 
 
-def _write_to_bytes(write: Callable[[io.BytesIO], object]) -> bytes:
-    write(file := io.BytesIO())
+def _format_earlier_change_notice(changed_on: date) -> str:
+    return _(
+        "This folder also covers the change of officers of {date}. If it was declared separately, "
+        "record that declaration, then prepare the folder again.",
+        date=format_date(changed_on),
+    )
+
+
+def _assemble_filing_pack(
+    draft: MinutesDraft,
+    tasks: PostMeetingTasks,
+    files: Sequence[tuple[str, bytes]],
+    missing: Sequence[str],
+    *,
+    has_statutes: bool,
+) -> FilingPack:
+    """Number the ``(name, content)`` files and put the guide before them."""
+    numbered = [(safe_file_name(f"{rank:02d} {name}"), content) for rank, (name, content) in enumerate(files, start=1)]
+    guide = build_filing_guide(draft, tasks, [name for name, _content in numbered], missing)
+    guide_file = (safe_file_name(f"00 {guide.title}.pdf"), _render_pdf(guide))
+    return FilingPack(
+        name=safe_file_name(_("Prefecture and bank {reference}", reference=draft.meeting.reference)),
+        files=(guide_file, *numbered),
+        missing=tuple(missing),
+        has_statutes=has_statutes,
+    )
+
+
+def _load_board_party_ids(session: Session, today: date) -> set[int | None]:
+    """Load the ids of the people who sit on the board or the bureau, and of the organisations that they represent."""
+    party_ids: set[int | None] = set()
+    for mandate in load_mandate_rows(session, today):
+        if mandate.is_sitting and mandate.body_kind in (CommitteeKind.BOARD, CommitteeKind.BUREAU):
+            party_ids.update((mandate.person_id, mandate.organisation_id))
+    return party_ids
+
+
+def _build_labelled_file(label: str, suffix: str, content: bytes) -> tuple[str, MailAttachment]:
+    media_type = guess_media_type(f"a{suffix}")
+    return label, MailAttachment(name=safe_file_name(label + suffix), content=content, media_type=media_type)
+
+
+def _render_pdf(document: MinutesContent, progress: Progress | None = None) -> bytes:
+    file = io.BytesIO()
+    write_minutes(file, document, progress=progress)
     return file.getvalue()
 
 
@@ -482,6 +519,7 @@ def _list_missing_officer_details(change: OfficersDiff) -> list[str]:
     officers = (*change.incoming, *change.changed, *change.unchanged)
     if not officers:
         return [_("No officer is recorded on that date. Enter the board members first.")]
+
     names = [
         f"{officer.first_name} {officer.last_name}".strip()
         for officer in officers

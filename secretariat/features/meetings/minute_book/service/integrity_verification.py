@@ -56,19 +56,20 @@ class MinuteBookVerificationActions(BaseService):
         it has no fingerprint, and ``UserError`` if it is unreadable.
         """
         parsed_sources = [_read_source(source, progress) for source in sources]
+
         with self._store.read() as unit:
             session = unit.session
             seals, signed = load_chain_links(session)
             chain_links = (*seals, *signed)
             broken = _find_broken_link(session, seals, signed)
+
             checks = [
-                *(
-                    _compare_source(session, chain_links, name, fingerprints, progress)
-                    for name, fingerprints in parsed_sources
-                ),
-                *_compare_local_log(session, chain_links),
+                _compare_source(session, chain_links, name, fingerprints, progress)
+                for name, fingerprints in parsed_sources
             ]
+            checks += _compare_local_log(session, chain_links)
             in_correction = load_references_in_correction(session)
+
         return MinuteBookVerification(
             count=len({link.pdf_digest for link in chain_links}),
             broken=broken,
@@ -97,12 +98,11 @@ def _read_source(source: Path | str, progress: Progress | None) -> tuple[str, li
     """Return the display name of a source and the fingerprints that it contains."""
     if isinstance(source, str):
         return _("The fingerprint entered"), [parse_typed_fingerprint(source)]
+
     text = extract_text_and_stamps(source, progress)
-    fingerprints = [
-        replace(evidence, earlier_pages=text.pages[:index])
-        for index, page in enumerate(text.pages)
-        for evidence in extract_fingerprints(page)
-    ]
+    fingerprints = []
+    for index, page in enumerate(text.pages):
+        fingerprints += [replace(evidence, earlier_pages=text.pages[:index]) for evidence in extract_fingerprints(page)]
     fingerprints += [FingerprintEvidence(fingerprint=digest) for digest in text.stamped]
     if not fingerprints:
         raise NoFingerprintError(
@@ -119,20 +119,21 @@ def _compare_source(
     fingerprints: Sequence[FingerprintEvidence],
     progress: Progress | None,
 ) -> EvidenceCheck:
+    """Check that each fingerprint of a source is in the chains, and that its pages match the archived PDF."""
     matched: list[ChainLink] = []
-    archived: dict[str, tuple[str, ...]] = {}
+    archived_pages: dict[str, tuple[str, ...]] = {}
     for evidence in fingerprints:
         link = next((link for link in chain_links if link.fingerprint.startswith(evidence.fingerprint)), None)
         if link is None:
             return EvidenceCheck(
                 agrees=False, text=_format_unknown_fingerprint(session, source_name, evidence.fingerprint)
             )
+
         if evidence.page and link.pdf_found:
-            if link.pdf_digest not in archived:
-                archived[link.pdf_digest] = extract_text_and_stamps(
-                    load_attachment_content(session, link.pdf_digest), progress
-                ).pages
-            if not matches_archived_pages(evidence, archived[link.pdf_digest]):
+            if link.pdf_digest not in archived_pages:
+                pdf = load_attachment_content(session, link.pdf_digest)
+                archived_pages[link.pdf_digest] = extract_text_and_stamps(pdf, progress).pages
+            if not matches_archived_pages(evidence, archived_pages[link.pdf_digest]):
                 message = _(
                     "{paper}: {witness} has the right fingerprint, but its text differs from the archived PDF.",
                     paper=link.name,
@@ -140,6 +141,7 @@ def _compare_source(
                 )
                 return EvidenceCheck(agrees=False, text=message)
         matched.append(link)
+
     message = _(
         "{witness} matches the minute book. Last meeting verified: {meeting}.",
         witness=source_name,
@@ -161,16 +163,20 @@ def _compare_local_log(session: Session, chain_links: Sequence[ChainLink]) -> It
     """Yield the first logged document that is missing, or else a confirmation and the undone ones."""
     digest_by_fingerprint = {link.fingerprint: link.pdf_digest for link in chain_links}
     logged = load_recorded_fingerprints(session)
-    gone = [entry for entry in logged if digest_by_fingerprint.get(entry.fingerprint) != entry.pdf_digest]
-    undone = load_undone_fingerprints(session) - digest_by_fingerprint.keys() if gone else set()
-    if lost := next((entry for entry in gone if entry.fingerprint not in undone), None):
+    missing = [entry for entry in logged if digest_by_fingerprint.get(entry.fingerprint) != entry.pdf_digest]
+    undone: set[str] = set()
+    if missing:
+        undone = load_undone_fingerprints(session) - digest_by_fingerprint.keys()
+
+    lost = next((entry for entry in missing if entry.fingerprint not in undone), None)
+    if lost is not None:
         message = _("“{name}” was changed or deleted since this computer last read it.", name=lost.about)
         yield EvidenceCheck(agrees=False, text=message, is_workstation=True)
     elif logged:
         yield EvidenceCheck(
             agrees=True, text=_("The documents read earlier on this computer are unchanged."), is_workstation=True
         )
-        for entry in gone:
+        for entry in missing:
             yield EvidenceCheck(
                 agrees=True, text=_("“{name}” was undone since.", name=entry.about), is_workstation=True
             )

@@ -101,7 +101,10 @@ class MinuteBookService(MinutesOutputActions, MinuteBookVerificationActions):
         """Lock the minutes and add them to the minute book, as a new version if they were corrected.
 
         They are dated ``on`` (default today) at ``place``, and the meeting is recorded as held. Minutes signed with an
-        earlier program version are added as they are. Raises ``MinutesIncompleteError`` or ``MinutesStateError``.
+        earlier program version are added as they are.
+
+        Raises ``MinutesIncompleteError`` if mandatory information is missing. Raises ``MinutesStateError`` if the
+        minutes are short or already finished, if their date is too early, or if the meeting is open or cancelled.
         """
         with self._store.write() as unit:
             meeting = lock_meeting(unit, meeting_id)
@@ -110,16 +113,21 @@ class MinuteBookService(MinutesOutputActions, MinuteBookVerificationActions):
             _check_formal(unit.session, meeting)
             if meeting.minutes_state is MinutesState.SEALED:
                 raise MinutesStateError(N_("The minutes of “{title}” are already finished."), title=meeting.title)
+
             if meeting.minutes_state in LOCKED_MINUTES:
                 _seal_signed_minutes(unit, meeting, today)
             else:
                 _finish_draft(unit, meeting, on or today, collapse_spaces(place), today)
             document = load_current_documents(unit.session, meeting)[0]
+
         self.record_fingerprint()
         return document
 
     def correct(self, meeting_id: int) -> None:
-        """Make finished minutes a draft again, whose text and facts can change. Their versions stay in the book."""
+        """Make finished minutes a draft again, whose text and facts can change. Their versions stay in the book.
+
+        Raises ``MinutesNotFinishedError`` if they are still a draft.
+        """
         with self._store.write() as unit:
             meeting = lock_meeting(unit, meeting_id)
             unit.label(N_("Correction of “{title}” started"), title=meeting.title)
@@ -127,18 +135,25 @@ class MinuteBookService(MinutesOutputActions, MinuteBookVerificationActions):
             check_minutes_finished(meeting)
             if meeting.minutes_state is not MinutesState.SEALED:
                 _seal_signed_minutes(unit, meeting, self._today(unit))
+
             minutes = get_or_create_minutes(unit, meeting)
             begin_correction(unit.session, meeting, minutes)
             if not minutes.is_short:
                 for name, value in load_last_draft(unit.session, minutes).items():
                     setattr(minutes, name, value)
-                if load_last_content(unit.session, meeting_id).get("facts", {}).get("roll") == []:
+                sealed = load_last_content(unit.session, meeting_id).get("facts", {})
+                was_finished_without_roll = sealed.get("roll") == []
+                if was_finished_without_roll:
                     unit.notices.append(_("The voters were counted again. Compare the quorum with the signed minutes."))
+
             meeting.minutes_state = MinutesState.DRAFT
         self.record_fingerprint()
 
     def discard_correction(self, meeting_id: int) -> None:
-        """Return to the last version of formal minutes. Raises ``MinutesStateError`` if a fact was changed since."""
+        """Return to the last version of formal minutes.
+
+        Raises ``MinutesStateError`` if the minutes are short, were never finished, or if a fact was changed since.
+        """
         with self._store.write() as unit:
             meeting = lock_unsigned_meeting(unit, meeting_id)
             unit.label(N_("Correction of “{title}” discarded"), title=meeting.title)
@@ -147,6 +162,7 @@ class MinuteBookService(MinutesOutputActions, MinuteBookVerificationActions):
             sealed = load_last_content(unit.session, meeting_id).get("facts")
             if sealed is None:
                 raise MinutesStateError(N_("These minutes are not being corrected."))
+
             minutes = get_or_create_minutes(unit, meeting)
             for name in (*DRAFT_COLUMNS, "saved_at"):
                 setattr(minutes, name, from_journal_value(MeetingMinutes.__table__.c[name], sealed["minutes"][name]))
@@ -155,33 +171,39 @@ class MinuteBookService(MinutesOutputActions, MinuteBookVerificationActions):
                 raise MinutesStateError(
                     N_("The meeting’s records were changed. Undo these changes, or finish the correction.")
                 )
+
             end_correction(minutes)
             meeting.minutes_state = MinutesState.SEALED
 
     def approve(self, meeting_id: int, in_meeting_id: int | None = None, on: date | None = None) -> None:
         """Record the later approval that the statutes ask for, if it was given without a recorded vote.
 
-        The date defaults to that of the approving meeting, else today. Raises ``MinutesStateError``.
+        The date defaults to that of the approving meeting, else today. Raises ``MinutesNotFinishedError`` for a draft,
+        and ``MinutesStateError`` if no approval is awaited or if it would precede the meeting.
         """
         with self._store.write() as unit:
             meeting = unit.load(Meeting, meeting_id)
             unit.label(N_("Minutes of “{title}” approved"), title=meeting.title)
             check_minutes_finished(meeting)
+
             approval = load_approval_row(unit.session, meeting, self._today(unit))
             if not approval.asks_approval:
                 raise MinutesStateError(N_("Your statutes do not ask for these minutes to be approved."))
             if approval.approved_on is not None:
                 raise MinutesStateError(N_("The minutes of “{title}” are already approved."), title=meeting.title)
+
             later = None if in_meeting_id is None else unit.get(Meeting, in_meeting_id)
             if later is not None and (later.id == meeting.id or later.held_on < meeting.held_on):
                 raise MinutesStateError(
                     N_("“{title}” cannot approve these minutes. Choose a later meeting."), title=later.title
                 )
-            if (day := on or (later.held_on if later else self._today(unit))) < meeting.held_on:
+            day = on or (later.held_on if later else self._today(unit))
+            if day < meeting.held_on:
                 raise MinutesStateError(
                     N_("Minutes cannot be approved before the meeting. Choose {date} or a later date."),
                     date=format_date(meeting.held_on),
                 )
+
             minutes = get_or_create_minutes(unit, meeting)
             minutes.approved_on = day
             minutes.approved_in_id = in_meeting_id
@@ -229,7 +251,9 @@ def _finish_draft(unit: WriteUnit, meeting: Meeting, day: date, place: str, toda
     """Check a draft, write out its facts and add it to the minute book."""
     session = unit.session
     _ensure_held(unit, meeting, today)
-    earliest = max([meeting.held_on, *(row.signed_on for row in load_current_documents(session, meeting))])
+
+    version_dates = [row.signed_on for row in load_current_documents(session, meeting)]
+    earliest = max([meeting.held_on, *version_dates])
     # A version dated in the future by mistake must not block its own correction.
     earliest = max(meeting.held_on, min(earliest, today))
     if day < earliest:
@@ -245,12 +269,14 @@ def _finish_draft(unit: WriteUnit, meeting: Meeting, day: date, place: str, toda
         raise MinutesIncompleteError(
             N_("Complete the minutes before finishing them. Missing: {things}."), things=format_list(lacking)
         )
+
     freeze_final_roll(unit, meeting, today)
     draft = {name: getattr(minutes, name) for name in DRAFT_COLUMNS}
     minutes.body = add_signing_line(render_minutes(facts, minutes.body), format_signing_line(place, day))
     minutes.signed_on = day
     minutes.chaired_by = minutes.chaired_by or (facts.signing_chair.text if facts.signing_chair else "")
     minutes.secretary = minutes.secretary or (facts.signing_secretary.text if facts.signing_secretary else "")
+
     meeting.minutes_state = MinutesState.SEALED
     _add_formal_version(unit, meeting, draft, day, today)
     end_correction(minutes)
@@ -274,6 +300,7 @@ def _add_formal_version(unit: WriteUnit, meeting: Meeting, draft: Mapping[str, s
     for name in APPROVAL_COLUMNS:
         del snapshot["minutes"][name]
     annexes = [annex.digest for annex in load_annexes(session, meeting.id) if annex.digest]
+
     facts = load_meeting_facts(session, meeting, now=unit.now, today=today)
     is_generated = is_linked_to_facts(facts, draft["body"])
     document = build_full_minutes(load_minutes_draft(session, meeting, today), facts, is_generated=is_generated)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
 
@@ -93,11 +94,13 @@ class ShortMinutesService(MinutesOutputActions):
         """Save the fields that differ from ``before``. The meeting is created if needed.
 
         Finished minutes change only with ``is_correction``, which starts their next version.
-        Raises ``StaleRecordError`` if a colleague changed one of these fields.
+        Raises ``StaleRecordError`` if a colleague changed one of these fields, and ``ShortMinutesError`` if the date
+        is in the future, or if the minutes are formal, or finished and not being corrected.
         """
         with self._store.write() as unit:
             if after.held_on > self._today(unit):
                 raise ShortMinutesError(N_("This meeting has not taken place yet. Check its date."))
+
             if meeting_id is None:
                 meeting = _create_meeting(unit, after)
                 stored = before
@@ -113,25 +116,34 @@ class ShortMinutesService(MinutesOutputActions):
                     raise ShortMinutesError(
                         N_("These notes were finished in the meantime. Choose “Correct” to keep your changes.")
                     )
+
                 for name in find_edits(stored, content):
                     if getattr(before, name) != getattr(stored, name):
                         raise StaleRecordError
-                content = replace(content, body=stored.body) if page.versions else content
+
+                if page.versions:  # A correction cannot move the minutes to another committee.
+                    content = replace(content, body=stored.body)
                 if page.is_finished:
                     begin_correction(unit.session, meeting, get_or_create_minutes(unit, meeting))
+
             _store_content(unit, meeting, stored, content)
             unit.label(N_("Notes of “{title}” saved"), title=meeting.title)
             unit.coalesce_autosave()
             return queries.load_page(unit.session, meeting)
 
     def finish(self, meeting_id: int) -> None:
-        """Lock the minutes and add them to the minute book, as a new version if they were corrected."""
+        """Lock the minutes and add them to the minute book, as a new version if they were corrected.
+
+        Raises ``ShortMinutesError`` if they are formal or already finished, if the meeting is still to come, or if
+        nobody was present.
+        """
         with self._store.write() as unit:
             session = unit.session
             meeting = _lock_short_meeting(unit, meeting_id)
             today = self._today(unit)
             unit.label(N_("Notes of “{title}” added to the minute book"), title=meeting.title)
             unit.is_undoable = False
+
             page = queries.load_page(session, meeting)
             if page.is_finished and not page.has_former_identity:
                 raise ShortMinutesError(N_("These notes are already finished."))
@@ -139,10 +151,13 @@ class ShortMinutesService(MinutesOutputActions):
                 raise ShortMinutesError(N_("This meeting has not taken place yet. Check its date."))
             if not any(person.is_present for person in page.content.people):
                 raise ShortMinutesError(N_("Tick at least one person who was present."))
+
             _store_content(unit, meeting, page.content, page.content)
             minutes = get_or_create_minutes(unit, meeting)
             facts = queries.build_signed_facts(session, meeting)
             meeting.minutes_state = MinutesState.SEALED
+
+            # A correction that changed nothing adds no version.
             is_identity_corrected = ask_association_identity(session, minutes)
             is_unchanged = facts == load_last_content(session, meeting_id).get("facts")
             if page.elections and not page.is_finished and minutes.correction_hash is None:
@@ -155,6 +170,7 @@ class ShortMinutesService(MinutesOutputActions):
             minutes.signed_on = today
             meeting.statutes = load_meeting_statutes(session, meeting).to_json()
             _replace_roll(unit, meeting, page.content, today)
+
             party_ids = [row.party_id for row in load_attendance_records(session, meeting_id)]
             values = {"facts": facts, "party_ids": party_ids, "elections": list(page.elections)}
             document = queries.load_short_minutes_document(session, page, today)
@@ -164,45 +180,37 @@ class ShortMinutesService(MinutesOutputActions):
         record_latest_fingerprint(self._store)
 
     def discard(self, meeting_id: int) -> None:
-        """Give up a correction, or delete a draft with its decisions, its tasks and, unless planned, its meeting."""
+        """Give up a correction, or delete a draft with its decisions, its tasks and, unless planned, its meeting.
+
+        Raises ``ShortMinutesError`` if the minutes are formal or finished, or if the correction changed their
+        elections.
+        """
         with self._store.write() as unit:
             meeting = _lock_short_meeting(unit, meeting_id)
             page = queries.load_page(unit.session, meeting)
             if page.is_finished:
                 raise ShortMinutesError(N_("These notes are already finished."))
+
             if page.versions:
                 unit.label(N_("Correction of “{title}” discarded"), title=meeting.title)
                 unit.is_undoable = False
-                if _has_changed_elections(unit, meeting, page):
-                    raise ShortMinutesError(
-                        N_("The meeting’s records were changed. Undo these changes, or finish the correction.")
-                    )
-                _restore_last_version(unit, meeting, page.content)
-                end_correction(get_or_create_minutes(unit, meeting))
-                meeting.minutes_state = MinutesState.SEALED
-                return
-            unit.label(N_("Notes of “{title}” deleted"), title=meeting.title)
-            _store_content(unit, meeting, page.content, replace(page.content, text="", people=()))
-            for election in load_records_by(unit.session, Election.meeting_id, meeting_id):
-                if election.stated is not None:
-                    delete_election(unit, meeting, election)
-            unit.delete(get_or_create_minutes(unit, meeting))
-            if page.is_planned or load_document_records(unit.session, meeting_id):
-                meeting.minutes_state = MinutesState.NONE
-                meeting.state = MeetingState.CONVENED if meeting.convened_on else MeetingState.DRAFT
+                _discard_correction(unit, meeting, page)
             else:
-                unlink_tasks(unit, meeting_id)
-                for proxy in load_proxy_records(unit.session, meeting_id):
-                    delete_proxy(unit, proxy)
-                unit.delete(meeting)
+                unit.label(N_("Notes of “{title}” deleted"), title=meeting.title)
+                _delete_draft(unit, meeting, page)
 
     def choose_formal(self, meeting_id: int, *, is_formal: bool = True) -> None:
-        """Choose the kind of minutes of a meeting and of its committee's next ones. Text already typed is kept."""
+        """Choose the kind of minutes of a meeting and of its committee's next ones. Text already typed is kept.
+
+        Raises ``ShortMinutesError`` if the minutes were ever finished, or if short minutes are chosen for a meeting
+        that was run live or has recorded votes.
+        """
         with self._store.write() as unit:
             meeting = lock_meeting(unit, meeting_id)
             unit.label(N_("Type of minutes of “{title}” changed"), title=meeting.title)
             if load_last_content(unit.session, meeting_id):
                 raise ShortMinutesError(N_("These notes are already finished."))
+
             unit.get(Committee, meeting.body_id).has_formal_minutes = is_formal
             if not is_formal and not has_short_minutes(unit.session, meeting):
                 raise ShortMinutesError(
@@ -211,6 +219,7 @@ class ShortMinutesService(MinutesOutputActions):
                         "with notes."
                     )
                 )
+
             minutes = load_minutes_record(unit.session, meeting_id)
             if minutes is not None and minutes.is_short and is_formal:
                 minutes.is_short = False
@@ -230,6 +239,7 @@ class ShortMinutesService(MinutesOutputActions):
             ]
             name = format_file_stem(page)
             file = MailAttachment(name=safe_file_name(f"{name}.pdf"), content=self._get_minutes_pdf(unit, meeting))
+
             fields = self._load_letter_fields(
                 unit,
                 SHORT_MINUTES if page.is_finished else SHORT_MINUTES_DRAFT,
@@ -240,17 +250,14 @@ class ShortMinutesService(MinutesOutputActions):
             letter, *annexes = fields["enclosures"]
             fields["enclosures"] = (replace(letter, label=_("Paper version of this message")), *annexes)
             if writer := fields["stationery"].actor:  # a note between colleagues is signed by whoever writes it
-                signer = SignatoryRow(
-                    id=0, version=0, name=writer, title="", position=0, is_default=True, signature=None
-                )
-                others = (
-                    replace(row, is_default=False) for row in fields["stationery"].signatories if row.name != writer
-                )
-                fields["stationery"] = replace(fields["stationery"], signatories=(signer, *others))
+                signatories = _put_signatory_first(fields["stationery"].signatories, writer)
+                fields["stationery"] = replace(fields["stationery"], signatories=signatories)
+
+            _date, _space, name_without_date = name.partition(" ")
             return MinutesLetters(
                 **fields,
                 title=_("Send the notes") if page.is_finished else _("Send for review"),
-                outbox_title=name.partition(" ")[2],
+                outbox_title=name_without_date,
                 subtitle=meeting.title,
                 about_table=Meeting.__tablename__,
                 about_id=meeting_id,
@@ -268,6 +275,39 @@ def _lock_short_meeting(unit: WriteUnit, meeting_id: int) -> Meeting:
     return meeting
 
 
+def _put_signatory_first(signatories: Sequence[SignatoryRow], name: str) -> tuple[SignatoryRow, ...]:
+    """Return the signatories with ``name`` as the first and default one, without a title or a signature image."""
+    first = SignatoryRow(id=0, version=0, name=name, title="", position=0, is_default=True, signature=None)
+    others = [replace(row, is_default=False) for row in signatories if row.name != name]
+    return (first, *others)
+
+
+def _discard_correction(unit: WriteUnit, meeting: Meeting, page: ShortMinutesPage) -> None:
+    if _has_changed_elections(unit, meeting, page):
+        raise ShortMinutesError(N_("The meeting’s records were changed. Undo these changes, or finish the correction."))
+    _restore_last_version(unit, meeting, page.content)
+    end_correction(get_or_create_minutes(unit, meeting))
+    meeting.minutes_state = MinutesState.SEALED
+
+
+def _delete_draft(unit: WriteUnit, meeting: Meeting, page: ShortMinutesPage) -> None:
+    """Delete minutes that were never finished, and their meeting unless it was planned or has documents."""
+    _store_content(unit, meeting, page.content, replace(page.content, text="", people=()))
+    for election in load_records_by(unit.session, Election.meeting_id, meeting.id):
+        if election.stated is not None:
+            delete_election(unit, meeting, election)
+    unit.delete(get_or_create_minutes(unit, meeting))
+
+    if page.is_planned or load_document_records(unit.session, meeting.id):
+        meeting.minutes_state = MinutesState.NONE
+        meeting.state = MeetingState.CONVENED if meeting.convened_on else MeetingState.DRAFT
+    else:
+        unlink_tasks(unit, meeting.id)
+        for proxy in load_proxy_records(unit.session, meeting.id):
+            delete_proxy(unit, proxy)
+        unit.delete(meeting)
+
+
 def _has_changed_elections(unit: WriteUnit, meeting: Meeting, page: ShortMinutesPage) -> bool:
     last = load_last_content(unit.session, meeting.id)
     if "elections" in last:
@@ -280,8 +320,8 @@ def _has_changed_elections(unit: WriteUnit, meeting: Meeting, page: ShortMinutes
 def _resolve_body(unit: WriteUnit, body: MinutesBody) -> tuple[int, str]:
     """Return the committee's id, creating it if needed, and the title of its meetings."""
     body_id = body.id or ensure_committee_id(unit, body.kind)
-    is_commission = body.kind is MeetingKind.COMMISSION
-    return body_id, unit.get(Committee, body_id).name if is_commission else _(body.kind.label)
+    title = unit.get(Committee, body_id).name if body.kind is MeetingKind.COMMISSION else _(body.kind.label)
+    return body_id, title
 
 
 def _create_meeting(unit: WriteUnit, content: ShortMinutes) -> Meeting:
@@ -296,6 +336,7 @@ def _store_content(unit: WriteUnit, meeting: Meeting, old: ShortMinutes, new: Sh
         meeting.kind = new.body.kind
         meeting.body_id, meeting.title = _resolve_body(unit, new.body)
         meeting.statutes = None
+
     former_on = meeting.held_on
     meeting.held_on = new.held_on
     propagate_date_change(unit, meeting, former_on)
@@ -307,12 +348,14 @@ def _store_content(unit: WriteUnit, meeting: Meeting, old: ShortMinutes, new: Sh
         meeting.city = ""
     if not load_signed_records(unit.session, meeting.id):  # A correction may still be discarded.
         update_reference(unit, meeting)
+
     meeting.state = MeetingState.CLOSED
     meeting.minutes_state = MinutesState.DRAFT
     minutes = get_or_create_minutes(unit, meeting)
     minutes.is_short = True
     minutes.body = new.text
     minutes.saved_at = unit.now
+
     with changing_attendance(unit, meeting, meeting.held_on):
         _store_attendance(unit, meeting, new.people)
         _store_proxies(unit, meeting, old.people, new.people)
@@ -328,7 +371,7 @@ def _store_attendance(unit: WriteUnit, meeting: Meeting, people: tuple[ListedPer
         row.party_id = person.party_id
         row.name = person.name
         row.title = person.title
-        row.votes = int(not person.is_guest)
+        row.votes = 0 if person.is_guest else 1
         row.presence = person.presence
         row.represented_by = person.represented_by
         unit.add(row)
@@ -342,10 +385,12 @@ def _store_proxies(
     """Record the changes of holder as proxies."""
     if not new:  # A planned meeting keeps its proxies when its draft is deleted.
         return
+
     before = {person.party_id: person.represented_by for person in old if person.represented_by}
     after = {person.party_id: person.represented_by for person in new if person.represented_by}
     if dropped_ids := before.keys() - after.keys():
         delete_given_proxies(unit, meeting, dropped_ids)
+
     for giver_id, name in after.items():
         holder_id = next((other.party_id for other in new if other.name == name and other.party_id != giver_id), None)
         if giver_id is not None and holder_id is not None and name != before.get(giver_id):
@@ -353,9 +398,11 @@ def _store_proxies(
 
 
 def _restore_last_version(unit: WriteUnit, meeting: Meeting, content: ShortMinutes) -> None:
-    """Store the finished content again. Its list stands even where the rules would now judge a proxy otherwise."""
+    """Store the finished content again, with its attendance list even if the rules now judge a proxy otherwise."""
     last = queries.load_last_version(unit.session, meeting, content.body)
     _store_content(unit, meeting, content, last)
+
+    # Storing the content applies the rules on proxies, which may change the list.
     rows = load_attendance_records(unit.session, meeting.id)
     meeting.quorum_counts_list_only = [row.presence for row in rows] != [person.presence for person in last.people]
     _store_attendance(unit, meeting, last.people)
