@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from functools import lru_cache
-from typing import Any
+from typing import Any, NamedTuple
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
@@ -21,9 +21,12 @@ from secretariat.features.member_import.imported_line_draft import MemberImportD
 from secretariat.features.members.fields.enum_parsing import parse_country
 
 FRENCH_COUNTRY_CODES = frozenset(("", "FR", "NC", "MC", "PF", "WF", "PM"))
-_POSTCODE_AND_CITY = re.compile(r"(\d{5})\s+(\D.*)")
-_ABROAD = re.compile(r"(?:[A-Z]{1,2}-)?(\d{4})\s+(\D.*)")
-_PREFIXED_POSTCODE = re.compile(r"([A-Z]{1,2}) ?- ?(\d{4,5})")  # « CH-1003 »
+_POSTCODE_AND_CITY = re.compile(r"(?P<postcode>\d{5})\s+(?P<city>\D.*)")
+_FOREIGN_POSTCODE_AND_CITY = re.compile(r"(?:[A-Z]{1,2}-)?(?P<postcode>\d{4})\s+(?P<city>\D.*)")
+_PREFIXED_POSTCODE = re.compile(r"(?P<prefix>[A-Z]{1,2}) ?- ?(?P<postcode>\d{4,5})")  # « CH-1003 »
+_FRENCH_POSTCODE_LENGTH = 5
+_FOREIGN_POSTCODE_LENGTH = 4
+_COUNTRY_CODE_LENGTH = 2
 _COUNTRY_PREFIXES = {
     "B": "BE",
     "BE": "BE",
@@ -43,30 +46,49 @@ _FOREIGN_CITIES = {
     "lausanne": "CH",
     "luxembourg": "LU",
 }
-_IN_COUNTRY = re.compile(r"(.{1,60}?) ?[(,]\s*([^(),]+)\)?")
+_CITY_AND_COUNTRY = re.compile(r"(?P<city>.{1,60}?) ?[(,]\s*(?P<country>[^(),]+)\)?")
 _TWO_ADDRESSES = re.compile(
-    r"(.{0,200}?\b(\d{5}) (\D{1,60}?))(?: ?[/;|(] ?| ou | et | - |,? (?=\d|\w+ ?: ))(.*\b\d{5}\b.*?)\)?", re.DOTALL
+    r"(?P<first>.{0,200}?\b(?P<postcode>\d{5}) (?P<city>\D{1,60}?))"
+    r"(?: ?[/;|(] ?| ou | et | - |,? (?=\d|\w+ ?: ))"
+    r"(?P<second>.*\b\d{5}\b.*?)\)?",
+    re.DOTALL,
 )
 _ADDRESS_LABEL = re.compile(r"^[^\W\d][^:\d]{2,20}: ")  # « Siège social : »
-_WHOLE_ADDRESS = re.compile(r"(.*?)[,\s]+(\d{5})\b[,\s]*(\D*)", re.DOTALL)
+_WHOLE_ADDRESS = re.compile(r"(?P<street>.*?)[,\s]+(?P<postcode>\d{5})\b[,\s]*(?P<rest>\D*)", re.DOTALL)
+
+
+class _AddressParts(NamedTuple):
+    street: str
+    postcode: str
+    city: str
 
 
 def _extract_postcode(draft: MemberImportDraft, prefix: str, postcode: str, city: str) -> tuple[str, str]:
     """Return the postcode and town found in the town or street cell, else the given ones."""
     values = draft.values
     _keep_first_address(draft, prefix)
-    if city and (match := _POSTCODE_AND_CITY.fullmatch(city) or _ABROAD.fullmatch(city)):
-        postcode = match[1]
-        city = match[2]
-        if (named := _IN_COUNTRY.fullmatch(city)) and len(country := parse_country(named[2])) == 2 < len(named[2]):
-            city = named[1]
-            values.setdefault(f"{prefix}country", country)
-    elif (parts := _split_address(values.get(f"{prefix}street", ""))) and (
-        not city or normalize(city) == normalize(parts[2])
-    ):
-        values[f"{prefix}street"], postcode, town = parts
-        city = city or town
+
+    if city and (match := _POSTCODE_AND_CITY.fullmatch(city) or _FOREIGN_POSTCODE_AND_CITY.fullmatch(city)):
+        return match["postcode"], _extract_country(values, prefix, match["city"])
+
+    parts = _split_address(values.get(f"{prefix}street", ""))
+    if parts and (not city or normalize(city) == normalize(parts.city)):
+        values[f"{prefix}street"] = parts.street
+        return parts.postcode, city or parts.city
     return postcode, city
+
+
+def _extract_country(values: dict[str, Any], prefix: str, city: str) -> str:
+    """Return the town of « Lausanne (Suisse) », and store its country unless the address has one."""
+    match = _CITY_AND_COUNTRY.fullmatch(city)
+    if match is None:
+        return city
+
+    country = parse_country(match["country"])
+    if len(country) == _COUNTRY_CODE_LENGTH and len(match["country"]) > _COUNTRY_CODE_LENGTH:
+        values.setdefault(f"{prefix}country", country)
+        return match["city"]
+    return city
 
 
 def normalize_draft_address(
@@ -84,26 +106,44 @@ def normalize_draft_address(
         postcode, city = _extract_postcode(draft, prefix, postcode, city)
         values[f"{prefix}postcode"] = postcode
         values[f"{prefix}city"] = city
-    if (marked := _PREFIXED_POSTCODE.fullmatch(postcode)) and marked[1] in _COUNTRY_PREFIXES:
-        postcode = values[f"{prefix}postcode"] = marked[2]
-        values.setdefault(f"{prefix}country", _COUNTRY_PREFIXES[marked[1]])
+
+    prefixed = _PREFIXED_POSTCODE.fullmatch(postcode)
+    if prefixed and prefixed["prefix"] in _COUNTRY_PREFIXES:
+        postcode = values[f"{prefix}postcode"] = prefixed["postcode"]
+        values.setdefault(f"{prefix}country", _COUNTRY_PREFIXES[prefixed["prefix"]])
+
     country = values.get(f"{prefix}country", "")
-    if len(postcode) == 4 and not country and not matches_any_town(city, find_communes(f"0{postcode}")):
+    may_be_abroad = len(postcode) == _FOREIGN_POSTCODE_LENGTH and not country
+    if may_be_abroad and not matches_any_town(city, find_communes(f"0{postcode}")):
         country = _infer_country_from_phone(values) or _FOREIGN_CITIES.get(normalize(city), "")
+
     if country not in FRENCH_COUNTRY_CODES:
         values[f"{prefix}country"] = country
-    if not postcode or country not in FRENCH_COUNTRY_CODES:
-        return
-    if len(postcode) > 5 and (match := _POSTCODE_AND_CITY.fullmatch(postcode)):
-        post_office = f" {match[2]}" if match[2].upper().startswith("CEDEX") and "CEDEX" not in city.upper() else ""
-        postcode = match[1]
-        values[f"{prefix}city"] = f"{city}{post_office}" if city else match[2]
+    elif postcode:
+        _store_french_postcode(draft, prefix, postcode, city, territory)
+
+
+def _store_french_postcode(
+    draft: MemberImportDraft, prefix: str, postcode: str, city: str, territory: Territory
+) -> None:
+    """Store a postcode in its checked form, without a town written after it. Report it if it is invalid."""
+    values = draft.values
+    if len(postcode) > _FRENCH_POSTCODE_LENGTH and (match := _POSTCODE_AND_CITY.fullmatch(postcode)):
+        postcode = match["postcode"]
+        if not city:
+            values[f"{prefix}city"] = match["city"]
+        elif match["city"].upper().startswith("CEDEX") and "CEDEX" not in city.upper():
+            values[f"{prefix}city"] = f"{city} {match['city']}"
+        else:
+            values[f"{prefix}city"] = city
+
     try:
         checked = _check_postcode_cached(postcode, territory)
     except UserError as error:
         values.pop(f"{prefix}postcode", None)
         draft.report_invalid_cell(f"{prefix}postcode", postcode, error)
         return
+
     is_completed = len(checked) != len("".join(postcode.split()))
     # The zero that a spreadsheet dropped is certain if the town has that postcode.
     if is_completed and not (city and matches_any_town(city, find_communes(checked))):
@@ -115,33 +155,34 @@ def _keep_first_address(draft: MemberImportDraft, prefix: str) -> None:
     """Use the first of two full addresses in a cell, and move the second to the notes with a warning."""
     key = f"{prefix}street"
     match = _TWO_ADDRESSES.fullmatch(draft.values.get(key, ""))
-    if match and matches_any_town(match[3], find_communes(match[2])):
-        draft.values[key] = _ADDRESS_LABEL.sub("", match[1])
-        draft.keep_in_notes(key, match[4])
+    if match and matches_any_town(match["city"], find_communes(match["postcode"])):
+        draft.values[key] = _ADDRESS_LABEL.sub("", match["first"])
+        draft.keep_in_notes(key, match["second"])
         draft.add_warning(_("This line has two addresses. The second is copied to the notes."))
 
 
-def _split_address(address: str) -> tuple[str, str, str] | None:
-    """Split « 12 rue Haute 16000 Cognac, France » or « 12 rue Haute, Cognac 16100 FR ».
-
-    Return ``(street, postcode, town)``, or None.
-    """
+def _split_address(address: str) -> _AddressParts | None:
+    """Split « 12 rue Haute 16000 Cognac, France » or « 12 rue Haute, Cognac 16100 FR »; None if it has no town."""
     match = _WHOLE_ADDRESS.fullmatch(address)
     if match is None:
         return None
-    street = match[1].rstrip(" ,")
-    postcode = match[2]
-    rest = match[3].rstrip(" ,")
+    street = match["street"].rstrip(" ,")
+    postcode = match["postcode"]
+    rest = match["rest"].rstrip(" ,")
+
+    # What follows the postcode is the town, once a final country is removed.
     town, _comma, last = rest.rpartition(",")
-    if len(parse_country(last)) == 2 and not is_commune(last):
+    if len(parse_country(last)) == _COUNTRY_CODE_LENGTH and not is_commune(last):
         rest = town
     if rest:
-        return street, postcode, rest
+        return _AddressParts(street, postcode, rest)
+
+    # Otherwise the town may be the last words before the postcode.
     words = street.split()
     for index in range(1, len(words)):
         town = " ".join(words[index:])
         if normalize_town_name(town, postcode) in find_communes(postcode):
-            return " ".join(words[:index]).rstrip(","), postcode, town
+            return _AddressParts(" ".join(words[:index]).rstrip(","), postcode, town)
     return None
 
 
@@ -153,6 +194,7 @@ def _infer_country_from_phone(values: dict[str, Any]) -> str:
     number = (values.get("phone") or values.get("mobile") or "").partition("/")[0]
     if not number.startswith(("+", "00")):
         return ""
+
     import phonenumbers
 
     try:

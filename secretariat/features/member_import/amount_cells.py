@@ -12,14 +12,14 @@ _TICKS = YES_WORDS | {"ok", "v", "×", "*", "✓", "✔", "✗", "☑", "☒", "
 _NUMBER = r"\d{1,5}(?:[.,]\d+)?"
 _CURRENCY = re.compile(r"€|(?<![a-z])(?:euros?|eur|xpf|f ?cfp)\b|(?<=\d) ?[ef]$")
 _THOUSANDS = re.compile(r"(?<![\d.,])(\d{1,2})[ .](\d{3})(?!\d)")
-_DAY = re.compile(r"(?:\b(?:le|du) )?(\d\d?/\d\d?(?:/\d{2,4})?)")
-_CHEQUE_NUMBER = re.compile(r"\bn ?[°o] ?(\d+)|(?<![\d.,])(\d{6,8})\b")
-_MEANS = re.compile(r"‹(.*)›")
+_DAY = re.compile(r"(?:\b(?:le|du) )?(?P<day>\d\d?/\d\d?(?:/\d{2,4})?)")
+_CHEQUE_NUMBER = re.compile(r"\bn ?[°o] ?(?P<labelled>\d+)|(?<![\d.,])(?P<bare>\d{6,8})\b")
+_MEANS = re.compile(r"‹(?P<means>.*)›")
 _TERM = re.compile(rf"([^\d%]*?)(-? ?{_NUMBER})([^\d%]*)")
 _PRODUCT = re.compile(rf"(\D*?)({_NUMBER})(\D*?)(?:[x×*]|fois|(?<=[a-z.]) de) *({_NUMBER})(\D*)")
 _COUNT_ONLY = re.compile(r"\D*[1-9] ?(?:x|fois|ch\w*|vir\w*|pr\w*l\w*|e|er|eme)\b\D*|\D*\bx ?\d")
 _BREAKDOWN = re.compile(r"(?<=\d) *(?:\(.*\d.*\)|en \d+ ?(?:x|fois|ch).*)$")
-_HEADER_PRICE = re.compile(rf"[ (:–-]*({_NUMBER}) ?(?:€|euros?\b)(?: ?/ ?an)?\)?", re.IGNORECASE)
+_HEADER_PRICE = re.compile(rf"[ (:–-]*(?P<price>{_NUMBER}) ?(?:€|euros?\b)(?: ?/ ?an)?\)?", re.IGNORECASE)
 _MAX_INSTALMENTS = 12
 
 
@@ -52,9 +52,9 @@ def mark_means(name: str) -> str:
 def parse_written_amounts(cell: str) -> tuple[WrittenAmount, ...]:
     """Return the amounts that a cell adds up, three for « 3 x 60 »; none if any part is not understood."""
     text = normalize(cell.replace("−", "-").replace("–", "-"))
-    text = re.sub(r"(?<=\d)€(?=\d\d\b)", ",", text)
+    text = re.sub(r"(?<=\d)€(?=\d\d\b)", ",", text)  # « 12€50 »
     text = _THOUSANDS.sub(r"\1\2", _CURRENCY.sub("", text)).strip()
-    text = text.lstrip("=").partition("=")[0]
+    text = text.lstrip("=").partition("=")[0]  # « =60+60 » or « 60 + 60 = 120 »
     return _parse_sum(text) or _parse_sum(_BREAKDOWN.sub("", text))
 
 
@@ -66,10 +66,15 @@ def _parse_sum(text: str) -> tuple[WrittenAmount, ...]:
 
 
 def _parse_term(text: str) -> list[WrittenAmount]:
-    day = match[1] if (match := _DAY.search(text)) else ""
-    cheque = match[1] or match[2] if (match := _CHEQUE_NUMBER.search(text)) else ""
+    """Return the amounts of one term of a sum, several for a product; none if it is not understood."""
+    day = cheque = means = ""
+    if match := _DAY.search(text):
+        day = match["day"]
+    if match := _CHEQUE_NUMBER.search(text):
+        cheque = match["labelled"] or match["bare"]
     text = _CHEQUE_NUMBER.sub("", _DAY.sub("", text))
-    means = match[1].strip() if (match := _MEANS.search(text)) else ""
+    if match := _MEANS.search(text):
+        means = match["means"].strip()
     text = _MEANS.sub("", text).strip()
 
     if product := _PRODUCT.fullmatch(text):
@@ -97,7 +102,10 @@ def _join_words(*texts: str) -> str:
 
 def sum_cell(cell: str) -> Decimal | None:
     """Return the amount that a cell comes to; None for an empty cell, a tick or a text."""
-    if cell == "1" or not (amounts := parse_written_amounts(cell)):
+    if cell == "1":  # a tick
+        return None
+    amounts = parse_written_amounts(cell)
+    if not amounts:
         return None
     return sum((written.amount for written in amounts), Decimal(0))
 
@@ -106,4 +114,5 @@ def split_priced_name(text: str) -> tuple[str, Decimal | None]:
     """Split « Yoga (180 €) » into the name and the price, which is None if the text has none."""
     match = _HEADER_PRICE.search(text)
     name = " ".join(_HEADER_PRICE.sub(" ", text).replace("(€)", "").split()).strip(" €?")
-    return name or text, _parse_number(match[1]) if match else None
+    price = _parse_number(match["price"]) if match else None
+    return name or text, price

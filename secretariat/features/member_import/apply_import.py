@@ -53,28 +53,35 @@ class ImportGroupIds:
     @classmethod
     def load_or_create(cls, unit: WriteUnit, lines: Iterable[Mapping[str, Any]]) -> ImportGroupIds:
         """Load the category and college ids, creating those that the imported lines name but do not exist."""
-        categories = _categories(unit.session)
+        categories = _load_categories(unit.session)
         colleges = {group_key(row.name): row.id for row in unit.session.query(College)}
-        wanted: dict[str, dict[str, str]] = {"category": {}, "college": {}}
         all_lines = list(lines)
-        for key, names in wanted.items():
-            for name in dict.fromkeys([values[key] for values in all_lines if key in values]):
-                if name:
-                    names.setdefault(group_key(name), name)
-        ids = {folded: row.id for folded, row in categories.items()}
-        for folded, name in wanted["category"].items():
-            if folded not in ids:
-                ids[folded] = unit.add(Category(name=name, position=len(ids))).id
-        for folded, name in wanted["college"].items():
-            if folded not in colleges:
-                colleges[folded] = unit.add(College(name=name, position=len(colleges))).id
-        default = _find_default_category_id(categories.values()) or next(iter(ids.values()), None)
+
+        category_ids = {key: row.id for key, row in categories.items()}
+        for key, name in _collect_group_names(all_lines, "category").items():
+            if key not in category_ids:
+                category_ids[key] = unit.add(Category(name=name, position=len(category_ids))).id
+
+        for key, name in _collect_group_names(all_lines, "college").items():
+            if key not in colleges:
+                colleges[key] = unit.add(College(name=name, position=len(colleges))).id
+
+        default = _find_default_category_id(categories.values()) or next(iter(category_ids.values()), None)
         if default is None:
             default = unit.add(Category(name=_("Member"), position=0)).id
-        return cls(ids, colleges, default)
+        return cls(category_ids, colleges, default)
 
 
-def _categories(session: Session) -> dict[str, Category]:
+def _collect_group_names(lines: Sequence[Mapping[str, Any]], field_key: str) -> dict[str, str]:
+    """Return the first spelling of each name that the lines give for a field, by normalized name."""
+    names: dict[str, str] = {}
+    for name in dict.fromkeys([values[field_key] for values in lines if field_key in values]):
+        if name:
+            names.setdefault(group_key(name), name)
+    return names
+
+
+def _load_categories(session: Session) -> dict[str, Category]:
     return {group_key(row.name): row for row in session.query(Category).order_by(Category.position, Category.id)}
 
 
@@ -88,12 +95,16 @@ def build_category_finder(session: Session) -> Callable[[str], tuple[int, str]]:
 
     The id is 0 for a category that does not exist yet. An empty cell gives the default category.
     """
-    categories = _categories(session)
+    categories = _load_categories(session)
     default_id = _find_default_category_id(categories.values())
     by_key = {key: (row.id, row.name) for key, row in categories.items()}
-    by_key[""] = next(
-        (entry for entry in by_key.values() if entry[0] == default_id), next(iter(by_key.values()), (0, ""))
-    )
+
+    # Without a default category, an empty cell gives the first one.
+    default = next(iter(by_key.values()), (0, ""))
+    for row in categories.values():
+        if row.id == default_id:
+            default = (row.id, row.name)
+    by_key[""] = default
     return lambda name: by_key.get(group_key(name), (0, name))
 
 
@@ -103,8 +114,13 @@ def find_new_categories(session: Session, created: Sequence[Mapping[str, Any]]) 
     The list is empty if the association has no category yet.
     """
     names = dict.fromkeys(values["category"] for values in created if values.get("category"))
-    existing_keys = set(map(group_key, session.scalars(select(Category.name)))) if names else ()
-    wanted = {group_key(name): name for name in reversed(names)} if existing_keys else {}
+    if not names:
+        return []
+    existing_keys = {group_key(name) for name in session.scalars(select(Category.name))}
+    if not existing_keys:
+        return []
+
+    wanted = {group_key(name): name for name in reversed(names)}  # the first spelling wins
     return sorted(name for key, name in wanted.items() if key not in existing_keys)
 
 
@@ -127,17 +143,21 @@ def insert_imported_members(
 
 
 def _build_column_values(drafts: Sequence[MemberImportDraft], groups: ImportGroupIds) -> dict[str, list[Any]]:
+    """Return the values of new members as one list for each database column."""
     lines = [draft.values for draft in drafts]
     present_keys = set[str]().union(*lines)
+
     columns: dict[str, list[Any]] = {}
     for name in present_keys & DEFAULTS.keys():
         try:
             columns[name] = list(map(itemgetter(name), lines))
         except KeyError:
             columns[name] = [values.get(name, DEFAULTS[name]) for values in lines]
+
     columns["kind"] = [draft.kind for draft in drafts]
     columns["folded_name"] = [draft.folded_name for draft in drafts]
     columns["match_key"] = [draft.match_key for draft in drafts]
+
     columns["category_id"] = [groups.default_category] * len(lines)
     if "category" in present_keys:
         columns["category_id"] = [
@@ -160,6 +180,7 @@ def apply_member_change(
     """
     current = change.current
     values = change.values
+
     edited_values = {key: value for key, value in values.items() if key in _EDITABLE_FIELDS}
     if "category" in values:
         edited_values["category_id"] = groups.categories[group_key(values["category"])]
@@ -169,27 +190,39 @@ def apply_member_change(
         edited_values.setdefault("country", values.get("country") or current.values.get("country") or "FR")
     if any(key.startswith(("postal.", "billing.")) for key in values):
         edited_values["addresses"] = tuple(_iter_addresses({**current.values, **values}))
+
     if edited_values:
         edit_party(
             unit, EditMember(party_id=current.party_id, version=current.version, territory=territory, **edited_values)
         )
+
     if "headcount" in values:
         set_headcount(unit, current.party_id, values["headcount"], values["headcount_on"])
     if "state" in values:
         membership: Membership = load_latest_membership(unit, current.party_id)
         change_membership_state(unit, membership, values["state"], values["state_since"], "", _("Import"), today=today)
+
     for contact in change.new_contacts:
         _add_contact(unit, current.party_id, contact, len(current.contacts), today)
+
     for row, edits in change.contacts:
-        contact_record = unit.get(Contact, row.id)
-        person = unit.get(Party, row.person_id)
-        for key, value in edits.items():
-            if key == "roles":
-                set_roles(unit, contact_record, value, today)
-            else:
-                setattr(contact_record if hasattr(Contact, key) else person, key, value)
-        update_party_names(person)
-        unit.session.flush()
+        _edit_contact(unit, row.id, row.person_id, edits, today)
+
+
+def _edit_contact(unit: WriteUnit, contact_id: int, person_id: int, edits: Mapping[str, Any], today: date) -> None:
+    """Write each edited field to the contact or to its person, whichever has it."""
+    contact = unit.get(Contact, contact_id)
+    person = unit.get(Party, person_id)
+    for key, value in edits.items():
+        if key == "roles":
+            set_roles(unit, contact, value, today)
+        elif hasattr(Contact, key):
+            setattr(contact, key, value)
+        else:
+            setattr(person, key, value)
+
+    update_party_names(person)
+    unit.session.flush()
 
 
 def _iter_addresses(values: Mapping[str, Any]) -> Iterable[NewAddress]:
@@ -207,5 +240,6 @@ def _add_contact(unit: WriteUnit, party_id: int, contact: NewContact, position: 
         row = build_person_values(0, contact)
         del row["id"]
         person_id = unit.add(Party(**row)).id
+
     added = unit.add(Contact(**build_contact_values(party_id, person_id, contact, position, contact.since or today)))
     set_roles(unit, added, contact.roles, contact.since or today)

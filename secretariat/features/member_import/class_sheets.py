@@ -55,7 +55,7 @@ def find_class_sheets(
 
     # Mostly the same people: a copy, a full list or another season, whose money must not count twice.
     names = [{_build_name_key(row, keys) for row in sheet.rows} - {()} for sheet in sheets]
-    has_copy = any(len(one & other) * 2 > min(len(one), len(other)) for one, other in combinations(names, 2))
+    has_copy = any(len(first & second) * 2 > min(len(first), len(second)) for first, second in combinations(names, 2))
     return sheets if len(sheets) > 1 and not has_copy else []
 
 
@@ -111,8 +111,8 @@ def join_class_sheets(
 def _list_notes(sheets: Sequence[ParsedTable], unread: Sequence[str]) -> tuple[str, ...]:
     notes = [_("Line 2005 stands for line 5 of the sheet “{sheet}”, and so on.", sheet=sheets[1].sheet)]
     for sheet in sheets:
-        own = [note for note in sheet.warnings if note != format_unread_sheets(sheet.unread_sheets)]
-        notes += [_("{field}: {value}", field=sheet.sheet, value=note) for note in own]
+        sheet_notes = [note for note in sheet.warnings if note != format_unread_sheets(sheet.unread_sheets)]
+        notes += [_("{field}: {value}", field=sheet.sheet, value=note) for note in sheet_notes]
     if unread:
         notes.append(format_unread_sheets(unread))
     return tuple(notes)
@@ -127,28 +127,31 @@ def _merge_people(source: MemberImportSource) -> MemberImportSource:
         if key := _build_name_key(row, mapping.keys):
             rows_by_name[key].append(row)
 
-    added = []
-    apart = []
-    for own in rows_by_name.values():
-        sheet_count = len({row.cells[-1] for row in own})
+    merged_names = []
+    unmerged_names = []
+    for person_rows in rows_by_name.values():
+        sheet_count = len({row.cells[-1] for row in person_rows})  # the last column names the sheet
         if sheet_count == 1:
             continue
-        cells = _merge_rows(own, source.table.headers, mapping) if sheet_count == len(own) else None
+
+        first, *others = person_rows
+        has_one_row_per_sheet = sheet_count == len(person_rows)
+        cells = _merge_rows(person_rows, source.table.headers, mapping) if has_one_row_per_sheet else None
         if cells is None:
-            apart.append(_get_name(own[0], mapping.keys))
+            unmerged_names.append(_get_name(first, mapping.keys))
             continue
 
-        added.append(_get_name(own[0], mapping.keys))
-        rows[own[0].line] = Row(own[0].line, cells)
-        for row in own[1:]:
+        merged_names.append(_get_name(first, mapping.keys))
+        rows[first.line] = Row(first.line, cells)
+        for row in others:
             del rows[row.line]
 
     warnings = []
-    if added:
-        warnings.append(_("On several sheets, amounts added up: {names}.", names=format_list(added)))
-    if apart:
+    if merged_names:
+        warnings.append(_("On several sheets, amounts added up: {names}.", names=format_list(merged_names)))
+    if unmerged_names:
         warnings.append(
-            _("On several sheets, amounts not added up: {names}. Check their dues.", names=format_list(apart))
+            _("On several sheets, amounts not added up: {names}. Check their dues.", names=format_list(unmerged_names))
         )
     return replace(source, table=replace(source.table, rows=list(rows.values())), sheet_warning=" ".join(warnings))
 
@@ -161,7 +164,7 @@ def _merge_rows(rows: Sequence[Row], headers: Sequence[str], mapping: MemberColu
     merged = []
     for position, key in enumerate(mapping.keys):
         cells = [row.cells[position] for row in rows]
-        distinct = list({"".join(split_words(cell)): cell for cell in reversed(cells) if cell}.values())[::-1]
+        distinct = _list_distinct_cells(cells)
         role = mapping.roles.get(position)
         is_money = role in _MONEY_ROLES or position in mapping.asked
         is_about_dues = key == KEPT_AS_EXTRA and _DUES_TITLE.search(normalize(headers[position]))
@@ -184,6 +187,12 @@ def _merge_rows(rows: Sequence[Row], headers: Sequence[str], mapping: MemberColu
             return None
         merged.append(cell)
     return tuple(merged)
+
+
+def _list_distinct_cells(cells: Sequence[str]) -> list[str]:
+    """Return the filled cells that differ by their words, each in its first spelling."""
+    by_words = {"".join(split_words(cell)): cell for cell in reversed(cells) if cell}
+    return list(reversed(by_words.values()))
 
 
 def _is_one_means(cells: Sequence[str]) -> bool:

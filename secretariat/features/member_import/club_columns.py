@@ -1,4 +1,4 @@
-"""Name what is special to a list of persons: no company fields, the rates, the payment and guardian columns."""
+"""Define the roles of the columns of a list of persons, the fields hidden from it, and how rates compare."""
 
 from __future__ import annotations
 

@@ -6,7 +6,6 @@ from collections.abc import Collection, Sequence
 from collections.abc import Mapping as Dictionary
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
-from itertools import count
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, document_language
@@ -92,11 +91,13 @@ class MemberColumnMapping:
 
         A field that takes a single column is removed from its previous one.
         """
-        single = key in BY_KEY and BY_KEY[key].several is MultiColumnMode.FIRST_ONLY
-        keys = ["" if single and other_key == key else other_key for other_key in self.keys]
+        is_single = key in BY_KEY and BY_KEY[key].several is MultiColumnMode.FIRST_ONLY
+        keys = ["" if is_single and other_key == key else other_key for other_key in self.keys]
         keys[position] = key
         custom_fields = {index: name for index, name in {**self.own, position: own}.items() if name}
         roles = {index: use for index, use in {**self.roles, position: role}.items() if use}
+
+        # A column that fills a field, or is skipped, is no longer asked about.
         settled = {position} if own or key != KEPT_AS_EXTRA else set()
         return MemberColumnMapping(
             keys=tuple(keys),
@@ -154,40 +155,58 @@ def detect_column_mapping(
     rate_keys = set(map(build_rate_key, rate_names))
     custom_names = set(map(normalize_header, custom_titles))
     names = [normalize_header(title) for title in _build_extra_titles(table.headers)]
-    exported = find_exported_columns(table)
-    option_roles = _find_exported_roles(table)
-    for index, header in enumerate(table.headers):
-        cells = (row.cells[index] for row in table.rows)
-        if index not in exported and (role := detect_option_role(header, cells, member_kind)):
-            option_roles[index] = role
-    if member_kind.has_persons and (head_column := _find_head_column(table)) is not None:
-        option_roles[head_column] = ColumnRole.ATTACHED_TO
-        exported |= {index: "" for index, name in enumerate(names) if name == _DEPENDANTS_HEADER}
-    exported |= dict.fromkeys(option_roles, KEPT_AS_EXTRA)
+    option_roles, fixed_keys = _find_fixed_columns(table, names, member_kind)
+
+    def is_rate(cell: str) -> bool:
+        return build_rate_key(cell) in rate_keys
 
     def refine(columns: list[ImportColumn]) -> None:
         for column, name in zip(columns, names, strict=True):
             if name in custom_names and not _outranks_custom_field(name, column.key):
                 column.assign(KEPT_AS_EXTRA)
-        is_rate = (lambda cell: build_rate_key(cell) in rate_keys) if rate_keys else None
-        MemberListRules(columns, member_kind, is_rate).apply()
+        MemberListRules(columns, member_kind, is_rate if rate_keys else None).apply()
 
-    headers, rows = _build_sample(table, exported)
+    headers, rows = _build_sample(table, fixed_keys)
     matches = match_columns(headers, rows, (*MATCHED_FIELDS, *_GUARDIAN_FIELDS), refine)
     hidden = COMPANY_KEYS if member_kind is MemberKind.PERSONS else ()
     keys = [match.key if match.key in BY_KEY and match.key not in hidden else "" for match in matches]
     roles = {index: _GUARDIAN_ROLES[match.key] for index, match in enumerate(matches) if match.key in _GUARDIAN_ROLES}
+
     for index, match in enumerate(matches):
-        if index in exported:
-            keys[index] = exported[index]
+        if index in fixed_keys:
+            keys[index] = fixed_keys[index]
         elif not keys[index] and index in table.first_filled:
             is_useless = match.is_technical or match.subject is Subject.PAYER or match.key == "kind"
             is_useless = is_useless or _is_card_link(table, index)
             is_wanted = index in roles or names[index] in custom_names
             is_skipped = not is_wanted and (is_useless or _is_redundant_column(table, keys, index))
             keys[index] = "" if is_skipped else KEPT_AS_EXTRA
+
     unsure = frozenset(index for index, match in enumerate(matches) if not match.is_sure and match.key == keys[index])
     return MemberColumnMapping(keys=tuple(keys), roles=roles | option_roles, unsure=unsure)
+
+
+def _find_fixed_columns(
+    table: ParsedTable, names: Sequence[str], member_kind: MemberKind
+) -> tuple[dict[int, ColumnRole], dict[int, str]]:
+    """Return the roles and the field keys, by position, of the columns that are settled before matching.
+
+    They are those of our own exports and those of activities, discounts and households. ``names`` are the normalized
+    titles of all columns.
+    """
+    keys = find_exported_columns(table)
+    roles = _find_exported_roles(table)
+    for index, header in enumerate(table.headers):
+        cells = (row.cells[index] for row in table.rows)
+        if index not in keys and (role := detect_option_role(header, cells, member_kind)):
+            roles[index] = role
+
+    head_column = _find_head_column(table) if member_kind.has_persons else None
+    if head_column is not None:
+        roles[head_column] = ColumnRole.ATTACHED_TO
+        keys |= {index: "" for index, name in enumerate(names) if name == _DEPENDANTS_HEADER}
+
+    return roles, keys | dict.fromkeys(roles, KEPT_AS_EXTRA)
 
 
 def detect_other_parent_roles(
@@ -259,15 +278,18 @@ def find_exported_columns(table: ParsedTable) -> dict[int, str]:
     if set(get_season_headers()) <= set(table.headers):
         computed.update(get_season_headers())
     computed.add(_("E-mail used for mailings"))
+
     keys = {index: KEPT_AS_EXTRA for index, header in enumerate(table.headers) if _is_extra_header(header)}
     keys |= {index: "" for index, header in enumerate(table.headers) if header in computed}
+
     names = [normalize_header(header) for header in table.headers]
     state_header = "statut" if "statut" in names else "etat"  # version 1.0 exported « Statut »
     if {"organisation", "representant", state_header} <= set(names):  # the member list as shown
         index = names.index(state_header)
         if are_dues_statuses([row.cells[index] for row in table.rows[:SAMPLE_ROW_COUNT] if row.cells[index]]):
             keys[index] = ""
-            if "".join(names[index + 1 : index + 2]).startswith("cotisation"):
+            is_last = index + 1 == len(names)
+            if not is_last and names[index + 1].startswith("cotisation"):
                 keys[index + 1] = ""
     return keys
 
@@ -288,21 +310,25 @@ def _is_extra_header(header: str) -> bool:
 def _is_redundant_column(table: ParsedTable, keys: Sequence[str], index: int) -> bool:
     """Return whether a column only repeats a mapped column on every line."""
     first = table.first_filled[index].cells
-    return not is_yes_no(first[index]) and any(
-        all(row.cells[index] in ("", row.cells[other]) for row in table.rows)
-        for other, key in enumerate(keys)
-        if key not in ("", KEPT_AS_EXTRA) and first[other] == first[index]
-    )
+    if is_yes_no(first[index]):
+        return False
+
+    for other, key in enumerate(keys):
+        is_candidate = key not in ("", KEPT_AS_EXTRA) and first[other] == first[index]
+        if is_candidate and all(row.cells[index] in ("", row.cells[other]) for row in table.rows):
+            return True
+    return False
 
 
 def apply_saved_choices(
     saved_keys: Sequence[str], previously_detected: Sequence[str], detected: MemberColumnMapping
 ) -> tuple[str, ...]:
     """Return the detected field keys, overridden where the user changed the detection at the last import."""
-    return tuple(
-        now if key == before or (key and key not in BY_KEY) else key
-        for key, before, now in zip(saved_keys, previously_detected, detected.keys, strict=True)
-    )
+    keys = []
+    for saved, detected_before, detected_now in zip(saved_keys, previously_detected, detected.keys, strict=True):
+        is_unknown_field = saved != "" and saved not in BY_KEY
+        keys.append(detected_now if saved == detected_before or is_unknown_field else saved)
+    return tuple(keys)
 
 
 def apply_mapping_overrides(
@@ -324,6 +350,7 @@ def apply_mapping_overrides(
             raise InvalidMemberMappingError(
                 N_("The file has no column “{header}”: check its first line."), header=header
             )
+
         if role := next((role for role in ColumnRole if role == wanted), None):
             for position in mapping.list_answered_positions(index):
                 mapping = mapping.with_column(position, KEPT_AS_EXTRA, role=role)
@@ -336,6 +363,7 @@ def resolve_field_key(wanted: str, hidden: Collection[str] = ()) -> str:
     """Return the key of a field given by key, title or known header. Raises ``InvalidMemberMappingError``."""
     if not wanted.strip() or wanted in BY_KEY:
         return wanted.strip()
+
     match = get_vocabulary(MATCHED_FIELDS).find_field(wanted)
     if match is None:
         raise InvalidMemberMappingError(
@@ -353,16 +381,18 @@ def compute_layout_signature(table: ParsedTable, mapping: MemberColumnMapping) -
 
 @lru_cache(8)
 def _build_extra_titles(headers: tuple[str, ...]) -> list[str]:
+    """Return a unique title for each header, without the prefix of « Champ : Taille ». Empty ones stay empty."""
     titles: list[str] = []
     for header in headers:
         before, _colon, label = header.partition(":")
-        title = first = (
-            label.strip() if label.strip() and _CUSTOM_PREFIX_WORDS & set(split_header_words(before)) else header
-        )
-        for number in count(2):
-            if not title or title not in titles:
-                break
-            title = f"{first} ({number})"
+        has_prefix = label.strip() and _CUSTOM_PREFIX_WORDS & set(split_header_words(before))
+        base = label.strip() if has_prefix else header
+
+        title = base
+        number = 2
+        while title and title in titles:
+            title = f"{base} ({number})"
+            number += 1
         titles.append(title)
     return titles
 
@@ -382,10 +412,13 @@ def list_skipped_columns(table: ParsedTable, mapping: MemberColumnMapping) -> li
     if has_exported_dues(table.headers):
         computed.append(get_dues_headers()[-1])  # it has no role, but is read with the amount due
         computed += get_price_headers()
-    titles = [
-        title if table.headers.count(title) < 2 else _("{header} (column {number})", header=title, number=index + 1)
-        for index, key in enumerate(mapping.keys)
-        if not key and index in table.first_filled and table.headers[index] not in computed
-        for title in [get_column_title(table, index)]
-    ]
+
+    titles = []
+    for index, key in enumerate(mapping.keys):
+        if key or index not in table.first_filled or table.headers[index] in computed:
+            continue
+        title = get_column_title(table, index)
+        if table.headers.count(title) > 1:
+            title = _("{header} (column {number})", header=title, number=index + 1)
+        titles.append(title)
     return titles if len(titles) <= _MAX_LISTED_COLUMNS else [*titles[:_MAX_LISTED_COLUMNS], "…"]

@@ -55,11 +55,13 @@ def list_column_questions(
     currency: Currency,
 ) -> tuple[ColumnRoleQuestion, ...]:
     """Return the questions on the members' ``lines``. ``lone_positions`` hold dues with no sign of payment."""
+    later_instalments = sorted(mapping.schedule)[1:]  # the question on the first one covers them
     questions = []
-    for position in sorted({*mapping.asked, *lone_positions}.difference(sorted(mapping.schedule)[1:])):
+    for position in sorted({*mapping.asked, *lone_positions}.difference(later_instalments)):
         columns = mapping.list_answered_positions(position)
         cells = [line[column] for line in lines for column in columns if not is_blank(line[column])]
         total = format_money(sum((abs(sum_cell(cell) or Decimal(0)) for cell in cells), Decimal(0)), currency)
+
         text = _("The column “{column}” comes to {total}. What is it?", column=headers[position], total=total)
         choices = [(role, _(COLUMN_ROLE_LABELS[role])) for role in _list_roles(lines, mapping, position)]
         if position in mapping.schedule:
@@ -84,6 +86,7 @@ def _list_roles(lines: Sequence[Sequence[str]], mapping: MemberColumnMapping, po
     """Return the answers that make sense beside the other columns."""
     others = {role for other, role in mapping.roles.items() if other != position}
     answer = mapping.roles.get(position)
+
     roles = [ColumnRole.AMOUNT_DUE, ColumnRole.PAYMENT]
     if mapping.asked - {position} or others & {*roles, *PRICE_ROLES, *PART_PAYMENT_ROLES}:
         roles += [ColumnRole.INSTALMENT, ColumnRole.BALANCE, ColumnRole.PRICE, ColumnRole.DEDUCTION]

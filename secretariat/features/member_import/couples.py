@@ -12,7 +12,9 @@ from secretariat.features.members.rules.field_definitions import CONTACT_DETAIL,
 from secretariat.features.members.rules.name_parsing import UNKNOWN_ORDER, FullName, NameOrder, split_full_name
 
 _AND = re.compile(r"\s+(?:et|and)\s+|\s*[&+/]\s*", re.IGNORECASE)
-_TWO_CIVILITIES = re.compile(r"(\w+\.?)(?:\s+et\s+|\s*[&+/]\s*)(\w+\.?)(?:\s+(.*))?", re.IGNORECASE)
+_TWO_CIVILITIES = re.compile(
+    r"(?P<first>\w+\.?)(?:\s+et\s+|\s*[&+/]\s*)(?P<second>\w+\.?)(?:\s+(?P<rest>.*))?", re.IGNORECASE
+)
 _TWO_VALUES = re.compile(r"\s+(?:/|et|&)\s+|\s*[\n;]\s*|(?<=[^\W\d])/(?=[^\W\d])")
 WHOLE_NAME_KEYS = ("listed_name", "full_name")
 _PERSONAL_KEYS = (*list_fields_tagged(PERSONAL_ID), "mobile", "profession")
@@ -44,30 +46,44 @@ def split_couple_line(keys: Sequence[str], cells: Sequence[str], orders: Mapping
     name = by_key[whole_key] if whole_key else by_key.get("last_name", "")
     if not _AND.search(f"{civility} {first_name} {name}"):
         return None
+
     civilities: Sequence[str] = ()
     texts = []
     for text in (civility, first_name, name):
         match = _TWO_CIVILITIES.fullmatch(text)
-        if match and is_civility(match[1]) and is_civility(match[2]):
-            civilities = (match[1], match[2])
-            text = match[3] or ""
+        if match and is_civility(match["first"]) and is_civility(match["second"]):
+            civilities = (match["first"], match["second"])
+            text = match["rest"] or ""
         texts.append(text)
     _civility, first_name, name = texts
+
     if whole_key or (not first_name and _AND.search(name)):
         names = _split_whole_name(name, orders.get(whole_key, UNKNOWN_ORDER))
     else:
-        first_names = _AND.split(first_name)
-        last_names = _AND.split(name)
-        names = [FullName("", first_names[0], last_names[0], "")]
-        if len(first_names) == 2 and len(last_names) <= 2:
-            names.append(FullName("", first_names[1], last_names[-1], ""))
+        names = _pair_names(first_name, name)
+
     if civilities and len(names) == 1:  # the first name of « M. et Mme Michel DUVAL » is his
-        names.append(FullName("", "", names[0].last_name, ""))
+        names.append(_build_name("", names[0].last_name))
     if len(names) != 2 or not all(person.last_name and (person.first_name or civilities) for person in names):
         return None
+
     if civilities:
         names = [person._replace(civility=title) for person, title in zip(names, civilities, strict=True)]
     return _share_cells(keys, cells, (names[0], names[1]))
+
+
+def _build_name(first_name: str, last_name: str) -> FullName:
+    return FullName("", first_name, last_name, "")
+
+
+def _pair_names(first_name_cell: str, last_name_cell: str) -> list[FullName]:
+    """Return the one or two names in cells such as « Michel et Annie » and « DUVAL »."""
+    first_names = _AND.split(first_name_cell)
+    last_names = _AND.split(last_name_cell)
+    names = [_build_name(first_names[0], last_names[0])]
+    if len(first_names) == 2 and len(last_names) <= 2:
+        names.append(_build_name(first_names[1], last_names[-1]))
+    return names
 
 
 def _split_whole_name(text: str, order: NameOrder) -> list[FullName]:
@@ -75,13 +91,14 @@ def _split_whole_name(text: str, order: NameOrder) -> list[FullName]:
     parts = _AND.split(text)
     if len(parts) != 2:
         return [split_full_name(text, order)] if len(parts) == 1 and text else []
+
     left, right = parts
     if _is_only_first_name(left):
         second = split_full_name(right, NameOrder(family_first=False))
-        return [FullName("", left, second.last_name, ""), second]
+        return [_build_name(left, second.last_name), second]
     if _is_only_first_name(right):
         first = split_full_name(left, NameOrder(family_first=True))
-        return [first, FullName("", right, first.last_name, "")]
+        return [first, _build_name(right, first.last_name)]
     return [split_full_name(part, order) for part in parts]
 
 
@@ -108,5 +125,6 @@ def _share_cells(keys: Sequence[str], cells: Sequence[str], names: tuple[FullNam
             unassigned.append((key, cell))
         else:
             pairs.append((cell, "" if key in _PERSONAL_KEYS else cell))
+
     first, second = zip(*pairs, strict=True)
     return CoupleLine(names, (first, second), frozenset(own_columns), tuple(unassigned))

@@ -39,6 +39,7 @@ from secretariat.importing.values import (
 
 _YEAR = re.compile(r"\b(?:19|20)\d\d\b")
 _MIN_OPT_OUT_LINES = 3  # fewer may be new members who all happen to refuse
+_STATUS_SAMPLE_ROWS = 200
 
 
 class DecidingColumns:
@@ -50,6 +51,7 @@ class DecidingColumns:
         self._table = table
         self._answers = answers
         self._today = today
+
         self._keys = {index: key for index, key in enumerate(keys) if key in BY_KEY and BY_KEY[key].choices}
         self._status_columns = [
             index
@@ -57,12 +59,14 @@ class DecidingColumns:
             if key in ("state", KEPT_AS_EXTRA) and self._is_mailing_status(index)
         ]
         self._keys |= dict.fromkeys(self._status_columns, "unsubscribed")
+
         self._date_parsers = {
             index: cache(partial(self._parse_date, has_month_first(row.cells[index] for row in table.rows)))
             for index in self._keys
         }
         self._tick_columns = [index for index in self._keys if self._is_ticked_or_empty(index)]
         self._unknown: defaultdict[int, list[str]] = defaultdict(list)
+
         name = f" {normalize_value(PurePath(file_name).stem)} "
         # « membres avec désinscrits.csv » has a column of states; a mailing tool's file has none.
         self._is_named_opt_out = {"state", "deceased"}.isdisjoint(self._keys.values()) and any(
@@ -74,8 +78,10 @@ class DecidingColumns:
 
     def _is_mailing_status(self, index: int) -> bool:
         """Return whether a column holds a mailing tool's « subscribed » and « unsubscribed », whatever its header."""
-        texts = {normalize_value(cell) for cell in {row.cells[index] for row in self._table.rows[:200]} if cell}
-        return bool(texts & UNSUBSCRIBED) and len(texts - REFUSAL - CONSENT) <= 2 and "actif" not in texts
+        cells = {row.cells[index] for row in self._table.rows[:_STATUS_SAMPLE_ROWS]}
+        texts = {normalize_value(cell) for cell in cells if cell}
+        other_texts = texts - REFUSAL - CONSENT
+        return bool(texts & UNSUBSCRIBED) and len(other_texts) <= 2 and "actif" not in texts
 
     def _is_ticked_or_empty(self, index: int) -> bool:
         """Return whether a column of consents never says no, so that its empty cells are its refusals."""
@@ -113,11 +119,13 @@ class DecidingColumns:
         """Set a line's state and refusals. A line with a value that is not understood is rejected until it is."""
         if self._is_named_opt_out and set(self._keys.values()) <= {"accepts_image"}:
             draft.values[NEWSLETTER_KEY] = NewsletterAnswer(refuses=True)
+
         for index, key in self._keys.items():
             is_implied = not cells[index] and index in self._tick_columns
             cell = "non" if is_implied else cells[index]
             if not cell or (key == "state" and parse_member_state(cell)):
                 continue
+
             choice = self._read(index, cell)
             day = self._date_parsers[index](cell)
             if self._read_known(index, cell) is None:
@@ -125,6 +133,7 @@ class DecidingColumns:
                 if choice == NOTHING:
                     continue
                 draft.add_note(self._table.headers[index], cell)
+
             if choice is None:
                 self.has_held_lines = True
                 message = _("Say what “{value}” means in the column “{column}”.")
@@ -146,12 +155,14 @@ class DecidingColumns:
                     draft.values.setdefault("channel", Channel.PAPER)
 
     def _apply_death(self, draft: MemberImportDraft, index: int, cell: str, day: date | None) -> None:
+        """Record a death, unless the member is an organisation or had already left. Note a date that is not used."""
         values = draft.values
         header = self._table.headers[index]
         is_too_early = day is not None and day < values.get("joined_on", day)
         has_left_before = values.get("state") in ENDED and values.get("left_on", date.max) < (day or self._today)
         if is_too_early or has_left_before or (day is None and _YEAR.search(cell)):
             draft.add_note(header, cell)
+
         if draft.kind is not PartyKind.PERSON:  # it is the contact who died
             draft.add_warning(_("{field}: {value}. Record this death on the contact.", field=header, value=cell))
             draft.add_note(header, cell)
@@ -187,10 +198,8 @@ class DecidingColumns:
 
     def list_unknown_values(self) -> list[ValueQuestion]:
         """Return one question per value that is not understood, answered or not."""
-        return [
-            question
-            for index, cells in sorted(self._unknown.items())
-            for question in list_value_questions(
-                index, self._table.headers[index], cells, BY_KEY[self._keys[index]].choices
-            )
-        ]
+        questions: list[ValueQuestion] = []
+        for index, cells in sorted(self._unknown.items()):
+            choices = BY_KEY[self._keys[index]].choices
+            questions += list_value_questions(index, self._table.headers[index], cells, choices)
+        return questions

@@ -56,13 +56,16 @@ def find_compound_names(cells: Iterable[str], is_known: Callable[[str], object])
     names = set()
     for cell, count in counts.items():
         parts = split_activities(cell, is_known)
-        if (
-            "+" in cell
-            and count > 1
-            and not any(is_known(part) or build_rate_key(part) in whole_keys for part in parts)
-        ):
+        if "+" not in cell or count == 1:
+            continue
+        if not any(is_known(part) or build_rate_key(part) in whole_keys for part in parts):
             names.add(cell)
     return names
+
+
+def _build_column_item(position: int, price: Decimal | None = None) -> str:
+    """Return the name under which price inference knows a ticked column, or one price written in that column."""
+    return f"column {position} {price}" if price else f"column {position}"
 
 
 class DuesColumnDetector:
@@ -140,7 +143,7 @@ class DuesColumnDetector:
         positions = []
         for position, key in enumerate(self._mapping.keys):
             cells = self._list_cells(position)
-            is_identifier = key in ("", "number") and len(set(cells)) * 3 > len(cells) * 2
+            is_identifier = key in ("", "number") and len(set(cells)) * 3 > len(cells) * 2  # mostly distinct values
             if is_money_title(self._headers[position]):  # the title « Pass'Sport » passes for that of a password
                 is_identifier = False
             is_taken = position in self._mapping.roles or position in self._exported or position in self._mapping.asked
@@ -185,7 +188,8 @@ class DuesColumnDetector:
         for position, role in candidates.items():
             header = self._headers[position]
             is_titled = price_position is not None and _CLASS_TITLE.match(normalize(header))
-            if position in likely or position in self._prices or is_titled or split_priced_name(header)[1]:
+            _name, header_price = split_priced_name(header)
+            if position in likely or position in self._prices or is_titled or header_price:
                 self._assign(position, role)
 
         roles = self._mapping.roles
@@ -217,28 +221,31 @@ class DuesColumnDetector:
         """Return the candidates without which the amounts of the list cannot be explained."""
         if price_position is None or not candidates or len(candidates) > _MAX_NAMES:
             return set()
-        kept = dict(candidates)
-        best = self._score_columns(kept, price_position)
+
+        # Drop each column that explains nothing, trying those titled like a class last.
+        priced = dict(candidates)
+        best = self._score_columns(priced, price_position)
         for position in sorted(candidates, key=lambda other: bool(_CLASS_TITLE.match(normalize(self._headers[other])))):
-            others = {other: role for other, role in kept.items() if other != position}
+            others = {other: role for other, role in priced.items() if other != position}
             score = self._score_columns(others, price_position)
-            if score > best or (score == best and (score or candidates[position] is ColumnRole.ACTIVITIES)):
-                kept = others
+            is_dropped_on_tie = score > 0 or candidates[position] is ColumnRole.ACTIVITIES
+            if score > best or (score == best and is_dropped_on_tie):
+                priced = others
                 best = score
         if not best:
             return set()
 
         # Where everybody takes a class, the price of one of them passes for that of the rate.
-        has_ticks = ColumnRole.ACTIVITY in kept.values()
+        has_ticks = ColumnRole.ACTIVITY in priced.values()
         for position, role in candidates.items():
-            if has_ticks and role is ColumnRole.ACTIVITY and position not in kept:
-                _lines, prices = self._solve_prices(kept | {position: role}, price_position)
-                if prices.get(f"column {position}", 0) > 0:
-                    kept[position] = role
+            if has_ticks and role is ColumnRole.ACTIVITY and position not in priced:
+                _lines, prices = self._solve_prices(priced | {position: role}, price_position)
+                if prices.get(_build_column_item(position), 0) > 0:
+                    priced[position] = role
 
         # Ticks that lower the price mark a discount.
-        _lines, prices = self._solve_prices(kept, price_position)
-        return {position for position in kept if prices.get(f"column {position}", 0) >= 0}
+        _lines, prices = self._solve_prices(priced, price_position)
+        return {position for position in priced if prices.get(_build_column_item(position), 0) >= 0}
 
     def _score_columns(self, candidates: dict[int, ColumnRole], price_position: int) -> int:
         """Count the lines that prices explain, less one for each price; zero if too many lines are left."""
@@ -263,15 +270,18 @@ class DuesColumnDetector:
     ) -> list[PricedLine]:
         """Return what a line takes for its amount; nothing if it has a discount."""
         keys = self._mapping.keys
+        rate = build_rate_key(cells[keys.index("category")]) if "category" in keys else section
         # The space sorts the rate first, so that it is the first price taken to be zero.
-        items = {" " + (build_rate_key(cells[keys.index("category")]) if "category" in keys else section)}
+        items = {f" {rate}"}
+
         for position, role in roles.items():
-            if is_blank(cell := cells[position]):
+            cell = cells[position]
+            if is_blank(cell):
                 continue
             if role in (ColumnRole.DISCOUNT, ColumnRole.DEDUCTION):
                 return []
             if role is ColumnRole.ACTIVITIES:
                 items.update(f"name {build_rate_key(name)}" for name in split_activities(cell, self._is_activity))
             elif role in (ColumnRole.ACTIVITY, ColumnRole.FEE):
-                items.add(f"column {position} {sum_cell(cell) or ''}".strip())
+                items.add(_build_column_item(position, sum_cell(cell)))
         return [PricedLine(frozenset(items), amount)]
