@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 
 from PySide6.QtCore import Qt, QTimer, Signal
 from PySide6.QtWidgets import QGridLayout, QLineEdit, QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import join_texts
 from secretariat.core.text_normalization import is_name_prefix, is_same_name, name_key, split_words
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.rows import MandateRow
@@ -39,7 +40,8 @@ from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.name_picker import PersonNameEdit
 from secretariat.ui.widgets.notice_bar import ResultStrip
 
-_NAME_SEPARATOR = re.compile(r"(\s*[,;]\s*|\s+(?:et|and)\s+)")
+_NAME_SEPARATOR = re.compile(r"(\s*[,;]\s*|\s+(?:et|and)\s+)")  # The group makes ``split`` keep the separators.
+_MIN_PREFIX_LENGTH = 3
 
 
 def complete_name(typed: str, known_names: Collection[str]) -> str:
@@ -50,13 +52,25 @@ def complete_name(typed: str, known_names: Collection[str]) -> str:
     """
     typed = typed.strip()
     matches = {name for name in known_names if name_key(name) == name_key(typed)}
-    matches = matches or {name for name in known_names if is_same_name(typed, name)}
-    if not matches and len(typed.split()) == 1 and len(name_key(typed)) >= 3:
+    if not matches:
+        matches = {name for name in known_names if is_same_name(typed, name)}
+    if not matches and len(typed.split()) == 1 and len(name_key(typed)) >= _MIN_PREFIX_LENGTH:
         matches = {name for name in known_names if is_name_prefix(typed, name)}
-    if not matches and typed.islower() and len(prefixes := split_words(typed)) > 1:
-        words_by_name = {name: split_words(name) for name in known_names if len(split_words(name)) == len(prefixes)}
-        matches = {name for name, name_words in words_by_name.items() if all(map(str.startswith, name_words, prefixes))}
+
+    if not matches and typed.islower():
+        prefixes = split_words(typed)
+        if len(prefixes) > 1:
+            matches = {name for name in known_names if _has_word_prefixes(name, prefixes)}
+
     return matches.pop() if len(matches) == 1 else typed
+
+
+def _has_word_prefixes(name: str, prefixes: Sequence[str]) -> bool:
+    """Return whether a name has one word for each prefix, which starts with that prefix."""
+    words = split_words(name)
+    if len(words) != len(prefixes):
+        return False
+    return all(word.startswith(prefix) for word, prefix in zip(words, prefixes, strict=True))
 
 
 def complete_names(typed: str, known_names: Collection[str]) -> str:
@@ -68,7 +82,8 @@ def complete_names(typed: str, known_names: Collection[str]) -> str:
 
 def find_incomplete_names(typed: str) -> list[str]:
     """Return the names in a typed list that have a single word or no capital letter."""
-    return [name for name in _NAME_SEPARATOR.split(typed.strip())[::2] if len(name.split()) == 1 or name.islower()]
+    names = _NAME_SEPARATOR.split(typed.strip())[::2]
+    return [name for name in names if len(name.split()) == 1 or name.islower()]
 
 
 class OpeningCard(CardPanel):
@@ -89,43 +104,29 @@ class OpeningCard(CardPanel):
         self._live: LiveMeetingState | None = None
         self._in_office: tuple[MandateRow, ...] = ()
         self._actor = ""
+
         self.title = label(_("Start the meeting"), "title")
         self.hint = label("", "muted", wrap=True)
-        self.chair = VoterPicker(_("Type a name, then press Enter"), _("Answers"), parent=self)
-        self.chair.hide()  # Its field and results are placed in the grid.
-        self.chair.field.setAccessibleName(_("Chair of the meeting"))
-        self.chair.max_rows = 3
-        # ↓ enters the results; Tab skips them.
-        self.chair.results.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
-        # Cards scanned while this field has focus are check-ins.
-        set_accepts_scans(self.chair.field, accepts=False)
-        self.secretary = PersonNameEdit()
-        self.tellers = QLineEdit()  # several names, which ``complete_names`` writes out
-        grid = QGridLayout()
-        set_layout_spacing(grid, spacing=12)
-        self.chair_row = FieldRow(_("Chair of the meeting"), self.chair.field)
-        grid.addWidget(self.chair_row, 0, 0, 1, 2)
-        grid.addLayout(column(self.chair.message_label, self.chair.results, spacing=4), 1, 0, 1, 2)
-        grid.addWidget(FieldRow(_("Secretary of the meeting"), self.secretary), 2, 0)
-        grid.addWidget(FieldRow(_("Tellers"), self.tellers), 2, 1)
-        self.name_warning = label("", "small", tone="warn", wrap=True)
-        self.name_warning.hide()
-        grid.addWidget(self.name_warning, 3, 0, 1, 2)
+        grid = self._build_officer_grid()
+
         self.strip = ResultStrip()
         self.unsent = ResultStrip(
             "warn",
             _("No convocation is recorded as sent"),
             _("Decisions taken without a convocation may be annulled."),
         )
+
         self.open = button(_("Start the meeting"), "primary", icon="play", large=True, on=self.act)
         self.anyway = button(_("Open anyway…"), icon="play", large=True, on=self._request_open_anyway)
         self.failed = button(_("Close for lack of quorum"), icon="x", large=True, on=self._request_quorum_failure)
         self.save_button = button(_("Record the officers"), "primary", large=True, on=self._submit_officers)
         self.back = button(_("Back"), "quiet", on=self.back_requested.emit)
         self.advance = button(_("Import the votes"), icon="download", on=self.advance_import_requested.emit)
+
         self.premarked_strip = ResultStrip("info")
         self.check_in_button = button(_("Check them in"), icon="check", compact=True, on=self._check_in_premarked)
         self.premarked_strip.add_action(self.check_in_button)
+
         self._key = KeyCap(pgettext("key", "Enter"))
         self.strip_slot = ResultStripSlot(
             wrap_layout(row(self.open, self._key, self.anyway, self.failed, self.save_button, self.back, None))
@@ -141,6 +142,7 @@ class OpeningCard(CardPanel):
             self.strip_slot,
         )
         self.anyway.hide()
+
         self.chair.picked.connect(self._choose_chair)
         self.chair.not_found.connect(lambda _text: self._go_to_secretary())
         self.chair.field.textEdited.connect(lambda _text: self._forget_chair())
@@ -150,6 +152,31 @@ class OpeningCard(CardPanel):
         for field in (self.secretary, self.tellers):
             field.editingFinished.connect(self._complete_names)
 
+    def _build_officer_grid(self) -> QGridLayout:
+        self.chair = VoterPicker(_("Type a name, then press Enter"), _("Answers"), parent=self)
+        self.chair.hide()  # Its field and results are placed in the grid.
+        self.chair.field.setAccessibleName(_("Chair of the meeting"))
+        self.chair.max_rows = 3
+        # ↓ enters the results; Tab skips them.
+        self.chair.results.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
+        # Cards scanned while this field has focus are check-ins.
+        set_accepts_scans(self.chair.field, accepts=False)
+        self.secretary = PersonNameEdit()
+        self.tellers = QLineEdit()  # several names, which ``complete_names`` writes out
+
+        grid = QGridLayout()
+        set_layout_spacing(grid, spacing=12)
+        self.chair_row = FieldRow(_("Chair of the meeting"), self.chair.field)
+        grid.addWidget(self.chair_row, 0, 0, 1, 2)
+        grid.addLayout(column(self.chair.message_label, self.chair.results, spacing=4), 1, 0, 1, 2)
+        grid.addWidget(FieldRow(_("Secretary of the meeting"), self.secretary), 2, 0)
+        grid.addWidget(FieldRow(_("Tellers"), self.tellers), 2, 1)
+
+        self.name_warning = label("", "small", tone="warn", wrap=True)
+        self.name_warning.hide()
+        grid.addWidget(self.name_warning, 3, 0, 1, 2)
+        return grid
+
     def set_known_people(self, in_office: tuple[MandateRow, ...], actor: str) -> None:
         """Set the mandate holders and the current user, whose names can be auto-completed."""
         self._in_office = in_office or self._in_office
@@ -157,19 +184,38 @@ class OpeningCard(CardPanel):
 
     def show_live(self, live: LiveMeetingState, finder: VoterSearchIndex) -> None:
         """Show the current quorum and the known officers, preserving typed text."""
-        is_other = self._live is None or self._live.detail.meeting.id != live.detail.meeting.id
+        is_other_meeting = self._live is None or self._live.detail.meeting.id != live.detail.meeting.id
         self._live = live
         self._meeting_id = live.detail.meeting.id
         self.chair.finder = finder
-        if is_other:
+
+        if is_other_meeting:
             self._fill(live)
         elif not live.is_open and not self.chair.field.text() and not self.chair.field.hasFocus():
             self._fill_chair(live)
-        if not (live.is_open or self.secretary.text() or self.secretary.isModified() or self.secretary.hasFocus()):
+        is_secretary_untouched = not (self.secretary.text() or self.secretary.isModified() or self.secretary.hasFocus())
+        if not live.is_open and is_secretary_untouched:
             self.secretary.setText(self._find_present_secretary(live))
-        quorum = live.snapshot.quorum
+
         is_open = live.is_open
         self.title.setText(_("Officers of the meeting") if is_open else _("Start the meeting"))
+        self._show_quorum(live)
+        self._show_premarked(live)
+        meeting = live.detail.meeting
+        self.unsent.setVisible(not is_open and (meeting.convened_on is None or bool(meeting.to_send_count)))
+
+        if is_open:
+            hint = _(
+                "You can correct these names until the next vote or until the chair leaves. After that, a new name is"
+                " recorded in the minutes as a replacement."
+            )
+        else:
+            hint = _("Check people in on the left, then open the meeting to start voting.")
+        self.hint.setText(hint)
+        self._update_buttons(live)
+
+    def _show_quorum(self, live: LiveMeetingState) -> None:
+        quorum = live.snapshot.quorum
         if quorum.threshold is None:
             if live.detail.statutes.specifies("quorum"):
                 title = _("No quorum is required")
@@ -185,36 +231,41 @@ class OpeningCard(CardPanel):
         elif quorum.is_reached:
             self.strip.set_result("ok", _("The quorum is reached"), captions.format_quorum_progress(quorum))
         else:
-            explanation = (
-                f"{captions.format_quorum_progress(quorum)} "
-                f"{captions.format_uncounted_attendees(live)} "
-                f"{captions.format_uncounted_remote(quorum)}"
+            explanation = join_texts(
+                captions.format_quorum_progress(quorum),
+                captions.format_uncounted_attendees(live),
+                captions.format_uncounted_remote(quorum),
             )
-            self.strip.set_result(
-                "warn", _("The quorum is not reached yet"), " ".join(filter(None, explanation.split(" ")))
-            )
-        self.strip.setVisible(not is_open)
+            self.strip.set_result("warn", _("The quorum is not reached yet"), explanation)
+
+        self.strip.setVisible(not live.is_open)
+
+    def _show_premarked(self, live: LiveMeetingState) -> None:
         names = [live.name(arrival.party_id) for arrival in _build_premarked_check_ins(live)]
+        if not names:
+            self.premarked_strip.set_result("info", "", "")
+            return
+
         message = ngettext(
             "{count} person is already marked as present", "{count} people are already marked as present", len(names)
         )
-        self.premarked_strip.set_result("info", *((message, format_truncated_names(names)) if names else ("", "")))
-        meeting = live.detail.meeting
-        self.unsent.setVisible(not is_open and (meeting.convened_on is None or bool(meeting.to_send_count)))
-        if is_open:
-            hint = _(
-                "You can correct these names until the next vote or until the chair leaves. After that, a new name is"
-                " recorded in the minutes as a replacement."
-            )
-        else:
-            hint = _("Check people in on the left, then open the meeting to start voting.")
-        self.hint.setText(hint)
+        self.premarked_strip.set_result("info", message, format_truncated_names(names))
+
+    def _update_buttons(self, live: LiveMeetingState) -> None:
+        is_open = live.is_open
         self.advance.setVisible(not is_open and live.can_import_votes)
-        is_sure = quorum.is_reached and not quorum.is_in_doubt
-        shown = {self.open: is_sure, self._key: is_sure, self.anyway: not is_sure, self.failed: not is_sure}
-        for widget in sorted(shown, key=shown.__getitem__):  # Hide first: all at once would widen the window.
-            widget.setVisible(not is_open and shown[widget])
-        self.open.setEnabled(is_sure)
+
+        quorum = live.snapshot.quorum
+        has_quorum = quorum.is_reached and not quorum.is_in_doubt
+        with_quorum = (self.open, self._key)
+        without_quorum = (self.anyway, self.failed)
+        # Hide first: all at once would widen the window.
+        for widget in without_quorum if has_quorum else with_quorum:
+            widget.hide()
+        for widget in with_quorum if has_quorum else without_quorum:
+            widget.setVisible(not is_open)
+
+        self.open.setEnabled(has_quorum)
         self.save_button.setVisible(is_open)
         self.back.setVisible(is_open)
 
@@ -231,28 +282,32 @@ class OpeningCard(CardPanel):
 
     def _find_present_secretary(self, live: LiveMeetingState) -> str:
         """Return the name of the association's secretary if present, else an empty string."""
-        holders = {seat.person for seat in self._in_office if seat.function is MandateFunction.SECRETARY}
+        holders = {mandate.person for mandate in self._in_office if mandate.function is MandateFunction.SECRETARY}
         return min(holders & _map_attendee_names(live).keys(), default="") if holders else ""
 
     def known_names(self) -> set[str]:
         """Return the names for auto-completion: attendees, mandate holders and the current user."""
         attendees = _map_attendee_names(self._live) if self._live is not None else {}
-        return {*attendees, *(seat.person for seat in self._in_office), self._actor} - {""}
+        return {*attendees, *(mandate.person for mandate in self._in_office), self._actor} - {""}
 
     def _complete_names(self) -> None:
         """Complete partial names in the officer fields and warn about any that stays incomplete."""
         attendees = _map_attendee_names(self._live) if self._live is not None else {}
         names = self.known_names()
+
         fields: list[QLineEdit] = [self.secretary, self.tellers]
         if self._chair_id is None:
             fields.insert(0, self.chair.field)
         for field in fields:
-            if (completed := complete_names(field.text(), names)) != field.text().strip():
+            completed = complete_names(field.text(), names)
+            if completed != field.text().strip():
                 field.setText(completed)
                 if field is self.chair.field:
                     self._chair_id = attendees.get(completed)
                     self.chair.results.hide()
-        incomplete = next((name for field in fields for name in find_incomplete_names(field.text())), "")
+
+        incomplete_names = [name for field in fields for name in find_incomplete_names(field.text())]
+        incomplete = incomplete_names[0] if incomplete_names else ""
         self.name_warning.setText(
             _("“{name}” is incomplete. Enter the first and last name for the minutes.", name=incomplete)
         )
@@ -266,9 +321,9 @@ class OpeningCard(CardPanel):
     def _fill_chair(self, live: LiveMeetingState) -> None:
         """Fill in the recorded chair, or else the president, but only if present."""
         detail = live.detail
-        president = live.detail.president_id
-        is_proposed = not detail.chaired_by and president is not None and live.is_present(president)
-        self._chair_id = detail.chair_id or (president if is_proposed else None)
+        president_id = live.detail.president_id
+        is_proposed = not detail.chaired_by and president_id is not None and live.is_present(president_id)
+        self._chair_id = detail.chair_id or (president_id if is_proposed else None)
         name = detail.chaired_by or (_get_person_name(live, self._chair_id) if self._chair_id is not None else "")
         if self._chair_id is not None and live.elector(self._chair_id) is None:
             self._chair_id = None
@@ -344,13 +399,12 @@ def _build_premarked_check_ins(live: LiveMeetingState) -> list[MeetingCheckIn]:
 
 def _map_attendee_names(live: LiveMeetingState) -> dict[str, int | None]:
     """Map the name of each person present to the id of the voter that they attend for."""
-    last_movements = {party_id: live.last_movement(party_id) for party_id in live.attendee_ids()}
-    return {
-        (last.person if last is not None else "") or _get_person_name(live, party_id): (
-            party_id if live.elector(party_id) is not None else None
-        )
-        for party_id, last in last_movements.items()
-    }
+    voter_ids: dict[str, int | None] = {}
+    for party_id in live.attendee_ids():
+        last = live.last_movement(party_id)
+        name = last.person if last is not None and last.person else _get_person_name(live, party_id)
+        voter_ids[name] = party_id if live.elector(party_id) is not None else None
+    return voter_ids
 
 
 def _get_person_name(live: LiveMeetingState, party_id: int) -> str:
@@ -383,29 +437,31 @@ class MeetingClosedCard(CardPanel):
 
     def take_focus(self) -> None:
         """Focus the button for the minutes or the second convocation."""
-        (self.minutes if self.second.isHidden() else self.second).setFocus()
+        target = self.minutes if self.second.isHidden() else self.second
+        target.setFocus()
 
     def act(self) -> None:
         """Handle Enter: go to the minutes, or to the second convocation."""
-        (self.minutes_requested if self.second.isHidden() else self.second_meeting_requested).emit()
+        if self.second.isHidden():
+            self.minutes_requested.emit()
+        else:
+            self.second_meeting_requested.emit()
 
     def show_live(self, live: LiveMeetingState) -> None:
         """Show when the meeting was closed and whether its quorum failed."""
         detail = live.detail
         assert detail.closed_at is not None
         has_failed = detail.meeting.state is MeetingState.QUORUM_FAILED
+
         closed_time = live.format_time(detail.closed_at)
         if has_failed:
-            title = _("The quorum was not reached at {time}", time=closed_time)
+            figures = captions.format_quorum_progress(live.snapshot.quorum)
+            self.title.setText(_("The quorum was not reached at {time}", time=closed_time))
+            self.text.setText(_("{figures} Convene a second meeting with the same agenda.", figures=figures))
         else:
-            title = _("The meeting was closed at {time}", time=closed_time)
-        self.title.setText(title)
-        figures = captions.format_quorum_progress(live.snapshot.quorum)
-        if has_failed:
-            text = _("{figures} Convene a second meeting with the same agenda.", figures=figures)
-        else:
-            text = _("The minutes include the arrivals, departures, votes and your notes.")
-        self.text.setText(text)
+            self.title.setText(_("The meeting was closed at {time}", time=closed_time))
+            self.text.setText(_("The minutes include the arrivals, departures, votes and your notes."))
+
         self.minutes.setVisible(not has_failed)
         self.second.setVisible(has_failed)
 
@@ -425,6 +481,7 @@ class DiscussionCard(CardPanel):
         self.kind = Pill()
         self.title = label("", "title", wrap=True)
         self.text = label("", "lead", wrap=True)
+
         self.next = button("", "primary", icon="right", large=True, on=self.act)
         self.key = KeyCap(pgettext("key", "Enter"))
         self.offices = button(
@@ -433,6 +490,7 @@ class DiscussionCard(CardPanel):
         self.candidates = button(_("Enter the candidates…"), "quiet", on=self.candidates_requested.emit)
         self._election_buttons = wrap_layout(row(self.offices, self.candidates, None))
         self._election_buttons.hide()
+
         self.add(
             row(self.number_pill, self.kind, None),
             self.title,
@@ -448,6 +506,7 @@ class DiscussionCard(CardPanel):
         self.number_pill.set_state(_("Item {number}", number=point.number), "info")
         self.kind.set_state(_("Election") if fills_offices else _("No vote"), "neutral")
         self.title.setText(point.title)
+
         item = point.item
         lines = [item.presenter, strip_markdown_marks(item.details)] if item is not None else []
         self.text.setText("\n".join(part for part in lines if part))
@@ -466,7 +525,10 @@ class DiscussionCard(CardPanel):
 
     def act(self) -> None:
         """Handle Enter: go to the next point, or close the meeting after the last one."""
-        (self.close_requested if self._is_last else self.next_requested).emit()
+        if self._is_last:
+            self.close_requested.emit()
+        else:
+            self.next_requested.emit()
 
     def _set_next_action(self, verb: str) -> None:
         self._is_last = not verb

@@ -19,6 +19,11 @@ from PySide6.QtWidgets import (
 from secretariat.ui import theme
 from secretariat.ui.icons import icon_pixmap
 
+ENTER_KEYS = (Qt.Key.Key_Return, Qt.Key.Key_Enter)
+_NAVIGATION_KEYS = frozenset(
+    {Qt.Key.Key_Up, Qt.Key.Key_Down, Qt.Key.Key_PageUp, Qt.Key.Key_PageDown, Qt.Key.Key_Home, Qt.Key.Key_End}
+)
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PersonLine:
@@ -72,15 +77,19 @@ class _PersonDelegate(QStyledItemDelegate):
         rect: QRect = option.rect
         state = option.state
         painter.save()
+
         if state & QStyle.StateFlag.State_Selected:
             painter.fillRect(rect, look.color("selected"))
         elif state & QStyle.StateFlag.State_MouseOver:
             painter.fillRect(rect, look.color("hover"))
         painter.setPen(look.color("border"))
         painter.drawLine(rect.left(), rect.bottom(), rect.right(), rect.bottom())
+
         if line.icon:
             ratio = painter.device().devicePixelRatioF() if painter.device() is not None else 1.0
             painter.drawPixmap(rect.left() + 12, rect.center().y() - 8, icon_pixmap(line.icon, line.token, 16, ratio))
+
+        # The key, then the right-hand text, take their width from the right edge.
         right = rect.right() - 8
         small = look.font("small")
         if line.key:
@@ -92,20 +101,18 @@ class _PersonDelegate(QStyledItemDelegate):
             box = QRect(right - width, rect.top(), width, rect.height())
             painter.drawText(box, int(Qt.AlignmentFlag.AlignVCenter | Qt.AlignmentFlag.AlignRight), line.right)
             right -= width + 8
+
+        # The name and its detail share what remains, one above the other.
         left = rect.left() + (47 if line.icon else 16)
         half = rect.height() // 2
-        top = QRect(left, rect.top() + 3, right - left, half - 3)
-        strong = look.font("body", 500)
-        self._paint_text(
-            painter,
-            top if line.detail else QRect(left, rect.top(), right - left, rect.height()),
-            line.text,
-            strong,
-            "text2" if line.is_faint else "text",
-        )
         if line.detail:
-            below = QRect(left, rect.top() + half, right - left, half - 3)
-            self._paint_text(painter, below, line.detail, small, "text2")
+            name_box = QRect(left, rect.top() + 3, right - left, half - 3)
+        else:
+            name_box = QRect(left, rect.top(), right - left, rect.height())
+        self._paint_text(painter, name_box, line.text, look.font("body", 500), "text2" if line.is_faint else "text")
+        if line.detail:
+            detail_box = QRect(left, rect.top() + half, right - left, half - 3)
+            self._paint_text(painter, detail_box, line.detail, small, "text2")
         painter.restore()
 
     @staticmethod
@@ -117,11 +124,13 @@ class _PersonDelegate(QStyledItemDelegate):
 
     @staticmethod
     def _paint_key(painter: QPainter, rect: QRect, right: int, key: str) -> int:
+        """Paint a key cap that ends at ``right``, and return where the next element may end."""
         look = theme.current()
         font = look.font("caption")
         width = QFontMetrics(font).horizontalAdvance(key) + 12
         height = look.px(18)
         box = QRect(right - width, rect.center().y() - height // 2, width, height)
+
         painter.setPen(QPen(look.color("border_strong"), 1))
         painter.drawRoundedRect(box, 4, 4)
         painter.setPen(look.color("text2"))
@@ -190,9 +199,3 @@ class PeopleList(QListView):
 
     def _on_clicked(self, index: QModelIndex) -> None:
         self.chosen.emit(self._lines.lines[index.row()].id)
-
-
-ENTER_KEYS = (Qt.Key.Key_Return, Qt.Key.Key_Enter)
-_NAVIGATION_KEYS = frozenset(
-    {Qt.Key.Key_Up, Qt.Key.Key_Down, Qt.Key.Key_PageUp, Qt.Key.Key_PageDown, Qt.Key.Key_Home, Qt.Key.Key_End}
-)

@@ -23,11 +23,15 @@ class ResultStripSlot(QWidget):
 
     def pin(self, is_pinned: bool) -> None:
         """Move the strip to the fixed footer or back inline, preserving the keyboard focus."""
-        if is_pinned == self.foot.isHidden():
-            focus = self.window().focusWidget()
-            (self._foot_layout if is_pinned else self._inline_layout).addWidget(self._strip)
-            self.foot.setVisible(is_pinned)
-            self.setVisible(not is_pinned)
-            self._strip.show()
-            if focus is not None and self._strip.isAncestorOf(focus):
-                focus.setFocus()
+        was_pinned = not self.foot.isHidden()
+        if is_pinned == was_pinned:
+            return
+
+        focus = self.window().focusWidget()
+        layout = self._foot_layout if is_pinned else self._inline_layout
+        layout.addWidget(self._strip)
+        self.foot.setVisible(is_pinned)
+        self.setVisible(not is_pinned)
+        self._strip.show()
+        if focus is not None and self._strip.isAncestorOf(focus):
+            focus.setFocus()

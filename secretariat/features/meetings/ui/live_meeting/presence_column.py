@@ -25,19 +25,26 @@ from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.notice_bar import ResultStrip
 
+WIDTH = 336
+GAUGE_WIDTH = 226
+SMALL_GAUGE_WIDTH = 140
+_REPEAT_GUARD_MS = 1500  # An extra Enter after a name or a card must not open the meeting.
+
 
 class RollCorrectionPanel(QWidget):
     """Offer to correct the roll for a member without a vote, then ask for the reason and the votes."""
 
-    vote_granted = Signal(int, str, int)
+    vote_granted = Signal(int, str, int)  # party id, reason, votes
     begun = Signal()
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self._elector: Elector | None = None
         self.is_frozen = False
+
         self.explanation = label("", "small", wrap=True)
         self.start_button = button(_("Correct the roll…"), "link", icon="edit", compact=True, on=self.begin)
+
         self.reason = QLineEdit()
         self.reason.setAccessibleName(_("Reason for the correction"))
         self.votes = VoteCountField(_("Votes held"))
@@ -51,10 +58,11 @@ class RollCorrectionPanel(QWidget):
             )
         )
         self.setLayout(column(self.explanation, row(self.start_button, None), self._form, spacing=4))
+
         self.reason.textChanged.connect(lambda _text: self._update_button())
         self.votes.textChanged.connect(lambda _text: self._update_button())
         self.reason.returnPressed.connect(self._submit)
-        self.votes.moved.connect(lambda _field, by: self._submit() if by > 0 else self.reason.setFocus())
+        self.votes.moved.connect(lambda _field, step: self._submit() if step > 0 else self.reason.setFocus())
         self.show_for(None)
 
     @property
@@ -93,12 +101,6 @@ class RollCorrectionPanel(QWidget):
             self.vote_granted.emit(self._elector.party_id, self.reason.text().strip(), self.votes.number)
 
 
-WIDTH = 336
-GAUGE_WIDTH = 226
-SMALL_GAUGE_WIDTH = 140
-_REPEAT_GUARD_MS = 1500  # An extra Enter after a name or a card must not open the meeting.
-
-
 class QuorumPanel(Panel):
     """Show the quorum gauge, its legend and the margin above or below the threshold."""
 
@@ -123,6 +125,7 @@ class QuorumPanel(Panel):
         parts = build_quorum_segments(quorum)
         margin = format_quorum_margin(quorum)
         caption = captions.format_quorum_caption(quorum)
+
         if quorum.threshold is None:
             self.pill.set_state(_("No quorum"), "neutral", "none")
         elif quorum.is_in_doubt:
@@ -132,6 +135,7 @@ class QuorumPanel(Panel):
         else:
             # Before the opening people are still coming: nothing is wrong yet.
             self.pill.set_state(_("Not reached"), "bad" if live.is_open else "warn", "act")
+
         self.gauge.set_gauge(
             parts,
             total=max(quorum.base, 1),
@@ -155,7 +159,7 @@ class MeetingCheckInPanel(Panel):
     """Record arrivals (F2) and departures (F3), with an optional proxy on leaving."""
 
     check_in_requested = Signal(int, object, str, str)  # party id, mode, card number, what to say about the card
-    check_out_requested = Signal(int, object)
+    check_out_requested = Signal(int, object)  # party id, id of the proxy holder or None
     removal_requested = Signal(int)
     undo_requested = Signal(int)
     newcomers_requested = Signal()
@@ -169,12 +173,14 @@ class MeetingCheckInPanel(Panel):
         self._live: LiveMeetingState | None = None
         self._finder = VoterSearchIndex(())
         self._leaver_id: int | None = None
+
         self.title = label(_("Arrivals"), "sub")
         self.mode = SegmentedControl(
             ((ParticipationMode.ROOM.value, _("Room")), (ParticipationMode.REMOTE.value, _("Video"))),
             name=_("How they attend"),
         )
         self.departure = button(_("Departure"), "link", compact=True, on=self.begin_departure)
+
         self.arrival = VoterPicker(_("Member’s card or name"), _("Answers"), large=True)
         self.arrival.field.setToolTip(_("Enter uses the selected mode (room or video). Ctrl+Enter uses the other."))
         self.leaver = VoterPicker(_("Name of the person leaving"), _("People present"), large=True)
@@ -182,6 +188,7 @@ class MeetingCheckInPanel(Panel):
         self.mistake = QCheckBox(_("Checked in by mistake"))
         self.mistake.clicked.connect(lambda: self.leaver.field.setFocus())
         self.leaver_label = label("", "strong", wrap=True)
+
         self.correction = RollCorrectionPanel()
         self.status_strip = ResultStrip()
         self.undo = button(_("Undo"), "link", compact=True, on=lambda: self.undo_requested.emit(self._undo_entry_id))
@@ -193,6 +200,7 @@ class MeetingCheckInPanel(Panel):
             on=self.newcomers_requested.emit,
             tip=_("Add the members who joined after the roll was frozen"),
         )
+
         self._key = KeyCap("F2")
         self.back = button(_("Back"), "link", compact=True, on=self.end_departure)
         self._head = row(self.title, None, self.mode, self._key, self.back)
@@ -207,6 +215,7 @@ class MeetingCheckInPanel(Panel):
             row(self.status_strip, None, self.departure),
             row(self.newcomers, None),
         )
+
         self._connect()
         self.end_departure()
         self.show_status("ok", "")
@@ -232,10 +241,13 @@ class MeetingCheckInPanel(Panel):
         if self._live is None or self._live.detail.meeting.id != meeting.id:
             self._repeat_guard.start()
             is_by_video = bool(meeting.video_link) and not meeting.place and live.detail.statutes.allows_remote
-            self.mode.choose((ParticipationMode.REMOTE if is_by_video else ParticipationMode.ROOM).value)
+            mode = ParticipationMode.REMOTE if is_by_video else ParticipationMode.ROOM
+            self.mode.choose(mode.value)
+
         self._live = live
         self._finder = finder
         self.correction.is_frozen = meeting.roll_frozen_at is not None
+
         for picker in (self.arrival, self.leaver, self.holder):
             picker.finder = finder
             picker.describe = self._describe
@@ -343,6 +355,7 @@ class MeetingCheckInPanel(Panel):
             other.setVisible(other is picker)
             if other is not picker:
                 other.clear()
+
         self.correction.show_for(None)
         for widget in (self.departure, self.mode, self._key):
             widget.setVisible(is_arrival)
@@ -356,6 +369,7 @@ class MeetingCheckInPanel(Panel):
         assert live is not None
         last = live.last_movement(elector.party_id)
         detail = join_details(format_representative(elector.representative, elector.reasons), elector.number)
+
         if not live.is_present(elector.party_id):
             if not elector.may_vote:
                 detail = format_no_vote(elector.reasons) or _("no voting right")
@@ -366,11 +380,12 @@ class MeetingCheckInPanel(Panel):
                 text=elector.name,
                 detail=detail,
             )
+
         arrival_time = live.format_time(last.at) if last is not None else ""
-        picture, token = captions.MODE_ICONS[last.mode if last is not None else ParticipationMode.ROOM]
+        icon, token = captions.MODE_ICONS[last.mode if last is not None else ParticipationMode.ROOM]
         return PersonLine(
             id=elector.party_id,
-            icon=picture,
+            icon=icon,
             token=token,
             text=elector.name,
             detail=detail,
@@ -384,10 +399,11 @@ class MeetingCheckInPanel(Panel):
         self._repeat_guard.start()
         if live is None:
             return
-        if not party_id:
+        if not party_id:  # Enter in the empty field
             if not is_repeat and not live.is_open and live.attendee_ids():
                 self.opening_requested.emit()
             return
+
         mode = self.chosen_mode
         if with_control:
             mode = ParticipationMode.REMOTE if mode is ParticipationMode.ROOM else ParticipationMode.ROOM
@@ -397,10 +413,12 @@ class MeetingCheckInPanel(Panel):
                 "warn", live.name(party_id), _("already checked in at {time}", time=live.format_time(last.at))
             )
         else:
-            code = self._finder.codes.read(text := self.arrival.field.text())
+            text = self.arrival.field.text()
+            code = self._finder.codes.read(text)
             self.check_in_requested.emit(
                 party_id, mode, self._finder.parse_card_number(text), code.note if code else ""
             )
+
         self.arrival.clear()
         self.restore_focus()
         if not self.correction.is_form_open:  # A member without a vote may still pay at check-in.
@@ -411,25 +429,27 @@ class MeetingCheckInPanel(Panel):
             self.removal_requested.emit(party_id)
             self.end_departure()
             return
+
         live = self._live
         if live is None or not party_id:
             return
         self._leaver_id = party_id
         may_give_proxy = party_id in live.snapshot.present or party_id in live.detail.non_voting_giver_ids
-        if may_give_proxy and live.detail.statutes.proxies_allowed:
-            message = _("{name} leaves.", name=live.name(party_id))
-            if givers := [live.name(giver_id) for giver_id in live.snapshot.givers_of(party_id)]:
-                message += " " + ngettext(
-                    "This person will no longer vote with the proxy of {names}.",
-                    "This person will no longer vote with the proxies of {names}.",
-                    len(givers),
-                    names=format_list(givers),
-                )
-            self.leaver_label.setText(message)
-            self._show_picker(self.holder)
-            self.holder.field.setFocus()
-        else:
-            self._request_check_out(0, False)
+        if not may_give_proxy or not live.detail.statutes.proxies_allowed:
+            self.check_out_requested.emit(party_id, None)
+            return
+
+        message = _("{name} leaves.", name=live.name(party_id))
+        if givers := [live.name(giver_id) for giver_id in live.snapshot.givers_of(party_id)]:
+            message += " " + ngettext(
+                "This person will no longer vote with the proxy of {names}.",
+                "This person will no longer vote with the proxies of {names}.",
+                len(givers),
+                names=format_list(givers),
+            )
+        self.leaver_label.setText(message)
+        self._show_picker(self.holder)
+        self.holder.field.setFocus()
 
     def _request_check_out(self, holder_id: int, _with_control: bool) -> None:
         if self._leaver_id is not None:
@@ -448,12 +468,14 @@ class PresenceColumn(QWidget):
         self._is_low = False
         self.quorum = QuorumPanel()
         self.check_in = MeetingCheckInPanel()
+
         self.movements = PeopleList(_("Arrivals and departures"))
         self.movements.setMinimumHeight(24)  # Search results and the gauge have priority on a low window.
         self.empty_hint = label(
             _("Nobody has arrived yet. Scan a card, or type the start of a name and press Enter."), "small", wrap=True
         )
         self.empty_hint.setContentsMargins(16, 8, 16, 8)
+
         rest = Panel("surface", margins=(0,), spacing=0)
         rest.add(self.empty_hint, (self.movements, 1))
         rest.content.addStretch(0)

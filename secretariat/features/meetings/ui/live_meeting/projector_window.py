@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from typing import NamedTuple
 
 from PySide6.QtCore import QSize, Qt
 from PySide6.QtGui import QFont, QKeyEvent
@@ -32,10 +33,21 @@ from secretariat.ui.widgets.charts import Gauge, Legend
 FIGURE_PX = 96
 _MAIN_CHOICES = (BallotChoice.FOR, BallotChoice.AGAINST, BallotChoice.ABSTENTION)
 _ROWS_PER_COLUMN = 5
+_MAX_COLUMNS = 3
 _LONG_TEXT_LENGTH = 90
+_TONES: dict[BallotChoice, OptionalTone] = {
+    BallotChoice.FOR: "ok",
+    BallotChoice.AGAINST: "bad",
+    BallotChoice.ABSTENTION: "",
+}
 
-ProjectorLine = tuple[str, str, bool]
-"""``(letter, text or name, result, has won)``."""
+
+class ProjectorLine(NamedTuple):
+    """Describe a candidate or a list, with its votes once they are known."""
+
+    name: str
+    result: str
+    has_won: bool
 
 
 class ProjectorWindow(QWidget):
@@ -47,10 +59,12 @@ class ProjectorWindow(QWidget):
         self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
         self.setWindowTitle(_("Projector view"))
         self.resize(QSize(1280, 720).boundedTo(self.screen().availableSize() * 0.9))
+
         self.heading = label("", "sub")
         self.title = label("", "giant", wrap=True)
         self.text = label("", "title", wrap=True)
         self.state = label("", "hero", wrap=True)
+
         self.figures = {choice: QLabel("0") for choice in _MAIN_CHOICES}
         self._counts = QWidget()
         counts = row(spacing=48)
@@ -62,6 +76,7 @@ class ProjectorWindow(QWidget):
             set_prop(choice_label, tone=_TONES[choice])
             card.setLayout(column(choice_label, figure, spacing=0, margins=(24, 16, 24, 16)))
             counts.addWidget(card, 1)
+
         self.lines: Sequence[ProjectorLine] = ()
         self._lines = QGridLayout()
         self._lines.setHorizontalSpacing(48)
@@ -70,6 +85,7 @@ class ProjectorWindow(QWidget):
         self.legend = Legend()
         status_column = column(None, self.state, self.progress, self.legend)
         foot = row((status_column, 1), (self.gauge, Qt.AlignmentFlag.AlignBottom), spacing=32)
+
         self.setLayout(
             column(
                 self.heading,
@@ -84,6 +100,7 @@ class ProjectorWindow(QWidget):
                 margins=(56, 40, 56, 40),
             )
         )
+
         theme.current().changed.connect(self._restyle)
         self._restyle()
 
@@ -111,9 +128,11 @@ class ProjectorWindow(QWidget):
             sentence=format_quorum_margin(quorum),
         )
         self.legend.set_parts(build_quorum_segments(quorum))
+
         self.heading.setText(live.detail.meeting.title)
         is_between = point is None or not (point.is_done or point.is_running)
         self.progress.setText(_format_last_result(points) if is_between else "")
+
         if vote is None or vote.entry is None:
             self.title.setText(point.title if point is not None else live.detail.meeting.title)
             self.text.clear()
@@ -128,11 +147,13 @@ class ProjectorWindow(QWidget):
         assert entry is not None
         resolution = entry.detail.resolution
         figures = resolution.figures
+
         self.heading.setText(
             _("{meeting} · resolution {number}", meeting=live.detail.meeting.title, number=resolution.number)
         )
         self.title.setText(resolution.title)
         self.text.setText(shorten_to_first_line(strip_markdown_marks(resolution.text)) if resolution.text else "")
+
         is_shown = figures is not None or (resolution.state is ResolutionState.OPEN and not entry.is_secret)
         tally = figures.tally if figures is not None else entry.tally()
         self._counts.setVisible(is_shown)
@@ -144,6 +165,7 @@ class ProjectorWindow(QWidget):
                 captions.format_ballot_progress(max(entry.detail.voted_votes, tally.total), entry.voters.votes)
             )
         self._show_counts(tally if is_shown else VoteTally())
+
         if figures is not None:
             outcome = format_outcome_title(figures)
             self.state.setText(outcome if vote.slate is None else _("The list is elected"))
@@ -157,6 +179,7 @@ class ProjectorWindow(QWidget):
         self._show_lines(_build_candidate_lines(election) if election is not None else ())
         if election is None or not election.round_rows:
             return
+
         last = election.round_rows[-1]
         self.state.setText(_("The vote is open") if last.figures is None else format_elected_names(election))
         if last.figures is None:
@@ -169,13 +192,14 @@ class ProjectorWindow(QWidget):
             return
         self.lines = lines
         clear_layout(self._lines)
-        column_count = min(3, -(-len(lines) // _ROWS_PER_COLUMN))
+
+        column_count = min(_MAX_COLUMNS, _divide_rounding_up(len(lines), _ROWS_PER_COLUMN))
         for index, (text, figure, has_won) in enumerate(lines):
             tone: OptionalTone = "ok" if has_won else ""
             role: LabelRole = "hero" if column_count == 1 else "title"
             text_label = label(text, "title" if len(text) > _LONG_TEXT_LENGTH else role, tone=tone, wrap=True)
             parts = row((text_label, 1), label(figure, role, tone=tone), spacing=20)
-            column_index, row_index = divmod(index, -(-len(lines) // column_count))
+            column_index, row_index = divmod(index, _divide_rounding_up(len(lines), column_count))
             self._lines.addWidget(wrap_layout(parts), row_index, column_index)
         show_added_widgets(self._lines)
 
@@ -196,6 +220,10 @@ class ProjectorWindow(QWidget):
             super().keyPressEvent(event)
 
 
+def _divide_rounding_up(dividend: int, divisor: int) -> int:
+    return -(-dividend // divisor)
+
+
 def _format_last_result(points: Sequence[AgendaPoint]) -> str:
     """Describe the last proclaimed vote, since the operator moves on before the room has read it."""
     voted = {point.resolution.figures.at: point for point in points if point.resolution and point.resolution.figures}
@@ -206,21 +234,20 @@ def _format_last_result(points: Sequence[AgendaPoint]) -> str:
 
 
 def _build_candidate_lines(election: ElectionRow) -> list[ProjectorLine]:
-    last = next((round_row for round_row in election.round_rows[-1:] if round_row.figures is not None), None)
-    lines: dict[object, ProjectorLine] = {}
+    """Return a line per candidate or list, with the votes of the last round if it is closed."""
+    rounds = election.round_rows
+    last = rounds[-1] if rounds and rounds[-1].figures is not None else None
+
+    lines: dict[int | str, ProjectorLine] = {}
     for candidate in election.active_candidates:
         votes = last.votes.get(candidate.id) if last is not None else None
         figure = "" if votes is None else str(votes)
         if last is not None and votes is not None and election.kind is ElectionKind.APPROVAL:
             figure = _("{yes} yes, {no} no", yes=votes, no=last.against.get(candidate.id, 0))
-        key, name = (candidate.list_name,) * 2 if election.kind is ElectionKind.LIST else (candidate.id, candidate.name)
+
+        is_list = election.kind is ElectionKind.LIST
+        key = candidate.list_name if is_list else candidate.id
         if figure or key not in lines:
-            lines[key] = (name, figure, keeps_seat(candidate))
+            name = candidate.list_name if is_list else candidate.name
+            lines[key] = ProjectorLine(name, figure, keeps_seat(candidate))
     return list(lines.values())
-
-
-_TONES: dict[BallotChoice, OptionalTone] = {
-    BallotChoice.FOR: "ok",
-    BallotChoice.AGAINST: "bad",
-    BallotChoice.ABSTENTION: "",
-}
