@@ -80,7 +80,7 @@ def test_a_backup_of_a_server_is_listed_and_viewed_but_not_restored(
     assert not section.restore_button.isVisible()
     user.click(section.view_button)
     settle(window)
-    (look,) = window.looks
+    (look,) = window.backup_viewers
     settle(look)
     assert (look.context.app.store.is_read_only, look.context.app.association.detail().name) == (True, "Les Amis")
     look.close()

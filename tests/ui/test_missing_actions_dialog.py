@@ -59,7 +59,7 @@ def test_the_list_is_shown_at_opening_and_its_banner_stays_until_acknowledged(
     assert "Marie · Paiement de 112,00" in QGuiApplication.clipboard().text()
     dialog.view_button.click()
     (banner,) = find_shown(window, MissingActionsBanner)
-    (viewer,) = window.looks
+    (viewer,) = window.backup_viewers
     assert viewer.windowTitle().startswith("Autre version du fichier (")
     assert viewer.context.opened.store.is_read_only
     settle(viewer)

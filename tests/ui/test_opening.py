@@ -297,7 +297,7 @@ def test_a_copy_of_the_file_one_works_in_is_only_looked_at(demo_window: MainWind
     app.copy_to(copy)
     demo_window.open_target(str(copy))
     settle(demo_window)
-    (look,) = demo_window.looks
+    (look,) = demo_window.backup_viewers
     settle(look)
     assert look.context.app.store.is_read_only  # type: ignore[union-attr]
     assert demo_window.context.app is app
@@ -305,7 +305,7 @@ def test_a_copy_of_the_file_one_works_in_is_only_looked_at(demo_window: MainWind
     button_text = "Travailler désormais dans cette copie"
     (take,) = (button for button in look.findChildren(QPushButton) if button.text() == button_text)
     take.click()
-    qtbot.waitUntil(lambda: not demo_window.looks)
+    qtbot.waitUntil(lambda: not demo_window.backup_viewers)
     settle(demo_window)
     assert demo_window.settings.last_file == demo_window.context.app.store.target == str(copy)  # type: ignore[union-attr]
 
@@ -319,8 +319,8 @@ def test_the_file_that_a_restoring_put_aside_is_only_looked_at(
     for path in (file, aside):
         window.open_target(str(path))
         settle(window)
-    assert (window.settings.last_file, len(window.looks)) == (str(file), 1)
-    window.looks[0].close()
+    assert (window.settings.last_file, len(window.backup_viewers)) == (str(file), 1)
+    window.backup_viewers[0].close()
 
 
 def test_a_copy_opened_first_leaves_the_association_in_its_window(demo_window: MainWindow, home: Path) -> None:
@@ -331,8 +331,8 @@ def test_a_copy_opened_first_leaves_the_association_in_its_window(demo_window: M
     demo_window.opening.open_at_startup(str(copy))
     settle(demo_window)
     assert demo_window.context.app.store.target == str(home / "demo.secretariat")  # type: ignore[union-attr]
-    assert len(demo_window.looks) == 1
-    demo_window.looks[0].close()
+    assert len(demo_window.backup_viewers) == 1
+    demo_window.backup_viewers[0].close()
 
 
 def test_a_notice_goes_with_the_association_it_speaks_of(demo_window: MainWindow, another: Path) -> None:
@@ -365,7 +365,7 @@ def test_a_file_that_was_replaced_is_said_once_and_opened_again(
     demo_window: MainWindow, another: Path, home: Path
 ) -> None:
     notice = demo_window.overlay.notice
-    with QSignalBlocker(demo_window._watch):  # it would look between two of these gestures
+    with QSignalBlocker(demo_window._poll_timer):  # it would look between two of these gestures
         settle(demo_window)
         for path in home.glob("demo.secretariat*"):
             path.rename(home / path.name.replace("demo", "ailleurs"))
@@ -373,14 +373,14 @@ def test_a_file_that_was_replaced_is_said_once_and_opened_again(
     demo_window._poll_changes()
     settle(demo_window)
     assert "a été remplacé" in notice.text.text()
-    assert not demo_window._watch.isActive()
+    assert not demo_window._poll_timer.isActive()
     assert notice.action.text() == "Rouvrir le fichier"
     before = demo_window.context.app
     notice.action.click()
     settle(demo_window)
     assert demo_window.context.app is not before
     assert not notice.isVisible()
-    assert demo_window._watch.isActive()
+    assert demo_window._poll_timer.isActive()
 
 
 def test_an_association_is_left_in_one_way() -> None:
@@ -410,10 +410,10 @@ def test_nothing_is_opened_under_the_banner_of_a_copy(demo_window: MainWindow, h
     before = demo_window.context.app
     demo_window.opening.open_read_only_copy(original, "Copie")
     settle(demo_window)
-    (look,) = demo_window.looks
+    (look,) = demo_window.backup_viewers
     settle(look)
     look.open_target(str(original))
-    qtbot.waitUntil(lambda: not demo_window.looks and demo_window.context.app is not before)
+    qtbot.waitUntil(lambda: not demo_window.backup_viewers and demo_window.context.app is not before)
     settle(demo_window)
 
 
@@ -436,10 +436,10 @@ def test_a_file_that_is_gone_comes_back_from_its_last_backup_which_is_never_work
     settle(demo_window)
     notices[-1].on_action()
     settle(demo_window)
-    (look,) = demo_window.looks
+    (look,) = demo_window.backup_viewers
     settle(look)
     next(button for button in look.findChildren(QPushButton) if "Travailler" in button.text()).click()
-    qtbot.waitUntil(lambda: not demo_window.looks and demo_window.context.app is not None)
+    qtbot.waitUntil(lambda: not demo_window.backup_viewers and demo_window.context.app is not None)
     settle(demo_window)
     assert (demo_window.context.opened.store.file, str(file) in notices[-1].text) == (file, True)
     by_command = bootstrap.open_association(backup.path, demo_window.settings)
@@ -468,7 +468,7 @@ def test_the_window_of_a_copy_is_no_higher_than_a_small_screen(
     monkeypatch.setattr("secretariat.startup.ui.window_geometry.work_areas", lambda: [area])
     demo_window.opening.open_read_only_copy(home / "demo.secretariat", "Copie")
     settle(demo_window)
-    (look,) = demo_window.looks
+    (look,) = demo_window.backup_viewers
     settle(look)
     heights = look.minimumHeight(), look.normalGeometry().height()
     look.close()

@@ -381,10 +381,10 @@ def test_a_locked_backup_asks_for_the_password_before_it_is_shown(
     unlocking.append(lambda dialog: fill(dialog, qtbot, password=PASSWORD))
     demo_window.opening.open_read_only_copy(backup.path, "Copie")
     settle(demo_window)
-    (viewer,) = demo_window.looks
+    (viewer,) = demo_window.backup_viewers
     assert (unlocking, viewer.context.opened.store.is_read_only) == ([], True)
     viewer.close()
-    qtbot.waitUntil(lambda: not demo_window.looks)
+    qtbot.waitUntil(lambda: not demo_window.backup_viewers)
 
 
 @pytest.mark.usefixtures("unlocking")

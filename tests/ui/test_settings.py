@@ -483,13 +483,13 @@ def test_a_backup_is_looked_at_in_a_window_that_changes_nothing(
     settle(demo_window)
     section.view_backup()
     settle(demo_window)
-    (look,) = demo_window.looks
+    (look,) = demo_window.backup_viewers
     settle(look)
     assert look.context.app is not None
     assert look.context.app.store.is_read_only
     assert look.context.app.overview.counts().members == 40
     look.close()
-    qtbot.waitUntil(lambda: not demo_window.looks)
+    qtbot.waitUntil(lambda: not demo_window.backup_viewers)
 
 
 def test_restoring_asks_with_numbers_and_keeps_the_replaced_file(

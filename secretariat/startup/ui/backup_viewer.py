@@ -60,7 +60,7 @@ def open_backup_viewer(
     viewer.show_opened(opened)
     viewer.setWindowTitle(f"{banner_text} — {viewer.windowTitle()}")
 
-    viewers: list[Any] = window.looks
+    viewers: list[Any] = window.backup_viewers
     viewers.append(viewer)
 
     def forget_viewer() -> None:

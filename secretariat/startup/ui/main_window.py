@@ -36,7 +36,7 @@ if TYPE_CHECKING:
     from secretariat.hookspecs.window import Menu, SearchHost
     from secretariat.startup.ui.association_summary_loader import OpenedAssociation
     from secretariat.startup.ui.help_window import HelpWindow
-    from secretariat.startup.ui.main_window_menus import MenuAction
+    from secretariat.startup.ui.main_window_menus import MenuAction, MenuContents
     from secretariat.startup.ui.settings.dialog import SettingsDialog
     from secretariat.ui.background_jobs import Job
     from secretariat.ui.context import Notice, NoticeKind
@@ -68,11 +68,13 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         self.settings = settings
         self.theme = theme
         self._openers = (open_association, new_association)
+
         self._specs = {}
         self._pages = {}
         self._outdated_pages = set()
         self._subtab_rows = {}
         self._last_page_keys = {}
+
         self._settings_dialog: SettingsDialog | None = None
         self.help_window: HelpWindow | None = None
         self._undo_job: Job | None = None  # an undo or a redo under way
@@ -81,7 +83,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         self._is_built = False
         self._is_closing = False
         self._is_alt_alone = False
-        self.looks: list[MainWindow] = []
+        self.backup_viewers: list[MainWindow] = []
         self.setMinimumSize(*MIN_WINDOW_SIZE)
 
     def show_loading_page(self, name: str, on_painted: Callable[[], Any]) -> None:
@@ -102,11 +104,13 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         self.context.ask_key = self.ask_key
         self.opening = AssociationOpener(self, *self._openers)
         self.setAcceptDrops(True)
-        self._watch = QTimer(self)
-        self._watch.setInterval(POLL_INTERVAL_MS)
-        self._watch.timeout.connect(self._poll_changes)
+
+        self._poll_timer = QTimer(self)
+        self._poll_timer.setInterval(POLL_INTERVAL_MS)
+        self._poll_timer.timeout.connect(self._poll_changes)
+
         self._build()
-        self._last_typed = UndoKeyRouter(self)
+        self._undo_key_router = UndoKeyRouter(self)
         install_scan_filter()
         self.context.feed.changed.connect(self._on_changed)
         self.context.notices.posted.connect(self._on_notice)
@@ -120,7 +124,8 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
 
         waiting = self.takeCentralWidget()
         central = QWidget()
-        layout = self._central_layout = QVBoxLayout(central)
+        layout = QVBoxLayout(central)
+        self._central_layout = layout
         layout.setContentsMargins(0, 0, 0, 0)
         layout.setSpacing(0)
         self.header = WindowHeader()
@@ -128,6 +133,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         layout.addWidget(self.header)
         self._rule = divider_line()
         fill_layout(layout, self._rule, (self.stack, 1))
+
         self.header.hide()
         self._rule.hide()
         if isinstance(waiting, LoadingPage):
@@ -136,6 +142,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         self.setCentralWidget(central)
         self.overlay = NoticeOverlay(self.stack, self.context.runner)
         self.stack.currentChanged.connect(self.overlay.reposition)
+
         header = self.header
         header.tab_chosen.connect(self.show_tab)
         header.undo_pressed.connect(self.undo)
@@ -147,6 +154,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         header.notices_pressed.connect(lambda: self.show_settings("history"))
         header.search_requested.connect(self.find_everywhere)
         header.show_actor(self.settings.actor)
+
         self.menus = Menus(self, self._find_menu_refusal, self._applies_to_page)
         self.menuBar().hide()
         self._fill_menus()
@@ -160,6 +168,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         self._destroy_pages()
         self.header.hide()
         self._rule.hide()
+
         page = WelcomePage(self.context)
         page.create_requested.connect(self.create_association)
         page.open_requested.connect(self.choose_file)
@@ -169,6 +178,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         page.backups.recovery_requested.connect(self.opening.recover)
         page.language_requested.connect(self.choose_language)
         page.help_requested.connect(self.show_help)
+
         self._pages["welcome"] = page
         self.stack.addWidget(page)
         self.stack.setCurrentWidget(page)
@@ -184,11 +194,13 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         app = opened.app
         self._save_drafts()
         if self.context.app is not None:
-            # it concerns the previous file, but its action would affect this one
+            # The notice concerns the previous file, but its action would affect this one.
             self.overlay.notice.dismiss()
+
         self.context.app = app
         self.context.drafts.use_file(drafts_file(app.store.target), app.store.key)
         app.changes.subscribe(self.context.feed.post)
+
         self._destroy_pages()
         self.header.show()
         self._rule.show()
@@ -198,17 +210,20 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         self._use_features(opened.features)
         self._fill_menus()
         self.show_summary(opened)
+
         mark = " (" + _("Demonstration") + ")" if opened.is_demonstration else ""
         self.setWindowTitle(f"{opened.name}{mark} — Secrétariat")
         self.settings.remember_file(app.store.target)
         self.settings.save()
         self.menus.show_recent(self.settings.recent_files, self.open_target)
+
         self.show_tab("home")
         self._shown_user = _get_user(app)
         restrict(Permission.COMMON, self.header.undo)
         self.show_actor()
         self.context.runner.call_when_database_idle(lambda: preload_pages(self, self.context, app))
         self._start_workers()
+
         if app.users.must_ask and not app.store.read_only_error:
             self.choose_user()
         elif not (app.store.person or app.store.is_read_only or opened.is_demonstration):  # a successor's computer
@@ -257,7 +272,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
     def _lock_and_show_welcome(self) -> None:
         from secretariat.core.encryption import forget_keys
 
-        if not self.looks:  # a backup that is still shown needs its key
+        if not self.backup_viewers:  # a backup that is still shown needs its key
             forget_keys()
         self.show_welcome()
 
@@ -297,6 +312,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
 
         if self.context.app is None or not self.context.check_permission(route.permission):
             return
+
         match route:
             case PreviousPageRoute():
                 self.show_previous_page()
@@ -324,6 +340,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
             if isinstance(route, dialog.route):
                 dialog.open(self, self.context, route)
                 return
+
         from secretariat.startup.ui.settings.dialog import list_sections
 
         for section in list_sections(self, self.context):
@@ -395,13 +412,23 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
     # Menus
 
     def _fill_menus(self) -> None:
-        from secretariat.core.routes import HandoverRoute
-        from secretariat.hookspecs.window import Menu
-        from secretariat.startup.ui.main_window_menus import MenuAction, MenuChoice, MenuGroup
-        from secretariat.startup.ui.tabs import get_tab_label, list_tabs
+        self.menus.fill(
+            [
+                (_("&File"), self._list_file_menu()),
+                (_("&Edit"), self._list_edit_menu()),
+                (_("&List"), self._list_list_menu()),
+                (_("&View"), self._list_view_menu()),
+                (_("&Association"), self._list_association_menu()),
+                (_("&Help"), self._list_help_menu()),
+            ]
+        )
+        self.menus.enable(has_association=self.context.app is not None)
+
+    def _list_file_menu(self) -> MenuContents:
+        from secretariat.startup.ui.main_window_menus import MenuAction
 
         anytime = partial(MenuAction, needs_association=False)
-        file_menu = (
+        return (
             anytime("create_association", _("&New association…"), self.create_association, ("Ctrl+Shift+N",)),
             anytime("choose_file", _("&Open…"), self.choose_file, ("Ctrl+O",), _("file another")),
             self.menus.recent,
@@ -429,7 +456,12 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
             None,
             anytime("close", _("&Quit"), self.close, ("Ctrl+Q",)),
         )
-        list_menu = (
+
+    def _list_list_menu(self) -> MenuContents:
+        from secretariat.hookspecs.window import Menu
+        from secretariat.startup.ui.main_window_menus import MenuAction
+
+        return (
             *self._list_feature_actions(Menu.LIST),
             MenuAction(
                 "export_list",
@@ -447,7 +479,11 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
             ),
             MenuAction("print_list", _("&Print the list shown…"), self.print_list, ("Ctrl+P",), _("paper pdf")),
         )
-        edit_menu = (
+
+    def _list_edit_menu(self) -> MenuContents:
+        from secretariat.startup.ui.main_window_menus import MenuAction
+
+        return (
             MenuAction("undo", _("&Undo"), self.undo, ("Ctrl+Z",), shown_by="show_history"),
             MenuAction("redo", _("&Redo"), self.redo, ("Ctrl+Y", "Ctrl+Shift+Z"), shown_by="show_history"),
             None,
@@ -465,36 +501,48 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
             MenuAction("find_here", _("&Find in this screen"), self.find_here, ("Ctrl+F", "F3")),
             MenuAction("find_everywhere", _("Find &everywhere"), self.find_everywhere, ("Ctrl+K",)),
         )
-        tabs = list_tabs(self.context.features)
-        schemes = (("system", _("As the &system")), ("light", _("&Light")), ("dark", _("&Dark")))
-        sizes = ((100, _("&Normal")), (112, _("&Large (112 %)")), (125, _("&Very large (125 %)")))
-        languages = [(code, f"&{name}") for code, name in list_languages().items()]
-        destinations = (
-            *(
-                MenuAction(
-                    f"tab:{tab}",
-                    f"&{number} {get_tab_label(tab, self.context.member_kind)}",
-                    partial(self.show_tab, tab),
-                    (f"Ctrl+{number}",),
-                )
-                for number, tab in enumerate(tabs, start=1)
-            ),
+
+    def _list_destinations(self) -> list[MenuAction]:
+        """List the entries of « Aller à »: each tab, then the moves between pages and areas."""
+        from secretariat.startup.ui.main_window_menus import MenuAction
+        from secretariat.startup.ui.tabs import get_tab_label, list_tabs
+
+        tab_actions = []
+        for number, tab in enumerate(list_tabs(self.context.features), start=1):
+            text = f"&{number} {get_tab_label(tab, self.context.member_kind)}"
+            tab_actions.append(MenuAction(f"tab:{tab}", text, partial(self.show_tab, tab), (f"Ctrl+{number}",)))
+
+        return [
+            *tab_actions,
             MenuAction("next_part", _("&Next page of the tab"), self.next_part, ("Ctrl+Tab", "Ctrl+PgDown")),
             MenuAction(
                 "previous_part", _("&Previous page of the tab"), self.previous_part, ("Ctrl+Shift+Tab", "Ctrl+PgUp")
             ),
             MenuAction("next_area", _("Next &area"), self.next_area, ("F6",)),
             MenuAction("previous_area", _("Pre&vious area"), self.previous_area, ("Shift+F6",)),
-        )
-        view_menu = (
-            MenuGroup(_("&Go to"), destinations),
+        ]
+
+    def _list_view_menu(self) -> MenuContents:
+        from secretariat.startup.ui.main_window_menus import MenuAction, MenuChoice, MenuGroup
+
+        schemes = (("system", _("As the &system")), ("light", _("&Light")), ("dark", _("&Dark")))
+        sizes = ((100, _("&Normal")), (112, _("&Large (112 %)")), (125, _("&Very large (125 %)")))
+        languages = [(code, f"&{name}") for code, name in list_languages().items()]
+        return (
+            MenuGroup(_("&Go to"), self._list_destinations()),
             MenuAction("refresh", _("Re&fresh"), self.refresh, ("F5",)),
             None,
             MenuChoice(_("&Theme"), schemes, self.settings.theme, self.choose_theme),
             MenuChoice(_("Te&xt size"), sizes, self.settings.text_size, self.choose_text_size),
             MenuChoice(_("Lan&guage"), languages, get_language(), self.choose_language),
         )
-        association_menu = (
+
+    def _list_association_menu(self) -> MenuContents:
+        from secretariat.core.routes import HandoverRoute
+        from secretariat.hookspecs.window import Menu
+        from secretariat.startup.ui.main_window_menus import MenuAction, MenuGroup
+
+        return (
             *self._list_feature_actions(Menu.ASSOCIATION),
             MenuAction(
                 "hand_over",
@@ -523,35 +571,32 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
                 ("Ctrl+H",),
                 _("journal changes who"),
             ),
-            anytime(
+            MenuAction(
                 "show_settings",
                 _("Se&ttings…"),
                 self.show_settings,
                 ("Ctrl+,",),
                 _("options preferences letters colours"),
+                needs_association=False,
             ),
         )
-        help_menu = (
+
+    def _list_help_menu(self) -> MenuContents:
+        from secretariat.startup.ui.main_window_menus import MenuAction
+
+        anytime = partial(MenuAction, needs_association=False)
+        return (
             anytime("show_help", _("&Help on this screen"), self.show_help, ("F1",), _("manual how question")),
             anytime("report_problem", _("&Report a problem…"), self.report_problem, (), _("bug error crash support")),
             anytime("show_about", _("A&bout Secrétariat"), self.show_about),
         )
-        self.menus.fill(
-            [
-                (_("&File"), file_menu),
-                (_("&Edit"), edit_menu),
-                (_("&List"), list_menu),
-                (_("&View"), view_menu),
-                (_("&Association"), association_menu),
-                (_("&Help"), help_menu),
-            ]
-        )
-        self.menus.enable(has_association=self.context.app is not None)
 
     def _applies_to_page(self, entry: MenuAction) -> bool:
         """Return False for an action on records that the page shown does not implement."""
         if not self.page_key or entry.run not in (self.new_record, self.edit_record, self.repeat_record):
             return True
+
+        # These entries have the name of the ``Page`` method that they call, which does nothing unless overridden.
         return getattr(type(self.current_page()), entry.name) is not getattr(Page, entry.name)
 
     def _find_menu_refusal(self, entry: MenuAction) -> str:
@@ -568,7 +613,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
                 _(entry.text),
                 partial(self.go_to, entry.route),
                 entry.keys,
-                entry.keywords and _(entry.keywords),
+                _(entry.keywords) if entry.keywords else "",
             )
             for entry in MENU_ENTRIES.enabled(self.context.features)
             if entry.menu is menu
@@ -583,14 +628,10 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         if entry_id is None and self.overlay.notice.trigger_countdown_action():
             return
         if app is not None and self._undo_job is None:
-            self._track_undo_job(
-                act(
-                    self.context,
-                    lambda _progress: app.undo(entry_id),
-                    title=_("Undoing"),
-                    on_refused=self._show_undo_error,
-                )
+            job = act(
+                self.context, lambda _progress: app.undo(entry_id), title=_("Undoing"), on_refused=self._show_undo_error
             )
+            self._track_undo_job(job)
 
     def _show_undo_error(self, error: UserError) -> None:
         """Show why undo failed. For a payment in a locked period, offer to correct it today instead."""
@@ -623,24 +664,28 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
             self.opening.refresh_header()
         if "user_account" in changes.tables:
             self.follow_user()
-        if app is None or changes.workstation != app.store.workstation:
-            return
-        self._last_typed.reset()
+
+        if app is not None and changes.workstation == app.store.workstation:
+            self._undo_key_router.reset()
+            self._announce_own_change(changes)
+
+    def _announce_own_change(self, changes: Changes) -> None:
+        """Show the notice of an action, an undo or a redo made on this workstation."""
         self.context.notices.has_side_effect_notice = bool(changes.notices)
-        if changes.kind == "undo" and changes.notices:
-            undone = _("Undone: {label}", label=changes.label)
-            self.context.notify(" ".join((f"{undone}.", *changes.notices)), kind="warning")
-        elif changes.kind == "undo":
-            self.context.notify(_("Undone: {label}", label=changes.label))
+        # A notice about side effects is a warning, so that it stays until it is dismissed.
+        kind: NoticeKind = "warning" if changes.notices else "done"
+
+        def append_side_effects(label: str) -> str:
+            return " ".join((f"{label}.", *changes.notices)) if changes.notices else label
+
+        if changes.kind == "undo":
+            self.context.notify(append_side_effects(_("Undone: {label}", label=changes.label)), kind=kind)
         elif changes.operation in self.context.notices.quiet_operations and not changes.notices:
             self._enable_undo_in_dialog()
         elif changes.label and not changes.is_typing:
             label = _("Redone: {label}", label=changes.label) if changes.kind == "redo" else changes.label
-            # A notice about side effects stays until it is dismissed.
-            text = " ".join((f"{label}.", *changes.notices)) if changes.notices else label
-            kind: NoticeKind = "warning" if changes.notices else "done"
             undo_action = partial(self.undo, changes.entry_id)
-            self.context.notify(text, undo=changes.is_undoable, kind=kind, on_action=undo_action)
+            self.context.notify(append_side_effects(label), undo=changes.is_undoable, kind=kind, on_action=undo_action)
 
     def _on_notice(self, notice: Notice) -> None:
         self.overlay.show_notice(notice)
@@ -671,11 +716,14 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
                 raise
             return app.clock.today(str(app.zone))
 
-        self._watch.stop()  # so that an unreachable file is reported once, not every three seconds
+        self._poll_timer.stop()  # so that an unreachable file is reported once, not every three seconds
         act(self.context, poll, on_done=self._on_polled)
 
     def _on_polled(self, today: date | None) -> None:
-        """Follow the date or, for None, open again a file that was taken over, to be read under a banner."""
+        """Reload the views when the date changes.
+
+        None means that the file was taken over: it is opened again, to be read under a banner.
+        """
         from secretariat.startup.ui.missing_actions import show_missing_actions
 
         app = self.context.app
@@ -683,9 +731,10 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
             if app is not None:
                 self.opening.reopen()
             return
-        self._watch.start()
+        self._poll_timer.start()
         if app is not None and app.store.has_new_version:
             show_missing_actions(self)
+
         before = self._day
         self._day = today
         if before not in (None, today):
@@ -703,11 +752,13 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
 
         set_language(code)
         install_translator()
+
         app = self.context.app
         page_key = self.page_key
         if self.help_window is not None:
             self.help_window.deleteLater()
             self.help_window = None
+
         self._destroy_pages()
         self.overlay.notice.hide()
         for action in self.actions():
@@ -779,15 +830,17 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
             return
         if self.help_window is not None:
             self.help_window.close()
+
         if self._is_closing:
             for get_worker in BACKGROUND_WORKERS.all():
                 get_worker(self.context).close()
             self.context.runner.close()
             event.accept()
             return
+
         event.ignore()
         self._is_closing = True
-        self._watch.stop()
+        self._poll_timer.stop()
         from secretariat.startup.ui.window_geometry import encode_window_geometry
 
         self.settings.ui["window"] = encode_window_geometry(self)
@@ -829,9 +882,9 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
 
     def focusNextPrevChild(self, is_forward: bool) -> bool:
         """Follow the program's tab stops after a real Tab press, otherwise Qt's focus order."""
-        return (self._tab_key.consume_press() and focus_next_tab_stop(self, is_forward)) or super().focusNextPrevChild(
-            is_forward
-        )
+        if self._tab_key.consume_press() and focus_next_tab_stop(self, is_forward):
+            return True
+        return super().focusNextPrevChild(is_forward)
 
     def toggle_menu_bar(self) -> None:
         self.menuBar().setVisible(not self.menuBar().isVisible())
@@ -847,29 +900,40 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Stop a job, dismiss or step back on Escape, and click a focused navigation button on Enter."""
-        if not self._is_built:
+        if not (self._is_built and self._handle_key(event)):
             super().keyPressEvent(event)
-        elif (start_import := self._find_page_import(event)) is not None:
+
+    def _handle_key(self, event: QKeyEvent) -> bool:
+        """Return whether the key belongs to the window, after acting on it."""
+        start_import = self._find_page_import(event)
+        if start_import is not None:
             if not event.isAutoRepeat():
                 start_import()
-        elif event.key() == Qt.Key.Key_Escape:
-            if self.overlay.jobs.stop():
-                return
-            if self.menuBar().isVisible():
-                self.menuBar().hide()
-            elif self.header.search.hasFocus():
-                self._activate_page()
-            elif self.overlay.notice.isVisible():
-                self.overlay.notice.dismiss()
-            else:
-                self.current_page().on_escape()
-        elif event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter) and (
-            line := as_navigation_button(self.focusWidget())
-        ):
-            if not event.isAutoRepeat():
-                line.click()
+            return True
+
+        if event.key() == Qt.Key.Key_Escape:
+            self._handle_escape()
+            return True
+
+        if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
+            navigation_button = as_navigation_button(self.focusWidget())
+            if navigation_button is not None:
+                if not event.isAutoRepeat():
+                    navigation_button.click()
+                return True
+        return False
+
+    def _handle_escape(self) -> None:
+        if self.overlay.jobs.stop():
+            return
+        if self.menuBar().isVisible():
+            self.menuBar().hide()
+        elif self.header.search.hasFocus():
+            self._activate_page()
+        elif self.overlay.notice.isVisible():
+            self.overlay.notice.dismiss()
         else:
-            super().keyPressEvent(event)
+            self.current_page().on_escape()
 
     def dragEnterEvent(self, event: QDragEnterEvent) -> None:
         """Accept a drag that carries exactly one file or URL."""

@@ -84,6 +84,7 @@ class Menus:
         self._menus = []
         self._entries = []
         self._choices = []
+
         for title, entries in layout:
             self._fill_menu(self._window.menuBar().addMenu(title), entries)
         for name in self.actions.keys() - {entry.name for _title, entry in self._entries}:
@@ -95,6 +96,7 @@ class Menus:
         menu.aboutToShow.connect(partial(self._disable_forbidden_actions, menu))
         menu.aboutToHide.connect(self._restore_hidden_actions)
         menu.aboutToHide.connect(partial(self._enable_forbidden_actions, menu))
+
         for entry in entries:
             if entry is None:
                 menu.addSeparator()
@@ -131,10 +133,12 @@ class Menus:
 
     def _add_action(self, menu: QMenu, entry: MenuAction) -> None:
         if entry.name not in self.actions:
-            action = self.actions[entry.name] = QAction(self._window)
+            action = QAction(self._window)
+            self.actions[entry.name] = action
             action.setAutoRepeat(False)  # holding Ctrl+Z would undo hours of work
             _connect(action, entry.run)
             self._window.addAction(action)  # its keys also work while the menus are hidden
+
         action = self.actions[entry.name]
         action.setText(entry.text)  # a tab's number changes when an earlier one is hidden
         action.setShortcuts([QKeySequence(key) for key in entry.keys])
@@ -168,28 +172,36 @@ class Menus:
 
     def list_commands(self) -> list[MenuCommand]:
         """List the enabled entries for the global search, apart from the one that opens it."""
-        commands = [
-            MenuCommand(
-                key=entry.name,
-                title=strip_menu_markup(entry.text).lstrip("123456789 "),
-                detail=self._find_refusal(entry)
-                or " · ".join((strip_menu_markup(title), *map(format_shortcut, entry.keys[:1]))),
-                keywords=entry.keywords,
-                action=self.actions[entry.shown_by or entry.name],
+        commands = []
+        for title, entry in self._entries:
+            if self.actions[entry.name].isEnabled() and entry.name != "find_everywhere":
+                commands.append(self._build_action_command(title, entry))
+
+        for title, submenu_title, action in self._choices:
+            name = strip_menu_markup(submenu_title)
+            commands.append(
+                MenuCommand(
+                    key="",
+                    title=_("{name}: {value}", name=name, value=strip_menu_markup(action.text())),
+                    detail=strip_menu_markup(title),
+                    keywords=_("mode display"),
+                    action=action,
+                )
             )
-            for title, entry in self._entries
-            if self.actions[entry.name].isEnabled() and entry.name != "find_everywhere"
-        ]
-        return commands + [
-            MenuCommand(
-                key="",
-                title=_("{name}: {value}", name=strip_menu_markup(submenu), value=strip_menu_markup(action.text())),
-                detail=strip_menu_markup(title),
-                keywords=_("mode display"),
-                action=action,
-            )
-            for title, submenu, action in self._choices
-        ]
+        return commands
+
+    def _build_action_command(self, menu_title: str, entry: MenuAction) -> MenuCommand:
+        where_to_find = strip_menu_markup(menu_title)
+        if entry.keys:
+            where_to_find += " · " + format_shortcut(entry.keys[0])
+
+        return MenuCommand(
+            key=entry.name,
+            title=strip_menu_markup(entry.text).lstrip("123456789 "),  # without the number of a tab
+            detail=self._find_refusal(entry) or where_to_find,
+            keywords=entry.keywords,
+            action=self.actions[entry.shown_by or entry.name],
+        )
 
 
 def _connect(action: QAction, run: Callable[[], object]) -> None:

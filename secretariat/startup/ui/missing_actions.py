@@ -23,14 +23,15 @@ class MissingActionsBanner(ResultStrip):
         from secretariat.application.collisions import select_reports
 
         store = window.context.opened.store
-        if own := select_reports(store, reports, is_own=True):
+        if own_reports := select_reports(store, reports, is_own=True):
             # One kept version at a time, with the actions that no version holds.
-            reports = [own[0], *(report for report in own[1:] if report.version_file is None)]
+            reports = [own_reports[0], *(report for report in own_reports[1:] if report.version_file is None)]
             headline = text.format_headline(reports, store.workstation)
             super().__init__("warn", headline, _("Look at the list, and enter again what is missing."))
         else:
             super().__init__("info", text.format_authors(reports), text.format_colleague_advice())
-        self.is_for_author = bool(own)
+
+        self.is_for_author = bool(own_reports)
         self._window = window
         self._reports = reports
         self.list_button = button(_("See the list"), "secondary", compact=True, on=self.show_list)

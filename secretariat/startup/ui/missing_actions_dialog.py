@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
 from html import escape
-from typing import Any
+from typing import Any, NamedTuple
 
 from PySide6.QtCore import QSize, QUrl, Signal
 from PySide6.QtGui import QGuiApplication
@@ -26,6 +26,12 @@ from secretariat.ui.widgets.basic_controls import button, fill_layout, label, ro
 from secretariat.ui.widgets.table_column import TableColumn
 
 
+class _PrintedLine(NamedTuple):
+    when: str  # or the heading of a section
+    actor: str
+    action: str
+
+
 class MissingActionsDialog(ModalDialog):
     """Show reports, and the kept version of the first. Only the author is asked to enter the actions again.
 
@@ -42,6 +48,7 @@ class MissingActionsDialog(ModalDialog):
             title = text.format_authors(reports)
         subtitle = text.format_cause(reports[0]) if is_author else ""
         super().__init__(settings or window, title, subtitle, size=QSize(880, 680))
+
         self._window = window
         self._settings = settings
         self._reports = reports
@@ -50,15 +57,23 @@ class MissingActionsDialog(ModalDialog):
         self._actions = text.list_report_actions(reports)
         self._zone = window.context.zone
         self._copiable_texts: list[str] = []
+
+        may_go_back = self._version is not None and store.role.allows(Permission.ADMINISTRATION)
+        should_go_back = may_go_back and is_author and settings is None and reports[0].is_going_back_cheaper
+        self._build_reader()
+        self._fill_body(is_author=is_author, may_go_back=may_go_back, should_go_back=should_go_back)
+        self._fill_footer(is_author=is_author, should_go_back=should_go_back)
+
+    def _build_reader(self) -> None:
         self.reader = QTextBrowser()
         self.reader.setOpenLinks(False)
         self.reader.anchorClicked.connect(self._copy_value)
         self.reader.setAccessibleName(self.title.text())
         self.reader.document().setDocumentMargin(10)
         self.reader.setHtml(self._build_html())
+
+    def _fill_body(self, *, is_author: bool, may_go_back: bool, should_go_back: bool) -> None:
         self.view_button = button(_("Look at the other version"), icon="search", compact=True, on=self.view_version)
-        may_go_back = self._version is not None and store.role.allows(Permission.ADMINISTRATION)
-        should_go_back = may_go_back and is_author and settings is None and reports[0].is_going_back_cheaper
         self.restore_button = button(
             _("Go back to that version…"),
             "primary" if should_go_back else "secondary",
@@ -68,26 +83,35 @@ class MissingActionsDialog(ModalDialog):
         )
         advice = self._format_advice(should_go_back) if is_author else text.format_colleague_advice()
         self.advice = label(advice, "strong", wrap=True)
-        self.origin = label(text.format_origin(reports[0]), "small", wrap=True)
-        first_way = row((self.advice, 1))
+        self.origin = label(text.format_origin(self._reports[0]), "small", wrap=True)
+
+        advice_row = row((self.advice, 1))
         other_ways = row(self.view_button, None)
-        (first_way if should_go_back else other_ways).insertWidget(1, self.restore_button)
-        fill_layout(self.body, first_way, (self.reader, 1), self.origin, other_ways)
-        set_shown(self.advice, settings is None)
+        if should_go_back:
+            advice_row.insertWidget(1, self.restore_button)
+        else:
+            other_ways.insertWidget(1, self.restore_button)
+        fill_layout(self.body, advice_row, (self.reader, 1), self.origin, other_ways)
+
+        set_shown(self.advice, self._settings is None)
         set_shown(self.view_button, self._version is not None)
         set_shown(self.restore_button, may_go_back)
+
+    def _fill_footer(self, *, is_author: bool, should_go_back: bool) -> None:
         self.print_button = button(_("Print…"), icon="printer", on=self.print_list)
         self.copy_button = button(_("Copy the list"), on=self.copy_list)
         for index, widget in enumerate((self.print_button, self.copy_button)):
             self.footer.insertWidget(index, widget)
-        if settings is None and is_author:
+
+        if self._settings is None and is_author:
             self.done_button = self.add_button(
                 _("Everything is entered again"), on=self.acknowledge, needs=Permission.COMMON
             )
-        elif settings is None:
+        elif self._settings is None:
             self.hide_button = self.add_button(_("Hide this warning"), on=self.hide_warning)
         elif self._version is not None:
             self.delete_button = self.add_button(_("Delete that version…"), "danger", on=self.delete_version)
+
         close_kind: ButtonKind = "secondary" if should_go_back else "primary"
         self.add_button(_("Close"), close_kind, on=self.reject, is_default=True).setFocus()
 
@@ -130,16 +154,15 @@ class MissingActionsDialog(ModalDialog):
 
     def print_list(self) -> None:
         rows = _list_section_rows(text.iter_clashing_numbers(self._reports))
-        rows += [
-            (text.format_action_time(action, self._zone) if not index else "", action.actor if not index else "", line)
-            for action in self._actions
-            for index, line in enumerate((action.sentence, *text.list_action_lines(action, self._reports)))
-        ]
+        for action in self._actions:
+            rows.append(_PrintedLine(text.format_action_time(action, self._zone), action.actor, action.sentence))
+            rows += [_PrintedLine("", "", line) for line in text.list_action_lines(action, self._reports)]
         rows += _list_section_rows(text.iter_reusable_numbers(self._reports))
+
         columns = (
-            TableColumn(key="at", title=lambda: _("Date"), text=lambda line: line[0], width=170),
-            TableColumn(key="actor", title=lambda: _("Who"), text=lambda line: line[1], width=110),
-            TableColumn(key="action", title=lambda: _("Action"), text=lambda line: line[2], width=480),
+            TableColumn(key="at", title=lambda: _("Date"), text=lambda line: line.when, width=170),
+            TableColumn(key="actor", title=lambda: _("Who"), text=lambda line: line.actor, width=110),
+            TableColumn(key="action", title=lambda: _("Action"), text=lambda line: line.action, width=480),
         )
         table = ExportableList(title=self.title.text(), columns=columns, rows=rows, notes=(self.origin.text(),))
         preview_list_print(self._window.context, self, table)
@@ -182,6 +205,7 @@ class MissingActionsDialog(ModalDialog):
         window = self._window
         file = self._file
         version = self._version
+
         warning = _(
             "What was done only in the current file will be missing in its turn. You will find its list in Settings › "
             "Backups › Other versions."
@@ -194,6 +218,7 @@ class MissingActionsDialog(ModalDialog):
                 names=format_list(list(dict.fromkeys(actors))),
             )
             warning = f"{removed} {warning}"
+
         title = _("Go back to the other version?")
         verb = _("Go back to that version")
         safe = _("Keep the current file")
@@ -220,5 +245,10 @@ def _build_sections(sections: Iterable[tuple[str, list[str]]]) -> list[str]:
     ]
 
 
-def _list_section_rows(sections: Iterable[tuple[str, list[str]]]) -> list[tuple[str, str, str]]:
-    return [("" if index else heading, "", line) for heading, lines in sections for index, line in enumerate(lines)]
+def _list_section_rows(sections: Iterable[tuple[str, list[str]]]) -> list[_PrintedLine]:
+    """List the lines of (heading, lines) sections, with each heading beside its first line."""
+    rows = []
+    for heading, lines in sections:
+        for index, line in enumerate(lines):
+            rows.append(_PrintedLine(heading if index == 0 else "", "", line))
+    return rows

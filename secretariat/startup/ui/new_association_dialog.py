@@ -109,11 +109,13 @@ class NewAssociationDialog(ModalDialog):
         if member_list is not None:
             subtitle = _("The members of “{name}” are imported next.", name=member_list.name)
         super().__init__(parent, _("New association"), subtitle, size=_SIZE)
+
         self.request: NewAssociationRequest | None = None
         self._context = context
         self._member_list = member_list
         self._chosen_file: Path | None = None
         self._is_month_chosen = False
+
         self.name = RequiredTextField("", _("Type the name of the association."))
         self.member_kind = MemberKindField()
         self.month = ComboField([(month, locale_formatting.format_month_number(month)) for month in range(1, 13)])
@@ -123,11 +125,13 @@ class NewAssociationDialog(ModalDialog):
         self.more = button(_("More options"), "link", compact=True, on=self._show_options)
         self.options = self._build_options()
         self.body.addWidget(ScrollColumn(self._build_fields()), 1)
+
         self._cloud_offer = find_cloud_destination()
         self.cloud_backup = self._add_cloud_backup()
         import_text = _("Import my list…") if member_list is None else _("Import my list")
         self.import_button = self.add_form_buttons(import_text, icon="upload", on=self.import_list)
         self.start_button = self.add_button(_("Start without a list"), on=self.start_empty)
+
         self._connect_signals()
         self._set_tab_order()
         self._follow_member_kind()
@@ -161,6 +165,7 @@ class NewAssociationDialog(ModalDialog):
         grid.setVerticalSpacing(12)
         grid.setColumnStretch(1, 1)
         self.month.setMinimumWidth(180)
+
         lines = (
             (_("Name of the association"), self.name, self.name.edit),
             (_("Your members are"), self.member_kind, self.member_kind),
@@ -168,6 +173,7 @@ class NewAssociationDialog(ModalDialog):
             (_("Rates"), wrap_layout(column(self.rates, self._rates_hint, spacing=2)), self.rates),
             (_("Your name"), self.actor, self.actor.edit),
         )
+
         for index, (text, widget, control) in enumerate(lines):
             with_accessible_name(control, text)
             title = label(text, "field")
@@ -175,6 +181,7 @@ class NewAssociationDialog(ModalDialog):
             grid.addWidget(title, index, 0, Qt.AlignmentFlag.AlignTop)
             grid.addWidget(widget, index, 1, Qt.AlignmentFlag.AlignTop)
         grid.addLayout(column(row(self.more, None), self.options, spacing=0), len(lines), 1)
+
         panel = Panel("surface", margins=(0, 4, 4, 0), spacing=0)
         panel.add(grid, None)
         return panel
@@ -187,13 +194,14 @@ class NewAssociationDialog(ModalDialog):
         self.name.edit.textChanged.connect(self._show_location)
 
     def _set_tab_order(self) -> None:
-        rate_fields = (field for line in self.rates.lines for field in (line.name, line.amount, line.payer))
-        above = (self.name.edit, *self.member_kind.buttons.values(), self.month)
-        cloud_fields = [self.cloud_backup] if self.cloud_backup is not None else []
-        below = (self.rates.add_button, self.actor.edit, *cloud_fields, self.import_button, self.start_button)
-        set_tab_order(
-            self, (*above, *rate_fields, *below, self.form_footer.close_button, self.more, self.is_caledonian)
-        )
+        stops: list[QWidget] = [self.name.edit, *self.member_kind.buttons.values(), self.month]
+        for line in self.rates.lines:
+            stops += [line.name, line.amount, line.payer]
+        stops += [self.rates.add_button, self.actor.edit]
+        if self.cloud_backup is not None:
+            stops.append(self.cloud_backup)
+        stops += [self.import_button, self.start_button, self.form_footer.close_button, self.more, self.is_caledonian]
+        set_tab_order(self, stops)
 
     def import_list(self) -> None:
         """Check the answers, ask for the member list unless it is known, and accept. Cancelling keeps the page."""
@@ -215,6 +223,7 @@ class NewAssociationDialog(ModalDialog):
             return self._chosen_file
         stem = safe_file_name(self.name.value() or "association").lower().replace(" ", "-")
         folder = get_default_database_folder()
+
         counter = 1
         file = folder / f"{stem}{ASSOCIATION_SUFFIX}"
         while file.exists():
@@ -231,20 +240,19 @@ class NewAssociationDialog(ModalDialog):
         if file.exists():
             self._location_message.show_message("error", _("This file exists already: choose another name."))
             return
+
         self._chosen_file = file
         self._location_message.show_message("warning", format_new_file_warning(file))
         self._show_location()
 
     def reject(self) -> None:
         """Close the page, asking for confirmation if anything was typed."""
-        if self._get_input() == self._initial_input or self._context.ask(
-            self,
-            _("Leave without creating the association?"),
-            _("Your changes will be lost."),
-            verb=_("Leave"),
-            safe=_("Back"),
-        ):
+        if self._get_input() == self._initial_input or self._confirm_leaving():
             super().reject()
+
+    def _confirm_leaving(self) -> bool:
+        title = _("Leave without creating the association?")
+        return self._context.ask(self, title, _("Your changes will be lost."), verb=_("Leave"), safe=_("Back"))
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Press the focused button on Enter, or else move to the next field."""

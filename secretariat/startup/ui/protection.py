@@ -71,6 +71,7 @@ class NewKeyDialog(KeyStepsDialog):
         self._is_remembered = False
         self._sheet = b""
         self._is_copied_by_hand = True
+
         self.set_subtitle(_("Step {number} of 3", number=1))
         if self._former_key is None:
             purpose = _(
@@ -87,6 +88,7 @@ class NewKeyDialog(KeyStepsDialog):
             "You will print a recovery sheet. If you lose both the sheet and the password, the data is lost for good."
         )
         self.form.add_widget(label(warning, "strong", wrap=True))
+
         self.add_new_password(_("Your password (you may keep the same)") if self._former_key else _("Your password"))
         self.add_remember_box(bool(self._former_key and key_storage.is_key_remembered(self._former_key.identifier)))
         self.show_step(_("Continue"), self._prepare_sheet)
@@ -114,12 +116,14 @@ class NewKeyDialog(KeyStepsDialog):
                 " password. It will not be shown again."
             )
         )
+
         self.key_label = label(self._key.text, "title")
         self.key_label.setAlignment(Qt.AlignmentFlag.AlignCenter)
         self.form.add_widget(self.key_label)
         self.print_button = button(_("Print the recovery sheet…"), icon="printer", on=self._print_sheet)
         self.save_button = button(_("Save as…"), icon="download", on=self._save_sheet)
         self.add_buttons(self.print_button, self.save_button)
+
         advice = _(
             "Without a printer, copy the key by hand, or save the sheet to print it elsewhere. Do not leave it on this"
             " computer, on the backup stick or in the shared folder."
@@ -147,7 +151,8 @@ class NewKeyDialog(KeyStepsDialog):
         folder = Path.home() if _is_shared_place(app, documents) else documents
         name = for_document(_("Recovery sheet")) + ".pdf"
         file_types = [(_("PDF document"), "*.pdf")]
-        if (target := file_chooser.ask_save_file(self, _("Save as"), name, file_types, folder)) is None:
+        target = file_chooser.ask_save_file(self, _("Save as"), name, file_types, folder)
+        if target is None:
             return
         self.problem.hide()
 
@@ -184,9 +189,11 @@ class NewKeyDialog(KeyStepsDialog):
 
     def _add_key_part(self, name: str, text: str, expected: str, *, span: int) -> None:
         def check(typed: str) -> tuple[str, str] | None:
-            is_same = normalize_key_text(typed) == normalize_key_text(expected)
-            problem = _(NOT_THE_PASSWORD) if typed == self._password else _("This is not what the sheet says.")
-            return None if is_same else ("error", problem)
+            if normalize_key_text(typed) == normalize_key_text(expected):
+                return None
+            if typed == self._password:
+                return "error", _(NOT_THE_PASSWORD)
+            return "error", _("This is not what the sheet says.")
 
         self.form.add(name, text, QLineEdit(), span, check=check, missing=_("Copy this from the sheet."))
 
@@ -226,12 +233,14 @@ class ProtectionDialog(KeyStepsDialog):
         super().__init__(window, _("This association is protected"))
         self._window = window
         self._key = key
+
         self.begin_step()
         self.password_button = button(_("Change my password…"), on=self._ask_new_password)
         self.add_buttons(self.password_button)
         self.add_remember_box(key_storage.is_key_remembered(key.identifier))
         self.remember_box.setEnabled(key_storage.has_password(key.identifier))
         self.remember_box.clicked.connect(self._set_remembered)
+
         self.form.add_widget(divider_line())
         advice = _("Make a new key when someone leaves the board, or if the recovery sheet is lost.")
         self.form.add_widget(label(advice, wrap=True))
@@ -242,6 +251,7 @@ class ProtectionDialog(KeyStepsDialog):
             self.new_key_button.setEnabled(False)
             self.remove_button.setEnabled(False)
             self.form.add_widget(label(refusal, "muted", wrap=True))
+
         self.copies_button = button(_("Protect the older backups"), "link", on=self._protect_copies)
         self.add_buttons(self.copies_button)
         self.cancel_button.hide()
@@ -301,7 +311,7 @@ def _change_key(window: Any, key: EncryptionKey | None, message: str) -> None:
     app = window.context.opened
     store = app.store
     now = window.context.to_local_time(app.clock.now())
-    for viewer in list(window.looks):
+    for viewer in list(window.backup_viewers):
         viewer.close()
 
     is_readable_online = key is not None and app.backup_manager.has_been_online()

@@ -146,7 +146,7 @@ class SingleInstance(QObject):
             top_dialog.reject() if isinstance(top_dialog, QDialog) else top_dialog.close()
             QTimer.singleShot(_STEP_MS, self, self._quit)
             return
-        for window in [*self._window.looks, self._window]:
+        for window in [*self._window.backup_viewers, self._window]:
             window.close()
 
 

@@ -35,7 +35,7 @@ class WindowPagesMixin:
     stack: QStackedWidget
     _rule: QWidget
     _central_layout: QVBoxLayout
-    _watch: QTimer
+    _poll_timer: QTimer
     _build_search_host: Callable[[], SearchHost]
     _specs: dict[str, PageSpec]  # the pages of the features in use
     _pages: dict[str, Page]  # a page with several sub-tabs appears under each of their keys
@@ -90,7 +90,7 @@ class WindowPagesMixin:
         self.stack.setCurrentWidget(page)
         if should_focus:
             page.activate()
-        self._watch.start()
+        self._poll_timer.start()
 
     def _show_tabs_of(self, spec: PageSpec) -> None:
         """Make a page the current one in the header and in the row of sub-tabs."""
@@ -272,7 +272,7 @@ class WindowPagesMixin:
         self._outdated_pages.clear()
         self._last_page_keys.clear()
         self.page_key = ""
-        self._watch.stop()
+        self._poll_timer.stop()
 
     # Actions on the page shown
 
