@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import date, datetime, time
 from functools import partial
@@ -57,7 +58,7 @@ from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 
 COUNTING_STATUSES = frozenset({ProxyStatus.COUNTS, ProxyStatus.EXPECTED})
-_TONES: dict[ProxyStatus, tuple[Tone, str]] = {
+_STATUS_STYLES: dict[ProxyStatus, tuple[Tone, str]] = {
     ProxyStatus.COUNTS: ("ok", "done"),
     ProxyStatus.EXPECTED: ("ok", "wait"),
     ProxyStatus.IN_POT: ("warn", "act"),
@@ -67,6 +68,20 @@ _TONES: dict[ProxyStatus, tuple[Tone, str]] = {
     ProxyStatus.WITHDRAWN: ("neutral", "none"),
     ProxyStatus.REPLACED: ("neutral", "none"),
 }
+_INVALID_STYLE: tuple[Tone, str] = ("bad", "act")  # for every other status
+_NARROW_WIDTH = 820
+_MIN_TABLE_HEIGHT = 176
+_UNFINISHED = N_("This scan was ignored. Finish entering the current proxy, then scan again.")
+
+
+def _get_tone(row: ProxyRow) -> Tone:
+    tone, _sign = _STATUS_STYLES.get(row.standing, _INVALID_STYLE)
+    return tone
+
+
+def _get_sign(row: ProxyRow) -> str:
+    _tone, sign = _STATUS_STYLES.get(row.standing, _INVALID_STYLE)
+    return sign
 
 
 def _format_holder(row: ProxyRow) -> str:
@@ -117,15 +132,10 @@ def build_proxy_columns() -> tuple[TableColumn, ...]:
             width=320,
             max_width=320,
             stretch=1,
-            tone=lambda row: _TONES.get(row.standing, ("bad", "act"))[0],
-            sign=lambda row: _TONES.get(row.standing, ("bad", "act"))[1],
+            tone=_get_tone,
+            sign=_get_sign,
         ),
     )
-
-
-_NARROW_WIDTH = 820
-_MIN_TABLE_HEIGHT = 176
-_UNFINISHED = N_("This scan was ignored. Finish entering the current proxy, then scan again.")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -150,13 +160,15 @@ class ProxiesView(MeetingSubview, ScanHandler):
         self._context = context
         self._app = context.opened
         self._meeting_id = 0
-        self._giver: int | None = None
-        self._holder: int | None = None
+        self._giver_id: int | None = None
+        self._holder_id: int | None = None
         self._refused: RecordProxy | None = None
         self._detail: MeetingDetail | None = None
+
         self.share = button(_("Share out blank proxies"), icon="split", on=self._distribute)
         self.blank_rule = button(_("Blank proxies…"), "quiet", on=self._change_blank_policy)
         super().__init__(_("Proxies"), self.blank_rule, self.share, parent=parent)
+
         self.giver = VoterPicker(_("Given by (name, number or scanned form)"), _("Answers"))
         self.giver.accepts_proxy_forms = True
         self.holder = VoterPicker(_("Given to (empty for a blank proxy)"), _("Answers"))
@@ -165,10 +177,12 @@ class ProxiesView(MeetingSubview, ScanHandler):
         self.received = with_accessible_name(DateEdit(DateTense.PAST, today=self._today), _("Received on"), width=140)
         self._received_box = wrap_layout(column(label(_("Received on"), "field"), self.received, None, spacing=4))
         self.record = button(_("Save"), "primary", icon="plus", on=self._record)
+
         self.status_strip = ResultStrip()
         self.anyway = button(_("Record anyway"), on=self._record_anyway)
         self.status_strip.add_action(self.anyway)
         self.warnings_strip = ResultStrip("warn")
+
         self.chips = ChipBar()
         for key, text in (
             ("all", _("All")),
@@ -177,10 +191,12 @@ class ProxiesView(MeetingSubview, ScanHandler):
             ("bad", _("Not valid")),
         ):
             self.chips.add_state(key, text)
+
         self.model = RowTableModel(build_proxy_columns(), search=lambda proxy: search_key(proxy.giver, proxy.holder))
         self.table = RowTableView(self.model, row_height=46, name=_("Proxies"))
         self.target = VoterPicker(_("Assign this proxy to…"), _("Answers"))
         restrict(Permission.SECRETARIAT, self.giver, self.holder, self.target, self.dated)
+
         self._lay_out()
         self._connect()
         self.status_strip.hide()
@@ -203,6 +219,7 @@ class ProxiesView(MeetingSubview, ScanHandler):
         )
         # Results get the full width.
         entry_card.add(fields, self.giver.results, self.holder.results, self.status_strip)
+
         table = wrap_in_card(self.table)
         for picker in (self.giver, self.holder, self.target):
             picker.max_rows = 3
@@ -210,12 +227,14 @@ class ProxiesView(MeetingSubview, ScanHandler):
         self.remove = button(_("Delete (entered by mistake)"), "quiet", icon="trash", on=self._remove)
         self.overrule = button(_("Count anyway"), on=self._overrule)
         self.overrule.hide()
+
         foot = row(
             (self.target, 1),
             (self.withdraw, Qt.AlignmentFlag.AlignTop),
             (self.remove, Qt.AlignmentFlag.AlignTop),
             spacing=8,
         )
+
         table.setMinimumHeight(self._context.theme.px(_MIN_TABLE_HEIGHT))
         page = Panel("window", margins=(24, 12, 24, 16), spacing=12)
         page.add(entry_card, self.warnings_strip, row(self.chips, None, self.overrule), (table, 1), foot)
@@ -235,9 +254,10 @@ class ProxiesView(MeetingSubview, ScanHandler):
         for picker in (self.giver, self.holder, self.target):
             picker.not_found.connect(partial(self._on_not_found, picker))
             picker.field.escaped.connect(self.left)
-        self.giver.field.textEdited.connect(lambda _text: self._reset_choice("giver"))
-        self.holder.field.textEdited.connect(lambda _text: self._reset_choice("holder"))
+        self.giver.field.textEdited.connect(lambda _text: self._forget_giver())
+        self.holder.field.textEdited.connect(lambda _text: self._forget_holder())
         self.dated.returnPressed.connect(self._record)
+
         self.chips.chosen.connect(self._filter)
         self.table.current_changed.connect(self._update_actions)
         self.table.remove_requested.connect(lambda _row: self._withdraw())
@@ -250,6 +270,7 @@ class ProxiesView(MeetingSubview, ScanHandler):
         if detail.id != self._meeting_id:
             self._clear()
             self.status_strip.hide()
+
         self._meeting_id = detail.id
         self._detail = detail
         self.dated.set_value(detail.today if detail.today <= detail.held_on else None)
@@ -267,9 +288,11 @@ class ProxiesView(MeetingSubview, ScanHandler):
         proxies = data.proxies
         if proxies.meeting_id != self._meeting_id or self._detail is None:
             return
+
         finder = VoterSearchIndex(data.live_detail.electors, data.live_detail.codes)
         for picker in (self.giver, self.holder, self.target):
             picker.finder = finder
+
         snapshot = data.live_detail.snapshot()
         present_ids = set(snapshot.present)
         if not data.live_detail.movements and self._detail.held_on < self._detail.today:
@@ -278,7 +301,8 @@ class ProxiesView(MeetingSubview, ScanHandler):
         self.giver.last = lambda: giver_ids
         has_attendees = bool(present_ids)
         # Once check-in has started, a proxy can be assigned only to someone present.
-        self.target.keep = present_ids.__contains__ if has_attendees else None
+        self.target.keep = (lambda party_id: party_id in present_ids) if has_attendees else None
+
         self.model.replace(proxies.rows)
         self.chips.set_counts(
             {
@@ -288,14 +312,16 @@ class ProxiesView(MeetingSubview, ScanHandler):
                 "bad": proxies.refused,
             }
         )
+
         self.header.set_texts(_("Proxies"), self._format_subtitle(proxies, data.live_detail))
         meeting = data.live_detail.meeting
-        has_come_up = meeting.blank_proxies is not None or any(not proxy.holder for proxy in proxies.rows)
-        self.blank_rule.setVisible(has_come_up and not meeting.statutes.specifies("blank_proxies"))
+        concerns_blank_proxies = meeting.blank_proxies is not None or any(not proxy.holder for proxy in proxies.rows)
+        self.blank_rule.setVisible(concerns_blank_proxies and not meeting.statutes.specifies("blank_proxies"))
         self.share.setEnabled(bool(proxies.open_count) and has_attendees)
         self.share.setToolTip(
             "" if has_attendees else _("You can share out blank proxies once people have checked in.")
         )
+
         sentences = " ".join(translate_reason(warning) for warning in data.warnings)
         self.warnings_strip.set_result("warn", _("To check") if sentences else "", sentences)
         self.record.setEnabled(data.live_detail.statutes.proxies_allowed)
@@ -310,6 +336,7 @@ class ProxiesView(MeetingSubview, ScanHandler):
         else:
             limit = ngettext("{count} at most per person", "{count} at most per person", proxies.limit)
         article = f" ({proxies.article})" if proxies.article else ""
+
         parts = [
             self._detail.title,
             ngettext("{count} valid proxy", "{count} valid proxies", proxies.counting),
@@ -318,7 +345,7 @@ class ProxiesView(MeetingSubview, ScanHandler):
         if proxies.due_at is not None:
             due = proxies.due_at.astimezone(ZoneInfo(live_detail.meeting.time_zone))
             parts.append(_("until {date} at {time}", date=format_date(due.date()), time=format_time(due.time())))
-        return " · ".join(parts)
+        return join_details(*parts)
 
     def _filter(self, key: str) -> None:
         tests = {
@@ -339,7 +366,7 @@ class ProxiesView(MeetingSubview, ScanHandler):
 
     def handle_scan(self, code: str) -> bool:
         """Start a proxy from a scanned form, or warn if the previous one is unfinished."""
-        if self._giver is None or self._refused is not None:
+        if self._giver_id is None or self._refused is not None:
             self.giver.submit_code(code)
         else:
             self._show_status("warn", _(_UNFINISHED))
@@ -359,12 +386,12 @@ class ProxiesView(MeetingSubview, ScanHandler):
         if self._refused is not None and self._refused.giver_id != party_id:
             self._clear()  # Do not carry the refused form's holder over to the next one.
             self.status_strip.hide()
-        self._giver = party_id
+        self._giver_id = party_id
         self._show_picked_name(self.giver, party_id)
         self.holder.field.setFocus()
 
     def _choose_holder(self, party_id: int, _with_control: bool) -> None:
-        self._holder = party_id or None
+        self._holder_id = party_id or None
         if party_id:
             self._show_picked_name(self.holder, party_id)
         self.dated.setFocus()
@@ -375,28 +402,30 @@ class ProxiesView(MeetingSubview, ScanHandler):
         picker.field.setText(elector.name if elector is not None else "")
         picker.results.hide()
 
-    def _reset_choice(self, role: str) -> None:
-        if role == "giver":
-            self._giver = None
-        else:
-            self._holder = None
+    def _forget_giver(self) -> None:
+        self._giver_id = None
+        self.status_strip.hide()
+
+    def _forget_holder(self) -> None:
+        self._holder_id = None
         self.status_strip.hide()
 
     @needs(Permission.SECRETARIAT)
     def _record(self) -> None:
         self._accept_sole_matches()
-        if self._giver is None:
+        if self._giver_id is None:
             self._show_status("warn", _("Choose the member who gives the proxy."))
             self.giver.field.setFocus()
             return
-        if self._holder is None and self.holder.field.text().strip():
+        if self._holder_id is None and self.holder.field.text().strip():
             self._ask_for_holder()
             return
+
         try:
             command = RecordProxy(
                 meeting_id=self._meeting_id,
-                giver_id=self._giver,
-                holder_id=self._holder,
+                giver_id=self._giver_id,
+                holder_id=self._holder_id,
                 dated_on=self.dated.checked_value(),
                 received_at=self._get_received_at(),
             )
@@ -406,7 +435,7 @@ class ProxiesView(MeetingSubview, ScanHandler):
         self._submit(command, even_if_void=False)
 
     def _get_received_at(self) -> datetime | None:
-        """Return the start of the day on which the proxy was received; None, for now, unless that day is past."""
+        """Return the start of the day on which the proxy was received if that day is past; else None, meaning now."""
         day = self.received.checked_value()
         if self._detail is None or day is None or day >= self._today():
             return None
@@ -414,12 +443,17 @@ class ProxiesView(MeetingSubview, ScanHandler):
 
     def _accept_sole_matches(self) -> None:
         """Choose the giver and the holder whose typed names match only one person."""
-        if self._giver is None and len(givers := self.giver.find_matches()) == 1:
-            self._giver = givers[0].party_id
-            self._show_picked_name(self.giver, self._giver)
-        if self._holder is None and len(holders := self.holder.find_matches()) == 1:
-            self._holder = holders[0].party_id
-            self._show_picked_name(self.holder, self._holder)
+        if self._giver_id is None:
+            self._giver_id = self._accept_sole_match(self.giver)
+        if self._holder_id is None:
+            self._holder_id = self._accept_sole_match(self.holder)
+
+    def _accept_sole_match(self, picker: VoterPicker) -> int | None:
+        matches = picker.find_matches()
+        if len(matches) != 1:
+            return None
+        self._show_picked_name(picker, matches[0].party_id)
+        return matches[0].party_id
 
     def _ask_for_holder(self) -> None:
         """Warn about an unmatched name. It must not become a blank proxy, which someone else would vote with."""
@@ -465,7 +499,9 @@ class ProxiesView(MeetingSubview, ScanHandler):
         )
 
     def _clear(self) -> None:
-        self._giver = self._holder = self._refused = None
+        self._giver_id = None
+        self._holder_id = None
+        self._refused = None
         self.giver.clear()
         self.holder.clear()
 
@@ -509,7 +545,7 @@ class ProxiesView(MeetingSubview, ScanHandler):
 
         self._run_action(lambda: self._app.proxies.distribute(meeting_id), then=on_done)
 
-    def _run_action(self, work: Any, then: Any = None) -> None:
+    def _run_action(self, work: Callable[[], Any], then: Callable[[Any], Any] | None = None) -> None:
         act(
             self._context,
             lambda _progress: work(),

@@ -34,6 +34,7 @@ from secretariat.ui.widgets.notice_bar import ResultStrip
 
 MAX_SUMMARY_LENGTH = 220
 _NOT_DONE = (ResolutionState.PENDING, ResolutionState.OPEN)
+_MAX_COLUMNS = 4
 
 
 def build_flow_row(*parts: QWidget) -> QWidget:
@@ -69,7 +70,8 @@ def build_import_votes_link(on: Callable[[], object]) -> QPushButton:
 
 def set_card_compact(card: CardPanel, is_compact: bool) -> None:
     """Reduce or restore the margins and spacing of a card, for small windows."""
-    card.content.setContentsMargins(*((16, 5, 16, 5) if is_compact else (20, 14, 20, 14)))
+    margins = (16, 5, 16, 5) if is_compact else (20, 14, 20, 14)
+    card.content.setContentsMargins(*margins)
     card.content.setSpacing(0 if is_compact else 8)
 
 
@@ -89,14 +91,17 @@ class ResolutionCard(CardPanel):
         super().__init__(margins=(20, 14, 20, 14), spacing=8, parent=parent)
         self._text = ""
         self._is_expanded = False
-        self.allows_import = self.is_compact = False
+        self.allows_import = False
+        self.is_compact = False
         self.point = 0  # number of the agenda point
+
         self.number_pill = Pill()
         self.rule = Pill()
         self.late = Pill()
         self.method = button("", "tag", on=self.method_pressed.emit)
         self.method.setToolTip(_("Change the voting method"))
         self.voting_method_button = build_voting_method_tag(self.voting_method_pressed.emit)
+
         self.other_methods = button(
             _("Other voting methods…"), "link", compact=True, on=self.voting_method_pressed.emit
         )
@@ -110,10 +115,12 @@ class ResolutionCard(CardPanel):
         self.amend = button(_("Amend…"), "link", icon="edit", compact=True, on=self.amend_requested.emit)
         self.import_button = build_import_votes_link(self.import_requested.emit)
         self.expand_button = button(_("Full text"), "link", icon="file", compact=True, on=self._toggle_full_text)
+
         pills = build_flow_row(self.number_pill, self.rule, self.voting_method_button, self.method, self.late)
         self._corner = column(self.candidates_button, self.split_button, spacing=0)
         head = row((pills, 1), self._corner, spacing=4)
         self.links = (self.amend, self.import_button, self.recuse, self.ballot, self.other_methods)  # below the result
+
         self.title = label("", "title", wrap=True)
         self.text = label("", "lead", wrap=True)
         self.recused = label("", "small", wrap=True)
@@ -128,26 +135,21 @@ class ResolutionCard(CardPanel):
         """Show one of ``count`` resolutions; ``allows_import`` offers to import advance votes."""
         resolution = detail.resolution
         is_done = resolution.state not in _NOT_DONE
-        numbering = _("Resolution {number} of {count}")
-        # The agenda column numbers points.
-        if self.point not in (0, resolution.number):
-            numbering = _("Item {point} · resolution {number}")
-        elif slate is not None:
-            numbering = _("Election {number} of {count}")
-        numbering = numbering.format(number=resolution.number, count=count, point=self.point)
-        self.number_pill.set_state(numbering, "info")
+        self.number_pill.set_state(self._format_numbering(resolution, count, slate), "info")
         self.rule.set_state(captions.format_majority_name(resolution.rule), "neutral")
+
         self.voting_method_button.setText(_(VotingMethod.WHOLE_LIST.label))
         self.voting_method_button.setEnabled(not is_done)
-        is_plain = slate is None
-        self.voting_method_button.setVisible(not is_plain)
-        self.other_methods.setVisible(is_plain and not is_done)
+        self.voting_method_button.setVisible(slate is not None)
+        self.other_methods.setVisible(slate is None and not is_done)
         self.split_button.setVisible(slate is not None and not is_done)
         has_ballots = resolution.method in (VoteProcedure.PAPER, VoteProcedure.SECRET)
         self.ballot.setVisible(has_ballots and not is_done)
+
         self.late.set_state(_("Not in the convocation") if resolution.is_late else "", "warn", "act")
         self.late_reason.setText(_("Reason for the vote: {reason}", reason=resolution.explanation))
         self.late_reason.setVisible(resolution.is_late and not is_done and bool(resolution.explanation))
+
         self.method.setText(_(METHOD_LABELS[resolution.method]))
         self.method.setEnabled(not is_done)
         self.allows_import = allows_import and not is_done
@@ -156,11 +158,13 @@ class ResolutionCard(CardPanel):
         self.amend.setVisible(resolution.state is ResolutionState.PENDING and slate is None)
         has_item = slate is not None and slate.agenda_item_id is not None
         self.candidates_button.setVisible(has_item and resolution.state is ResolutionState.PENDING)
+
         self.title.setText(resolution.title)
         text = resolution.text
         if text != self._text:
             self._is_expanded = False
         self._text = text
+
         names = ", ".join(row.name for row in resolution.recused)
         self.recused.setText(
             ngettext(
@@ -173,6 +177,16 @@ class ResolutionCard(CardPanel):
         self.recused.setVisible(bool(names))
         self._update_text()
 
+    def _format_numbering(self, resolution: ResolutionRow, count: int, slate: ElectionRow | None) -> str:
+        # The agenda column numbers points, so give both numbers when they differ.
+        if self.point not in (0, resolution.number):
+            template = _("Item {point} · resolution {number}")
+        elif slate is not None:
+            template = _("Election {number} of {count}")
+        else:
+            template = _("Resolution {number} of {count}")
+        return template.format(number=resolution.number, count=count, point=self.point)
+
     def show_advance_warning(self, text: str) -> None:
         """Show the warning about attendees who already voted in advance; hide it if empty."""
         self.advance_warning.setText(text)
@@ -182,11 +196,13 @@ class ResolutionCard(CardPanel):
         """Switch to the small-window layout."""
         self.is_compact = is_compact
         set_card_compact(self, is_compact)
+
+        # addWidget() alone would free the button's layout item without telling PySide.
         for layout in (self._title_row, self._corner):
-            layout.removeWidget(
-                self.split_button
-            )  # addWidget() alone would free its layout item without telling PySide
-        (self._title_row if is_compact else self._corner).addWidget(self.split_button)  # the pills keep to one line
+            layout.removeWidget(self.split_button)
+        target = self._title_row if is_compact else self._corner  # The pills keep to one line.
+        target.addWidget(self.split_button)
+
         set_prop(self.text, role="muted" if is_compact else "lead")
         self._update_text()
 
@@ -217,9 +233,6 @@ def shorten_to_first_line(text: str) -> str:
     return first[:MAX_SUMMARY_LENGTH].rpartition(" ")[0] + "…"
 
 
-_MAX_COLUMNS = 4
-
-
 class NoCandidatesStrip(ResultStrip):
     """Warn that an election item has no candidates and offer to enter them."""
 
@@ -234,7 +247,8 @@ class NoCandidatesStrip(ResultStrip):
 
     def show_point(self, point: AgendaPoint | None) -> None:
         """Show the warning only for an election item whose resolution is pending and has no text."""
-        item, resolution = (point.item, point.resolution) if point is not None else (None, None)
+        item = point.item if point is not None else None
+        resolution = point.resolution if point is not None else None
         is_waiting = resolution is not None and resolution.state is ResolutionState.PENDING and not resolution.text
         is_unprepared = is_waiting and item is not None and item.subject is AgendaSubject.ELECTION
         self.set_result(
@@ -295,8 +309,9 @@ class SlateCard(CardPanel):
         self.setVisible(bool(people))
         if (people, is_compact) == self._layout_key:
             return
+
         self._layout_key = (people, is_compact)
-        column_count = _MAX_COLUMNS - is_compact
+        column_count = _MAX_COLUMNS - 1 if is_compact else _MAX_COLUMNS
         clear_layout(self._grid)
         for index, (name, organisation, warning) in enumerate(people):
             labels = [label(name, "medium", wrap=True)]
@@ -304,9 +319,10 @@ class SlateCard(CardPanel):
                 labels.append(label(organisation, "small", wrap=True))
             if warning:
                 labels.append(label(warning, "small", tone="warn", wrap=True))
-            self._grid.addWidget(
-                wrap_layout(row(Avatar(name), (column(*labels, spacing=0), 1))), *divmod(index, column_count)
-            )
+            cell = wrap_layout(row(Avatar(name), (column(*labels, spacing=0), 1)))
+            row_index, column_index = divmod(index, column_count)
+            self._grid.addWidget(cell, row_index, column_index)
+
         for index in range(_MAX_COLUMNS):
-            self._grid.setColumnStretch(index, int(index < column_count))
+            self._grid.setColumnStretch(index, 1 if index < column_count else 0)
         show_added_widgets(self._grid)

@@ -18,6 +18,7 @@ from secretariat.features.meetings.ui.live_meeting.current_item_pane import Curr
 from secretariat.features.meetings.ui.live_meeting.header import LiveMeetingHeader
 from secretariat.features.meetings.ui.live_meeting.key_hints import KeyHintsStrip, list_key_hints
 from secretariat.features.meetings.ui.live_meeting.meeting_state import (
+    END_POINT_KEY,
     AgendaPoint,
     LiveMeetingData,
     LiveMeetingState,
@@ -59,6 +60,7 @@ class LiveMeetingView(Page, ScanHandler):
         self.meeting_id = 0
         tools = MEETING_TOOLS.enabled(context.features)
         self.vote_tool = next((tool for tool in tools if tool.step is MeetingStep.VOTE), None)
+
         self.live: LiveMeetingState | None = None
         self.finder = VoterSearchIndex(())
         self.points: tuple[AgendaPoint, ...] = ()
@@ -68,6 +70,7 @@ class LiveMeetingView(Page, ScanHandler):
         self.typed_ahead = KeystrokeBuffer(self)  # while a vote is being opened
         self.last_entry_id = 0  # this workstation's last journal entry, known before the action returns
         self.screen_window: ProjectorWindow | None = None
+
         self.header = LiveMeetingHeader("")
         self.header.set_clock(self.app.clock.now)
         self.presence = PresenceColumn()
@@ -78,11 +81,13 @@ class LiveMeetingView(Page, ScanHandler):
         self.vote = self.centre.vote
         self.election = self.centre.election
         self.recusal = self.centre.recusal
+
         self.agenda = AgendaColumn()
         self.keys = KeyHintsStrip()
         self.name_detector = TypedNameDetector(lambda text: self.finder.is_name_prefix(text), self)
         self.presence.setProperty("holds_notices", True)
         self._lay_out()
+
         self.live_query = LiveQuery(self, context)
         self.live_query.is_shown = self._is_shown
         self._reload_timer = make_debounce_timer(self, 0, self.load)
@@ -109,7 +114,8 @@ class LiveMeetingView(Page, ScanHandler):
             self.current = ""
             self.presence.check_in.show_status("ok", "")
         self.meeting_id = record_id
-        self.agenda.notes.set_pending_text((self.context.drafts.get(self._get_note_draft_key()) or {}).get("text", ""))
+        draft = self.context.drafts.get(self._get_note_draft_key()) or {}
+        self.agenda.notes.set_pending_text(draft.get("text", ""))
         self.focus_after_load = True
         self.load()
 
@@ -161,9 +167,13 @@ class LiveMeetingView(Page, ScanHandler):
         focus = self.focusWidget()
         if self.presence.check_in.is_busy:
             self.presence.check_in.end_departure()
-        elif self.presence.check_in.restore_focus() or self.centre.close_prompt():
             return
-        elif isinstance(focus, (QLineEdit, QPlainTextEdit)) and self.live is not None and self.live.is_open:
+        if self.presence.check_in.restore_focus():
+            return
+        if self.centre.close_prompt():
+            return
+
+        if isinstance(focus, (QLineEdit, QPlainTextEdit)) and self.live is not None and self.live.is_open:
             self.take_focus()
         else:
             self.leave()
@@ -197,11 +207,13 @@ class LiveMeetingView(Page, ScanHandler):
         """Update all panels with freshly loaded meeting data."""
         if data.detail.meeting.id != self.meeting_id:
             return
+
         is_new = self.live is None
-        if is_new or self.live is None or self.live.detail.electors != data.detail.electors:
+        if self.live is None or self.live.detail.electors != data.detail.electors:
             self.finder = VoterSearchIndex(data.detail.electors)
         self.finder.codes = data.detail.codes
         self.live = LiveMeetingState(data.detail)
+
         allows_advance = bool(get_allowed_advance_channels(data.detail.statutes))
         self.live.can_import_votes = allows_advance and self.vote_tool is not None
         self.header.set_association(data.association)
@@ -209,6 +221,7 @@ class LiveMeetingView(Page, ScanHandler):
         self.current = data.current
         self.live.part_quorum = self._get_extraordinary_quorum(data)
         self.live.advance_polls = data.advance_polls
+
         self.header.show_live(self.live, self.app.clock.now())
         self.presence.check_in.set_live(self.live, self.finder)
         self.presence.show_live(self.live)
@@ -220,6 +233,7 @@ class LiveMeetingView(Page, ScanHandler):
         self.centre.show_data(data, self.live, self.current_point(), self._format_next_point())
         self.keys.show_keys(list_key_hints(self.live, self.current_point()))
         self._update_projector()
+
         # A late result must not take the focus from the minutes page.
         if (is_new or self.focus_after_load) and not self.isHidden():
             self.focus_after_load = False
@@ -255,15 +269,14 @@ class LiveMeetingView(Page, ScanHandler):
         self.vote.update_presence(live.snapshot, is_paused=live.is_paused)
         self.election.update_presence(live)
         self._update_projector()
+
         point = self.current_point()
         has_list = self.vote.voters.isVisible() or (point is not None and point.election is not None)
         # An arrival may reopen the vote.
         has_ended = self.vote.entry is not None and self.vote.entry.detail.has_ended
-        if (
-            has_list
-            or has_ended
-            or (point and point.resolution and point.resolution.part is AssemblyPart.EXTRAORDINARY)
-        ):
+        resolution = point.resolution if point is not None else None
+        is_extraordinary = resolution is not None and resolution.part is AssemblyPart.EXTRAORDINARY
+        if has_list or has_ended or is_extraordinary:
             self.load_soon()
 
     def on_changes(self, changes: Changes) -> None:
@@ -289,7 +302,8 @@ class LiveMeetingView(Page, ScanHandler):
         self.agenda.notes.submit_pending()
         self.flush_counts()
         self.current = key
-        self.focus_after_load |= self.current_point() is None  # The point was just added.
+        if self.current_point() is None:  # The point was just added.
+            self.focus_after_load = True
         self.centre.no_candidates.show_point(self.current_point())  # It must take the focus before the reload.
         self.load()
         self.take_focus()
@@ -307,15 +321,19 @@ class LiveMeetingView(Page, ScanHandler):
             self.choose_point(following.key)
         else:
             self.agenda.notes.submit_pending()
-            self.current = "end"
+            self.current = END_POINT_KEY
             self.focus_after_load = True
             self.load()
 
     def next_point(self) -> AgendaPoint | None:
         """Return the next unfinished agenda point, wrapping around to skipped votes, or None."""
-        index = next((index for index, point in enumerate(self.points) if point.key == self.current), -1)
-        passed_over = (point for point in self.points[: max(index, 0)] if not point.is_discussion)
-        return next((point for point in (*self.points[index + 1 :], *passed_over) if not point.is_done), None)
+        keys = [point.key for point in self.points]
+        candidates = list(self.points)
+        if self.current in keys:
+            index = keys.index(self.current)
+            skipped_votes = [point for point in self.points[:index] if not point.is_discussion]
+            candidates = [*self.points[index + 1 :], *skipped_votes]
+        return next((point for point in candidates if not point.is_done), None)
 
     def _format_next_point(self) -> str:
         following = self.next_point()
@@ -361,8 +379,10 @@ class LiveMeetingView(Page, ScanHandler):
     def _show_notes(self) -> None:
         if self.live is not None:
             point = self.current_point()
-            item = point.item_id if point is not None else None
-            notes = [note for note in self.live.detail.notes if item is None or note.agenda_item_id in (item, None)]
+            item_id = point.item_id if point is not None else None
+            notes = [
+                note for note in self.live.detail.notes if item_id is None or note.agenda_item_id in (item_id, None)
+            ]
             self.agenda.notes.show_notes(notes, self.live)
 
     def take_focus(self) -> None:
@@ -371,6 +391,7 @@ class LiveMeetingView(Page, ScanHandler):
         point = self.current_point()
         if live is None or self.centre.is_editing:
             return
+
         if self.centre.is_showing(self.closed):
             self.closed.take_focus()
         elif live.detail.closed_at is not None and self.centre.is_showing(self.election):
@@ -378,11 +399,12 @@ class LiveMeetingView(Page, ScanHandler):
         elif not live.is_open:
             self.presence.check_in.arrival.field.setFocus()
         elif point is not None and point.resolution is not None:
-            is_running = point.resolution.state is ResolutionState.OPEN
-            if is_running:
+            if point.resolution.state is ResolutionState.OPEN:
                 self.vote.take_focus()
+            elif self.centre.no_candidates.isHidden():
+                self.vote.proclaim.setFocus()
             else:
-                (self.vote.proclaim if (warning := self.centre.no_candidates).isHidden() else warning.enter).setFocus()
+                self.centre.no_candidates.enter.setFocus()
         elif point is not None and point.election is not None:
             self.election.take_focus()
         else:

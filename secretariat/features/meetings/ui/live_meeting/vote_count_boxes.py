@@ -55,6 +55,15 @@ CHOICE_KEYS = {
 SHORTCUT_LETTERS = "".join(map(chr, CHOICE_KEYS)) + "SM"
 """The shortcut letters that may be followed by a digit during a vote."""
 
+_BLANK_AND_NULL = (BallotChoice.BLANK, BallotChoice.NULL)
+_CHANNEL_ICONS = {
+    VoteChannel.ROOM: ("user", "ok"),
+    VoteChannel.REMOTE: ("video", "info"),
+    VoteChannel.PROXY: ("sign", "plum"),
+    VoteChannel.ELECTRONIC: ("globe", "info"),
+    VoteChannel.POSTAL: ("mail", "neutral"),
+}
+
 
 class Swatch(QWidget):
     """Paint a decorative colour square next to the label of a choice."""
@@ -84,20 +93,23 @@ class VoteCountBox(QFrame):
         super().__init__()
         self.choice = choice
         self._is_line = is_line
-        self._value = self._typed_value = 0
+        self._value = 0
+        self._typed_value = 0
         self._starts_new_number = True
         self._is_locked = False
         self.setProperty("votebox", True)
         self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
+
         self.figure = label("0", "title" if is_line else "giant")
         self.detail = label("", "small", wrap=True)
         self.less = icon_button("minus", _("One less"), on=lambda: self.step_by(-1), repeatable=True, kind="secondary")
         self.more = icon_button("plus", _("One more"), on=lambda: self.step_by(1), repeatable=True, kind="secondary")
         for step_button in (self.less, self.more):
             step_button.setFocusPolicy(Qt.FocusPolicy.NoFocus)
+
         head = (Swatch(CHOICE_COLORS[choice]), label(_(choice.label), "sub"))
         if is_line:
-            count = self.figure, self.less, self.more
+            count = (self.figure, self.less, self.more)
             self.setLayout(row(*head, (self.detail, 1), *count, KeyCap(key), margins=(14, 4, 12, 4)))
         else:
             self.setLayout(
@@ -173,13 +185,9 @@ class VoteCountBox(QFrame):
         elif text in ("+", "-", "−"):
             self.step_by(1 if text == "+" else -1)
         else:
-            self._starts_new_number = (
-                self._starts_new_number or text.isalpha()
-            )  # A shortcut letter starts a new number.
+            if text.isalpha():  # A shortcut letter starts a new number.
+                self._starts_new_number = True
             event.ignore()
-
-
-_BLANK_AND_NULL = (BallotChoice.BLANK, BallotChoice.NULL)
 
 
 class CountsPanel(QWidget):
@@ -194,6 +202,7 @@ class CountsPanel(QWidget):
         self.counted = label("", "strong")
         self.needed = label("", "small")
         self.bar = StackBar(thickness=16)
+
         self._main = row(spacing=12)
         blank_and_null = row(spacing=12)
         for key, choice in CHOICE_KEYS.items():
@@ -201,8 +210,10 @@ class CountsPanel(QWidget):
             box = VoteCountBox(choice, chr(key), is_line=is_line)
             box.typed.connect(self.typed)
             box.entered.connect(self.entered)
-            (blank_and_null if is_line else self._main).addWidget(box, 1)
+            layout = blank_and_null if is_line else self._main
+            layout.addWidget(box, 1)
             self.boxes[choice] = box
+
         self._root_layout = column(
             self._main, blank_and_null, row(self.counted, None, self.needed), self.bar, spacing=12
         )
@@ -217,6 +228,7 @@ class CountsPanel(QWidget):
         tally = figures.tally if figures is not None else preview.tally
         present = figures.votes_present if figures is not None else preview.present
         result = figures or preview.decision
+
         advance_tally = sum((count.tally for count in entry.advance), VoteTally())
         for choice, box in self.boxes.items():
             votes = tally.get_votes(choice)
@@ -233,12 +245,15 @@ class CountsPanel(QWidget):
             box.set_locked(is_locked)
             if choice in _BLANK_AND_NULL:
                 box.setVisible(has_ballots or bool(tally.blank_count or tally.null_count))
+
         self.counted.setText(
             ngettext("{total} vote of {count} counted", "{total} votes of {count} counted", present, total=tally.total)
         )
-        needed, base = (result.needed, result.base_count) if result is not None else (0, 0)
+        needed = result.needed if result is not None else 0
+        base = result.base_count if result is not None else 0
         shows_threshold = bool(needed and tally.total)
         self.needed.setText(captions.format_votes_needed(needed, base, resolution.rule) if shows_threshold else "")
+
         parts = [
             BarPart(value=tally.get_votes(choice), token=CHOICE_COLORS[choice], text=_(choice.label))
             for choice in BallotChoice
@@ -260,15 +275,6 @@ class CountsPanel(QWidget):
         self._main.setSpacing(8 if is_compact else 12)
         for box in self.boxes.values():
             box.set_compact(is_compact)
-
-
-_ICONS = {
-    VoteChannel.ROOM: ("user", "ok"),
-    VoteChannel.REMOTE: ("video", "info"),
-    VoteChannel.PROXY: ("sign", "plum"),
-    VoteChannel.ELECTRONIC: ("globe", "info"),
-    VoteChannel.POSTAL: ("mail", "neutral"),
-}
 
 
 class VoteBreakdownCell(VoteCountField):
@@ -307,28 +313,29 @@ class VoteBreakdownTable(CardPanel):
 
     def show_entry(self, entry: VoteCountEntryModel, *, is_locked: bool, has_ballots: bool) -> None:
         """Show the counts of a vote, reusing the cells if possible so that typing is not interrupted."""
-        choices = tuple(BallotChoice)[: None if has_ballots else -2]
+        choices = tuple(choice for choice in BallotChoice if has_ballots or choice not in _BLANK_AND_NULL)
         groups = _list_groups(entry)
         layout_key = (groups, choices, is_locked)
         if layout_key != self._layout_key:
             self._build(groups, choices, is_locked)
             self._layout_key = layout_key
+
         advance = {count.counted_as: count.tally for count in entry.advance}
-        voting = [group for group in groups if group[1] not in advance]
-        # A single group cast all the votes.
+        voting = [group for group in groups if group.counted_as not in advance]
+        # If a single group votes, the overall counts are its own: show them as placeholders.
         implied = {voting[0]: entry.counts.get(UNGROUPED)} if len(voting) == 1 else {}
         for (group, choice), cell in self._cells.items():
-            tally = entry.counts.get(group) or advance.get(group[1])
+            tally = entry.counts.get(group) or advance.get(group.counted_as)
             total = implied.get(group)
             cell.setPlaceholderText("" if total is None else str(total.get_votes(choice)))
             cell.show_votes(None if tally is None else tally.get_votes(choice))
-            cell.setReadOnly(is_locked or group[1] in advance)
+            cell.setReadOnly(is_locked or group.counted_as in advance)
+
         for group, votes_label in self._votes.items():
-            college, counted_as = group
             if entry.has_colleges:
-                votes = entry.voters.count_college_votes(college)
+                votes = entry.voters.count_college_votes(group.college)
             else:
-                votes = entry.voters.count_channel_votes(counted_as)
+                votes = entry.voters.count_channel_votes(group.counted_as)
             votes_label.setText(str(votes))
 
     def take_focus(self, choice: BallotChoice) -> None:
@@ -349,37 +356,41 @@ class VoteBreakdownTable(CardPanel):
         clear_layout(self._grid)
         self._cells = {}
         self._votes = {}
-        has_colleges = any(college for college, _way in groups)
+
+        has_colleges = any(group.college for group in groups)
         heads = [_("By college") if has_colleges else _("By attendance mode")]
         heads += [*(_(choice.label) for choice in choices), _("Votes")]
         for index, text in enumerate(heads):
             heading = label(text, "group" if index == 0 else "small")
             side = Qt.AlignmentFlag.AlignLeft if index == 0 else Qt.AlignmentFlag.AlignRight
             self._grid.addWidget(heading, 0, index, side)
-        for row_index, group in enumerate(groups, start=1):
-            self._grid.addWidget(divider_line(), 2 * row_index - 1, 0, 1, len(heads))
+
+        for number, group in enumerate(groups, start=1):
+            row_index = 2 * number  # A divider takes the row above.
+            self._grid.addWidget(divider_line(), row_index - 1, 0, 1, len(heads))
             name, holder = self._build_row_header(group)
-            self._grid.addWidget(holder, 2 * row_index, 0)
+            self._grid.addWidget(holder, row_index, 0)
             for index, choice in enumerate(choices, start=1):
                 cell = VoteBreakdownCell(group, choice, f"{name}, {_(choice.label)}")
                 cell.changed.connect(self.changed)
                 cell.moved.connect(self._move_focus)
                 self._cells[group, choice] = cell
-                self._grid.addWidget(cell, 2 * row_index, index, Qt.AlignmentFlag.AlignRight)
+                self._grid.addWidget(cell, row_index, index, Qt.AlignmentFlag.AlignRight)
             votes = label("0", "strong")
             self._votes[group] = votes
-            self._grid.addWidget(votes, 2 * row_index, len(heads) - 1, Qt.AlignmentFlag.AlignRight)
+            self._grid.addWidget(votes, row_index, len(heads) - 1, Qt.AlignmentFlag.AlignRight)
+
         self._grid.setColumnStretch(0, 1)
 
     @staticmethod
     def _build_row_header(group: CountGroup) -> tuple[str, QWidget]:
         college, counted_as = group
         name = college or _(VOTE_CHANNEL_LABELS[counted_as])
-        picture, token = _ICONS.get(counted_as, ("people", "text2"))
-        return name, wrap_layout(row(ThemedIcon(picture, token, 16), label(name), None, spacing=8))
+        icon, token = _CHANNEL_ICONS.get(counted_as, ("people", "text2"))
+        return name, wrap_layout(row(ThemedIcon(icon, token, 16), label(name), None, spacing=8))
 
 
 def _list_groups(entry: VoteCountEntryModel) -> tuple[CountGroup, ...]:
     if entry.has_colleges:
-        return tuple((college, VoteChannel.ALL) for college in entry.detail.colleges)
-    return tuple(("", counted_as) for counted_as in _ICONS if entry.voters.count_channel_voters(counted_as))
+        return tuple(CountGroup(college, VoteChannel.ALL) for college in entry.detail.colleges)
+    return tuple(CountGroup("", channel) for channel in _CHANNEL_ICONS if entry.voters.count_channel_voters(channel))

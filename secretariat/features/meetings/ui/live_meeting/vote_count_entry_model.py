@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
+from typing import NamedTuple
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
@@ -17,8 +18,15 @@ from secretariat.features.meetings.voting.rules.resolution_outcome import TIED_V
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally, VoteDecision
 from secretariat.ui.widgets.azerty_digit_input import MAX_VOTE_COUNT
 
-CountGroup = tuple[str, VoteChannel]
-UNGROUPED: CountGroup = ("", VoteChannel.ALL)
+
+class CountGroup(NamedTuple):
+    """Identify the voters whose votes are counted together: a college, or a way of voting."""
+
+    college: str
+    counted_as: VoteChannel
+
+
+UNGROUPED = CountGroup("", VoteChannel.ALL)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -46,7 +54,7 @@ class VoteCountEntryModel:
         self.has_colleges = bool(detail.colleges)
         self.advance = tuple(count for count in detail.counts if count.counted_as in ADVANCE_CHANNELS)
         self.counts: dict[CountGroup, VoteTally] = {
-            (count.college, count.counted_as): count.tally
+            CountGroup(count.college, count.counted_as): count.tally
             for count in detail.counts
             if count.counted_as not in ADVANCE_CHANNELS
         }
@@ -58,7 +66,7 @@ class VoteCountEntryModel:
     def merge_edits_from(self, previous: VoteCountEntryModel) -> None:
         """Apply the unsaved edits of a previous entry for the same vote on top of the saved counts."""
         counts = merge_edited_counts(previous.baseline, previous.typed_counts(), self.baseline)
-        self.counts = {(count.college, count.counted_as): count.tally for count in counts}
+        self.counts = {CountGroup(count.college, count.counted_as): count.tally for count in counts}
         self.is_changed = True
 
     def update_presence(self, snapshot: PresenceSnapshot) -> None:
@@ -94,7 +102,8 @@ class VoteCountEntryModel:
     def fill_remainder(self, choice: BallotChoice) -> None:
         """Assign all uncounted votes to a choice, in a vote without colleges."""
         self.counts = {UNGROUPED: sum(self.counts.values(), VoteTally())}
-        self.set_count(choice, self.voters.votes - self.tally().total + self.tally(UNGROUPED).get_votes(choice))
+        uncounted = self.voters.votes - self.tally().total
+        self.set_count(choice, uncounted + self.tally(UNGROUPED).get_votes(choice))
 
     def typed_counts(self) -> tuple[GroupTally, ...]:
         """Return the counts to save, without the advance votes."""
@@ -113,10 +122,12 @@ class VoteCountEntryModel:
             decision = decide_resolution(self._all_counts(), scales, casting or detail.casting)
         except UserError:  # The reason is in ``detail.obstacle``.
             decision = None
+
         difference = present - tally.total
         obstacle = ""
         needs_explanation = False
-        if detail.obstacle is not None and detail.obstacle[0] == TOO_MANY_IN_FILE:
+        obstacle_message, _values = detail.obstacle or (None, None)
+        if detail.obstacle is not None and obstacle_message == TOO_MANY_IN_FILE:
             obstacle = translate_reason(detail.obstacle)
         elif difference < 0:
             obstacle = ngettext(
@@ -128,13 +139,14 @@ class VoteCountEntryModel:
         elif difference > 0:
             obstacle = _format_missing_votes(difference)
             needs_explanation = True
-        elif self.detail.obstacle is not None and not self.is_changed and self.detail.needs_explanation:
-            obstacle = translate_reason(self.detail.obstacle)
+        elif detail.obstacle is not None and not self.is_changed and detail.needs_explanation:
+            obstacle = translate_reason(detail.obstacle)
             needs_explanation = True
-        elif decision is None and self.detail.obstacle is not None:
-            obstacle = translate_reason(self.detail.obstacle)
+        elif decision is None and detail.obstacle is not None:
+            obstacle = translate_reason(detail.obstacle)
         elif decision is not None and decision.awaits_casting:
             obstacle = _(TIED_VOTE)
+
         return VoteResultPreview(
             tally=tally,
             present=present,

@@ -47,6 +47,7 @@ class RecusalPanel(CardPanel):
         super().__init__(margins=(20, 12, 20, 12), spacing=8, parent=parent)
         self._chosen: int | None = None
         self._live: LiveMeetingState | None = None
+
         self.picker = VoterPicker(_("Who takes no part in this vote?"), _("Answers"))
         self.picker.max_rows = 3
         self.reason = make_placeholder_edit(_("Reason, then Enter"))
@@ -61,6 +62,7 @@ class RecusalPanel(CardPanel):
             self.reason,
             self._names,
         )
+
         self.picker.picked.connect(self._on_voter_picked)
         self.picker.not_found.connect(self.picker.show_message)
         self.picker.field.escaped.connect(self.leave)
@@ -71,7 +73,8 @@ class RecusalPanel(CardPanel):
         """Limit the search to the voters of the given meeting."""
         self._live = live
         self.picker.finder = finder
-        self.picker.keep = live.snapshot.electors.__contains__
+        electors = live.snapshot.electors
+        self.picker.keep = lambda party_id: party_id in electors
 
     def show_resolution(self, resolution: ResolutionRow) -> None:
         """List the voters already recused from a resolution."""
@@ -141,11 +144,12 @@ def build_vote_method_menu(
         action.setCheckable(True)
         action.setChecked(method is detail.resolution.method)
         action.triggered.connect(lambda _checked=False, chosen=method: choose(chosen))
+
     menu.addSeparator()
-    secret_action = menu.addAction(
-        format_secret_ballot_rule(detail) + ("…" if detail.secret_if_asked_by is not None else "")
-    )
-    secret_action.setEnabled(detail.secret_if_asked_by is not None)
+    can_be_requested = detail.secret_if_asked_by is not None
+    rule = format_secret_ballot_rule(detail)
+    secret_action = menu.addAction(f"{rule}…" if can_be_requested else rule)
+    secret_action.setEnabled(can_be_requested)
     secret_action.triggered.connect(lambda _checked=False: ask_secret())
     return menu
 
@@ -172,7 +176,7 @@ class SecretBallotRequestPanel(CardPanel):
             row(label(_("How many voters ask for it?"), "medium"), self.count, self.submit_button, None),
             self.error_label,
         )
-        self.count.moved.connect(lambda _field, by: self.act() if by > 0 else None)
+        self.count.moved.connect(lambda _field, step: self.act() if step > 0 else None)
         self.hide()
 
     def begin(self, detail: VoteDetail) -> None:
@@ -219,6 +223,7 @@ def ask_amendment(
     dialog.form.add_paragraphs(
         "text", _("Text put to the vote"), required=True, help=_("The original text will also appear in the minutes.")
     )
+
     author = build_text_picker(sorted(known_names, key=build_name_sort_key))
     author.editingFinished.connect(lambda: author.setText(complete_names(author.text(), known_names)))
 
