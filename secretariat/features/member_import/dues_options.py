@@ -23,8 +23,12 @@ from secretariat.features.members.queries.dues_options import load_activity_name
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.text import format_discount
 
-_DISCOUNT = re.compile(r"(\D*?)[-−–]?\s*(\d[\d\s]*(?:[.,]\d+)?)\s*(%|€|euros?\b|eur\b|f ?cfp\b)?(.*)", re.IGNORECASE)
-_ONLY_SEASON = re.compile(r"(?:, )?(20\d\d)\S* (?:seulement|only)$")  # as the export of members writes it
+_DISCOUNT = re.compile(
+    r"(?P<before>\D*?)[-−–]?\s*(?P<number>\d[\d\s]*(?:[.,]\d+)?)\s*"
+    r"(?P<unit>%|€|euros?\b|eur\b|f ?cfp\b)?(?P<after>.*)",
+    re.IGNORECASE,
+)
+_ONLY_SEASON = re.compile(r"(?:, )?(?P<year>20\d\d)\S* (?:seulement|only)$")  # as the export of members writes it
 
 
 def parse_discount(cell: str, header: str, currency: Currency) -> Discount | None:
@@ -34,22 +38,28 @@ def parse_discount(cell: str, header: str, currency: Currency) -> Discount | Non
     """
     if is_blank(cell):
         return None
+
     match = _DISCOUNT.fullmatch(cell)
-    reason = f"{match[1]} {match[4]}".strip(" ()-–:,·") if match else ""
-    if match is None or (reason and not match[3]):  # « 2e enfant » is not 2 €
+    reason = f"{match['before']} {match['after']}".strip(" ()-–:,·") if match else ""
+    if match is None or (reason and not match["unit"]):  # « 2e enfant » is not 2 €
         raise UserError(N_("Write a percentage or a sum, for example 10 % or 15 €."))
-    number = Decimal("".join(match[2].split()).replace(",", "."))
+
+    number = Decimal("".join(match["number"].split()).replace(",", "."))
     if not number:
         return None
-    is_fraction = not match[3] and number <= 1
+
+    unit = match["unit"]
+    is_fraction = not unit and number <= 1
     if is_fraction:
         number *= 100
-    discount = Discount(amount=number, reason=reason)
-    if is_fraction or "%" in (match[3] or header):
+    if is_fraction or "%" in (unit or header):
         discount = Discount(percent=None if number % 1 else int(number), reason=reason)
+    else:
+        discount = Discount(amount=number, reason=reason)
     discount.check(currency)
+
     if season := _ONLY_SEASON.search(reason):
-        return replace(discount, reason=reason[: season.start()], year=int(season[1]))
+        return replace(discount, reason=reason[: season.start()], year=int(season["year"]))
     return discount
 
 
@@ -71,19 +81,18 @@ class ListedOptions:
 
     def remember(self, ref: int, *fact: object) -> bool:
         """Note a value of a member's line for the next import, and return whether the last one did not have it."""
-        mark = hash_imported_value(*fact)
-        self.hashes[ref].append(mark)
-        return mark not in self._imported_hashes.get(ref, "")
+        value_hash = hash_imported_value(*fact)
+        self.hashes[ref].append(value_hash)
+        return value_hash not in self._imported_hashes.get(ref, "")
 
     def read_activities(self, ref: int, listed: Collection[str], offered: Collection[str] | None) -> None:
         """Read a member's activities. She keeps her others if the list only has columns for those ``offered``."""
-        kept = set()
-        if offered is not None:
-            kept = set(self._stored_activities.get(ref, {}).values()).difference(offered)
-        names = sorted({*listed, *kept})
-        if self.remember(ref, "activities", *sorted(listed)) and names != sorted(
-            self._stored_activities.get(ref, {}).values()
-        ):
+        stored = self._stored_activities.get(ref, {}).values()
+        not_offered = set() if offered is None else set(stored).difference(offered)
+        names = sorted({*listed, *not_offered})
+
+        is_new_value = self.remember(ref, "activities", *sorted(listed))
+        if is_new_value and names != sorted(stored):
             self.activities[ref] = tuple(names)
 
     def read_ordered_choices(self, ref: int, choices: Sequence[OrderedChoice]) -> None:
@@ -95,7 +104,8 @@ class ListedOptions:
 
         stored = set(self.activities.get(ref, self._stored_activities.get(ref, {}).values()))
         names = taken | (stored - declined)
-        if self.remember(ref, "options", *sorted(taken)) and names != stored:
+        is_new_value = self.remember(ref, "options", *sorted(taken))
+        if is_new_value and names != stored:
             self.activities[ref] = tuple(sorted(names))
 
     def read_discount(self, ref: int, cell: str, header: str) -> None:
@@ -103,10 +113,12 @@ class ListedOptions:
         discount = parse_discount(cell, header, self._currency)
         if discount is None:
             return
+
         self.discounted_refs.add(ref)
         stored = self._stored_discounts.get(ref)
         is_stored = stored is not None and replace(stored, reason=discount.reason) == discount
-        if self.remember(ref, "discount", cell) and not is_stored:
+        is_new_value = self.remember(ref, "discount", cell)
+        if is_new_value and not is_stored:
             self.discounts[ref] = discount
 
     def describe(self, ref: int) -> list[Difference]:

@@ -4,15 +4,16 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from itertools import chain, combinations, compress, product
-from operator import itemgetter
-from typing import Any, TypeVar
+from itertools import chain, combinations, product
+from operator import attrgetter
+from typing import Any, NamedTuple, TypeVar
 
 from secretariat.core.i18n import _
 from secretariat.core.name_recognition import LEGAL_FORMS, is_first_name
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import name_key, normalize, town_key
 from secretariat.features.member_import.exact_matching import (
+    LIKELY_DUPLICATE_SCORE,
     MemberIdentity,
     build_member_candidate,
     match_existing_members,
@@ -30,14 +31,23 @@ from secretariat.features.member_import.repeated_lines import (
 from secretariat.features.members.rules.members import PartyKind
 
 _NEIGHBOURS = 5
-_PUNCTUATION = {ord(sign): None for sign in "."} | {ord(sign): " " for sign in "'-,;:()/&\""}
-# newlines separate the names
-_NON_DIGITS = bytes(code for code in range(256) if code not in b"0123456789\n")
+_PUNCTUATION = {ord("."): None} | {ord(sign): " " for sign in "'-,;:()/&\""}
+_NON_DIGITS = bytes(code for code in range(256) if code not in b"0123456789\n")  # newlines separate the names
 _MAX_MEMBERS_PER_WORD = 60  # a word in more members' names is too common to match on
 _MIN_SIMILARITY = 88
 _MIN_SIMILARITY_SAME_PHONE = 70
 _PREFIX_LENGTH = 4
+_BLOCKS_PER_STEP = 50  # compared between two updates of the progress
 _Value = TypeVar("_Value")
+
+
+class _NameEntry(NamedTuple):
+    """Hold a name to compare. ``position`` is among the existing members if ``is_member``, else among the drafts."""
+
+    sorted_words: str
+    words: str
+    is_member: bool
+    position: int
 
 
 def match_drafts(
@@ -55,10 +65,13 @@ def match_drafts(
     flag_repeated_lines(drafts, matches)
     if existing:
         match_existing_members(drafts, existing, matches, manual_edits, merged)
+
     for index in matches.namesakes.keys() - matches.party_ids.keys():
         first = drafts[matches.namesakes[index]]
         reason = _("Same name as “{name}”, but different contact details.", name=first.name)
-        matches.doubts.setdefault(index, SuspectedDuplicate(candidate=build_line_candidate(first, 95), reason=reason))
+        candidate = build_line_candidate(first, LIKELY_DUPLICATE_SCORE)
+        matches.doubts.setdefault(index, SuspectedDuplicate(candidate=candidate, reason=reason))
+
     progress.update(0, 0, _("Looking for duplicates"))
     unmatched = matches.list_unmatched(drafts)
     _flag_shared_details(drafts, unmatched, existing, matches)
@@ -82,35 +95,40 @@ def _flag_shared_details(
         "email": _("Same e-mail as “{name}”."),
         "phone": _("Same telephone as “{name}”."),
     }
+
     # For speed, visit each line once rather than once per key.
     flat_values = [*chain.from_iterable([map(drafts[index].values.get, reasons) for index in unmatched])]
     for offset, (key, reason) in enumerate(reasons.items()):
         members_by_value = {getattr(row, key): row for row in existing if getattr(row, key)}
         if key == "email":
             members_by_value |= {email: row for row in existing for email in row.former_emails}
+
         values = flat_values[offset :: len(reasons)]
         shared = _find_repeated(chain(members_by_value, filter(None, values)))
+        if not shared:
+            continue
+
         first_line_by_value: dict[Any, int] = {}
-        is_shared = map(shared.__contains__, values if shared else ())
-        for index, value in compress(zip(unmatched, values, strict=True), is_shared):
-            if index in matches.doubts:
+        for index, value in zip(unmatched, values, strict=True):
+            if value not in shared or index in matches.doubts:
                 continue
+
             draft = drafts[index]
             row = members_by_value.get(value)
             if row is not None and _may_be_duplicate(key, draft, row.kind, normalize(row.name), row._asdict()):
-                text = reason.format(name=row.name)
-                matches.doubts[index] = SuspectedDuplicate(
-                    candidate=build_member_candidate(row, 95), reason=text, is_repeat=key == "siret"
-                )
-                continue
-            other = first_line_by_value.setdefault(value, index)
-            if other != index:
-                first = drafts[other]
-                if _may_be_duplicate(key, draft, first.kind, first.folded_name, first.values):
-                    text = reason.format(name=first.name)
-                    matches.doubts[index] = SuspectedDuplicate(
-                        candidate=build_line_candidate(first, 95), reason=text, is_repeat=key == "siret"
-                    )
+                candidate = build_member_candidate(row, LIKELY_DUPLICATE_SCORE)
+                name = row.name
+            else:
+                first_index = first_line_by_value.setdefault(value, index)
+                first = drafts[first_index]
+                if first is draft or not _may_be_duplicate(key, draft, first.kind, first.folded_name, first.values):
+                    continue
+                candidate = build_line_candidate(first, LIKELY_DUPLICATE_SCORE)
+                name = first.name
+
+            matches.doubts[index] = SuspectedDuplicate(
+                candidate=candidate, reason=reason.format(name=name), is_repeat=key == "siret"
+            )
 
 
 def _find_repeated(values: Iterable[_Value]) -> set[_Value]:
@@ -130,6 +148,7 @@ def _may_be_duplicate(
         return True
     if key == "email" and not (draft.kind is PartyKind.PERSON and kind is PartyKind.PERSON):
         return True
+
     from rapidfuzz import fuzz
 
     if _is_other_person(draft, name, values):
@@ -165,11 +184,12 @@ def _are_relatives(name: str, other: str) -> bool:
     other_rest = " ".join(sorted(other_words - name_words))
     if not name_words & other_words or not name_rest or not other_rest:
         return False
+
     from rapidfuzz import fuzz
 
-    return (is_first_name(name_rest) and is_first_name(other_rest)) or fuzz.partial_ratio(
-        name_rest, other_rest
-    ) < _MIN_SIMILARITY_SAME_PHONE
+    if is_first_name(name_rest) and is_first_name(other_rest):
+        return True
+    return fuzz.partial_ratio(name_rest, other_rest) < _MIN_SIMILARITY_SAME_PHONE
 
 
 def _flag_similar_names(
@@ -183,48 +203,50 @@ def _flag_similar_names(
 
     Only alphabetical neighbours are compared, in either word order.
     """
-    blocks: dict[tuple[str, bytes], list[tuple[str, int]]] = defaultdict(list)
     lines = [index for index in unmatched if index not in matches.doubts]
-    block_keys = _build_block_keys([drafts[index] for index in lines])
-    members = [
-        ((town, _extract_digits(row.folded_name)), position)
-        for position, row in enumerate(existing)
-        for town in {row.postcode, name_key(row.city) or row.postcode}  # many lists have no postcodes
-    ]
-    shared = _find_repeated(chain(block_keys, (key for key, _rank in members)))
-    if shared:
-        for index, key in zip(lines, block_keys, strict=True):
-            if key in shared:
-                blocks[key].append((drafts[index].folded_name, index))
-    for key, position in members:
-        if key in blocks:
-            blocks[key].append((normalize(existing[position].name), -1 - position))
-    several = [block for block in blocks.values() if len(block) > 1]
-    progress.update(0, len(several), _("Looking for duplicates"))
-    if not several:
+    blocks = _group_comparable_names(drafts, lines, existing)
+    progress.update(0, len(blocks), _("Looking for duplicates"))
+    if not blocks:
         return
+
     from rapidfuzz import fuzz
 
-    ratio = fuzz.ratio
-    for done, block in enumerate(several, start=1):
-        if done % 50 == 0:
-            progress.update(done, len(several), _("Looking for duplicates"))
-        for (name, _key, owner), (other_name, _other_key, other_owner) in _iter_neighbour_pairs(
-            [_build_entry(*item) for item in block]
-        ):
-            if owner >= 0 or other_owner >= 0:
-                score = ratio(name, other_name, score_cutoff=_MIN_SIMILARITY)
-                if score or (
-                    name[:_PREFIX_LENGTH] == other_name[:_PREFIX_LENGTH] and is_shortened_name(name, other_name)
-                ):
-                    _flag_similar_pair(
-                        drafts,
-                        existing,
-                        matches,
-                        min(owner, other_owner),
-                        max(owner, other_owner),
-                        int(score) or _MIN_SIMILARITY,
-                    )
+    for done, block in enumerate(blocks, start=1):
+        if done % _BLOCKS_PER_STEP == 0:
+            progress.update(done, len(blocks), _("Looking for duplicates"))
+
+        for first, second in _iter_neighbour_pairs(block):
+            if first.is_member and second.is_member:
+                continue
+            name = first.sorted_words
+            other = second.sorted_words
+            score = fuzz.ratio(name, other, score_cutoff=_MIN_SIMILARITY)
+            if score or (name[:_PREFIX_LENGTH] == other[:_PREFIX_LENGTH] and is_shortened_name(name, other)):
+                _flag_similar_pair(drafts, existing, matches, first, second, int(score) or _MIN_SIMILARITY)
+
+
+def _group_comparable_names(
+    drafts: Sequence[MemberImportDraft], lines: Sequence[int], existing: Sequence[MemberIdentity]
+) -> list[list[_NameEntry]]:
+    """Return the blocks of several names with one location and the same digits: lines first, then members."""
+    line_keys = _build_block_keys([drafts[index] for index in lines])
+    member_keys = []
+    for position, row in enumerate(existing):
+        for town in {row.postcode, name_key(row.city) or row.postcode}:  # many lists have no postcodes
+            member_keys.append(((town, _extract_digits(row.folded_name)), position))
+
+    shared = _find_repeated(chain(line_keys, (key for key, _position in member_keys)))
+    if not shared:
+        return []
+
+    blocks: dict[tuple[str, bytes], list[_NameEntry]] = defaultdict(list)
+    for index, key in zip(lines, line_keys, strict=True):
+        if key in shared:
+            blocks[key].append(_build_entry(drafts[index].folded_name, index, is_member=False))
+    for key, position in member_keys:
+        if key in blocks:
+            blocks[key].append(_build_entry(normalize(existing[position].name), position, is_member=True))
+    return [block for block in blocks.values() if len(block) > 1]
 
 
 def _build_block_keys(drafts: Sequence[MemberImportDraft]) -> list[tuple[str, bytes]]:
@@ -238,21 +260,34 @@ def _extract_digits(name: str) -> bytes:
     return name.encode().translate(None, _NON_DIGITS)
 
 
-# (sorted words, words in their original order, index of the line or negative index of the member)
-_Entry = tuple[str, str, int]
-
-
-def _build_entry(name: str, owner: int) -> _Entry:
+def _split_name(name: str) -> list[str]:
+    """Return the words of a normalized name, without punctuation, « et » or legal form."""
     words = name.replace(" et ", " & ").translate(_PUNCTUATION).split()
-    parts = [word for word in words if word not in LEGAL_FORMS]
-    return " ".join(sorted(parts)), " ".join(parts), owner
+    return [word for word in words if word not in LEGAL_FORMS]
 
 
-def _iter_neighbour_pairs(block: list[_Entry]) -> Iterator[tuple[_Entry, _Entry]]:
+def _sort_words(name: str) -> str:
+    return " ".join(sorted(_split_name(name)))
+
+
+def _build_entry(name: str, position: int, *, is_member: bool) -> _NameEntry:
+    words = _split_name(name)
+    return _NameEntry(" ".join(sorted(words)), " ".join(words), is_member, position)
+
+
+def _iter_neighbour_pairs(block: list[_NameEntry]) -> Iterator[tuple[_NameEntry, _NameEntry]]:
+    """Yield every pair of a small block; else the names that are close in alphabetical order."""
     if len(block) <= _NEIGHBOURS:
         yield from combinations(block, 2)
         return
-    for order in (sorted(block), sorted(block, key=itemgetter(1))):
+
+    # Sorting is stable: among equal names, the first member ends up next to the first line.
+    members = [entry for entry in reversed(block) if entry.is_member]
+    lines = [entry for entry in block if not entry.is_member]
+    by_sorted_words = sorted(members + lines, key=attrgetter("sorted_words", "words"))
+    by_words = sorted(block, key=attrgetter("words"))
+
+    for order in (by_sorted_words, by_words):
         for distance in range(1, _NEIGHBOURS):
             yield from zip(order, order[distance:], strict=False)
 
@@ -261,27 +296,34 @@ def _flag_similar_pair(
     drafts: Sequence[MemberImportDraft],
     existing: Sequence[MemberIdentity],
     matches: MemberImportMatches,
-    low: int,
-    high: int,
+    first: _NameEntry,
+    second: _NameEntry,
     score: int,
 ) -> None:
-    """Flag line ``high`` as similar to ``low``, which is a line index or a member counted from -1 downwards."""
-    if high in matches.doubts:
+    """Flag a line as a possible duplicate of a member, or the later of two lines as one of the earlier."""
+    if first.is_member or (not second.is_member and first.position < second.position):
+        original = first
+        index = second.position
+    else:
+        original = second
+        index = first.position
+    if index in matches.doubts:
         return
-    if low < 0:
-        row = existing[-1 - low]
+
+    if original.is_member:
+        row = existing[original.position]
         candidate = build_member_candidate(row, score)
         name = row.name
         values = row._asdict()
     else:
-        candidate = build_line_candidate(drafts[low], score)
-        name = drafts[low].name
-        values = drafts[low].values
-    if _is_other_person(drafts[high], normalize(name), values):
-        return
-    matches.doubts[high] = SuspectedDuplicate(
-        candidate=candidate, reason=_("The name resembles “{name}”, in the same town.", name=name)
-    )
+        draft = drafts[original.position]
+        candidate = build_line_candidate(draft, score)
+        name = draft.name
+        values = draft.values
+
+    if not _is_other_person(drafts[index], normalize(name), values):
+        reason = _("The name resembles “{name}”, in the same town.", name=name)
+        matches.doubts[index] = SuspectedDuplicate(candidate=candidate, reason=reason)
 
 
 def _flag_approximate_names(
@@ -291,30 +333,41 @@ def _flag_approximate_names(
     lines = matches.list_unmatched(drafts)
     postcodes = {drafts[index].values.get("postcode") or "" for index in lines}
     taken = set(matches.party_ids.values())
+
     by_word: dict[tuple[str, str], list[tuple[str, MemberIdentity]]] = defaultdict(list)
     for row in existing:
         match_postcodes = postcodes & {"", row.postcode}
         if row.id in taken or not match_postcodes:
             continue
         for member_name in (row.name, *row.former_names):
-            name = _build_entry(normalize(member_name), 0)[0]
+            name = _sort_words(normalize(member_name))
             for key in product(name.split(), match_postcodes):
                 by_word[key].append((name, row))
     if not by_word:
         return
+
     for index in lines:
-        draft = drafts[index]
-        name = _build_entry(draft.folded_name, 0)[0]
-        postcode = draft.values.get("postcode") or ""
-        bearers = (by_word.get((word, postcode), []) for word in name.split())
-        candidates = (entry for group in bearers if len(group) <= _MAX_MEMBERS_PER_WORD for entry in group)
-        if candidate := next(
-            (row for other, row in candidates if _is_approximate_match(draft, name, row, other)), None
-        ):
-            reason = _("The name resembles “{name}”.", name=candidate.name)
+        if member := _find_approximate_match(drafts[index], by_word):
+            reason = _("The name resembles “{name}”.", name=member.name)
             matches.doubts[index] = SuspectedDuplicate(
-                candidate=build_member_candidate(candidate, _MIN_SIMILARITY), reason=reason
+                candidate=build_member_candidate(member, _MIN_SIMILARITY), reason=reason
             )
+
+
+def _find_approximate_match(
+    draft: MemberImportDraft, by_word: Mapping[tuple[str, str], Sequence[tuple[str, MemberIdentity]]]
+) -> MemberIdentity | None:
+    """Return the first member that a line may be. ``by_word`` holds ``(name, member)`` by ``(word, postcode)``."""
+    name = _sort_words(draft.folded_name)
+    postcode = draft.values.get("postcode") or ""
+    for word in name.split():
+        candidates = by_word.get((word, postcode), ())
+        if len(candidates) > _MAX_MEMBERS_PER_WORD:
+            continue
+        for member_name, member in candidates:
+            if _is_approximate_match(draft, name, member, member_name):
+                return member
+    return None
 
 
 def _flag_changed_family_names(
@@ -323,12 +376,13 @@ def _flag_changed_family_names(
     """Flag lines with the first name and birth date of an unmatched member, who may have married."""
     taken = set(matches.party_ids.values())
     free = (row for row in existing if row.born_on and row.id not in taken)
-    born: dict[object, MemberIdentity] = {(row.born_on, normalize(row.name).partition(" ")[0]): row for row in free}
-    if not born:
+    by_birth: dict[object, MemberIdentity] = {(row.born_on, normalize(row.name).partition(" ")[0]): row for row in free}
+    if not by_birth:
         return
+
     for index in matches.list_unmatched(drafts):
         draft = drafts[index]
-        if row := born.get((draft.values.get("born_on"), draft.folded_name.partition(" ")[0])):
+        if row := by_birth.get((draft.values.get("born_on"), draft.folded_name.partition(" ")[0])):
             reason = _("Same first name and date of birth as “{name}”.", name=row.name)
             matches.doubts[index] = SuspectedDuplicate(
                 candidate=build_member_candidate(row, _MIN_SIMILARITY), reason=reason
@@ -345,6 +399,7 @@ def _is_approximate_match(draft: MemberImportDraft, name: str, row: MemberIdenti
         return False
     if town and row.city and not postcode and not _normalize_town(row.city).startswith(_normalize_town(town)):
         return False
+
     short, whole = sorted((name.split(), other.split()), key=lambda words: len("".join(words)))
     is_like = fuzz.ratio(name, other) >= _MIN_SIMILARITY
     if row.kind is PartyKind.PERSON:  # similar names at the same location are relatives
@@ -361,9 +416,8 @@ def _normalize_town(name: str) -> str:
 def _are_word_prefixes(short: Sequence[str], whole: list[str]) -> bool:
     """Return whether each word of ``short`` begins a different word of ``whole``, which is consumed."""
     for word in sorted(short, key=len, reverse=True):
-        if (
-            index := next((index for index, full_word in enumerate(whole) if full_word.startswith(word)), None)
-        ) is None:
+        started = next((full_word for full_word in whole if full_word.startswith(word)), None)
+        if started is None:
             return False
-        del whole[index]
+        whole.remove(started)
     return True

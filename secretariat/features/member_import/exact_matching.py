@@ -33,7 +33,15 @@ from secretariat.features.members.queries.members import load_former_numbers, se
 from secretariat.features.members.rules.field_definitions import REGISTRY_ID, list_fields_tagged
 from secretariat.features.members.rules.members import PartyKind
 
-_BLOCK = 1_000
+_ROWS_PER_FETCH = 1_000
+_SIREN_LENGTH = 9
+
+LIKELY_DUPLICATE_SCORE = 95
+"""Score of a possible duplicate that has the same name or contact detail."""
+_NUMBER_CONFLICT_SCORE = 90
+
+_MatchKey = tuple[Any, ...]
+"""``(type, value, name)`` for a detail together with the name, or ``(type, value)`` for a value alone."""
 
 MERGED_LINES_KEY = "merged"
 """Key under which a saved layout stores the lines that the user matched to members; see :func:`hash_draft`."""
@@ -66,16 +74,21 @@ class MemberIdentity(NamedTuple):
 
 
 _PARTY_COLUMNS = MemberIdentity._fields[: MemberIdentity._fields.index("number")]
+_DETAIL_COLUMNS = frozenset(_PARTY_COLUMNS) - {"id", "kind", "name"}
 
 
 def load_member_identities(session: Session, former: FormerIdentities, on: date) -> list[MemberIdentity]:
     """Load the identifying fields of every member."""
     columns = (getattr(Party, name) for name in _PARTY_COLUMNS)
     query = select_current_memberships(*columns, Membership.number).join(Party, Party.id == Membership.party_id)
-    family_emails = {id_: [one.email] for id_, one in load_family_contacts(session, on).items() if one.email}
-    past = (former.names, former.emails, former.numbers, family_emails)
-    rows = session.execute(query.order_by(Party.id)).yield_per(_BLOCK)
-    return [MemberIdentity._make((*row, *[texts.get(row[0], ()) for texts in past])) for row in rows]
+    family_emails = {
+        id_: [contact.email] for id_, contact in load_family_contacts(session, on).items() if contact.email
+    }
+
+    # In the order of the last fields of ``MemberIdentity``.
+    other_identities = (former.names, former.emails, former.numbers, family_emails)
+    rows = session.execute(query.order_by(Party.id)).yield_per(_ROWS_PER_FETCH)
+    return [MemberIdentity._make((*row, *[texts.get(row.id, ()) for texts in other_identities])) for row in rows]
 
 
 def redirect_merged_numbers(session: Session, drafts: Sequence[MemberImportDraft]) -> None:
@@ -83,8 +96,10 @@ def redirect_merged_numbers(session: Session, drafts: Sequence[MemberImportDraft
     numbers = {strip_leading_zeros(old): now for old, now in load_former_numbers(session).items()}
     if not numbers:
         return
-    for values in (draft.values for draft in drafts if draft.values.get("number")):
-        values["number"] = numbers.get(strip_leading_zeros(values["number"]), values["number"])
+
+    for draft in drafts:
+        if number := draft.values.get("number"):
+            draft.values["number"] = numbers.get(strip_leading_zeros(number), number)
 
 
 def load_previous_matches(session: Session) -> dict[str, int]:
@@ -102,7 +117,8 @@ def load_undecided_lines(session: Session, digest: str) -> set[int]:
 def hash_draft(draft: MemberImportDraft) -> str:
     """Return a hash of name, postcode and birth date that finds the line in later lists without storing them."""
     parts = (draft.match_key, *(str(draft.values.get(key, "")) for key in ("postcode", "born_on")))
-    parts += ("second",) if draft.is_second else ()
+    if draft.is_second:
+        parts += ("second",)
     return hashlib.sha256("\n".join(parts).encode()).hexdigest()[:20]
 
 
@@ -114,76 +130,111 @@ def match_existing_members(
     merged: Mapping[str, int],
 ) -> None:
     """Record in ``matches`` the existing member of each line, strongest key first, one line per member."""
-    lookup: dict[tuple[Any, ...], list[MemberIdentity]] = defaultdict(list)
+    lookup: dict[_MatchKey, list[MemberIdentity]] = defaultdict(list)
     for member in existing:
         for row in _iter_identity_versions(member, manual_edits):
             for key in filter(None, _build_match_keys(row.folded_name, row._asdict())):
                 lookup[key].append(row)
+
     pending = matches.list_unmatched(drafts)
-    for draft in (drafts[index] for index in pending if drafts[index].kind is PartyKind.PERSON):
-        swapped_key = name_key(draft.values["last_name"] + draft.values["first_name"])
-        if ("name", draft.match_key) not in lookup and ("name", swapped_key) in lookup:
-            draft.swap_first_and_last_name()
+    for index in pending:
+        _fix_swapped_names(drafts[index], lookup)
+
+    # A line leaves ``match_keys`` as soon as it is settled.
     match_keys = {index: _build_match_keys(drafts[index].match_key, drafts[index].values) for index in pending}
-    taken: set[int] = set()
-    for rank in range(len(_build_match_keys("", {}))):
-        for index in [index for index in match_keys if match_keys[index][rank] in lookup]:
-            match_key = match_keys[index][rank] or ()
-            matched = _pick_unique_match(
-                [candidate for candidate in lookup[match_key] if candidate.id not in taken],
-                match_key,
-                drafts[index].values,
-            )
-            namesakes = lookup.get(("name", drafts[index].match_key), ()) if match_key[0] == "register" else ()
-            if matched is not None and namesakes and all(namesake.id != matched.id for namesake in namesakes):
-                reason = _(
-                    "The name matches one member, but the SIRET or RIDET belongs to “{name}”.", name=matched.name
-                )
-                matches.doubts[index] = SuspectedDuplicate(
-                    candidate=build_member_candidate(namesakes[0], 90), reason=reason, is_repeat=True
-                )
-                for fact in list_fields_tagged(REGISTRY_ID):  # never import another member's SIRET or RIDET
-                    drafts[index].values.pop(fact, None)
-                del match_keys[index]
-            elif matched is not None:
-                matches.party_ids[index] = matched.id
-                taken.add(matched.id)
-                del match_keys[index]
+    taken = _match_by_keys(drafts, match_keys, lookup, matches)
+
     if merged:
         free = {row.id for row in existing} - taken
         for index in list(match_keys):
-            if (party_id := merged.get(hash_draft(drafts[index]), 0)) in free:
+            party_id = merged.get(hash_draft(drafts[index]), 0)
+            if party_id in free:
                 matches.party_ids[index] = party_id
                 matches.matched_by_user.add(index)
                 free.remove(party_id)
                 del match_keys[index]
+
     numbers = {strip_leading_zeros(row.number): row for row in existing if row.number}
     for index in match_keys:
         if (suspicion := _find_possible_duplicate(drafts[index], numbers, lookup)) is not None:
             matches.doubts[index] = suspicion
 
 
+def _fix_swapped_names(draft: MemberImportDraft, lookup: Mapping[_MatchKey, list[MemberIdentity]]) -> None:
+    """Swap a person's first and last names if only the other order is a member's."""
+    if draft.kind is not PartyKind.PERSON:
+        return
+    swapped_key = name_key(draft.values["last_name"] + draft.values["first_name"])
+    if ("name", draft.match_key) not in lookup and ("name", swapped_key) in lookup:
+        draft.swap_first_and_last_name()
+
+
+def _match_by_keys(
+    drafts: Sequence[MemberImportDraft],
+    match_keys: dict[int, tuple[_MatchKey | None, ...]],
+    lookup: Mapping[_MatchKey, list[MemberIdentity]],
+    matches: MemberImportMatches,
+) -> set[int]:
+    """Try each key on all lines before a weaker one, and return the ids of the matched members.
+
+    The lines that are matched or flagged are removed from ``match_keys``.
+    """
+    taken: set[int] = set()
+    key_count = len(_build_match_keys("", {}))
+    for rank in range(key_count):
+        for index in list(match_keys):
+            key = match_keys[index][rank]
+            if key is None or key not in lookup:
+                continue
+
+            draft = drafts[index]
+            candidates = [candidate for candidate in lookup[key] if candidate.id not in taken]
+            matched = _pick_unique_match(candidates, key, draft.values)
+            if matched is None:
+                continue
+            del match_keys[index]
+
+            key_type = key[0]
+            namesakes = lookup.get(("name", draft.match_key), []) if key_type == "register" else []
+            if namesakes and all(namesake.id != matched.id for namesake in namesakes):
+                matches.doubts[index] = _build_register_conflict(namesakes[0], matched)
+                for fact in list_fields_tagged(REGISTRY_ID):  # never import another member's SIRET or RIDET
+                    draft.values.pop(fact, None)
+            else:
+                matches.party_ids[index] = matched.id
+                taken.add(matched.id)
+    return taken
+
+
+def _build_register_conflict(namesake: MemberIdentity, owner: MemberIdentity) -> SuspectedDuplicate:
+    """Describe a line that has the name of one member and the SIRET or RIDET of another, its ``owner``."""
+    reason = _("The name matches one member, but the SIRET or RIDET belongs to “{name}”.", name=owner.name)
+    candidate = build_member_candidate(namesake, _NUMBER_CONFLICT_SCORE)
+    return SuspectedDuplicate(candidate=candidate, reason=reason, is_repeat=True)
+
+
 def _iter_identity_versions(member: MemberIdentity, manual_edits: ManualEditsByParty) -> Iterator[MemberIdentity]:
     """Yield a member as it is, under former identities and before manual edits, since lists repeat old values."""
     yield member
+
     names = (member.folded_name, *map(name_key, member.former_names))
     emails = (member.email, *member.former_emails, *member.family_emails)
     versions = product(names, emails, (member.number, *member.former_numbers))
-    for name, email, number in islice(versions, 1, None):
+    for name, email, number in islice(versions, 1, None):  # the first is the member as it is
         yield member._replace(folded_name=name, email=email, number=number)
-    replaced = {
-        key: edits.replaced for key, edits in manual_edits.get(member.id, {}).items() if key in _PARTY_COLUMNS[3:]
-    }
+
+    member_edits = manual_edits.get(member.id, {})
+    replaced = {key: edits.replaced for key, edits in member_edits.items() if key in _DETAIL_COLUMNS}
     if not replaced:
         return
-    for index in (0, -1):
+    for index in (0, -1):  # the first and the last value that each field has lost
         before = {key: values[index] for key, values in replaced.items() if values[index]}
         if "born_on" in before:
             before["born_on"] = date.fromisoformat(before["born_on"])
         yield member._replace(**before)
 
 
-def _build_match_keys(name: str, values: Mapping[str, Any]) -> tuple[tuple[Any, ...] | None, ...]:
+def _build_match_keys(name: str, values: Mapping[str, Any]) -> tuple[_MatchKey | None, ...]:
     """Return the lookup keys, strongest first: the name with one detail, SIRET or RIDET alone, the name alone."""
     get = values.get
     register = get("siret") or get("ridet")
@@ -205,55 +256,62 @@ def _build_match_keys(name: str, values: Mapping[str, Any]) -> tuple[tuple[Any, 
 
 
 def _pick_unique_match(
-    rows: Sequence[MemberIdentity], key: tuple[Any, ...], values: Mapping[str, Any]
+    rows: Sequence[MemberIdentity], key: _MatchKey, values: Mapping[str, Any]
 ) -> MemberIdentity | None:
     """Return the member that a key points to, or None if the line conflicts or two distinct members fit."""
-    key_type = key[0]
-    is_alone = len(key) == 2
-    is_personal = key_type in ("email", "born_on") or (key_type == "phone" and key[1].startswith(MOBILE_PREFIXES))
+    key_type, value, *name = key
+    is_alone = not name
+    is_personal = key_type in ("email", "born_on") or (key_type == "phone" and value.startswith(MOBILE_PREFIXES))
 
-    def get_distinguishing_keys(row: MemberIdentity) -> Sequence[str]:
-        if is_alone:  # a contact's e-mail or phone does not identify the organisation
-            return [
-                field
-                for field in ALL_DISTINGUISHING_KEYS
-                if field not in CONTACT_DETAIL_KEYS or not values.get("contacts")
-            ]
-        return ("born_on",) if is_personal else DISTINGUISHING_KEYS[row.kind]
+    def conflicts_with_line(row: MemberIdentity) -> bool:
+        fields: Sequence[str]
+        if is_alone and values.get("contacts"):  # a contact's e-mail or phone does not identify the organisation
+            fields = [field for field in ALL_DISTINGUISHING_KEYS if field not in CONTACT_DETAIL_KEYS]
+        elif is_alone:
+            fields = ALL_DISTINGUISHING_KEYS
+        elif is_personal:
+            fields = ("born_on",)
+        else:
+            fields = DISTINGUISHING_KEYS[row.kind]
+        return has_conflicting_values(values, row._asdict(), fields, by_register=not is_personal)
 
     if key_type not in ("number", "register"):
-        rows = [
-            row
-            for row in rows
-            if not has_conflicting_values(
-                values, row._asdict(), get_distinguishing_keys(row), by_register=not is_personal
-            )
-        ]
-    rows = [row for row in rows if row.siret and row.siret[:9] == values.get("siren")] or rows
-    others = [row for row in rows if row.id != rows[0].id]
-    is_ambiguous = any(
-        is_alone or has_conflicting_values(rows[0]._asdict(), row._asdict(), ALL_DISTINGUISHING_KEYS) for row in others
-    )
-    return rows[0] if rows and not is_ambiguous else None
+        rows = [row for row in rows if not conflicts_with_line(row)]
+    rows = [row for row in rows if row.siret and row.siret[:_SIREN_LENGTH] == values.get("siren")] or rows
+    if not rows:
+        return None
+
+    first = rows[0]
+    for row in rows:
+        if row.id == first.id:
+            continue
+        if is_alone or has_conflicting_values(first._asdict(), row._asdict(), ALL_DISTINGUISHING_KEYS):
+            return None
+    return first
 
 
 def _find_possible_duplicate(
     draft: MemberImportDraft,
     numbers: Mapping[str, MemberIdentity],
-    lookup: Mapping[tuple[Any, ...], list[MemberIdentity]],
+    lookup: Mapping[_MatchKey, list[MemberIdentity]],
 ) -> SuspectedDuplicate | None:
     """Return a possible duplicate of an unmatched line: a member with the same number or name."""
     values = draft.values
     is_registered = ("register", values.get("siret")) in lookup
     namesakes = lookup.get(("name", draft.match_key))
-    row = numbers.get(strip_leading_zeros(number)) if (number := values.get("number")) else None
+
+    number = values.get("number")
+    row = numbers.get(strip_leading_zeros(number)) if number else None
     if row is not None and (not namesakes or row in namesakes):
         reason = _("The number {number} belongs to “{name}”.", number=number, name=row.name)
-        return SuspectedDuplicate(candidate=build_member_candidate(row, 90), reason=reason, is_repeat=is_registered)
+        candidate = build_member_candidate(row, _NUMBER_CONFLICT_SCORE)
+        return SuspectedDuplicate(candidate=candidate, reason=reason, is_repeat=is_registered)
+
     if namesakes:
         row = next((row for row in namesakes if row.postcode == values.get("postcode", "")), namesakes[0])
         reason = _("Same name as “{name}”, but different contact details.", name=row.name)
-        return SuspectedDuplicate(candidate=build_member_candidate(row, 95), reason=reason, is_repeat=is_registered)
+        candidate = build_member_candidate(row, LIKELY_DUPLICATE_SCORE)
+        return SuspectedDuplicate(candidate=candidate, reason=reason, is_repeat=is_registered)
     return None
 
 

@@ -25,7 +25,8 @@ def load_exported_cells(
 ) -> dict[int, ExportedCells]:
     """Load what an export writes for the season of each line; both mappings are by party id.
 
-    The result is empty for another kind of file, or if the user imports it for another season.
+    The result is empty for another kind of file, or if the user imports it for another season. ``named_year`` is the
+    starting year of the season that she named.
     """
     if not set(get_season_headers()) <= set(headers):
         return {}

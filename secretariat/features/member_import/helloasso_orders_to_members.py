@@ -25,20 +25,24 @@ def convert_orders_to_members(source: MemberImportSource, emails: Collection[str
     table = source.table
     keys = source.mapping.keys
     word_sets = [set(split_header_words(header)) for header in table.headers]
+
     wanted = {email.casefold() for email in emails}
-    states = [index for index, word_set in enumerate(word_sets) if word_set & bank_keywords.STATUS]
-    rows = [
-        row
-        for row in table.rows
-        if wanted.intersection(map(str.casefold, row.cells))
-        and all(bank_keywords.is_booked_status(row.cells[index]) is not False for index in states)
-    ]
+    status_columns = [index for index, word_set in enumerate(word_sets) if word_set & bank_keywords.STATUS]
+    rows = []
+    for row in table.rows:
+        if wanted.isdisjoint(cell.casefold() for cell in row.cells):
+            continue
+        if all(bank_keywords.is_booked_status(row.cells[index]) is not False for index in status_columns):
+            rows.append(row)
+
     order_columns = [
         index
         for index, key in enumerate(keys)
         if key in ("ordered_on", "order_status") or (key in ("", KEPT_AS_EXTRA) and word_sets[index] & _ORDER_WORDS)
     ]
     headers = {index: header for index, header in enumerate(table.headers) if index not in order_columns}
+
+    # Two kinds of order columns come back under a title that the import recognises: the date and the payer's name.
     date_columns = [index for index in order_columns if all(is_date_cell(row.cells[index]) for row in rows)]
     if date_columns and "joined_on" not in keys:
         date_column = min(date_columns, key=lambda index: bank_keywords.rank_date_header(word_sets[index]))
@@ -46,6 +50,7 @@ def convert_orders_to_members(source: MemberImportSource, emails: Collection[str
     if "last_name" not in keys:
         for word, header in (("nom", _("Family name")), ("prenom", _("First name"))):
             headers |= {index: header for index in order_columns if word_sets[index] == {word, "payeur"}}
+
     member_rows = [Row(row.line, tuple(row.cells[index] for index in headers)) for row in rows]
     table = replace(table, headers=tuple(headers.values()), rows=member_rows)
     source = replace(source, table=table, was_imported=False)

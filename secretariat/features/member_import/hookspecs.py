@@ -128,7 +128,7 @@ class OrderedChoice:
 
 
 class ListedOrders(Protocol):
-    """Tell what the lines of a list of online orders mean, given the orders that were imported before."""
+    """Interpret the lines of a list of online orders, given the orders that were imported before."""
 
     def is_erased(self, name: str, cells: Sequence[str]) -> bool:
         """Return whether a line was imported for somebody who has been anonymised since."""

@@ -18,11 +18,23 @@ _MAX_NAMES_IN_FAMILY = 3  # more people with one e-mail share that of whoever re
 _MIN_PARENT_AGE = 16
 _SHARED_BUILDING = re.compile(r"\b(?:res|residence|ehpad|foyer|bat|batiment|immeuble|cite|hlm|tour|maison de)\b")
 _FLAT = re.compile(r"\b(?:appt?|apt|appart|appartement|porte)\W*\d")
-_ABBREVIATION_TEXT = """
-    all:allee av:avenue ave:avenue bd:boulevard bld:boulevard ch:chemin che:chemin imp:impasse pl:place r:rue rte:route
-    sq:square st:saint ste:sainte res:residence
-"""
-_ABBREVIATIONS = dict(pair.split(":") for pair in _ABBREVIATION_TEXT.split())
+_ABBREVIATIONS = {
+    "all": "allee",
+    "av": "avenue",
+    "ave": "avenue",
+    "bd": "boulevard",
+    "bld": "boulevard",
+    "ch": "chemin",
+    "che": "chemin",
+    "imp": "impasse",
+    "pl": "place",
+    "r": "rue",
+    "rte": "route",
+    "sq": "square",
+    "st": "saint",
+    "ste": "sainte",
+    "res": "residence",
+}
 _ARTICLES = frozenset(("d", "de", "des", "du", "l", "la", "le", "les"))
 
 
@@ -68,15 +80,15 @@ class PersonGroups:
 
 def iter_probable_households(residents: Sequence[Resident]) -> Iterator[list[int]]:
     """Yield the references of persons who probably live together. The groups may overlap."""
-    groups = [
-        *(group for group in _group_by(residents, _get_email) if _count_names(group) <= _MAX_NAMES_IN_FAMILY),
-        *_group_by(residents, lambda person: person.phone and (person.phone, _get_family_key(person))),
-    ]
+    groups = [group for group in _group_by(residents, _get_email) if _count_names(group) <= _MAX_NAMES_IN_FAMILY]
+    groups += _group_by(residents, _build_family_phone_key)
     for neighbours in _group_by(residents, _build_address_key):
         groups += _split_neighbours(neighbours)
+
     # A spouse's address is often left blank, and some lists have no addresses.
     for relatives in _group_by(residents, _build_shared_rate_key):
-        if len(set(filter(None, map(_build_address_key, relatives)))) <= 1:
+        addresses = {_build_address_key(person) for person in relatives} - {()}
+        if len(addresses) <= 1:
             groups.append(relatives)
     return ([person.ref for person in group] for group in groups if len(group) <= _MAX_HOUSEHOLD_SIZE)
 
@@ -87,32 +99,34 @@ def _split_neighbours(neighbours: list[Resident]) -> list[list[Resident]]:
     is_one_home = _FLAT.search(address) or (address[0].isdecimal() and not _SHARED_BUILDING.search(address))
     if is_one_home and _count_names(neighbours) <= _MAX_NAMES_AT_ADDRESS:
         return [neighbours]
+
     groups = _group_by(neighbours, _get_family_key)
     with_relatives = {person.ref for group in groups for person in group}
     others = [person for person in neighbours if is_one_home or person.ref not in with_relatives]
+    max_names = _MAX_NAMES_IN_FAMILY if is_one_home else 2
     for sharers in _group_by(others, lambda person: person.household_rate):
-        if (
-            _count_names(sharers) <= (_MAX_NAMES_IN_FAMILY if is_one_home else 2)
-            and len(_group_by(sharers, _get_family_key)) < 2
-        ):
+        if _count_names(sharers) <= max_names and len(_group_by(sharers, _get_family_key)) < 2:
             groups.append(sharers)
     return groups + _group_by(neighbours, lambda person: person.phone)
 
 
 def find_guardian(minor: Resident, household: Iterable[Resident], today: date) -> Resident | None:
     """Return the only adult of a minor's household, or else an adult who has the minor's e-mail address."""
-    adults = [
-        person
-        for person in household
-        if not is_younger_than(AGE_OF_MAJORITY, person.born_on, today)
-        # An elder brother is no guardian.
-        and not (person.born_on and minor.born_on and minor.born_on < add_months(person.born_on, 12 * _MIN_PARENT_AGE))
-    ]
+    adults = [person for person in household if _may_be_parent(person, minor, today)]
     if len(adults) == 1:
         return adults[0]
+
     sharers = [person for person in adults if minor.email and _get_email(person) == _get_email(minor)]
     owners = (person for person in sharers if name_key(person.first_name) in name_key(minor.email))
     return next(owners, sharers[0] if sharers else None)
+
+
+def _may_be_parent(person: Resident, minor: Resident, today: date) -> bool:
+    if is_younger_than(AGE_OF_MAJORITY, person.born_on, today):
+        return False
+    if person.born_on and minor.born_on:  # an elder brother is no guardian
+        return minor.born_on >= add_months(person.born_on, 12 * _MIN_PARENT_AGE)
+    return True
 
 
 def _group_by(residents: Iterable[Resident], get_key: Callable[[Resident], Hashable]) -> list[list[Resident]]:
@@ -134,6 +148,10 @@ def _get_family_key(person: Resident) -> str:
 
 def _count_names(group: Iterable[Resident]) -> int:
     return len(set(map(_get_family_key, group)))
+
+
+def _build_family_phone_key(person: Resident) -> tuple[str, str] | None:
+    return (person.phone, _get_family_key(person)) if person.phone else None
 
 
 def _build_shared_rate_key(person: Resident) -> tuple[str, str] | None:

@@ -51,10 +51,12 @@ class MemberImportDraft:
         self.line = line
         self.values = values
         self.kind = PartyKind.ORGANISATION
+
         self.warnings: tuple[str, ...] = ()
         self.reasons: tuple[str, ...] = ()
         self.kept: tuple[str, ...] = ()
         self.done = self.section = self.name = self.folded_name = self.match_key = ""
+
         self.has_left = False
         """Whether the state was inferred, e.g. from a past leaving date; it then applies to new members only."""
         self.may_be_member = False
