@@ -263,7 +263,7 @@ def test_holders_of_pouvoirs_and_connections_stand_by_family_name(app: Applicati
             MeetingCheckIn(meeting_id=meeting, party_id=members[name], mode=ParticipationMode.REMOTE)
         )
     app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=meeting, chaired_by="Claire Aubert"))
-    holders = [flat(held.holder.text) for held in app.minutes.facts(meeting).attendance.pouvoirs]
+    holders = [flat(held.holder.text) for held in app.minutes.facts(meeting).attendance.held_proxies]
     assert holders == ["Abeille Data (Mme Claire Aubert)", "Tramontane (M. Karim Khelifi)"]
     assert [line[0] for line in app.minutes.attendance_sheet(meeting).connections] == ["Abeille Data", "Tramontane"]
 

@@ -271,7 +271,7 @@ def test_an_assembly_held_tells_the_same_after_any_change(
     if change is change_names:  # a draft made years later may lack a civility, never a name or a figure
         text = after.pop("minutes")
         assert all(name in text for name in ("Claire Aubert", "Doyenne"))
-        assert "Abeille Data" in app.minutes.facts(meeting).attendance.pouvoirs[0].holder.text
+        assert "Abeille Data" in app.minutes.facts(meeting).attendance.held_proxies[0].holder.text
         del before["minutes"]
     assert [name for name in before if before[name] != after[name]] == []
 

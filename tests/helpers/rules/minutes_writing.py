@@ -43,7 +43,7 @@ QUORUM = QuorumFact(base=178, threshold=45, room=31, remote=12, represented=9, c
 def meeting(**values: object) -> MeetingFacts:
     base: dict[str, object] = {
         "association": "Arvenne Numérique",
-        "seat": "8, place des Ateliers, 63000 Clairvent",
+        "registered_office": "8, place des Ateliers, 63000 Clairvent",
         "kind": MeetingKind.ORDINARY,
         "body": "Assemblée générale",
         "held_on": date(2027, 6, 17),

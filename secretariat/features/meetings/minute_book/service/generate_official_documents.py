@@ -8,6 +8,8 @@ from dataclasses import replace
 from datetime import date
 from pathlib import Path
 
+from sqlalchemy.orm import Session
+
 from secretariat.core.errors import UserError
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.file_names import ensure_folder, find_unused_path, guess_media_type, safe_file_name
@@ -21,7 +23,7 @@ from secretariat.features.association import queries as association_queries
 from secretariat.features.association.letterhead_data import format_registered_address
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import ASSEMBLIES
-from secretariat.features.committees.documents import build_officers_list
+from secretariat.features.committees.documents import build_officers_list, write_officers
 from secretariat.features.committees.queries.mandates import load_mandate_rows
 from secretariat.features.committees.queries.officers import (
     build_remaining_bureau_notices,
@@ -64,7 +66,6 @@ from secretariat.features.meetings.minutes.documents.quotable_minutes import (
     needs_whole_text,
 )
 from secretariat.features.meetings.minutes.queries.minutes import load_annexes, load_meeting_facts
-from secretariat.features.meetings.minutes.rows import MinutesDraft
 from secretariat.features.meetings.minutes.rules.attendance_text import format_signing_line
 from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts
 from secretariat.features.meetings.minutes.service.minutes import NoSuchResolutionError
@@ -72,6 +73,7 @@ from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.pdf.minutes import MinutesContent, write_minutes, write_minutes_docx
 from secretariat.features.meetings.queries.meetings import is_short_minutes_started
 from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
+from secretariat.features.meetings.rows import MinutesDraft
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES
 from secretariat.features.meetings.service_base import MeetingsServiceBase
 from secretariat.features.meetings.short_minutes.queries import load_page as load_short_minutes_page
@@ -482,7 +484,7 @@ def _assemble_filing_pack(
     *,
     has_statutes: bool,
 ) -> FilingPack:
-    """Number the ``(name, content)`` files and put the guide before them."""
+    """Prefix the ``(name, content)`` files with their rank, and put the guide before them."""
     numbered = [(safe_file_name(f"{rank:02d} {name}"), content) for rank, (name, content) in enumerate(files, start=1)]
     guide = build_filing_guide(draft, tasks, [name for name, _content in numbered], missing)
     guide_file = (safe_file_name(f"00 {guide.title}.pdf"), _render_pdf(guide))

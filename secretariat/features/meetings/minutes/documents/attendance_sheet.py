@@ -46,21 +46,24 @@ def build_attendance_sheet(
     if facts.signing_secretary is None and detail.closed_at is None:
         # The secretary is chosen at the meeting, after the sheet is printed.
         signatories += (DocumentSignatory(role=_("Secretary of the meeting"), name=""),)
+
     base_document = replace(
         build_attendance_document(draft),
         signatories=signatories,
         connections=_list_remote_connections(detail, timeline),
     )
+
     if detail.opened_at is not None and detail.movements:
         return _FilledAttendanceBuilder(draft, detail, timeline, detail.opened_at).build(base_document)
-    rows = _build_signing_rows(draft, detail, timeline)
-    return replace(
-        base_document,
-        rows=tuple(row for elector, row in zip(detail.electors, rows, strict=True) if detail.is_counted(elector)),
-        non_voters=tuple(
-            row for elector, row in zip(detail.electors, rows, strict=True) if not detail.is_counted(elector)
-        ),
-    )
+
+    members = []
+    non_voters = []
+    for elector, row in zip(detail.electors, _build_signing_rows(draft, detail, timeline), strict=True):
+        if detail.is_counted(elector):
+            members.append(row)
+        else:
+            non_voters.append(row)
+    return replace(base_document, rows=tuple(members), non_voters=tuple(non_voters))
 
 
 def _build_signing_rows(
@@ -70,15 +73,16 @@ def _build_signing_rows(
     names |= {elector.party_id: elector.name for elector in detail.electors}
     votes = {elector.party_id: elector.votes for elector in detail.electors if elector.may_vote}
     titles = {row.party_id: row.title for row in draft.attendance}
+
     givers_by_holder: dict[int, list[int]] = {}
     holder_by_giver: dict[int, int] = {}
-    for judged in detail.snapshot().evaluated_proxies:
-        if judged.standing in VALID_PROXY_STATUSES and judged.holder_id is not None:
-            givers_by_holder.setdefault(judged.holder_id, []).append(judged.giver_id)
-            holder_by_giver[judged.giver_id] = judged.holder_id
+    for proxy in detail.snapshot().evaluated_proxies:
+        if proxy.standing in VALID_PROXY_STATUSES and proxy.holder_id is not None:
+            givers_by_holder.setdefault(proxy.holder_id, []).append(proxy.giver_id)
+            holder_by_giver[proxy.giver_id] = proxy.holder_id
     remote = compute_presence_spans(detail, ParticipationMode.REMOTE)
 
-    def note(party_id: int) -> str:
+    def format_note(party_id: int) -> str:
         if party_id in holder_by_giver:
             return _format_represented(timeline, party_id, names.get(holder_by_giver[party_id], ""))
         if party_id in remote:
@@ -87,21 +91,18 @@ def _build_signing_rows(
 
     rows = []
     for elector in detail.electors:
+        giver_ids = givers_by_holder.get(elector.party_id, [])
         votes_held = NOTHING
         if elector.may_vote and elector.party_id not in holder_by_giver:
-            votes_held = str(
-                elector.votes + sum(votes.get(giver, 0) for giver in givers_by_holder.get(elector.party_id, ()))
-            )
+            votes_held = str(elector.votes + sum(votes.get(giver_id, 0) for giver_id in giver_ids))
         rows.append(
             AttendanceSheetRow(
                 number=elector.number,
                 name=elector.name,
                 detail=_format_row_detail(elector, detail, titles.get(elector.party_id, "")),
                 votes=votes_held,
-                note=note(elector.party_id),
-                proxies=_format_proxies(
-                    [_describe_giver(detail, giver, names) for giver in givers_by_holder.get(elector.party_id, ())]
-                ),
+                note=format_note(elector.party_id),
+                proxies=_format_proxies([_describe_giver(detail, giver_id, names) for giver_id in giver_ids]),
             )
         )
     return tuple(rows)
@@ -121,44 +122,51 @@ class _FilledAttendanceBuilder:
         self._names = {elector.party_id: elector.name for elector in detail.electors}
         self._votes = {elector.party_id: elector.votes for elector in detail.electors}
         self._attendance_rows = {row.party_id: row for row in draft.attendance}
-        self._room, self._remote = (
-            self._drop_spans_before_opening(compute_presence_spans(detail, mode))
-            for mode in (ParticipationMode.ROOM, ParticipationMode.REMOTE)
-        )
+
+        self._room = self._drop_spans_before_opening(compute_presence_spans(detail, ParticipationMode.ROOM))
+        self._remote = self._drop_spans_before_opening(compute_presence_spans(detail, ParticipationMode.REMOTE))
         self._proxy_periods = compute_proxy_periods(detail, opened_at)
-        ids = {member.party_id for member in self._members}
-        self._came = (self._room.keys() | self._remote.keys()) & ids
-        self._represented = {period.giver_id for period in self._proxy_periods} & ids - self._came
+
+        member_ids = {member.party_id for member in self._members}
+        giver_ids = {period.giver_id for period in self._proxy_periods}
+        self._present_ids = (self._room.keys() | self._remote.keys()) & member_ids
+        self._represented_ids = (giver_ids & member_ids) - self._present_ids
 
     def build(self, base_document: AttendanceSheetContent) -> AttendanceSheetContent:
         """Fill in the attendance sheet's rows and matching totals."""
-        opened = _(
+        counting_note = _(
             "Votes are counted at the opening, at {hour}. Later arrivals and departures are shown beside the name.",
             hour=self._format_time(self._opened_at),
         )
-        missing = self._find_absentees()
-        attendee_ids = self._room.keys() | self._remote.keys()
+        absentees = self._find_absentees()
         is_over = self._detail.closed_at is not None
-        came = len(self._came - self._opening.all_present.keys())
-        represented = len(self._represented - self._opening.all_represented.keys())
+        arrived_later = len(self._present_ids - self._opening.all_present.keys())
+        represented_later = len(self._represented_ids - self._opening.all_represented.keys())
+
+        attendee_ids = self._room.keys() | self._remote.keys()
+        non_voters = [elector for elector in self._detail.electors if not self._detail.is_counted(elector)]
+        if is_over:
+            non_voters = [elector for elector in non_voters if elector.party_id in attendee_ids]
+
         return replace(
             base_document,
-            facts=(*base_document.facts, opened),
-            rows=tuple(self._build_row(member) for member in self._members if member.party_id not in missing),
-            non_voters=tuple(
-                self._build_row(elector)
-                for elector in self._detail.electors
-                if not self._detail.is_counted(elector) and (elector.party_id in attendee_ids or not is_over)
-            ),
-            missing=tuple(
-                (_(label), tuple(member.name for member in self._members if missing.get(member.party_id) is presence))
-                for presence, label in _ABSENCE_HEADINGS.items()
-                if presence in missing.values()
-            ),
+            facts=(*base_document.facts, counting_note),
+            rows=tuple(self._build_row(member) for member in self._members if member.party_id not in absentees),
+            non_voters=tuple(self._build_row(elector) for elector in non_voters),
+            missing=self._group_absentees(absentees),
             spare_line_count=0 if is_over else base_document.spare_line_count,
-            totals=_build_totals(self._opening, came, represented),
-            certification=self._format_certification(came, represented),
+            totals=_build_totals(self._opening, arrived_later, represented_later),
+            certification=self._format_certification(arrived_later, represented_later),
         )
+
+    def _group_absentees(self, absentees: Mapping[int, AttendanceStatus]) -> tuple[tuple[str, tuple[str, ...]], ...]:
+        """Return (heading, names) for the excused members and for the absent ones, if there are any."""
+        groups = []
+        for status, heading in _ABSENCE_HEADINGS.items():
+            names = tuple(member.name for member in self._members if absentees.get(member.party_id) is status)
+            if names:
+                groups.append((_(heading), names))
+        return tuple(groups)
 
     def _build_row(self, elector: Elector) -> AttendanceSheetRow:
         party_id = elector.party_id
@@ -183,6 +191,7 @@ class _FilledAttendanceBuilder:
             for period in self._proxy_periods
             if period.giver_id == party_id
         ]
+
         presence_notes = []
         if party_id in self._room and not self._covers_whole_meeting(self._room[party_id]):
             spans = self._room[party_id]
@@ -190,14 +199,16 @@ class _FilledAttendanceBuilder:
         if party_id in self._remote:
             spans = self._remote[party_id]
             presence_notes.append((spans[0].start, _("remote, {hours}", hours=self._format_spans(spans))))
-        if presence_notes and party_id in self._opening.electors.keys() - self._opening.present.keys():
-            start, text = min(presence_notes)
-            presence_notes[presence_notes.index((start, text))] = (
-                start,
-                _append_votes(text, self._count_votes_at(party_id, start)),
-            )
-        elif party_id in self._represented - self._opening.all_represented.keys():
-            proxy_notes[0] = (proxy_notes[0][0], _append_votes(proxy_notes[0][1], self._votes[party_id]))
+
+        # The opening figures lack the votes of whoever came or was represented later, so her first note gives them.
+        if presence_notes and party_id in self._opening.electors and party_id not in self._opening.present:
+            presence_notes.sort()
+            start, text = presence_notes[0]
+            presence_notes[0] = (start, _append_votes(text, self._count_votes_at(party_id, start)))
+        elif party_id in self._represented_ids and party_id not in self._opening.all_represented:
+            start, text = proxy_notes[0]
+            proxy_notes[0] = (start, _append_votes(text, self._votes[party_id]))
+
         return [text for _start, text in sorted(proxy_notes + presence_notes)]
 
     def _count_votes_at(self, party_id: int, at: datetime) -> int:
@@ -209,12 +220,13 @@ class _FilledAttendanceBuilder:
         """Map members neither present nor represented to excused or absent; empty before the closing."""
         if self._detail.closed_at is None:
             return {}
+
         presences = {party_id: row.presence for party_id, row in self._attendance_rows.items()}
-        away = {member.party_id for member in self._members} - self._came - self._represented
-        return {
-            id_: AttendanceStatus.EXCUSED if presences.get(id_) is AttendanceStatus.EXCUSED else AttendanceStatus.ABSENT
-            for id_ in away
-        }
+        absentees = {}
+        for party_id in {member.party_id for member in self._members} - self._present_ids - self._represented_ids:
+            is_excused = presences.get(party_id) is AttendanceStatus.EXCUSED
+            absentees[party_id] = AttendanceStatus.EXCUSED if is_excused else AttendanceStatus.ABSENT
+        return absentees
 
     def _describe_representation(self, period: ProxyPeriod) -> str:
         text = _format_represented(self._timeline, period.giver_id, self._names.get(period.holder_id, ""))
@@ -242,24 +254,31 @@ class _FilledAttendanceBuilder:
                 notes.append(pgettext("proxy", "until {hour}", hour=hour))
         return notes
 
-    def _format_certification(self, came: int, represented: int) -> str:
+    def _format_certification(self, arrived_later: int, represented_later: int) -> str:
         """Format the sentence that certifies the attendance at the opening and afterwards."""
-        moment = self._opening
-        present = ngettext("one member present", "{count} members present", len(moment.all_present))
-        parts = [present if moment.all_present else _("no member present")]
-        remote = sum(mode is ParticipationMode.REMOTE for mode in moment.all_present.values())
-        if remote:
-            parts[0] = _("{present} ({count} of them remotely)", present=parts[0], count=remote)
-        if moment.all_represented:
-            parts.append(ngettext("one member represented", "{count} members represented", len(moment.all_represented)))
-        people = format_list(parts)
+        opening = self._opening
+        if opening.all_present:
+            present = ngettext("one member present", "{count} members present", len(opening.all_present))
+        else:
+            present = _("no member present")
+        remote_count = sum(mode is ParticipationMode.REMOTE for mode in opening.all_present.values())
+        if remote_count:
+            present = _("{present} ({count} of them remotely)", present=present, count=remote_count)
+
+        people = [present]
+        if represented := opening.all_represented:
+            people.append(ngettext("one member represented", "{count} members represented", len(represented)))
+
         later = []
-        if came:
-            later.append(ngettext("one member who came later", "{count} members who came later", came))
-        if represented:
-            later.append(ngettext("one member represented later", "{count} members represented later", represented))
+        if arrived_later:
+            later.append(ngettext("one member who came later", "{count} members who came later", arrived_later))
+        if represented_later:
+            later.append(
+                ngettext("one member represented later", "{count} members represented later", represented_later)
+            )
+
         total = sum(member.votes for member in self._members)
-        values = {"people": people, "votes": format_vote_count(moment.votes), "total": total}
+        values = {"people": format_list(people), "votes": format_vote_count(opening.votes), "total": total}
         if not later:
             return _(
                 "This attendance sheet, which shows {people} at the opening of the meeting, that is {votes} of "
@@ -324,24 +343,17 @@ def _list_remote_connections(
     names = {elector.party_id: elector.name for elector in detail.electors if detail.is_counted(elector)}
     order = {elector.party_id: elector.sort_key for elector in detail.electors}
 
-    def hours(instants: Iterable[datetime | None]) -> str:
+    def format_hours(instants: Iterable[datetime | None]) -> str:
         return ", ".join(format_time(timeline.to_local_time(at)) for at in instants if at is not None)
 
-    return tuple(
-        (
-            names[party_id],
-            hours(span.start for span in spans),
-            hours(span.end or detail.closed_at for span in spans),
-        )
-        for party_id, spans in sorted(
-            (
-                (id_, spans)
-                for id_, spans in compute_presence_spans(detail, ParticipationMode.REMOTE).items()
-                if id_ in names
-            ),
-            key=lambda pair: (order[pair[0]], pair[0]),
-        )
-    )
+    spans_by_party = compute_presence_spans(detail, ParticipationMode.REMOTE)
+    voter_ids = spans_by_party.keys() & names.keys()
+    connections = []
+    for party_id in sorted(voter_ids, key=lambda voter_id: (order[voter_id], voter_id)):
+        connected_at = format_hours(span.start for span in spans_by_party[party_id])
+        disconnected_at = format_hours(span.end or detail.closed_at for span in spans_by_party[party_id])
+        connections.append((names[party_id], connected_at, disconnected_at))
+    return tuple(connections)
 
 
 def _format_row_detail(elector: Elector, detail: LiveMeetingDetail, title: str) -> str:
@@ -367,13 +379,16 @@ def _format_proxies(givers: Sequence[str]) -> str:
     return ngettext("Proxy {of_names}", "Proxies {of_names}", len(givers), of_names=format_list(givers))
 
 
-def _build_totals(opening: PresenceSnapshot, came: int, represented: int) -> tuple[tuple[str, str], ...]:
-    room = sum(mode is ParticipationMode.ROOM for mode in opening.all_present.values())
-    later = ((pgettext("total", "Arrived later"), came), (pgettext("total", "Represented later"), represented))
-    return (
-        (pgettext("total", "Present at the opening"), str(room)),
-        (pgettext("total", "Remote at the opening"), str(len(opening.all_present) - room)),
-        (pgettext("total", "Represented at the opening"), str(len(opening.all_represented))),
-        (pgettext("total", "Votes at the opening"), str(opening.votes)),
-        *((label, str(count)) for label, count in later if count),
-    )
+def _build_totals(opening: PresenceSnapshot, arrived_later: int, represented_later: int) -> tuple[tuple[str, str], ...]:
+    room_count = sum(mode is ParticipationMode.ROOM for mode in opening.all_present.values())
+    totals = [
+        (pgettext("total", "Present at the opening"), room_count),
+        (pgettext("total", "Remote at the opening"), len(opening.all_present) - room_count),
+        (pgettext("total", "Represented at the opening"), len(opening.all_represented)),
+        (pgettext("total", "Votes at the opening"), opening.votes),
+    ]
+    if arrived_later:
+        totals.append((pgettext("total", "Arrived later"), arrived_later))
+    if represented_later:
+        totals.append((pgettext("total", "Represented later"), represented_later))
+    return tuple((label, str(count)) for label, count in totals)

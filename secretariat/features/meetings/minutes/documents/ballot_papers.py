@@ -21,11 +21,12 @@ def build_resolution_ballots(
     draft: MinutesDraft, resolutions: Sequence[ResolutionFact], votes: Sequence[int]
 ) -> tuple[PrintedBallot, ...]:
     """Build one ballot per resolution and voter; ``votes`` gives each voter's weight, printed on it."""
-    return tuple(
-        replace(ballot, notice=_("This ballot is worth {votes}.", votes=format_vote_count(weight)))
-        for ballot in (_build_ballot(draft, resolution) for resolution in resolutions)
-        for weight in votes
-    )
+    ballots = []
+    for resolution in resolutions:
+        ballot = _build_ballot(draft, resolution)
+        for weight in votes:
+            ballots.append(replace(ballot, notice=_("This ballot is worth {votes}.", votes=format_vote_count(weight))))
+    return tuple(ballots)
 
 
 def _build_ballot(draft: MinutesDraft, fact: ResolutionFact) -> PrintedBallot:
@@ -60,6 +61,7 @@ def build_election_ballots(
     """Build one election ballot per weight in ``votes``, with names to tick or yes/no boxes (AG-27)."""
     ballot = PrintedBallot(heading=_format_heading(draft), title=title, choices=tuple(names))
     notice_parts = [ngettext("One seat to fill", "{count} seats to fill", seats)]
+
     if kind is ElectionKind.APPROVAL:
         notes = (
             _("Tick yes or no for each candidate. A line without a cross is not counted."),
@@ -70,12 +72,13 @@ def build_election_ballots(
         ballot = replace(ballot, has_texts=True, notes=(_("Tick one list. A ballot with several crosses is spoilt."),))
     else:
         notice_parts.append(ngettext("one name at most", "{count} names at most", name_limit))
-        null = ngettext(
+        spoilt_rule = ngettext(
             "A ballot with more than one name is spoilt. A ballot without a name is blank.",
             "A ballot with more than {count} names is spoilt. You may choose fewer.",
             name_limit,
         )
-        ballot = replace(ballot, notes=(null,))
+        ballot = replace(ballot, notes=(spoilt_rule,))
+
     return tuple(replace(ballot, notice=" · ".join((*notice_parts, format_vote_count(weight)))) for weight in votes)
 
 

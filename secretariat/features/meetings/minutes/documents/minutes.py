@@ -110,24 +110,28 @@ def _iter_round_counts(round_: RoundFact) -> Iterator[_Count]:
 def build_full_minutes(draft: MinutesDraft, facts: MeetingFacts, *, is_generated: bool = False) -> MinutesContent:
     """Build the printable minutes. Only a free text gets the key facts and the agenda above it.
 
-    ``is_generated`` tells that the text, whose references were expanded for signing, came from the facts.
+    Pass ``is_generated`` for a text that came from the facts, but whose references were expanded for signing.
     """
     meeting = draft.meeting
     stored = draft.meeting.minutes.body
     body = render_minutes(facts, stored)
     document = build_minutes_document(draft)
+
     is_generated = is_generated or is_linked_to_facts(facts, stored) or has_generated_opening(body)
     if is_generated:
         document = replace(document, facts=(), agenda=(), subtitle=_format_subtitle(draft))
     elif facts.attendance.is_recorded and (meeting.totals or not meeting.prints_attendees):
         counts = (_("Attendance"), format_attendance_counts(facts.attendance))
         document = replace(document, facts=(*document.facts, counts))
+
     if is_generated and meeting.kind not in ASSEMBLIES:
         document = replace(document, attendees=())
     else:
         document = replace(document, attendees=(*document.attendees, *_iter_advance_attendees(facts)))
+
     if meeting.minutes_state not in LOCKED_MINUTES:
         body = add_signing_line(body, _("Done in {city}, on {date}.", city="…" * 10, date="…" * 8).removesuffix("."))
+
     elections = [election for item in facts.all_items for election in item.elections]
     votes = build_votes_csv(meeting.reference, facts.held_on, list_vote_lines(facts.resolutions, elections))
     return replace(document, body=body, signatories=build_minutes_signatories(facts), votes=votes)
@@ -179,22 +183,15 @@ def format_chair_title(chair: FormattedName | None) -> str:
 def build_decisions_listing(draft: MinutesDraft, facts: MeetingFacts) -> PrintedList:
     """Build a meeting's list of decisions: number, text, vote result, person in charge, due date (CA-7)."""
     meeting = draft.meeting
+    resolutions = [resolution for item in facts.all_items for resolution in item.resolutions]
     rows = [
         (str(resolution.number), resolution.title or resolution.text, format_short_result(resolution), "", "")
-        for item in facts.all_items
-        for resolution in item.resolutions
+        for resolution in sorted(resolutions, key=lambda resolution: resolution.number)
     ]
-    rows.sort(key=lambda row: int(row[0]))
-    rows += [
-        (
-            decision.reference,
-            decision.text,
-            "",
-            decision.responsible,
-            format_date(decision.due_on) if decision.due_on else "",
-        )
-        for decision in facts.decisions
-    ]
+    for decision in facts.decisions:
+        due_on = format_date(decision.due_on) if decision.due_on else ""
+        rows.append((decision.reference, decision.text, "", decision.responsible, due_on))
+
     return PrintedList(
         letterhead=build_letterhead(draft.association, draft.logo),
         title=_("List of decisions"),

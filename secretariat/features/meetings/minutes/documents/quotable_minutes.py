@@ -37,7 +37,7 @@ _PROXY_HOLDERS = re.compile(r"(détient|a voté avec) les? pouvoirs? d|^Pouvoirs
 class VotePassage:
     """Hold the Markdown ``text`` of resolution ``number``, or of an election if that is None.
 
-    The text is empty if it cannot be told from the rest of the minutes. ``heading`` is the title of its agenda item.
+    The text is empty if it cannot be found in the minutes. ``heading`` is the title of its agenda item.
     """
 
     number: int | None
@@ -196,7 +196,7 @@ def build_certified_extract(
     blocks = [escape_markdown_inline(drop_repeated_association(introduction))]
 
     if not needs_whole_text(votes):
-        if minutes.opening:  # It says the same, and where.
+        if minutes.opening:  # It names the meeting and its date like the introduction, and its place too.
             blocks = [minutes.opening]
         blocks.append(minutes.attendance)
         if any(vote.number is not None for vote in votes):
@@ -208,7 +208,10 @@ def build_certified_extract(
         # Nothing marks the votes in a free text, and sentences rebuilt from the records would not be a true copy.
         blocks.append(remove_signing_line(source.body).strip())
 
-    blocks += [*map(escape_markdown_inline, notes), "**{}**".format(_("Certified true extract")), signing_line]
+    blocks += [escape_markdown_inline(note) for note in notes]
+    blocks += ["**{}**".format(_("Certified true extract")), signing_line]
+    vote_lines = [line for vote in votes for line in vote.lines]
+
     return MinutesContent(
         letterhead=source.letterhead,
         title=_("Extract of the minutes {of_meeting}", of_meeting=minutes.of_meeting),
@@ -217,5 +220,5 @@ def build_certified_extract(
         facts=source.facts,
         body="\n\n".join(filter(None, blocks)),
         signatories=(signatory,),
-        votes=build_votes_csv(minutes.reference, minutes.held_on, [line for vote in votes for line in vote.lines]),
+        votes=build_votes_csv(minutes.reference, minutes.held_on, vote_lines),
     )

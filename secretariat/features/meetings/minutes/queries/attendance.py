@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime, time, timedelta
 from functools import cached_property
 from itertools import pairwise
+from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
 from sqlalchemy.orm import Session
@@ -34,6 +35,12 @@ from secretariat.features.members.rules.name_parsing import build_name_sort_key
 
 _MICROSECOND = timedelta(microseconds=1)
 _DEPARTURE_PROXY_WINDOW = timedelta(minutes=2)
+_MODES = {AttendanceStatus.PRESENT: ParticipationMode.ROOM, AttendanceStatus.REMOTE: ParticipationMode.REMOTE}
+
+
+class _TimedFact(NamedTuple):
+    instant: datetime
+    fact: MovementFact
 
 
 class AttendanceTimeline:
@@ -63,45 +70,46 @@ class AttendanceTimeline:
         """
         if self._detail.opened_at is None:
             return ()
+
         since = self._reported_until
-        rows = [row for row in self._detail.movements if row.at > since and (at is None or row.at <= at)]
-        facts = [
-            (row.at, 0, replace(fact, key=build_entry_key(MinutesEntryKind.MOVEMENT, row.id)))
-            for row in rows
-            if (fact := self._build_movement(row, at if is_vote and row.party_id not in took_part else None))
-            is not None
-        ]
-        facts += [(when, 1, fact) for when, fact in self._iter_proxy_changes(since, at)]
-        facts += [
-            (when, 2, fact)
-            for when, fact in (*self._iter_officer_changes(), *self._iter_roll_changes())
-            if since < when and (at is None or when <= at)
-        ]
+        changes = []
+        for row in self._detail.movements:
+            if _is_in_period(row.at, since, at):
+                vote_at = at if is_vote and row.party_id not in took_part else None
+                fact = self._build_movement(row, vote_at)
+                if fact is not None:
+                    key = build_entry_key(MinutesEntryKind.MOVEMENT, row.id)
+                    changes.append(_TimedFact(row.at, replace(fact, key=key)))
+
+        changes += self._iter_proxy_changes(since, at)
+        for change in (*self._iter_officer_changes(), *self._iter_roll_changes()):
+            if _is_in_period(change.instant, since, at):
+                changes.append(change)
+
         self._reported_until = max(since, at) if at is not None else datetime.max.replace(tzinfo=self._zone)
-        return tuple(
-            replace(fact, instant=when) for when, _rank, fact in sorted(facts, key=lambda timed_fact: timed_fact[:2])
-        )
+
+        # The sort is stable: changes made at the same instant stay in the order above.
+        changes.sort(key=lambda change: change.instant)
+        return tuple(replace(change.fact, instant=change.instant) for change in changes)
 
     def list_roll_changes_before_opening(self) -> tuple[MovementFact, ...]:
         """List the corrections of the roll that the opening figures include, in order."""
         opened_at = self._detail.opened_at
-        changes = sorted(self._iter_roll_changes(), key=lambda timed_fact: timed_fact[0])
-        return tuple(fact for when, fact in changes if opened_at is None or when <= opened_at)
+        changes = sorted(self._iter_roll_changes(), key=lambda change: change.instant)
+        return tuple(change.fact for change in changes if opened_at is None or change.instant <= opened_at)
 
-    def _iter_roll_changes(self) -> Iterable[tuple[datetime, MovementFact]]:
+    def _iter_roll_changes(self) -> Iterable[_TimedFact]:
         for elector in self._detail.electors:
             for rank, change in enumerate(elector.changes):
                 kind = MovementFactKind.ADMITTED if change.votes else MovementFactKind.BARRED
-                yield (
-                    change.at,
-                    MovementFact(
-                        at=self.to_local_time(change.at),
-                        who=self._names.format_party(elector.party_id),
-                        moved=MovementFactKind.ENROLLED if change.former_votes is None else kind,
-                        reason=change.reason,
-                        key=build_entry_key(MinutesEntryKind.ROLL, elector.party_id, rank),
-                    ),
+                fact = MovementFact(
+                    at=self.to_local_time(change.at),
+                    who=self._names.format_party(elector.party_id),
+                    moved=MovementFactKind.ENROLLED if change.former_votes is None else kind,
+                    reason=change.reason,
+                    key=build_entry_key(MinutesEntryKind.ROLL, elector.party_id, rank),
                 )
+                yield _TimedFact(change.at, fact)
 
     def _build_movement(self, row: MovementRow, vote_at: datetime | None) -> MovementFact | None:
         before = self._detail.snapshot(row.at - _MICROSECOND)
@@ -109,12 +117,18 @@ class AttendanceTimeline:
         who = self._names.format_party(row.party_id)
         if row.kind is MovementKind.LEFT:
             return self._build_departure(row, who, before, after, vote_at)
+
         previous_mode = before.present.get(row.party_id) or before.guests.get(row.party_id)
         if previous_mode is not None:
             # Switching between room and remote is not an arrival: the stay and its proxies continue.
             return None if previous_mode is row.mode else self._build_mode_change(row, who)
+
         holder = before.all_represented.get(row.party_id)
-        resumed = [g for g, h in after.all_represented.items() if h == row.party_id and g not in before.all_represented]
+        giver_ids = [
+            giver_id
+            for giver_id, holder_id in after.all_represented.items()
+            if holder_id == row.party_id and giver_id not in before.all_represented
+        ]
         has_left = any(
             movement.party_id == row.party_id and movement.kind is MovementKind.LEFT and movement.at <= row.at
             for movement in self._detail.movements
@@ -124,8 +138,8 @@ class AttendanceTimeline:
             who=who,
             moved=MovementFactKind.CAME_BACK if has_left else MovementFactKind.JOINED,
             is_remote=row.mode is ParticipationMode.REMOTE,
-            resumed=self._names.format_parties(resumed) if has_left else (),
-            brought=() if has_left else self._names.format_parties(resumed),
+            resumed=self._names.format_parties(giver_ids) if has_left else (),
+            brought=() if has_left else self._names.format_parties(giver_ids),
             fallen_holder=self._names.format_party(holder) if holder is not None else None,
         )
 
@@ -162,6 +176,7 @@ class AttendanceTimeline:
         gives_to = None
         if given_proxy is not None and given_proxy.holder_id is not None:
             gives_to = self._names.format_party(given_proxy.holder_id)
+
         return MovementFact(
             at=self.to_local_time(row.at),
             who=who,
@@ -180,45 +195,50 @@ class AttendanceTimeline:
                 return proxy
         return None
 
-    def _iter_officer_changes(self) -> Iterable[tuple[datetime, MovementFact]]:
-        """Yield (time, fact) for each change of chair or secretary."""
+    def _iter_officer_changes(self) -> Iterable[_TimedFact]:
+        """Yield each change of chair or secretary."""
         for rank, (former, present) in enumerate(pairwise(self._detail.officers)):
             chair = self._names.format_chair(present)
             secretary = self._names.format_typed_name(present.secretary)
             assert present.since is not None
             hour = self.to_local_time(present.since)
+
             if chair is not None and former.is_chair_replaced_by(present):
                 key = build_entry_key(MinutesEntryKind.OFFICERS, rank, "chair")
-                yield present.since, MovementFact(at=hour, who=chair, moved=MovementFactKind.TOOK_CHAIR, key=key)
+                fact = MovementFact(at=hour, who=chair, moved=MovementFactKind.TOOK_CHAIR, key=key)
+                yield _TimedFact(present.since, fact)
             if secretary is not None and former.is_secretary_replaced_by(present):
                 key = build_entry_key(MinutesEntryKind.OFFICERS, rank, "minutes")
-                yield present.since, MovementFact(at=hour, who=secretary, moved=MovementFactKind.TOOK_MINUTES, key=key)
+                fact = MovementFact(at=hour, who=secretary, moved=MovementFactKind.TOOK_MINUTES, key=key)
+                yield _TimedFact(present.since, fact)
 
-    def _iter_proxy_changes(self, since: datetime, until: datetime | None) -> Iterable[tuple[datetime, MovementFact]]:
-        """Yield (time, fact) for proxies reassigned, or given during the meeting other than on leaving."""
-        reported_ids = {
-            departure_proxy.id
-            for row in self._detail.movements
-            if row.kind is MovementKind.LEFT and (departure_proxy := self._find_departure_proxy(row)) is not None
-        }
+    def _iter_proxy_changes(self, since: datetime, until: datetime | None) -> Iterable[_TimedFact]:
+        """Yield the proxies that were reassigned, or given during the meeting other than on leaving."""
+        departures = [row for row in self._detail.movements if row.kind is MovementKind.LEFT]
+        departure_proxies = [self._find_departure_proxy(row) for row in departures]
+        reported_ids = {proxy.id for proxy in departure_proxies if proxy is not None}
+
         for proxy in self._detail.proxies:
             steps = [
                 (assignment.at, assignment.holder_id, MovementFactKind.RECEIVED) for assignment in proxy.assignments
             ]
             if proxy.id in self._in_session_proxies and proxy.id not in reported_ids and proxy.holder_id is not None:
                 steps.append((proxy.received_at, proxy.holder_id, MovementFactKind.GAVE))
-            for rank, (when, holder, moved) in enumerate(steps):
-                if since < when and (until is None or when <= until):
-                    yield (
-                        when,
-                        MovementFact(
-                            at=self.to_local_time(when),
-                            who=self._names.format_party(proxy.giver_id),
-                            moved=moved,
-                            gives_to=self._names.format_party(holder),
-                            key=build_entry_key(MinutesEntryKind.PROXY, proxy.id, rank),
-                        ),
+
+            for rank, (instant, holder_id, kind) in enumerate(steps):
+                if _is_in_period(instant, since, until):
+                    fact = MovementFact(
+                        at=self.to_local_time(instant),
+                        who=self._names.format_party(proxy.giver_id),
+                        moved=kind,
+                        gives_to=self._names.format_party(holder_id),
+                        key=build_entry_key(MinutesEntryKind.PROXY, proxy.id, rank),
                     )
+                    yield _TimedFact(instant, fact)
+
+
+def _is_in_period(instant: datetime, after: datetime, until: datetime | None) -> bool:
+    return after < instant and (until is None or instant <= until)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -263,14 +283,16 @@ def compute_proxy_periods(detail: LiveMeetingDetail, opened_at: datetime) -> tup
     running: dict[int, ProxyPeriod] = {}
     done: list[ProxyPeriod] = []
     for at in _list_proxy_change_times(detail, opened_at):
-        judged = {proxy.proxy_id: proxy for proxy in detail.snapshot(at).evaluated_proxies}
+        evaluated = {proxy.proxy_id: proxy for proxy in detail.snapshot(at).evaluated_proxies}
+
         for proxy_id, period in list(running.items()):
-            current = judged.get(proxy_id)
+            current = evaluated.get(proxy_id)
             if current is None or not current.counts or current.holder_id != period.holder_id:
                 ending = None if current is None or current.counts else current.standing
                 done.append(replace(period, span=MeetingTimeSpan(start=period.span.start, end=at), ending=ending))
                 del running[proxy_id]
-        for proxy_id, current in judged.items():
+
+        for proxy_id, current in evaluated.items():
             if current.counts and current.holder_id is not None and proxy_id not in running:
                 running[proxy_id] = ProxyPeriod(
                     proxy_id=proxy_id,
@@ -278,6 +300,7 @@ def compute_proxy_periods(detail: LiveMeetingDetail, opened_at: datetime) -> tup
                     holder_id=current.holder_id,
                     span=MeetingTimeSpan(start=at),
                 )
+
     return tuple(
         sorted((*done, *running.values()), key=lambda proxy_period: (proxy_period.span.start, proxy_period.proxy_id))
     )
@@ -290,9 +313,19 @@ def _list_proxy_change_times(detail: LiveMeetingDetail, opened_at: datetime) -> 
     instants = {row.at for row in detail.movements if row.party_id in party_ids}
     for proxy in detail.proxies:
         instants |= {proxy.received_at, *(assignment.at for assignment in proxy.assignments)}
-        instants |= {proxy.withdrawn_at} if proxy.withdrawn_at is not None else set()
+        if proxy.withdrawn_at is not None:
+            instants.add(proxy.withdrawn_at)
+
     until = detail.closed_at or detail.now
     return [opened_at, *sorted(at for at in instants if opened_at < at < until)]
+
+
+class VoteQuorum(NamedTuple):
+    """Hold the quorum of a vote, and how it differs from the last one stated in the minutes."""
+
+    quorum: QuorumFact | None
+    has_new_figures: bool
+    has_new_rule: bool
 
 
 class QuorumTracker:
@@ -301,15 +334,16 @@ class QuorumTracker:
     def __init__(self, session: Session, meeting: Meeting, opening: QuorumFact | None) -> None:
         self._session = session
         self._meeting = meeting
-        self._opening = self._last = opening
+        self._opening = opening
+        self._last = opening
 
     @cached_property
     def _follows_list(self) -> bool:
         sitting = load_live_meeting_record(self._session, self._meeting.id)
         return not self._meeting.quorum_counts_list_only and (sitting is None or sitting.opened_at is None)
 
-    def record_vote_quorum(self, vote: Resolution, snapshot: QuorumSnapshot) -> tuple[QuorumFact | None, bool, bool]:
-        """Remember a vote's stored quorum and return (quorum, figures changed, rule changed)."""
+    def record_vote_quorum(self, vote: Resolution, snapshot: QuorumSnapshot) -> VoteQuorum:
+        """Remember a vote's stored quorum, and compare it with the previous one."""
         meeting = self._meeting
         if vote.stated is not None and vote.closed_at is not None and self._follows_list:
             # The list may have been completed since the vote was typed.
@@ -317,19 +351,21 @@ class QuorumTracker:
                 self._session, meeting, vote.part, vote.closed_at, meeting.held_on, vote, from_list=True
             )
             snapshot = QuorumSnapshot.from_count(listed.quorum)
+
         quorum = self._build_fact(vote, snapshot)
         last = self._last
         self._last = quorum
-        return quorum, _get_figures_key(quorum) != _get_figures_key(last), _get_rule_key(quorum) != _get_rule_key(last)
+        return VoteQuorum(
+            quorum,
+            has_new_figures=_get_figures_key(quorum) != _get_figures_key(last),
+            has_new_rule=_get_rule_key(quorum) != _get_rule_key(last),
+        )
 
     def load_quorum_at(self, vote: Resolution, instant: datetime) -> tuple[QuorumFact | None, bool]:
         """Return (quorum, rule changed) at an instant when a resolution was not put to the vote."""
         meeting = self._meeting
-        now = load_attendance_at(
-            self._session, meeting, vote.part, instant, meeting.held_on, vote, from_list=True
-        ).quorum
-        snapshot = QuorumSnapshot.from_count(now)
-        quorum = self._build_fact(vote, snapshot)
+        listed = load_attendance_at(self._session, meeting, vote.part, instant, meeting.held_on, vote, from_list=True)
+        quorum = self._build_fact(vote, QuorumSnapshot.from_count(listed.quorum))
         return quorum, _get_rule_key(quorum) != _get_rule_key(self._last)
 
     def load_special_quorum(self, vote: Resolution, instant: datetime) -> QuorumFact | None:
@@ -356,6 +392,7 @@ class QuorumTracker:
             counts_votes=snapshot.counts_votes,
             is_reached=snapshot.threshold is None or snapshot.counted >= snapshot.threshold,
         )
+
         statutes = load_statutes_for_subject(self._session, self._meeting, vote.part, vote.subject)
         return replace(
             quorum,
@@ -378,41 +415,59 @@ def _get_rule_key(quorum: QuorumFact | None) -> tuple[object, ...]:
     return (quorum.fraction, quorum.is_strict, quorum.article) if quorum is not None else ()
 
 
-_MODES = {AttendanceStatus.PRESENT: ParticipationMode.ROOM, AttendanceStatus.REMOTE: ParticipationMode.REMOTE}
+class _Person(NamedTuple):
+    name: str
+    organisation: str
+    stays: list[SpeakerPresence]
 
 
 def load_speakers(session: Session, detail: LiveMeetingDetail, names: ParticipantNames) -> tuple[Speaker, ...]:
     """Load each possible speaker of a meeting once, by surname; namesakes keep their first names."""
-    stayed: dict[int, list[SpeakerPresence]] = {}
-    for mode in ParticipationMode:
-        for party_id, times in compute_presence_spans(detail, mode).items():
-            stayed.setdefault(party_id, []).extend(
-                SpeakerPresence(mode=mode, start=span.start, end=span.end) for span in times
-            )
-    people: list[tuple[str, str, list[SpeakerPresence]]] = []
-    for row in load_attendance_records(session, detail.meeting.id):
-        if row.presence in _MODES and row.party_id is None:
-            people.append((row.name, row.organisation or row.title, [SpeakerPresence(mode=_MODES[row.presence])]))
-        elif row.presence in _MODES and row.party_id is not None:
-            stayed.setdefault(row.party_id, [SpeakerPresence(mode=_MODES[row.presence])])
-    people += [(*names.get_attendee(elector.party_id), stayed.get(elector.party_id, [])) for elector in detail.electors]
-    people_by_key: dict[str, tuple[str, str, list[SpeakerPresence]]] = {}
-    for name, organisation, spans in people:
-        people_by_key.setdefault(name_key(name), (name, organisation, []))[2].extend(spans)
+    people: dict[str, _Person] = {}
+    for name, organisation, stays in _load_people(session, detail, names):
+        person = people.setdefault(name_key(name), _Person(name, organisation, []))
+        person.stays.extend(stays)
+
+    # A chair or a secretary whose presence is not recorded is taken to be in the room.
     for officers in detail.officers:
         for name in (officers.chaired_by, officers.secretary):
-            spans = people_by_key.setdefault(name_key(name), (name, "", []))[2]
-            spans += [] if spans else [SpeakerPresence(mode=ParticipationMode.ROOM)]
-    all_speakers = [
-        Speaker(name=name, short_name=names.format_with_title(name), organisation=organisation, stays=tuple(spans))
-        for name, organisation, spans in sorted(
-            people_by_key.values(), key=lambda person: build_name_sort_key(person[0])
-        )
+            person = people.setdefault(name_key(name), _Person(name, "", []))
+            if not person.stays:
+                person.stays.append(SpeakerPresence(mode=ParticipationMode.ROOM))
+
+    speakers = [
+        Speaker(name=name, short_name=names.format_with_title(name), organisation=organisation, stays=tuple(stays))
+        for name, organisation, stays in sorted(people.values(), key=lambda person: build_name_sort_key(person.name))
         if name
     ]
-    name_counts = Counter(speaker.short_name for speaker in all_speakers if speaker.stays)
-    for index, speaker in enumerate(all_speakers):
-        has_namesake = name_counts[speaker.short_name] > bool(speaker.stays)
-        if has_namesake:
-            all_speakers[index] = replace(speaker, short_name=names.format_with_title(speaker.name, in_full=True))
-    return tuple(all_speakers)
+
+    present_by_short_name = Counter(speaker.short_name for speaker in speakers if speaker.stays)
+    for index, speaker in enumerate(speakers):
+        namesake_count = present_by_short_name[speaker.short_name] - (1 if speaker.stays else 0)
+        if namesake_count > 0:
+            speakers[index] = replace(speaker, short_name=names.format_with_title(speaker.name, in_full=True))
+    return tuple(speakers)
+
+
+def _load_people(session: Session, detail: LiveMeetingDetail, names: ParticipantNames) -> list[_Person]:
+    """Load the attendees who have no record, then everybody on the roll, with the periods of their presence."""
+    stays_by_party: dict[int, list[SpeakerPresence]] = {}
+    for mode in ParticipationMode:
+        for party_id, spans in compute_presence_spans(detail, mode).items():
+            stays = [SpeakerPresence(mode=mode, start=span.start, end=span.end) for span in spans]
+            stays_by_party.setdefault(party_id, []).extend(stays)
+
+    people = []
+    for row in load_attendance_records(session, detail.meeting.id):
+        if row.presence not in _MODES:
+            continue
+        stays = [SpeakerPresence(mode=_MODES[row.presence])]
+        if row.party_id is None:
+            people.append(_Person(row.name, row.organisation or row.title, stays))
+        else:
+            stays_by_party.setdefault(row.party_id, stays)
+
+    for elector in detail.electors:
+        name, organisation = names.get_attendee(elector.party_id)
+        people.append(_Person(name, organisation, stays_by_party.get(elector.party_id, [])))
+    return people

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
-from datetime import date, datetime, time, timedelta
+from datetime import date, datetime, timedelta
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -16,6 +16,7 @@ from secretariat.core.text_normalization import list_name_rotations, name_key
 from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.letterhead_data import format_registered_address
+from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.association.rules.statutes_in_force import resolve_statutes, select_rules_in_force
 from secretariat.features.committees.models import Committee
@@ -23,7 +24,6 @@ from secretariat.features.committees.queries.mandates import load_mandate_rows
 from secretariat.features.committees.rules import (
     GOVERNING_KINDS,
     PRESIDENCY,
-    CommitteeKind,
     MandateFunction,
     list_held_offices,
 )
@@ -51,6 +51,7 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     NoteFact,
     PauseFact,
     QuorumFact,
+    VoidProxyFact,
 )
 from secretariat.features.meetings.minutes.rules.minutes_generator import build_minutes_entries, render_minutes
 from secretariat.features.meetings.minutes.rules.speaker_autocomplete import SpeakerIndex
@@ -106,67 +107,41 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
     names = ParticipantNames(session, detail)
     timeline = AttendanceTimeline(detail, names)
     minutes = load_minutes_row(session, meeting.id)
+
     late_voter_ids = load_voters_imported_after(session, meeting.id, detail.opened_at)
     opening_detail = rewind_to_opening(session, detail)
     opening = load_opening_snapshot(session, meeting, detail)
     attended = list(load_attendance_records(session, meeting.id))
     quorum = _build_quorum_fact(opening_detail, opening)
     votes = VoteFactsLoader(session, meeting, detail, names, timeline, quorum)
-    is_opened = detail.opened_at is not None
-    items = tuple(
-        ItemFact(
-            id=row.id,
-            number=row.position,
-            title=row.title,
-            presenter=format_presenter(names, row.presenter, was_live=bool(detail.opened_at or detail.movements)),
-            is_late=row.is_late and meeting.convened_on is not None,
-            announced_on=row.announced_on,
-            last_sending_on=detail.meeting.sending.adding_until,
-            part=record.part,
-            details=_get_printed_details(record, votes, is_announced=detail.meeting.issued_count > 0),
-            notes=_build_notes(detail, row.id, now),
-            resolutions=votes.get_item_resolutions(row.id),
-            elections=votes.get_item_elections(row.id),
-            awaited=_find_awaited_vote(row, votes, is_opened=is_opened, is_day_reached=meeting.held_on <= today),
-        )
-        for row, record in zip(
-            detail.meeting.agenda,
-            load_agenda_records(session, meeting.id),
-            strict=True,
-        )
-    )
+    items = _load_items(session, meeting, detail, names, votes, now=now, today=today)
     days, channels = _load_convocation_dates(session, meeting)
+
     first = detail.officers[0]
     last = detail.officers[-1]
     has_successor = len(detail.officers) > 1
     # The saved minutes name their signer, who also chaired the opening unless somebody took over.
     typed_chair = names.format_typed_name(first.chaired_by or ("" if has_successor else minutes.chaired_by))
-    has_failed = meeting.state is MeetingState.QUORUM_FAILED
-    attendance = _build_attendance(
-        opening_detail, names, opening, attended, load_advance_voter_ids(session, meeting.id) - late_voter_ids
-    )
+
+    advance_voter_ids = load_advance_voter_ids(session, meeting.id) - late_voter_ids
     attendance = replace(
-        attendance,
+        _build_attendance(opening_detail, names, opening, attended, advance_voter_ids),
         roll_changes=timeline.list_roll_changes_before_opening(),
         absent_officers=_find_absent_officers(detail, names, opening),
     )
-    if association.street or association.locality:
-        seat = format_registered_address(association)
-    else:
-        seat = prefix_with_to(association.city)
-    closed_at: time | None
+
+    closed_at = None
     if detail.closed_at:
         closed_at = timeline.to_local_time(detail.closed_at)
     elif attended or meeting.totals:
         closed_at = meeting.ends
-    else:
-        closed_at = None
+
     return MeetingFacts(
         association=association.name,
         has_organisations=association.member_kind.has_organisations,
         kind=meeting.kind,
         title=meeting.title,
-        seat=seat,
+        registered_office=_format_registered_office(association),
         body=detail.meeting.body,
         held_on=meeting.held_on,
         starts=meeting.starts,
@@ -187,17 +162,15 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
         closed_at=closed_at,
         chair=names.add_office(typed_chair or names.format_chair(first)),
         secretary=names.add_office(names.format_typed_name(first.secretary or last.secretary or minutes.secretary)),
-        tellers=", ".join(
-            teller.text for name in detail.tellers.split(", ") if (teller := names.format_typed_name(name))
-        ),
+        tellers=_format_tellers(detail.tellers, names),
         attendance=_add_imported_voters(attendance, names, load_imported_voters(session, meeting.id)),
         online=describe_vote_imports(session, meeting, detail.closed_at),
         quorum=quorum,
         second_needs_no_quorum=detail.statutes.second_without_quorum,
         is_quorum_unknown=detail.figures.threshold is None and not _is_no_quorum_confirmed(session, meeting),
-        has_failed=has_failed,
+        has_failed=meeting.state is MeetingState.QUORUM_FAILED,
         is_held=meeting.state is MeetingState.CLOSED,
-        went_ahead=meeting.went_ahead or is_opened or detail.meeting.has_results,
+        went_ahead=meeting.went_ahead or detail.opened_at is not None or detail.meeting.has_results,
         notes=_build_notes(detail, None, now),
         items=items,
         off_agenda_item=_build_off_agenda_item(votes),
@@ -211,6 +184,53 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
         last_secretary=names.add_office(names.format_typed_name(last.secretary)) if has_successor else None,
         annexes=load_annexes(session, meeting.id),
         time_zone=meeting.time_zone,
+    )
+
+
+def _format_registered_office(association: AssociationDetail) -> str:
+    """Format the association's address, or else only its town, e.g. « à Lyon »."""
+    if association.street or association.locality:
+        return format_registered_address(association)
+    return prefix_with_to(association.city)
+
+
+def _format_tellers(typed_names: str, names: ParticipantNames) -> str:
+    tellers = [names.format_typed_name(name) for name in typed_names.split(", ")]
+    return ", ".join(teller.text for teller in tellers if teller)
+
+
+def _load_items(
+    session: Session,
+    meeting: Meeting,
+    detail: LiveMeetingDetail,
+    names: ParticipantNames,
+    votes: VoteFactsLoader,
+    *,
+    now: datetime,
+    today: date,
+) -> tuple[ItemFact, ...]:
+    """Load the facts of each agenda item, with its notes and votes."""
+    is_opened = detail.opened_at is not None
+    was_live = is_opened or bool(detail.movements)
+    records = load_agenda_records(session, meeting.id)
+
+    return tuple(
+        ItemFact(
+            id=row.id,
+            number=row.position,
+            title=row.title,
+            presenter=format_presenter(names, row.presenter, was_live=was_live),
+            is_late=row.is_late and meeting.convened_on is not None,
+            announced_on=row.announced_on,
+            last_sending_on=detail.meeting.sending.adding_until,
+            part=record.part,
+            details=_get_printed_details(record, votes, is_announced=detail.meeting.issued_count > 0),
+            notes=_build_notes(detail, row.id, now),
+            resolutions=votes.get_item_resolutions(row.id),
+            elections=votes.get_item_elections(row.id),
+            awaited=_find_awaited_vote(row, votes, is_opened=is_opened, is_day_reached=meeting.held_on <= today),
+        )
+        for row, record in zip(detail.meeting.agenda, records, strict=True)
     )
 
 
@@ -297,6 +317,7 @@ def _build_quorum_fact(detail: LiveMeetingDetail, opening: PresenceSnapshot) -> 
     quorum = opening.quorum
     if not (detail.has_check_ins or quorum.room or quorum.remote or quorum.represented):
         return None
+
     return QuorumFact(
         base=detail.figures.base,
         threshold=detail.figures.threshold,
@@ -332,48 +353,30 @@ def _build_attendance(
     lists_names = detail.meeting.kind not in ASSEMBLIES
     rows = list(attended)
     members = {elector.party_id for elector in detail.electors if detail.is_counted(elector)}
-
-    def list_member_ids(*presences: AttendanceStatus) -> list[int]:
-        return [row.party_id for row in rows if row.presence in presences and row.party_id in members]
-
-    others = [
-        row
-        for row in rows
-        if row.party_id not in members and row.presence in (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE)
-    ]
-    came = {row.party_id for row in detail.movements}
     children = {elector.party_id for elector in detail.electors if find_guardian_note(elector.reasons)}
+    guests = _list_guests(detail, names, opening, rows, members, children, lists_names=lists_names)
 
-    def format_guest(row: Attendance) -> FormattedName:
-        if row.party_id is not None and row.party_id in children:
-            return names.format_party(row.party_id)
-        details = ", ".join(filter(None, (row.title, row.organisation)))
-        return FormattedName(text=f"{row.name} ({details})" if details else row.name)
-
-    listed_guests = [row for row in others if lists_names or row.party_id not in came]
-    guests = tuple(format_guest(row) for row in listed_guests)
-    checked_in = came.intersection(row.party_id for row in others).union(
-        opening.guests.keys() - members if detail.has_check_ins else ()
-    )
-    guests += names.format_parties(checked_in.difference(row.party_id for row in listed_guests))
     room = [party_id for party_id, mode in opening.all_present.items() if mode is ParticipationMode.ROOM]
     remote = [party_id for party_id, mode in opening.all_present.items() if mode is ParticipationMode.REMOTE]
     represented = members.intersection(opening.all_represented)
+    attending = {*room, *remote, *represented}
+    advance = (in_advance & members) - attending
+    away = members - attending - advance
+    excused = [row.party_id for row in rows if row.presence is AttendanceStatus.EXCUSED and row.party_id in away]
+    absent = set() if opening.totals else away - set(excused)
+
     latest = detail.snapshot() if detail.has_check_ins else opening
     waived = {
         proxy.giver_id: proxy.waived
         for proxy in (*opening.evaluated_proxies, *latest.evaluated_proxies)
         if proxy.waived is not None and proxy.standing is not ProxyStatus.EXPECTED
     }
-    excused = list_member_ids(AttendanceStatus.EXCUSED)
-    attending = {*room, *remote, *represented}
-    advance = (in_advance & members) - attending
-    excused = [party_id for party_id in excused if party_id not in attending | advance]
-    absent = set() if opening.totals else members - attending - advance - set(excused)
+
     if opening.totals or detail.figures.counts_votes or detail.non_voter_ids:
         without_vote = 0
     else:
         without_vote = detail.figures.base - detail.figures.voter_count
+
     return AttendanceFact(
         room=names.format_parties(room),
         remote=names.format_parties(remote),
@@ -382,9 +385,9 @@ def _build_attendance(
         advance=names.format_parties(advance),
         absent=names.format_parties(absent),
         guests=guests,
-        pouvoirs=_group_proxies(opening, rows, names),
+        held_proxies=_group_proxies(opening, rows, names),
         void_proxies=tuple(
-            (proxy.giver_id, names.format_party(proxy.giver_id), _(proxy.standing.label))
+            VoidProxyFact(proxy.giver_id, names.format_party(proxy.giver_id), _(proxy.standing.label))
             for proxy in opening.evaluated_proxies
             if proxy.standing in VOID_STATUSES and not detail.has_check_ins
         ),
@@ -400,21 +403,51 @@ def _build_attendance(
     )
 
 
+def _list_guests(
+    detail: LiveMeetingDetail,
+    names: ParticipantNames,
+    opening: PresenceSnapshot,
+    rows: Iterable[Attendance],
+    member_ids: set[int],
+    child_ids: set[int],
+    *,
+    lists_names: bool,
+) -> tuple[FormattedName, ...]:
+    """List those who attended without counting as members: from the attendance list, then from the check-ins."""
+
+    def format_guest(row: Attendance) -> FormattedName:
+        if row.party_id is not None and row.party_id in child_ids:
+            return names.format_party(row.party_id)
+        details = ", ".join(filter(None, (row.title, row.organisation)))
+        return FormattedName(text=f"{row.name} ({details})" if details else row.name)
+
+    present = (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE)
+    guest_rows = [row for row in rows if row.party_id not in member_ids and row.presence in present]
+    arrived_ids = {row.party_id for row in detail.movements}
+    listed_rows = [row for row in guest_rows if lists_names or row.party_id not in arrived_ids]
+    listed_guests = tuple(format_guest(row) for row in listed_rows)
+
+    checked_in_ids = arrived_ids.intersection(row.party_id for row in guest_rows)
+    if detail.has_check_ins:
+        checked_in_ids |= opening.guests.keys() - member_ids
+    return listed_guests + names.format_parties(checked_in_ids.difference(row.party_id for row in listed_rows))
+
+
 def _add_imported_voters(
     attendance: AttendanceFact, names: ParticipantNames, cast: set[tuple[int, int]]
 ) -> AttendanceFact:
     """Add imported voters to the attendance; ``cast`` holds (party id, caster's id) pairs."""
     givers_by_holder: dict[int, list[int]] = {}
-    for party_id, by in cast:
-        if party_id != by:
-            givers_by_holder.setdefault(by, []).append(party_id)
+    for party_id, caster_id in cast:
+        if party_id != caster_id:
+            givers_by_holder.setdefault(caster_id, []).append(party_id)
+
     proxies = tuple(
-        HeldProxiesFact(holder=names.format_party(by), givers=names.format_parties(givers_by_holder[by]))
-        for by in names.sort_ids(givers_by_holder)
+        HeldProxiesFact(holder=names.format_party(holder_id), givers=names.format_parties(givers_by_holder[holder_id]))
+        for holder_id in names.sort_ids(givers_by_holder)
     )
-    return replace(
-        attendance, imported_voters=names.format_parties({party_id for party_id, _by in cast}), imported_proxies=proxies
-    )
+    voters = names.format_parties({party_id for party_id, _caster_id in cast})
+    return replace(attendance, imported_voters=voters, imported_proxies=proxies)
 
 
 def _group_proxies(
@@ -429,6 +462,7 @@ def _group_proxies(
             typed.setdefault(typed_names.get(giver, ""), []).append(giver)
         else:
             known.setdefault(holder, []).append(giver)
+
     groups = [(names.format_party(holder), known[holder]) for holder in names.sort_ids(known)]
     groups += [
         (names.format_typed_name(name) or FormattedName(text=name), typed[name])
@@ -441,18 +475,22 @@ def _find_absent_officers(
     detail: LiveMeetingDetail, names: ParticipantNames, opening: PresenceSnapshot
 ) -> tuple[str, ...]:
     """Return the names of the meeting's chair and secretary who are on the roll but not among those who came."""
-    came = {*opening.present, *opening.guests, *(row.party_id for row in detail.movements)}
+    attendee_ids = {*opening.present, *opening.guests, *(row.party_id for row in detail.movements)}
     first = detail.officers[0]
     minutes = detail.meeting.minutes
+
     absent = []
     for officer in dict.fromkeys((first.chaired_by or minutes.chaired_by, first.secretary or minutes.secretary)):
         keys = list_name_rotations(strip_civility(officer))
-        party_ids = {
-            elector.party_id
-            for elector in detail.electors
-            if keys and name_key(names.get_attendee(elector.party_id)[0]) in keys
-        }
-        if came and party_ids and came.isdisjoint(party_ids):
+        if not keys:
+            continue
+
+        party_ids = set()
+        for elector in detail.electors:
+            name, _organisation = names.get_attendee(elector.party_id)
+            if name_key(name) in keys:
+                party_ids.add(elector.party_id)
+        if attendee_ids and party_ids and attendee_ids.isdisjoint(party_ids):
             absent.append(officer)
     return tuple(absent)
 
@@ -463,10 +501,12 @@ def _load_convocation_dates(session: Session, meeting: Meeting) -> tuple[tuple[d
         Mailing.is_erratum.is_(False), Message.sent_on.is_not(None)
     )
     rows = list(session.execute(query))
+
     days = sorted({sent_on for sent_on, _channel in rows})
     if not days:
         entered = () if meeting.convened_on is None else (meeting.convened_on,)
         return entered, tuple(channel for channel in Channel if channel.value == meeting.convened_way)
+
     used = {channel for _sent_on, channel in rows}
     return tuple(days), tuple(channel for channel in Channel if channel in used)
 
@@ -482,11 +522,6 @@ def iter_meeting_texts(session: Session) -> Iterator[tuple[int, str]]:
     ):
         for meeting_id, *parts in session.execute(query):
             yield meeting_id, strip_fact_references("\n".join(filter(None, parts)))
-
-
-__all__ = ["load_annexes", "load_minutes_checks", "load_checks_for_facts", "load_minutes_page", "load_rendered_minutes"]
-
-_DECLARED_COMMITTEE_KINDS = (CommitteeKind.BOARD, CommitteeKind.BUREAU)
 
 
 def load_minutes_page(session: Session, meeting: Meeting, *, now: datetime, today: date) -> MinutesEditorData:
@@ -519,10 +554,16 @@ def _propose_chair_and_secretary(session: Session, meeting: Meeting) -> dict[str
         mandates = [row for row in mandates if row.body_id == meeting.body_id]
     else:
         mandates = [row for row in mandates if row.body_kind in GOVERNING_KINDS]
-    wanted = {"chaired_by": {*PRESIDENCY, MandateFunction.LEADER}, "secretary": {MandateFunction.SECRETARY}}
+
+    def find_officer(offices: set[MandateFunction]) -> str:
+        for mandate in mandates:
+            if offices.intersection(list_held_offices(mandate.function, mandate.given_title)):
+                return mandate.person
+        return ""
+
     return {
-        key: next((row.person for row in mandates if offices & {*list_held_offices(row.function, row.given_title)}), "")
-        for key, offices in wanted.items()
+        "chaired_by": find_officer({*PRESIDENCY, MandateFunction.LEADER}),
+        "secretary": find_officer({MandateFunction.SECRETARY}),
     }
 
 
@@ -560,25 +601,40 @@ def _find_member_id(session: Session, person_id: int | None) -> int:
 
 def _load_ineligible_winners(
     session: Session, meeting: Meeting, election_id: int, today: date
-) -> tuple[tuple[int, str, str], ...]:
-    elected = [
-        candidate
-        for candidate in election_queries.load_candidates(session, election_id)
-        if candidate.mandate_id is not None
-    ]
+) -> tuple[completeness_checks.IneligibleWinner, ...]:
+    candidates = election_queries.load_candidates(session, election_id)
+    elected = [candidate for candidate in candidates if candidate.mandate_id is not None]
     election = session.get_one(Election, election_id)
-    warnings = (
-        election_queries.compute_candidate_warnings(session, meeting, election, elected, today) if elected else {}
+    if not elected:
+        return ()
+
+    warnings = election_queries.compute_candidate_warnings(session, meeting, election, elected, today)
+    winners = []
+    for candidate in elected:
+        if reasons := election_queries.filter_personal_warnings(warnings.get(candidate.id, ())):
+            member_id = candidate.organisation_id or _find_member_id(session, candidate.person_id)
+            winners.append(completeness_checks.IneligibleWinner(member_id, candidate.name, format_reasons(reasons)))
+    return tuple(winners)
+
+
+def _load_undeclared_winners(
+    session: Session, committees: Mapping[int, Committee]
+) -> dict[int, tuple[completeness_checks.UndeclaredWinner, ...]]:
+    """Load the winners who lack a detail that the prefecture requires. Both mappings are by election id."""
+    elected = (
+        select(Candidate.election_id, Party)
+        .join(Party, Party.id == Candidate.person_id)
+        .where(Candidate.election_id.in_(committees), Candidate.mandate_id.is_not(None))
+        .order_by(Party.sort_key, Party.id)
     )
-    return tuple(
-        (
-            candidate.organisation_id or _find_member_id(session, candidate.person_id),
-            candidate.name,
-            format_reasons(reasons),
-        )
-        for candidate in elected
-        if (reasons := election_queries.filter_personal_warnings(warnings.get(candidate.id, ())))
-    )
+
+    undeclared: dict[int, tuple[completeness_checks.UndeclaredWinner, ...]] = {}
+    for election_id, person in session.execute(elected):
+        has_details = person.profession and person.nationality and person.city
+        if committees[election_id].kind in _DECLARED_COMMITTEE_KINDS and not has_details:
+            winner = completeness_checks.UndeclaredWinner(_find_member_id(session, person.id), person.name, person.id)
+            undeclared[election_id] = (*undeclared.get(election_id, ()), winner)
+    return undeclared
 
 
 def _load_check_context(session: Session, meeting: Meeting, today: date) -> completeness_checks.MinutesCheckContext:
@@ -588,20 +644,13 @@ def _load_check_context(session: Session, meeting: Meeting, today: date) -> comp
         .where(Election.meeting_id == meeting.id)
     )
     committees = dict(session.execute(query).all())
-    undeclared: dict[int, tuple[tuple[int, str, int], ...]] = {}
-    elected = (
-        select(Candidate.election_id, Party)
-        .join(Party, Party.id == Candidate.person_id)
-        .where(Candidate.election_id.in_(committees), Candidate.mandate_id.is_not(None))
-        .order_by(Party.sort_key, Party.id)
-    )
-    for election_id, person in session.execute(elected):
-        if committees[election_id].kind in _DECLARED_COMMITTEE_KINDS and not (
-            person.profession and person.nationality and person.city
-        ):
-            winner = _find_member_id(session, person.id), person.name, person.id
-            undeclared[election_id] = (*undeclared.get(election_id, ()), winner)
-    ends = {id_: add_months(meeting.held_on, body.term_months) for id_, body in committees.items() if body.term_months}
+    undeclared = _load_undeclared_winners(session, committees)
+    ends = {
+        election_id: add_months(meeting.held_on, committee.term_months)
+        for election_id, committee in committees.items()
+        if committee.term_months
+    }
+
     texts = {}
     subjects = {}
     for resolution in load_resolutions(session, meeting.id):
@@ -610,13 +659,16 @@ def _load_check_context(session: Session, meeting: Meeting, today: date) -> comp
             texts[resolution.id] = item.details or get_standard_resolution_text(item.subject, meeting.kind, item.title)
         if meeting.kind in ASSEMBLIES:
             subjects[resolution.id] = resolution.subject
-    unfit = {id_: _load_ineligible_winners(session, meeting, id_, today) for id_ in committees}
+
+    ineligible = {
+        election_id: _load_ineligible_winners(session, meeting, election_id, today) for election_id in committees
+    }
     return completeness_checks.MinutesCheckContext(
         totals_requirements=load_totals_requirements(session, meeting, today) if meeting.totals else None,
         usual_texts=texts,
         subjects=subjects,
         usual_ends=ends,
         undeclared=undeclared,
-        ineligible=unfit,
+        ineligible=ineligible,
         is_roll_outdated=any(change.affects_counts for change in load_roll_differences(session, meeting, today)),
     )

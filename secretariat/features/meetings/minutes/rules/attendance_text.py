@@ -261,10 +261,12 @@ def format_markdown_heading(text: str, level: int = 2) -> str:
 def build_opening_blocks(facts: MeetingFacts) -> list[str]:
     """Write the opening paragraphs of the minutes: who met, when and where, then the officers."""
     name = _("the association {name}", name=facts.association)
-    if facts.seat and not facts.has_organisations:
-        name = _("{association}, based {address},", association=name, address=facts.seat)
-    elif facts.seat:
-        name = _("{association}, whose registered office is at {address},", association=name, address=facts.seat)
+    if facts.registered_office and not facts.has_organisations:
+        name = _("{association}, based {address},", association=name, address=facts.registered_office)
+    elif facts.registered_office:
+        name = _(
+            "{association}, whose registered office is at {address},", association=name, address=facts.registered_office
+        )
     members = drop_repeated_association(_format_members(facts.kind, facts.body, name))
     when = format_date(facts.held_on)
     if (hour := facts.opened_at or facts.starts) is not None:
@@ -421,7 +423,7 @@ def build_attendance_blocks(facts: MeetingFacts) -> list[str]:
     if attendance.guests and not attendance.lists_names:
         sentences.append(_("Also attending without a vote: {names}.", names=join_formatted_names(attendance.guests)))
     blocks.append(join_sentences(*sentences))
-    if attendance.pouvoirs and attendance.lists_names:
+    if attendance.held_proxies and attendance.lists_names:
         held = [
             ngettext(
                 "{holder} holds the proxy {of_names}",
@@ -430,7 +432,7 @@ def build_attendance_blocks(facts: MeetingFacts) -> list[str]:
                 holder=proxies.holder.text,
                 of_names=_format_givers(proxies.givers),
             )
-            for proxies in attendance.pouvoirs
+            for proxies in attendance.held_proxies
         ]
         blocks.append(f"{join_clauses(held)}.")
     blocks += [format_overruled_proxy(giver.text, defect) for giver, defect in attendance.overruled_proxies]

@@ -9,6 +9,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from functools import partial
 from textwrap import shorten
+from typing import NamedTuple
 
 from secretariat.core.i18n import N_, Reason, _, for_document
 from secretariat.core.locale_formatting import format_date, format_time
@@ -103,21 +104,35 @@ class MinutesCheck:
         return capitalise_first(_(self.reason[0], **self.reason[1]))
 
 
+class UndeclaredWinner(NamedTuple):
+    """Name an elected person who lacks a detail that the prefecture requires, and the member whose record shows her."""
+
+    member_id: int
+    name: str
+    person_id: int
+
+
+class IneligibleWinner(NamedTuple):
+    """Name an elected person who has eligibility warnings, and the member whose record shows her."""
+
+    member_id: int
+    name: str
+    reasons: str
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MinutesCheckContext:
     """Hold the extra data used to check minutes.
 
-    ``usual_texts`` is the announced or standard text by resolution id. By election id, ``usual_ends`` is the default
-    end of mandates, and ``undeclared`` lists (member id, name, person id) of winners lacking details that the
-    prefecture requires.
+    ``usual_texts`` is the announced or standard text by resolution id. ``usual_ends``, the default end of
+    mandates, is by election id, like ``undeclared`` and ``ineligible``.
     """
 
     usual_texts: Mapping[int, str] = field(default_factory=dict)
     subjects: Mapping[int, AgendaSubject] = field(default_factory=dict)  # by resolution of an assembly
     usual_ends: Mapping[int, date] = field(default_factory=dict)
-    undeclared: Mapping[int, tuple[tuple[int, str, int], ...]] = field(default_factory=dict)
-    ineligible: Mapping[int, tuple[tuple[int, str, str], ...]] = field(default_factory=dict)
-    """By election id, (member id, name, reasons) for winners with eligibility warnings."""
+    undeclared: Mapping[int, tuple[UndeclaredWinner, ...]] = field(default_factory=dict)
+    ineligible: Mapping[int, tuple[IneligibleWinner, ...]] = field(default_factory=dict)
     totals_requirements: TotalsRequirements | None = None
     is_roll_outdated: bool = False
 
@@ -240,7 +255,9 @@ def _iter_meeting_checks(facts: MeetingFacts, text: str) -> Iterator[MinutesChec
     yield _build_check(
         N_("the name of the association"), facts.association, MinutesFixTarget.ASSOCIATION, hint=settings
     )
-    yield _build_check(N_("the address of the association"), facts.seat, MinutesFixTarget.ASSOCIATION, hint=settings)
+    yield _build_check(
+        N_("the address of the association"), facts.registered_office, MinutesFixTarget.ASSOCIATION, hint=settings
+    )
     yield _build_check(
         N_("the place of the meeting"), facts.place or facts.is_remote_possible, MinutesFixTarget.OPENING, hint=opening
     )

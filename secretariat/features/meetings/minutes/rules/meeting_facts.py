@@ -6,6 +6,7 @@ import enum
 from dataclasses import dataclass, field
 from datetime import date, datetime, time
 from fractions import Fraction
+from typing import NamedTuple
 
 from secretariat.features.association.rules import MajorityBase, MeetingKind, TieBreak
 from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
@@ -55,6 +56,14 @@ class HeldProxiesFact:
     givers: tuple[FormattedName, ...]
 
 
+class VoidProxyFact(NamedTuple):
+    """Describe a proxy that does not count; ``defect`` is translated."""
+
+    giver_id: int
+    giver: FormattedName
+    defect: str
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AttendanceFact:
     """Hold the attendance at the opening. ``guests`` are not counted; ``advance`` voted without attending.
@@ -70,9 +79,9 @@ class AttendanceFact:
     advance: tuple[FormattedName, ...] = ()
     absent: tuple[FormattedName, ...] = ()
     guests: tuple[FormattedName, ...] = ()
-    pouvoirs: tuple[HeldProxiesFact, ...] = ()
+    held_proxies: tuple[HeldProxiesFact, ...] = ()
     child_count: int = 0  # Children counted as present because their guardian votes.
-    void_proxies: tuple[tuple[int, FormattedName, str], ...] = ()  # (giver's id, giver, defect)
+    void_proxies: tuple[VoidProxyFact, ...] = ()
     overruled_proxies: tuple[tuple[FormattedName, str], ...] = ()  # Likewise, but counted.
     absent_officers: tuple[str, ...] = ()  # The meeting's chair or secretary, if counted as absent.
     vote_count: int = 0
@@ -361,7 +370,7 @@ class MeetingFacts:
     """
 
     association: str
-    seat: str
+    registered_office: str
     has_organisations: bool = True
     kind: MeetingKind
     title: str = ""
