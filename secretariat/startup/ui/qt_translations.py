@@ -14,14 +14,17 @@ def install_translator() -> None:
     app = QCoreApplication.instance()
     if app is None:
         return
+
     for old in _installed:
         QCoreApplication.removeTranslator(old)
     _installed.clear()
+
     if get_language() == "fr":
         locale = QLocale(QLocale.Language.French, QLocale.Country.France)
     else:
         locale = QLocale(QLocale.Language.English)
     QLocale.setDefault(locale)
+
     translator = QTranslator()
     folder = QLibraryInfo.path(QLibraryInfo.LibraryPath.TranslationsPath)
     if translator.load(f"qtbase_{get_language()}", folder):

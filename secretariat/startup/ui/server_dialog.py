@@ -33,6 +33,7 @@ if TYPE_CHECKING:
 
 _SIZE = QSize(680, 460)
 _SIZE_WITH_OPTIONS = QSize(680, 640)
+_MAX_PORT = 65_535
 
 
 class ServerDialog(ModalDialog):
@@ -49,6 +50,7 @@ class ServerDialog(ModalDialog):
         self._moved_file = ""  # set while the association is closed for its move
         recent = next((target for target in window.settings.recent_files if "://" in target), None)
         self._address = ServerAddress.parse(recent) if recent else ServerAddress()
+
         self._build_form()
         self.strip = ResultStrip()
         self.progress = JobProgressBar()
@@ -58,23 +60,26 @@ class ServerDialog(ModalDialog):
         self.move_button.hide()
         self._fields = ScrollColumn(self.form)
         fill_layout(self.body, (self._fields, 1), self.strip, self.progress)
+
         self.copy_button = self.add_button(_("Copy the association to a file…"), on=self._copy_to_file)
         self.copy_button.setVisible(self._context.app is not None and self._context.app.store.is_server)
         self.main_button = self.add_form_buttons(_("Connect"), icon="", on=self._connect, is_default=True)
         self.cancel_button = self.form_footer.close_button
-        (self.password if recent else self.host).setFocus()
+        first_field = self.password if recent else self.host
+        first_field.setFocus()
 
     def _build_form(self) -> None:
         address = self._address
-        self.host, self.database, self.user = (
-            QLineEdit(text) for text in (address.host, address.database, address.user)
-        )
+        self.host = QLineEdit(address.host)
+        self.database = QLineEdit(address.database)
+        self.user = QLineEdit(address.user)
         self.password = QLineEdit()
         self.password.setEchoMode(QLineEdit.EchoMode.Password)
         self.port = QLineEdit(str(address.port or DEFAULT_PORT))
         self.certificate = QLineEdit(address.options.get("sslrootcert", ""))
         self.allows_plain = QCheckBox(_("Accept an unencrypted connection"))
         self.allows_plain.setChecked(address.options.get("sslmode") in OPTIONAL_TLS_MODES)
+
         self._rows = {
             field: FieldRow(title, field)
             for field, title in (
@@ -85,6 +90,7 @@ class ServerDialog(ModalDialog):
                 (self.port, _("Port")),
             )
         }
+
         hint = _("Optional. It strengthens the check of the server’s identity.")
         certificate = FieldRow(_("Certificate of the server"), self.certificate, help=hint)
         certificate.add_link(button(_("Choose…"), "link", compact=True, on=self._choose_certificate))
@@ -94,12 +100,14 @@ class ServerDialog(ModalDialog):
             column(row((port, 1), (column(), 3)), certificate, self.allows_plain, label(risk, "small", wrap=True))
         )
         self.options_button = button(_("More options"), "link", compact=True, on=self._show_options)
+
         self.form = Panel("surface", margins=(0, 0, 8, 0), spacing=12)
         self.form.add(row(host, database, spacing=16), row(user, password, spacing=16))
         self.form.add(row(self.options_button, None), self.options, None)
         self.options.hide()
         if self.allows_plain.isChecked():  # a risk accepted for one server must not pass unseen to another
             self._show_options()
+
         for field in (*self._rows, self.certificate):
             field.textChanged.connect(self._clear_answer)
         self.allows_plain.toggled.connect(self._clear_answer)
@@ -131,30 +139,36 @@ class ServerDialog(ModalDialog):
         port = self.port.text().strip() or str(DEFAULT_PORT)
         if host.count(":") == 1:  # « bureau:5433 »
             host, port = host.split(":")
-        errors = {
-            field: _("This field is required.")
-            for field in (self.host, self.database, self.user)
-            if not field.text().strip()
-        }
+
+        errors: dict[QLineEdit, str] = {}
+        for field in (self.host, self.database, self.user):
+            if not field.text().strip():
+                errors[field] = _("This field is required.")
         if not host.startswith("/") and not all(character.isalnum() or character in ".-_:" for character in host):
             errors[self.host] = _("Type only its name or its address, such as 192.168.1.20.")
-        if not (port.isdecimal() and 0 < int(port) < 65_536):
+        if not (port.isdecimal() and 0 < int(port) <= _MAX_PORT):
             errors[self.port] = _("The port is a number, usually 5432.")
             self._show_options()
+
         for field, field_row in self._rows.items():
             field_row.set_state("error" if field in errors else "", errors.get(field, ""))
         if errors:
             next(iter(errors)).setFocus()
             return None
+
+        return self._build_address(host, int(port))
+
+    def _build_address(self, host: str, port: int) -> ServerAddress:
         options = dict(self._address.options) if host == self._address.host else {}
         options["sslrootcert"] = self.certificate.text().strip()
         if self.allows_plain.isChecked():
             options["sslmode"] = "prefer"
         elif options.get("sslmode") != "verify-full":
             options["sslmode"] = ""
+
         return ServerAddress(
             host=host,
-            port=None if int(port) == DEFAULT_PORT else int(port),
+            port=None if port == DEFAULT_PORT else port,
             database=self.database.text().strip(),
             user=self.user.text().strip(),
             options={name: value for name, value in options.items() if value},
@@ -164,9 +178,8 @@ class ServerDialog(ModalDialog):
         """Run a step beside the database thread, so that a silent server delays nothing else."""
         self._clear_answer()
         self._set_busy(True)
-        self._job = job = self._context.runner.submit(
-            work, lane="files", title=title, on_done=on_done, on_failed=self._show_error
-        )
+        job = self._context.runner.submit(work, lane="files", title=title, on_done=on_done, on_failed=self._show_error)
+        self._job = job
         job.ended.connect(self._on_step_ended)
         self.progress.follow(job)
 
@@ -177,7 +190,9 @@ class ServerDialog(ModalDialog):
     def _on_step_ended(self) -> None:
         self._job = None
         self._set_busy(False)
-        (self.cancel_button if self.main_button.isHidden() else self.main_button).setFocus()
+        focused_button = self.cancel_button if self.main_button.isHidden() else self.main_button
+        focused_button.setFocus()
+
         if file := self._moved_file:  # the move failed or was stopped
             self._moved_file = ""
             self._window.opening.open_at_startup(file)
@@ -202,6 +217,7 @@ class ServerDialog(ModalDialog):
             self.accept()
             self._window.open_target(self._address.url)
             return
+
         absent = _("This server has no association in a database named “{name}”.", name=name)
         if app is None or app.store.file is None:
             advice = _("Check the name. To put an association there, open its file first, then come back here.")
@@ -241,9 +257,11 @@ class ServerDialog(ModalDialog):
         settings.recent_files = [target for target in settings.recent_files if target != file]
         settings.remember_file(report.destination)
         settings.save()
+
         if not report.is_password_lost:
             move_drafts(file, report.destination)
         self._window.opening.open_at_startup(report.destination)
+
         warning = _(
             "The file “{name}” is no longer the association: tell the others not to work in it."
             " Give them their login in Settings › Users.",

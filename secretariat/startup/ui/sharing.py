@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
-from PySide6.QtCore import QSize, QTimer
+from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QApplication, QLineEdit
 
 from secretariat.core.draft_storage import move_drafts
@@ -15,7 +15,6 @@ from secretariat.db.errors import ReadOnlyError
 from secretariat.db.shared_folder import CopyNotArrivedError, FolderUnreachableError, start_sharing
 from secretariat.db.writer_note import FileInUseError, build_busy_error, find_other_writer
 from secretariat.startup.ui.missing_actions import show_missing_actions
-from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs import file_chooser
 from secretariat.ui.dialogs.base import ModalDialog
@@ -43,31 +42,28 @@ class SharingDialog(ModalDialog):
         self._window = window
         self.is_other_chosen = False
         fill_layout(self.body, *(label(text, wrap=True) for text in paragraphs))
+
         self.name = QLineEdit()
         self.name.setMaxLength(80)
-        name_row = self._name_row = FieldRow(_("Your name, for the others to see"), self.name, required=True)
-        self.body.addWidget(name_row)
-        name_row.setVisible(not window.context.opened.store.person)
+        self._name_row = FieldRow(_("Your name, for the others to see"), self.name, required=True)
+        self.body.addWidget(self._name_row)
+        self._name_row.setVisible(not window.context.opened.store.person)
         self.body.addStretch(1)
+
         if other_verb:
             self.add_button(other_verb, on=self._choose_other)
         self.main_button = self.add_button(verb, "primary", on=self.accept, is_default=True)
-        self._fit_height()
-        (self.main_button if name_row.isHidden() else self.name).setFocus()
+        self.fit_height_to_content(_DIALOG_WIDTH)
 
-    def _fit_height(self) -> None:
-        layout = self.layout()
-        width = theme.current().px(_DIALOG_WIDTH)
-        assert layout is not None
-        layout.activate()
-        self.set_preferred_size(QSize(width, layout.totalHeightForWidth(width)))
+        first_control = self.main_button if self._name_row.isHidden() else self.name
+        first_control.setFocus()
 
     def accept(self) -> None:
         if self._name_row.isHidden() or self.name.text().strip():
             super().accept()
         else:
             self._name_row.set_state("error", _("Enter your name, so that the history shows who did what."))
-            self._fit_height()
+            self.fit_height_to_content(_DIALOG_WIDTH)
             self.name.setFocus()
 
     def _choose_other(self) -> None:
@@ -79,8 +75,11 @@ class SharingDialog(ModalDialog):
         is_accepted = self.exec() == ModalDialog.DialogCode.Accepted
         window = self._window
         name = " ".join(self.name.text().split())
-        if name and (app := window.context.app) is not None:
-            window.settings.actor = app.store.actor = app.store.person = name
+        app = window.context.app
+        if name and app is not None:
+            window.settings.actor = name
+            app.store.actor = name
+            app.store.person = name
             window.settings.save()
             window.show_actor()
         self.deleteLater()
@@ -97,19 +96,27 @@ def show_sharing(window: Any) -> None:
     elif refusal := app.store.find_refusal(Permission.ADMINISTRATION):
         window.context.notify(refusal, kind="refused")
     else:
-        dialog = SharingDialog(
-            window,
-            _("Share through a folder"),
-            _(
-                "Choose a folder that the others can open too: in OneDrive, Dropbox or Nextcloud, on the network or on "
-                "a stick. The program keeps an up-to-date copy of the association there."
-            ),
-            _(_ONE_AT_A_TIME),
-            verb=_("Choose the folder…"),
-            other_verb=_("Close"),
-        )
-        if dialog.run() and (folder := file_chooser.ask_folder(window, _("Share through a folder"))):
-            share_through(window, folder)
+        _offer_sharing(window)
+
+
+def _offer_sharing(window: Any) -> None:
+    dialog = SharingDialog(
+        window,
+        _("Share through a folder"),
+        _(
+            "Choose a folder that the others can open too: in OneDrive, Dropbox or Nextcloud, on the network or on "
+            "a stick. The program keeps an up-to-date copy of the association there."
+        ),
+        _(_ONE_AT_A_TIME),
+        verb=_("Choose the folder…"),
+        other_verb=_("Close"),
+    )
+    if not dialog.run():
+        return
+
+    folder = file_chooser.ask_folder(window, _("Share through a folder"))
+    if folder is not None:
+        share_through(window, folder)
 
 
 def share_through(window: Any, folder: Path) -> None:
@@ -144,15 +151,14 @@ def _show_shared_folder(window: Any, title: str, *, can_stop: bool = False) -> N
         other_verb=_("Stop sharing…") if can_stop else "",
     )
     dialog.run()
-    if dialog.is_other_chosen and window.context.ask(
-        window,
-        _("Stop sharing on this computer?"),
-        _(
-            "You keep the association as it is now. You will no longer get the others’ changes, nor they yours. The "
-            "shared folder is left as it is."
-        ),
-        verb=_("Stop sharing"),
-    ):
+    if not dialog.is_other_chosen:
+        return
+
+    warning = _(
+        "You keep the association as it is now. You will no longer get the others’ changes, nor they yours. The "
+        "shared folder is left as it is."
+    )
+    if window.context.ask(window, _("Stop sharing on this computer?"), warning, verb=_("Stop sharing")):
         window.opening.reopen(
             lambda _file: shared.stop_sharing(),
             on_done=lambda _none: window.context.notify(_("This computer no longer shares the association.")),
@@ -180,12 +186,15 @@ class ReadOnlyBanner(ResultStrip):
         self._was_read_only = self._app.store.read_only_error is not None
         self._obstacle = self._app.store.read_only_error  # of a file that is not shared through a folder
         self._follows_note = self._app.shared_folder is None and isinstance(self._obstacle, FileInUseError)
-        self._seen_copies = 0 if (shared := self._app.shared_folder) is None else len(shared.link.seen_copies)
+        shared = self._app.shared_folder
+        self._seen_copies = 0 if shared is None else len(shared.link.seen_copies)
+
         self.update_button = button(_("See the latest changes"), "secondary", compact=True, on=self._reopen)
         self.work_button = button(_("Start working"), "primary", compact=True, on=self._reopen)
         self.take_over_button = button(_("Work anyway…"), "secondary", compact=True, on=self.take_over)
         for action in (self.update_button, self.work_button, self.take_over_button):
             self.add_action(action)
+
         self._timer = QTimer(self, singleShot=True, interval=REFRESH_INTERVAL_MS)
         self._timer.timeout.connect(self.refresh)
         window.show_banner(self)
@@ -200,9 +209,11 @@ class ReadOnlyBanner(ResultStrip):
     def refresh(self) -> None:
         """Look at the folder outside the GUI thread, since it may be slow, and show what has changed."""
         if self._window.context.app is self._app:
-            act(self._window.context, self._look, lane="files", owner=self).ended.connect(self._on_refreshed)
+            act(self._window.context, self._read_folder_state, lane="files", owner=self).ended.connect(
+                self._on_refreshed
+            )
 
-    def _look(self, _progress: object) -> None:
+    def _read_folder_state(self, _progress: object) -> None:
         if (shared := self._app.shared_folder) is not None:
             shared.name = self._app.store.actor
             self._app.release_shared_folder_if_reader()
@@ -245,6 +256,7 @@ class ReadOnlyBanner(ResultStrip):
         shared = self._app.shared_folder
         if window.context.app is not self._app:
             return
+
         self._show_state()
         if QApplication.activeModalWidget() is not None:  # what is typed there must not vanish
             return
@@ -263,8 +275,10 @@ class ReadOnlyBanner(ResultStrip):
         can_take_over = isinstance(obstacle, (FileInUseError, CopyNotArrivedError, FolderUnreachableError))
         is_followed = shared is not None or self._follows_note
         is_free = is_reading and is_followed and not can_take_over
+
         if is_followed and store.role is Role.READ_ONLY and not store.is_user_unknown:
-            is_free = can_take_over = False
+            is_free = False
+            can_take_over = False
             self.set_result("info", _("Your role lets you look at everything, but change nothing."))
         elif is_free:
             detail = _("What you see is out of date until you start working.") if is_outdated else ""
@@ -277,8 +291,13 @@ class ReadOnlyBanner(ResultStrip):
                 "have to enter them again."
             )
             self.set_result("warn", str(obstacle or ""), detail)
+
         if is_reading and is_followed:  # disabled buttons give the present reason
-            store.read_only_error = ReadOnlyError(_MAY_START) if is_free else obstacle or ReadOnlyError()
+            if is_free:
+                store.read_only_error = ReadOnlyError(_MAY_START)
+            else:
+                store.read_only_error = obstacle or ReadOnlyError()
+
         self.work_button.setVisible(is_free)
         self.update_button.setVisible(is_outdated and not is_free)
         self.take_over_button.setVisible(is_reading and can_take_over)

@@ -29,7 +29,9 @@ def _get_server_name() -> str:
     """Return this user's local socket name, kept short because it becomes a temporary file name."""
     import hashlib
 
-    user = os.environ.get("USERNAME") or str(getattr(os, "getuid", str)())
+    user = os.environ.get("USERNAME", "")
+    if not user and hasattr(os, "getuid"):
+        user = str(os.getuid())
     return "secretariat-" + hashlib.sha256(f"{user}\n{settings_file().absolute()}".encode()).hexdigest()[:16]
 
 
@@ -56,11 +58,13 @@ class SingleInstance(QObject):
         file = instance_lock_file()
         with suppress_and_log("the running instance was not registered", OSError):
             file.parent.mkdir(parents=True, exist_ok=True)
+
         lock = QLockFile(str(file))
         lock.setStaleLockTime(0)  # a window may be open for days; a process that has died never holds the lock
         if not _get_lock_owner(file):
             # Qt would keep for ever a file whose process died before writing its id. One that is held is not removed.
             lock.removeStaleLockFile()
+
         if lock.tryLock(wait_ms):
             self._lock = lock
             return True
@@ -87,7 +91,8 @@ class SingleInstance(QObject):
 
         self._window = window
         QLocalServer.removeServer(_get_server_name())  # left by a crashed process: we hold the lock
-        server = self._server = QLocalServer(self)
+        server = QLocalServer(self)
+        self._server = server
         server.setSocketOptions(QLocalServer.SocketOption.UserAccessOption)
         server.newConnection.connect(self._on_new_connection)
         server.listen(_get_server_name())
@@ -107,6 +112,7 @@ class SingleInstance(QObject):
             if socket.bytesAvailable() > _MAX_MESSAGE_SIZE:
                 socket.abort()
             return
+
         import json
 
         try:
@@ -116,12 +122,18 @@ class SingleInstance(QObject):
         except (ValueError, TypeError, KeyError):
             socket.abort()
             return
+
         is_closing = self._window.is_closing
         socket.write(b"leaving\n" if is_closing else b"taken\n")
         socket.flush()
         socket.disconnectFromServer()
-        if not is_closing:
-            QTimer.singleShot(0, self, self._quit if command == "quit" else lambda: self._show(target))
+
+        if is_closing:
+            return
+        if command == "quit":
+            QTimer.singleShot(0, self, self._quit)
+        else:
+            QTimer.singleShot(0, self, lambda: self._show(target))
 
     def _show(self, target: str) -> None:
         _bring_forward(self._window)
@@ -143,9 +155,13 @@ class SingleInstance(QObject):
         """Close as the user would: dialogs first, one after the other, then the windows."""
         top_dialog = QApplication.activePopupWidget() or QApplication.activeModalWidget()
         if top_dialog is not None:
-            top_dialog.reject() if isinstance(top_dialog, QDialog) else top_dialog.close()
+            if isinstance(top_dialog, QDialog):
+                top_dialog.reject()
+            else:
+                top_dialog.close()
             QTimer.singleShot(_STEP_MS, self, self._quit)
             return
+
         for window in [*self._window.backup_viewers, self._window]:
             window.close()
 
@@ -156,6 +172,7 @@ def ask_to_quit(limit_ms: int = CLOSING_MS) -> bool:
     instance = SingleInstance()
     if instance.claim():
         return True
+
     deadline = time.monotonic() + limit_ms / 1000
     process = _get_lock_owner(instance_lock_file())
     _send_request({"ask": "quit"}, limit_ms)
@@ -163,6 +180,7 @@ def ask_to_quit(limit_ms: int = CLOSING_MS) -> bool:
     while not instance.claim(_STEP_MS) and process in (0, _get_lock_owner(instance_lock_file())):
         if not _remaining_ms(deadline):
             return False
+
     del application
     return _wait_for_exit(process, _remaining_ms(deadline))
 

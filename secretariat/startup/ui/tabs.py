@@ -92,6 +92,6 @@ def _load_pages(window: QWidget, specs: Sequence[PageSpec]) -> None:
 
 def _preload_services(app: Application) -> None:
     app.load_services()
-    find_communes("")
+    find_communes("")  # only to load the list of communes
     for name in _PRELOADED_MODULES:
         import_module(name)

@@ -6,7 +6,6 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QPushButton, QWidget
 
 from secretariat.core import key_storage
@@ -23,7 +22,6 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.password_strength import is_trivial_password
 from secretariat.core.progress import Progress
 from secretariat.db.raw_sqlite import read_file_key
-from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.widgets.basic_controls import button, label, row, wrap_layout
@@ -48,6 +46,7 @@ class KeyStepsDialog(ModalDialog):
         self.body.addWidget(self.form)
         self.body.addWidget(self.problem)
         self.body.addStretch(1)
+
         self.next_button = self.add_form_buttons(_("Continue"), icon="", on=self.submit, is_default=True)
         self.cancel_button = self.form_footer.close_button
         self._on_submit: Callable[[], object] = self.accept
@@ -77,15 +76,8 @@ class KeyStepsDialog(ModalDialog):
         self.body.insertWidget(0, self.form)
         self.form.show()
         self.form.changed.connect(self.problem.hide)
-        self._fit_to_content()
+        self.fit_height_to_content(_WIDTH)
         self.form.focus_first_empty()
-
-    def _fit_to_content(self) -> None:
-        layout = self.layout()
-        width = theme.current().px(_WIDTH)
-        assert layout is not None
-        layout.activate()
-        self.set_preferred_size(QSize(width, layout.totalHeightForWidth(width)))
 
     def add_buttons(self, *buttons: QPushButton) -> None:
         """Add a line of secondary buttons to the form."""
@@ -132,14 +124,14 @@ class KeyStepsDialog(ModalDialog):
         if self.form.validate_all():
             self._on_submit()
         else:
-            self._fit_to_content()
+            self.fit_height_to_content(_WIDTH)
             self.form.focus(self.form.invalid_keys()[0])
 
     def show_problem(self, text: str) -> None:
         """Show why the step failed, and select the first field to type it again."""
         self.problem.setText(text)
         self.problem.show()
-        self._fit_to_content()
+        self.fit_height_to_content(_WIDTH)
         if self.form.fields:
             self.form.focus(next(iter(self.form.fields)))
 
@@ -230,6 +222,7 @@ class UnlockDialog(KeyStepsDialog):
         except UserError as error:
             self.show_problem(str(error))
             return
+
         self.begin_step(_("The key is right. Choose your own password for this computer; it may be your usual one."))
         self.add_new_password(_("Your password"))
         self.add_remember_box()

@@ -23,12 +23,14 @@ class UserChoiceDialog(ModalDialog):
         self.choices = {
             user.name: QRadioButton(f"{user.name} ({_(user.role.label)})".replace("&", "&&")) for user in users.users
         }
+
         self.add_button(_("Close") if users.current else _("Only read"), on=self.reject)
         self.confirm = self.add_button(_("Continue"), "primary", on=self.accept, is_default=True)
         self.confirm.setEnabled(False)
         for choice in self.choices.values():
             self.body.addWidget(choice)
             choice.toggled.connect(self._enable_confirm)
+
         if users.current is None:
             hint = _("If your name is not here, ask {name} to add you.", name=users.find_administrator())
             self.body.addWidget(label(hint, "muted", wrap=True))

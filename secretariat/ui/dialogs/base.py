@@ -200,6 +200,14 @@ class ModalDialog(QDialog):
         if self.isVisible():
             self._fit_to_window()
 
+    def fit_height_to_content(self, width: int) -> None:
+        """Give the dialog a width, in pixels at 100 %, and the height that its content then needs."""
+        layout = self.layout()
+        assert layout is not None
+        layout.activate()
+        scaled_width = theme.current().px(width)
+        self.set_preferred_size(QSize(scaled_width, layout.totalHeightForWidth(scaled_width)))
+
     def _fit_to_window(self) -> None:
         window = self.parentWidget()
         if window is None or not window.isVisible():

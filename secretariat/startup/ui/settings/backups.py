@@ -113,21 +113,25 @@ class BackupsSection(SettingsSection):
                 "Your data is backed up automatically on this computer. Automatic backups go back up to twelve months."
             )
         super().__init__(context, _("Backups"), description)
+
         self.main_window = window
         self._state: _BackupsState | None = None
         self._new_backup: Backup | None = None  # to select once it is listed
         self.backup_button = button(_("Make a backup…"), "primary", icon="upload", on=self._offer_destinations)
         fill_layout(self.head, self.backup_button)
+
         self.copy_status = ResultStrip("info")
         self.stop_button = button(_("Stop copying there"), compact=True, on=lambda: self._set_mirror(None))
         self.copy_status.add_action(self.stop_button)
         self.body.add(self.copy_status)
+
         self.model = RowTableModel(COLUMNS)
         self.view = RowTableView(self.model, row_height=36, lead=12, name=_("Backups"))
         self.view.setMinimumHeight(112)
         self.view.current_changed.connect(lambda _row: self._update_buttons())
         self.view.activated_row.connect(lambda _row: self.view_backup())
         self.empty = EmptyState("download", _("No backup yet"), _("The first one is made when the file is closed."))
+
         self.view_button = button(_("Look at it"), icon="search", on=self.view_backup)
         self.restore_button = button(_("Restore…"), "danger", icon="undo", on=self.restore)
         self.versions_button = button(_("Other versions…"), on=self.choose_version)
@@ -135,6 +139,7 @@ class BackupsSection(SettingsSection):
         self.body.add(
             (self.view, 1), self.empty, row(self.versions_button, None, self.view_button, self.restore_button)
         )
+
         if is_server:
             self.restore_button.hide()
             advice = _(
@@ -157,7 +162,9 @@ class BackupsSection(SettingsSection):
         content = self.body.content
         content.setStretch(content.count() - 1, 0 if state.backups else 1)  # without a table, the rest stays at the top
         self.empty.setVisible(not state.backups)
+
         self._show_copy_status(state)
+
         if self._new_backup is not None and any(backup.path == self._new_backup.path for backup in state.backups):
             self.view.select_id(str(self._new_backup.path))
             self._new_backup = None
@@ -169,21 +176,9 @@ class BackupsSection(SettingsSection):
         day = self.context.settings.ui.get("copies", {}).get(state.target)
         mirror = state.copies.mirror
         self.stop_button.setVisible(mirror is not None)
+
         if mirror is not None:
-            is_mirrored = state.copies.is_mirror_available and state.copies.mirrored_at is not None
-            tone: Tone = "info" if is_mirrored else "warn"
-            cloud_name = state.copies.cloud_name
-            if cloud_name and is_mirrored:
-                title = _("Backups are also copied to {place}", place=cloud_name)
-            elif cloud_name:
-                title = _("Backups are no longer copied to {place}", place=cloud_name)
-            elif is_mirrored:
-                title = _("Backups will also be copied to the second location")
-            else:
-                title = _("Backups are no longer copied to the second location")
-            if state.copies.is_on_same_disk:
-                tone = "warn"
-                title = _(_SAME_DISK)
+            tone, title = _describe_mirror(state.copies)
             self.copy_status.set_result(tone, title, format_mirror_status(state.copies))
         elif day:
             self.copy_status.set_result(
@@ -251,6 +246,7 @@ class BackupsSection(SettingsSection):
         app = self.context.app
         if state is None or app is None:
             return
+
         today = self.context.to_local_time(app.clock.now()).date()
         name = f"{get_database_name(state.target)}-{today.isoformat()}{ASSOCIATION_SUFFIX}"
         target = self.context.ask_save(
@@ -285,37 +281,58 @@ class BackupsSection(SettingsSection):
         state = self._state
         if backup is None or state is None:
             return
+
+        title = _("Restore the backup of {when}?", when=format_backup_time(backup.created_at))
+        text = _format_restore_warning(backup, state)
+        verb = _("Restore the backup")
+        if self.context.ask(self, title, text, verb=verb, safe=_("Keep the current file"), is_final=True):
+            main_window = self.main_window
+            self.window().close()
+            main_window.opening.restore(backup.path)
+
+
+def _describe_mirror(status: BackupStatus) -> tuple[Tone, str]:
+    """Return the tone and the title of the message about a configured mirror."""
+    if status.is_on_same_disk:
+        return "warn", _(_SAME_DISK)
+
+    is_mirrored = status.is_mirror_available and status.mirrored_at is not None
+    if status.cloud_name and is_mirrored:
+        return "info", _("Backups are also copied to {place}", place=status.cloud_name)
+    if status.cloud_name:
+        return "warn", _("Backups are no longer copied to {place}", place=status.cloud_name)
+    if is_mirrored:
+        return "info", _("Backups will also be copied to the second location")
+    return "warn", _("Backups are no longer copied to the second location")
+
+
+def _format_restore_warning(backup: Backup, state: _BackupsState) -> str:
+    """Compare a backup with the current file, and list the latest actions that restoring it would remove."""
+    if backup.is_before_upgrade:  # its members were not counted
+        then = _("The backup was made before an upgrade")
+    else:
         then = ngettext("The backup holds {count} member", "The backup holds {count} members", backup.member_count)
-        if backup.is_before_upgrade:  # its members were not counted
-            then = _("The backup was made before an upgrade")
-        now = ngettext(
-            "the current file holds {count} member", "the current file holds {count} members", state.member_count
-        )
-        text = _(
-            "{then} and {now}. Entries made since this backup will disappear. A copy of the current file will be kept.",
-            then=then,
-            now=now,
-        )
-        if since := [
-            action_text
-            for entry_id, action_text in state.latest.items()
-            if backup.last is not None and entry_id > backup.last[0]
-        ]:
-            more = ["…"] if len(since) == len(state.latest) > 1 else []
-            text += "\n\n" + "\n• ".join([_("Latest actions since then:"), *since, *more])
-            text += "\n\n" + _("Note that payment and member numbers assigned since this backup will be reused.")
-        if self.context.ask(
-            self,
-            _("Restore the backup of {when}?", when=format_backup_time(backup.created_at)),
-            text,
-            verb=_("Restore the backup"),
-            safe=_("Keep the current file"),
-            is_final=True,
-        ):
-            window = self.main_window
-            dialog = self.window()
-            dialog.close()
-            window.opening.restore(backup.path)
+    now = ngettext(
+        "the current file holds {count} member", "the current file holds {count} members", state.member_count
+    )
+    text = _(
+        "{then} and {now}. Entries made since this backup will disappear. A copy of the current file will be kept.",
+        then=then,
+        now=now,
+    )
+    if backup.last is None:
+        return text
+
+    last_entry_id, *_rest = backup.last
+    later_actions = [sentence for entry_id, sentence in state.latest.items() if entry_id > last_entry_id]
+    if not later_actions:
+        return text
+    if len(later_actions) == len(state.latest) > 1:  # there may be more than those that were loaded
+        later_actions.append("…")
+
+    action_list = "\n• ".join([_("Latest actions since then:"), *later_actions])
+    numbering_warning = _("Note that payment and member numbers assigned since this backup will be reused.")
+    return f"{text}\n\n{action_list}\n\n{numbering_warning}"
 
 
 def _load_state(app: Application, _progress: Progress | None = None) -> _BackupsState:

@@ -47,6 +47,7 @@ def list_sections(window: Any, context: UiContext) -> list[SectionSpec]:
     )
     if context.app is None:
         return [computer]
+
     backups = SectionSpec(
         key="backups",
         label=N_("Backups"),
@@ -63,6 +64,7 @@ def list_sections(window: Any, context: UiContext) -> list[SectionSpec]:
         load=lambda: partial(HistorySection, window=window),
         routes=(HistoryRoute,),
     )
+
     specs = [computer, *SETTINGS_SECTIONS.enabled(context.features), backups, history]
     return sorted(specs, key=lambda spec: (not spec.is_essential, bool(spec.heading)))
 
@@ -79,11 +81,30 @@ class SettingsDialog(ModalDialog):
         self._sections: dict[str, SettingsSection] = {}
         self._buttons: dict[str, QPushButton] = {}
         self._group = QButtonGroup(self)
+
         self.nav = Panel("surface", margins=(12, 0, 8, 0), spacing=0)
+        self._fill_nav()
+        nav = ScrollColumn(self.nav)
+        nav.setFixedWidth(context.theme.px(_NAV_WIDTH))
+        self.nav.add(None)
+
+        self.stack = QStackedWidget()
+        set_layout_spacing(self.body, spacing=0)
+        self.body.addLayout(
+            column(divider_line(), row(nav, divider_line(vertical=True), (self.stack, 1), spacing=0), spacing=0)
+        )
+
+        self.close_button = self.add_button(_("Close"), on=self.accept)
+        self.choose(section if section in self._buttons else self._specs[0].key)
+
+    def _fill_nav(self) -> None:
+        """List the essential sections, then the others under their headings, folded behind a button."""
         self.nav.add(*(self._build_nav_button(spec) for spec in self._specs if spec.is_essential))
+
         other_specs = [spec for spec in self._specs if not spec.is_essential]
         self.more_button = button(_("Other settings"), "nav", icon="down", on=self._unfold_other_sections)
         set_shown(self.more_button, bool(other_specs))
+
         self._other_sections = Panel("surface", margins=(0, 0, 0, 0), spacing=0)
         self._other_sections.hide()
         for heading, specs in groupby(other_specs, key=lambda spec: spec.heading):
@@ -91,19 +112,12 @@ class SettingsDialog(ModalDialog):
             self._other_sections.add(row(label(caption, "caption"), margins=(10, 2, 0, 0)))
             self._other_sections.add(*map(self._build_nav_button, specs))
         self.nav.add(self.more_button, self._other_sections)
-        nav = ScrollColumn(self.nav)
-        nav.setFixedWidth(context.theme.px(_NAV_WIDTH))
-        self.nav.add(None)
-        self.stack = QStackedWidget()
-        set_layout_spacing(self.body, spacing=0)
-        self.body.addLayout(
-            column(divider_line(), row(nav, divider_line(vertical=True), (self.stack, 1), spacing=0), spacing=0)
-        )
-        self.close_button = self.add_button(_("Close"), on=self.accept)
-        self.choose(section if section in self._buttons else self._specs[0].key)
 
     def _build_nav_button(self, spec: SectionSpec) -> QPushButton:
-        text = spec.label if self._context.member_kind.has_organisations else spec.club_label or spec.label
+        text = spec.label
+        if spec.club_label and not self._context.member_kind.has_organisations:
+            text = spec.club_label
+
         nav_button = QPushButton(_(text).replace("&", "&&"))
         nav_button.setProperty("kind", "nav")
         nav_button.setCheckable(True)
@@ -127,8 +141,10 @@ class SettingsDialog(ModalDialog):
         section = self._sections.get(key)
         spec = next(candidate for candidate in self._specs if candidate.key == key)
         if section is None:
-            section = self._sections[key] = spec.load()(self._context)
+            section = spec.load()(self._context)
+            self._sections[key] = section
             self.stack.addWidget(section)
+
         self.help_page = spec.help_page or SettingsDialog.help_page
         if not spec.is_essential:
             self._unfold_other_sections()

@@ -76,14 +76,17 @@ class HistorySection(SettingsSection):
             _("Select an action to undo it. This is possible as long as its data has not changed since."),
         )
         self.main_window = window
+
         self.model = RowTableModel(COLUMNS)
         self.view = RowTableView(self.model, row_height=46, lead=12, name=_("History"))
         self.view.setMinimumHeight(220)
         self.undo = button(_("Undo this action"), icon="undo", on=self._undo)
+
         self.search = SearchField(_("Search the history"))
         self.search.setMinimumWidth(theme.current().px(240))
         self.search.searched.connect(self.model.set_search)
         self.search.searched.connect(lambda _text: self.strip.hide())
+
         fill_layout(self.head, self.search, self.undo)
         self.body.add((self.view, 1))
         self.view.current_changed.connect(lambda _row: self._update_undo_button())

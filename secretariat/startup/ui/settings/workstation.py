@@ -27,12 +27,14 @@ class WorkstationSection(SettingsSection):
         )
         self.main_window = window
         settings = context.settings
+
         self.form = FormWidget()
         self.actor = QLineEdit(settings.actor)
         self.actor.setPlaceholderText(_("First name and name"))
         if context.app is not None and context.app.users.current is not None:  # the list of users gives the name
             self.actor.setText(context.app.users.current.name)
             self.actor.setEnabled(False)
+
         self.language = ComboField(tuple(list_languages().items()))
         self.language.set_value(get_language())
         self.scheme = ComboField([(key, _(text)) for key, text in THEMES])
@@ -41,6 +43,7 @@ class WorkstationSection(SettingsSection):
         self.text_size.set_value(settings.text_size)
         self.open_last = QCheckBox(_("Open the last association when the program starts"))
         self.open_last.setChecked(settings.open_last)
+
         self.form.add_section(_("You"))
         self.form.add(
             "actor", _("Your name"), self.actor, 6, help=_("Your name appears in the history, beside your actions.")
@@ -53,6 +56,7 @@ class WorkstationSection(SettingsSection):
         self.form.add_widget(self.open_last)
         self.form.finish()
         self.body.add(self.form, None)
+
         self.actor.editingFinished.connect(self._save_user_name)
         self.language.activated.connect(lambda _index: window.choose_language(self.language.value()))
         self.scheme.activated.connect(lambda _index: window.choose_theme(self.scheme.value()))
