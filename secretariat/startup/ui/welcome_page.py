@@ -77,6 +77,7 @@ class WelcomePage(Page):
         head = QFrame()
         head.setProperty("panel", "surface")
         head.setFixedHeight(HEADER_HEIGHT)
+
         self.language = button(list_languages()[get_language()], "quiet", icon="globe")
         self.language.setAccessibleDescription(_("Language of the program"))
         menu = PlainMenu(self.language)
@@ -86,6 +87,7 @@ class WelcomePage(Page):
             action.setChecked(code == get_language())
             action.triggered.connect(lambda _checked=False, code=code: self.language_requested.emit(code))
         self.language.setMenu(menu)
+
         self.help = button(_("Help"), "quiet", icon="info", on=self.help_requested.emit, tip="F1")
         self.server_link = button(_("Connect to a server…"), "quiet", on=self.server_requested.emit)
         bar = row(AppLogo(), 6, label("Secrétariat", "strong"), None, self.server_link, self.language, self.help)
@@ -101,16 +103,19 @@ class WelcomePage(Page):
         for text_label in (title, sentence):
             text_label.setAlignment(centre)
         middle.add(None)
+
         self.drawing = WelcomeIllustration()
         self.backups = DiscoveredBackupList(self.context)
         self.backups.setMaximumWidth(_CARDS_WIDTH)
         self.backups.open_requested.connect(self.open_requested)
         self.backups.filled.connect(self._put_backups_first)
+
         middle.add((self.drawing, centre), title, 6, sentence, 20)
         middle.add(row(None, (self.backups, 100), None), self._build_cards(), 16)
         recent = self._build_recent_files()
         if recent is not None:
             middle.add(recent, 12)
+
         privacy_note = label(_("Your data is saved on this computer. There is no account to create."), "muted")
         middle.add(row(None, ThemedIcon("lock", "text2", 16), privacy_note, None), None)
         return middle
@@ -126,6 +131,7 @@ class WelcomePage(Page):
             self.create_requested.emit,
             is_primary=True,
         )
+
         self.open_card = WelcomeChoiceCard(
             "folder",
             "neutral",
@@ -135,6 +141,7 @@ class WelcomePage(Page):
             "Ctrl+O",
             self.open_requested.emit,
         )
+
         self.demonstration_card = WelcomeChoiceCard(
             "compass",
             "ok",
@@ -154,11 +161,11 @@ class WelcomePage(Page):
         if not files:
             return None
         holder = QWidget()
-        line_ = row(None, label(_("Recent:"), "small"), spacing=8)
+        line = row(None, label(_("Recent:"), "small"), spacing=8)
         for file in files[:_RECENT_COUNT]:
-            line_.addWidget(self._build_recent_button(file))
-        line_.addStretch(1)
-        holder.setLayout(line_)
+            line.addWidget(self._build_recent_button(file))
+        line.addStretch(1)
+        holder.setLayout(line)
         return holder
 
     def _build_recent_button(self, file: str) -> QPushButton:
@@ -213,17 +220,23 @@ class WelcomeChoiceCard(QAbstractButton):
         self.setAccessibleName(title)
         self.setAccessibleDescription(text)
         self.clicked.connect(lambda _checked=False: on())
+
         self.verb = button(verb, "primary" if is_primary else "secondary", on=on)
         self.verb.setFocusPolicy(Qt.FocusPolicy.NoFocus)
         self._cap = KeyCap(key)
-        labels = [label(title, "sub", wrap=True), label(text, "muted", wrap=True)]
-        for text_label in labels:
+        title_label = label(title, "sub", wrap=True)
+        description_label = label(text, "muted", wrap=True)
+        for text_label in (title_label, description_label):
             text_label.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
             text_label.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
         tile = IconTile(icon, tone, 48)
         tile.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
+
         self._choices = column(row(self.verb, None, self._cap))
-        self.setLayout(column(tile, 12, labels[0], 8, labels[1], None, self._choices, spacing=0, margins=(24,)))
+        self.setLayout(
+            column(tile, 12, title_label, 8, description_label, None, self._choices, spacing=0, margins=(24,))
+        )
+
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
         self.setMaximumWidth(_CARD_SIZE.width())
         self._update_minimum_height()
@@ -259,7 +272,10 @@ class WelcomeChoiceCard(QAbstractButton):
         """Click the card, or its focused button, on Enter."""
         if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
             focused = self.focusWidget()
-            (focused if isinstance(focused, QPushButton) and focused.hasFocus() else self).click()
+            if isinstance(focused, QPushButton) and focused.hasFocus():
+                focused.click()
+            else:
+                self.click()
         else:
             super().keyPressEvent(event)
 
@@ -283,6 +299,7 @@ class WelcomeIllustration(QWidget):
         self._draw_page(painter, QPointF(75, 63), -9, "ok_fill")
         self._draw_page(painter, QPointF(165, 63), 9, "")
         self._draw_page(painter, QPointF(120, 55), 0, "accent")
+
         painter.setPen(Qt.PenStyle.NoPen)
         painter.setBrush(theme.current().color("ok_fill"))
         painter.drawEllipse(QPointF(150, 94), 15, 15)
@@ -294,17 +311,20 @@ class WelcomeIllustration(QWidget):
         current_theme = theme.current()
         is_front = angle == 0
         width, height = (92, 107) if is_front else (76, 98)
+
         painter.save()
         painter.translate(centre)
         painter.rotate(angle)
         painter.setPen(QPen(current_theme.color("border_strong"), 1.5))
         painter.setBrush(current_theme.color("surface"))
         painter.drawRoundedRect(QRectF(-width / 2, -height / 2, width, height), 6, 6)
+
         left = -width / 2 + 12
         top = -height / 2 + (17 if is_front else 15)
         if token:
             painter.setPen(_make_round_pen(token, 4))
             painter.drawLine(QPointF(left, top), QPointF(left + 22, top))
+
         painter.setPen(_make_round_pen("border_strong", 1.5))
         for index in range(4 if is_front else 5):
             end = width / 2 - (11 if index % 2 == 0 else 27)

@@ -24,11 +24,13 @@ def restore_window_geometry(window: QWidget, saved: str) -> None:
         window.resize(DEFAULT_WINDOW_SIZE)
         if areas:
             window.move(areas[0].center() - window.rect().center())
+
     frame = (window.normalGeometry() if window.isMaximized() else window.geometry()).marginsAdded(_FRAME_MARGINS)
     fitted = fit_frame_on_screen(frame, areas)
     window.setMinimumSize(window.minimumSize().boundedTo(fitted.marginsRemoved(_FRAME_MARGINS).size()))
     if fitted == frame:
         return
+
     is_maximised = window.isMaximized() or fitted.size() != frame.size()
     window.setWindowState(window.windowState() & ~Qt.WindowState.WindowMaximized)
     window.setGeometry(fitted.marginsRemoved(_FRAME_MARGINS))
@@ -48,12 +50,14 @@ def fit_frame_on_screen(frame: QRect, areas: Sequence[QRect]) -> QRect:
     """
     if not areas:
         return frame
+
     title = QPoint(frame.center().x(), frame.top() + 12)
     area = next((candidate for candidate in areas if candidate.contains(title)), None)
     fitted = QRect(frame.topLeft(), frame.size().boundedTo((area or areas[0]).size()))
     if area is None:
         fitted.moveCenter(areas[0].center())
         return fitted
+
     fitted.moveRight(min(fitted.right(), area.right()))
     fitted.moveBottom(min(fitted.bottom(), area.bottom()))
     fitted.moveLeft(max(fitted.left(), area.left()))

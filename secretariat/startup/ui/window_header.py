@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection
+from typing import NamedTuple
 
 from PySide6.QtCore import QEvent, QObject, QSize, Qt, Signal
 from PySide6.QtGui import QIcon, QPainter, QPaintEvent, QResizeEvent
@@ -28,6 +29,27 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+
+_MAX_NAME_WIDTH = 170
+
+
+class _HeaderDensity(NamedTuple):
+    """Say what the header shows at one width."""
+
+    has_search: bool = False
+    has_tab_icons: bool = False
+    is_roomy: bool = False  # with the association's name and full-size tabs
+    has_tab_names: bool = False
+
+
+# The first one that fits is used.
+_DENSITIES = (
+    _HeaderDensity(has_search=True, has_tab_icons=True, is_roomy=True, has_tab_names=True),
+    _HeaderDensity(has_tab_icons=True, is_roomy=True, has_tab_names=True),
+    _HeaderDensity(is_roomy=True, has_tab_names=True),
+    _HeaderDensity(has_tab_names=True),
+    _HeaderDensity(has_tab_icons=True, is_roomy=True),
+)
 
 
 class AppLogo(QWidget):
@@ -63,31 +85,44 @@ class WindowHeader(QFrame):
         self._is_demonstration = False
         self._layout = row(spacing=0, margins=(11, 0, 12, 0))
         self.setLayout(self._layout)
-        self._build()
 
-    def _build(self) -> None:
-        layout = self._layout
+        self._add_menu_button()
+        self._add_association_button()
+        self._add_tabs()
+        self._layout.addStretch(1)
+        self._add_search()
+        self._add_tool_buttons()
+        self._add_actor_button()
+        theme.current().changed.connect(self._fit)
+
+    def _add_menu_button(self) -> None:
         self.menus = QPushButton()
         set_prop(self.menus, kind="bare")
         self.menus.setAccessibleName(_("Menus"))
         self.menus.setToolTip(_("File, Edit, Help and other menus (Alt)"))
         self.menus.clicked.connect(self.menus_pressed)
         set_layout_spacing(QHBoxLayout(self.menus), 2, 2, 2, 2, spacing=0).addWidget(AppLogo())
-        fill_layout(layout, self.menus, 4)
+        fill_layout(self._layout, self.menus, 4)
+
+    def _add_association_button(self) -> None:
         self.association = QPushButton()
         set_prop(self.association, kind="bare")
         self.association.setAccessibleName(_("Association"))
         self.association.clicked.connect(self.association_pressed)
+
         self._name = ElidedLabel("", role="strong")
         self._year = label("", "caption")
         self._chevron = build_button_icon("down")
         self.association.setLayout(
             row(column(None, self._name, self._year, None, spacing=0), self._chevron, spacing=6, margins=(2, 0, 2, 0))
         )
-        fill_layout(layout, self.association, 8)
+        fill_layout(self._layout, self.association, 8)
+
         self._demonstration = Pill("", "warn")
         self._demonstration.hide()
-        fill_layout(layout, self._demonstration, 12)
+        fill_layout(self._layout, self._demonstration, 12)
+
+    def _add_tabs(self) -> None:
         self._group = QButtonGroup(self)
         self._tabs: dict[str, QPushButton] = {}
         for tab in TAB_ICONS:
@@ -97,38 +132,44 @@ class WindowHeader(QFrame):
             button.clicked.connect(lambda _checked=False, key=tab: self.tab_chosen.emit(key))
             self._group.addButton(button)
             self._tabs[tab] = button
-            layout.addWidget(button)
+            self._layout.addWidget(button)
         self._name_tabs(list(Tab), MemberKind.BOTH)
-        layout.addStretch(1)
+
+    def _add_search(self) -> None:
         self.search = SearchField(_("Search everywhere"), key="Ctrl+K", quiet=True, widths=(150, 232))
         self.search.setFocusPolicy(Qt.FocusPolicy.TabFocus)
         self.search.textEdited.connect(self._request_search)
         self.search.list_focus_requested.connect(self._request_search)
         self.search.installEventFilter(self)
-        layout.addWidget(self.search, 100)
+        self._layout.addWidget(self.search, 100)
+
         self.search_icon = icon_button("search", _("Search everywhere"), on=self._request_search, key="Ctrl+K")
         self.search_icon.hide()
-        fill_layout(layout, self.search_icon, 8)
+        fill_layout(self._layout, self.search_icon, 8)
+
+    def _add_tool_buttons(self) -> None:
         self.undo = icon_button("undo", _("Undo"), on=self.undo_pressed.emit, key="Ctrl+Z")
         self.notices = icon_button("bell", _("History and notifications"), on=self.notices_pressed.emit)
         self.settings = icon_button("settings", _("Settings"), on=self.settings_pressed.emit, key="Ctrl+,")
         self.help = icon_button("help", _("Help"), on=self.help_pressed.emit, key="F1")
         for tool_button in (self.undo, self.notices, self.settings, self.help):
-            layout.addWidget(tool_button)
-        layout.addSpacing(8)
+            self._layout.addWidget(tool_button)
+        self._layout.addSpacing(8)
+
+    def _add_actor_button(self) -> None:
         self._avatar = Avatar("", 28)
-        self._actor = self.last_control = QPushButton()
+        self._actor = QPushButton()
+        self.last_control = self._actor
         set_prop(self._actor, kind="bare", round=True)
         set_layout_spacing(QHBoxLayout(self._actor), 1, spacing=0).addWidget(self._avatar)
         self._actor.clicked.connect(self.actor_pressed)
-        layout.addWidget(self._actor)
+        self._layout.addWidget(self._actor)
         self.show_actor("")
-        theme.current().changed.connect(self._fit)
 
     def show_association(self, name: str, year: str, *, is_demonstration: bool) -> None:
-        """Show the association's name and membership year next to the logo."""
+        """Show the association's name next to the logo, with ``year``, the title of the running season."""
         self._name.setText(name)
-        self._name.setMaximumWidth(170)
+        self._name.setMaximumWidth(_MAX_NAME_WIDTH)
         self._year.setText(year)
         self.association.setAccessibleDescription(f"{name}, {year}")
         self.association.setToolTip(name)
@@ -189,18 +230,14 @@ class WindowHeader(QFrame):
         """Give up, as needed, the search field, the tabs' icons, the association's name, then the tabs' names."""
         self.search.fit_hint()
         self._demonstration.setVisible(self._is_demonstration)
-        for has_search, has_icons, is_roomy, has_names in (
-            (True, True, True, True),
-            (False, True, True, True),
-            (False, False, True, True),
-            (False, False, False, True),
-            (False, True, True, False),
-        ):
-            self.search.setVisible(has_search)
-            self.search_icon.setVisible(not has_search)
-            self._set_roomy(is_roomy)
+
+        for density in _DENSITIES:
+            self.search.setVisible(density.has_search)
+            self.search_icon.setVisible(not density.has_search)
+            self._set_roomy(density.is_roomy)
             for tab in Tab:
-                self._label_tab(tab, has_name=has_names, has_icon=has_icons)
+                self._label_tab(tab, has_name=density.has_tab_names, has_icon=density.has_tab_icons)
+
             self._layout.invalidate()
             if self._layout.minimumSize().width() <= self.width():
                 return
@@ -213,7 +250,7 @@ class WindowHeader(QFrame):
             set_prop(button, tight=not is_roomy)
         self._name.setVisible(is_roomy)
         self._year.setVisible(is_roomy)
-        widest = max(min(self._name.sizeHint().width(), 170), self._year.sizeHint().width())
+        widest = max(min(self._name.sizeHint().width(), _MAX_NAME_WIDTH), self._year.sizeHint().width())
         self.association.setFixedWidth(widest + 34 if is_roomy else 28)
 
     def _label_tab(self, tab: Tab, *, has_name: bool, has_icon: bool) -> None:

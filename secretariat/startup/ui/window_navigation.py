@@ -81,11 +81,13 @@ class WindowPagesMixin:
         """Show a page, at the sub-tab where it was left if it has several."""
         if self.context.app is None:
             return
+
         page = self.page(key)
         previous = self._specs.get(self.page_key)
         if self._specs[key].tab is None and previous is not None and previous.tab is not None:
             self._previous_page_key = previous.key
             page.set_origin_label(_(previous.label))
+
         self._show_tabs_of(self._specs[page.subtab or key])
         self.stack.setCurrentWidget(page)
         if should_focus:
@@ -97,11 +99,13 @@ class WindowPagesMixin:
         self.page_key = spec.key
         self.header.setHidden(spec.tab is None)
         self._rule.setHidden(spec.tab is None)
+
         subtabs = None
         if spec.tab is not None:
             self._last_page_keys[spec.tab] = spec.key
             self.header.show_tab(spec.tab)
             subtabs = self._get_subtab_row(spec.tab)
+
         if self.subtabs is not None and self.subtabs is not subtabs:
             self.subtabs.hide()
         self.subtabs = subtabs
@@ -117,7 +121,8 @@ class WindowPagesMixin:
 
         specs = self._list_subtabs(tab)
         if len(specs) > 1 and tab not in self._subtab_rows:
-            subtabs = self._subtab_rows[tab] = build_subtabs(self.context, specs)
+            subtabs = build_subtabs(self.context, specs)
+            self._subtab_rows[tab] = subtabs
             subtabs.chosen.connect(self._choose_subtab)
             subtabs.activated.connect(self._activate_page)  # arrow keys keep the focus in the row
             self._central_layout.insertWidget(self._central_layout.indexOf(self.stack), subtabs)
@@ -140,6 +145,7 @@ class WindowPagesMixin:
         page = self._pages.get(key)
         if page in self._outdated_pages and page is not self.stack.currentWidget() and not _holds_typed_input(page):
             self._close_page(page)
+
         if key not in self._pages:
             load = self._specs[key].load
             page = load()(self.context)
@@ -158,18 +164,22 @@ class WindowPagesMixin:
 
         shown = self._specs.get(self.page_key)
         subtab = self.page_key
+
         self.context.features = features
         self._specs = {spec.key: spec for spec in PAGES.enabled(features)}
         self.header.set_tabs(list_tabs(features), self.context.member_kind)
         self._destroy_search_and_subtabs()
         if shown is None:
             return
+
         former_page = self.current_page()
-        for page, key in {page: key for key, page in self._pages.items()}.items():
+        key_by_page = {page: key for key, page in self._pages.items()}  # a page with sub-tabs has several keys
+        for page, key in key_by_page.items():
             if key in self._specs and _holds_typed_input(page):
                 self._outdated_pages.add(page)
             else:
                 self._close_page(page)
+
         if subtab not in self._specs:
             self.show_tab(shown.tab if shown.tab in list_tabs(features) else "home")
         elif subtab in self._pages:
@@ -187,11 +197,11 @@ class WindowPagesMixin:
         search = page.search_field()
         if isinstance(former_search, QLineEdit) and isinstance(search, QLineEdit):
             search.setText(former_search.text())
-        row_ids = {
-            table.accessibleName(): row.id
-            for table in former_page.findChildren(RowTableView)
-            for row in table.selected_rows()[:1]
-        }
+
+        row_ids = {}  # of the first selected row, by name of the table
+        for table in former_page.findChildren(RowTableView):
+            if selected_rows := table.selected_rows():
+                row_ids[table.accessibleName()] = selected_rows[0].id
 
         def select_rows() -> None:
             if isValid(page):
@@ -260,7 +270,8 @@ class WindowPagesMixin:
             if widget is not None:
                 widget.hide()
                 widget.deleteLater()
-        self.search_palette = self.subtabs = None
+        self.search_palette = None
+        self.subtabs = None
         self._subtab_rows.clear()
 
     def _destroy_pages(self) -> None:
@@ -317,7 +328,8 @@ class WindowPagesMixin:
 
         if self.context.app is not None:
             if self.search_palette is None:
-                self.search_palette = GLOBAL_SEARCH.all()[0](self.context, self._build_search_host())
+                build_search = GLOBAL_SEARCH.all()[0]
+                self.search_palette = build_search(self.context, self._build_search_host())
             self.search_palette.open(text)
 
     def next_part(self) -> None:
@@ -349,6 +361,7 @@ class WindowPagesMixin:
         candidates = filter_visible_areas(tab, self.subtabs, *inner, self.overlay.notice)
         if not candidates:
             return
+
         focus = QApplication.focusWidget()
         for index, area in enumerate(candidates):
             if focus is not None and (area is focus or area.isAncestorOf(focus)):

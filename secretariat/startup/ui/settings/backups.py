@@ -323,7 +323,7 @@ def _format_restore_warning(backup: Backup, state: _BackupsState) -> str:
     if backup.last is None:
         return text
 
-    last_entry_id, *_rest = backup.last
+    last_entry_id, _time, _workstation = backup.last
     later_actions = [sentence for entry_id, sentence in state.latest.items() if entry_id > last_entry_id]
     if not later_actions:
         return text
