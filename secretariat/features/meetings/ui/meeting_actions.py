@@ -10,7 +10,6 @@ from typing import Any
 from PySide6.QtCore import QObject, Signal
 from PySide6.QtWidgets import QMenu, QWidget
 
-from secretariat.core.errors import UserError
 from secretariat.core.file_names import guess_media_type
 from secretariat.core.i18n import _, for_document
 from secretariat.core.locale_formatting import format_date, format_time
@@ -51,6 +50,8 @@ from secretariat.ui.permissions import needs
 from secretariat.ui.save_file import get_pdf_file_types, notify_file_saved, save_word_document, write_file
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 
+_BEFORE_MINUTES = (MeetingState.DRAFT, MeetingState.CONVENED, MeetingState.CLOSED)
+
 
 class MeetingAttachmentActions:
     """Attach, open and remove the documents of the meeting shown, in the background."""
@@ -88,11 +89,10 @@ class MeetingAttachmentActions:
     def attach_new(self, path: Path) -> None:
         """Attach a file to the expected document of the same name, or else as a new document."""
         detail = self._view.detail
-        expected = (document for document in detail.documents if not document.digest) if detail is not None else ()
-        matching = next(
-            (document for document in expected if name_key(document.title) == name_key(path.stem.replace("_", " "))),
-            None,
-        )
+        documents = detail.documents if detail is not None else ()
+        expected = [document for document in documents if not document.digest]
+        file_key = name_key(path.stem.replace("_", " "))
+        matching = next((document for document in expected if name_key(document.title) == file_key), None)
         self._attach(path, matching.title if matching else path.stem, matching)
 
     def _attach(self, path: Path, title: str, document: DocumentRow | None) -> None:
@@ -126,9 +126,6 @@ class MeetingAttachmentActions:
         act(self._context, work, on_done=partial(open_file, self._context), owner=self._page)
 
 
-_BEFORE_MINUTES = (MeetingState.DRAFT, MeetingState.CONVENED, MeetingState.CLOSED)
-
-
 class MeetingActions(QObject):
     """Run the actions of the meetings page in the background and report them in the notice bar."""
 
@@ -146,6 +143,7 @@ class MeetingActions(QObject):
         self._app = page.context.opened
         self.print_actions = MeetingPrintActions(page.context, page)
         self.files = MeetingAttachmentActions(page, view)
+
         view.documents.add_requested.connect(self.files.add)
         view.documents.attach_requested.connect(self.files.attach)
         view.documents.open_requested.connect(self.files.open_document)
@@ -276,69 +274,75 @@ class MeetingActions(QObject):
 
     def build_menu(self) -> QMenu:
         """Build the menu of all actions available for the meeting shown."""
-        page = self._page
         detail = self._detail
-        menu = PlainMenu(page)
+        menu = PlainMenu(self._page)
         if detail is None:
             menu.addAction(_("New meeting"), self.create_requested.emit, needs=Permission.SECRETARIAT)
             return menu
+
         is_over = detail.state in (MeetingState.CLOSED, MeetingState.CANCELLED, MeetingState.QUORUM_FAILED)
-        menu.addAction(_("Edit the meeting"), self.edit_requested.emit, needs=Permission.SECRETARIAT).setVisible(
-            not is_over
-        )
-        steps = menu.add_group(_("Steps"))
-        has_formal_roll = detail.roll_frozen_at is not None and not detail.has_short_minutes
-        if has_formal_roll or not detail.is_informal:
-            steps.addAction(_("Electoral roll"), lambda: self.step_requested.emit(MeetingStep.ROLL))
-        steps.addAction(_("Attendance"), lambda: self.step_requested.emit(MeetingStep.ATTEND))
-        for tool in MEETING_TOOLS.enabled(self._context.features):
-            if tool.applies_to(detail):
-                steps.addAction(_(tool.title), partial(self.open_tool, tool))
-        minutes_label = _("Meeting notes") if detail.has_short_minutes else _("Minutes")
-        steps.addAction(minutes_label, lambda: self.step_requested.emit(MeetingStep.MINUTES))
-        if (
-            detail.kind not in ASSEMBLIES
-            and detail.minutes_state is MinutesState.NONE
-            and detail.state in _BEFORE_MINUTES
-        ):
-            other_label = _("Write formal minutes") if detail.has_short_minutes else _("Write simple meeting notes")
-            steps.addAction(other_label, partial(self._choose_minutes_kind, detail))
-        steps.addAction(_("Decisions of the meeting"), lambda: self.step_requested.emit(MeetingStep.DECISIONS))
+        edit = menu.addAction(_("Edit the meeting"), self.edit_requested.emit, needs=Permission.SECRETARIAT)
+        edit.setVisible(not is_over)
+        self._add_step_entries(menu.add_group(_("Steps")), detail)
         convocations = menu.add_group(_("Convocations"))
-        self._add_mailings_menu(convocations, detail)
-        if detail.to_send_count:
-            convocations.addAction(
-                _("Mark the convocations as sent…"), lambda: self.step_requested.emit(MeetingStep.CONVENE)
-            )
-        elif detail.state is MeetingState.DRAFT and detail.convened_on is None:
-            convocations.addAction(_("Mark as already convened…"), self.record_convened)
-        elif detail.convened_on and not detail.issued_count and detail.minutes_state not in LOCKED_MINUTES:
-            convocations.addAction(_("Correct the convocation date…"), self.record_convened)
-        elif detail.state is MeetingState.CONVENED and detail.issued_count:
-            convocations.addAction(_("Send a corrected convocation…"), self.compose_corrected_convocation)
+        self._add_sending_entries(convocations, detail)
+
         menu.addSeparator()
         if not is_over and not awaits_closing(detail.state, detail.minutes_state):
-            held = menu.addAction(
-                _("Mark as held"), lambda: self.end_meeting(MeetingState.CLOSED), needs=Permission.SECRETARIAT
-            )
-            failed = menu.addAction(
-                _("Record that the quorum was not reached"),
-                lambda: self.end_meeting(MeetingState.QUORUM_FAILED),
-                needs=Permission.SECRETARIAT,
-            )
-            held.setVisible(detail.held_on <= detail.today)
-            failed.setVisible(held.isVisible() and detail.shows_quorum)
-            menu.addAction(
-                _("Cancel the meeting"), lambda: self.end_meeting(MeetingState.CANCELLED), needs=Permission.SECRETARIAT
-            )
+            self._add_ending_entries(menu, detail)
         if detail.state is MeetingState.DRAFT:
             menu.addAction(_("Delete the meeting"), self.remove_meeting)
+
         menu.addSeparator()
         menu.addAction(_("Add the deadlines to my calendar…"), self.export_calendar)
         second = self._view.plan.second if self._view.plan is not None else None
         if second is not None and second.meeting_id is None:
             convocations.addAction(_("Call a second meeting…"), self.call_second_meeting)
         return menu
+
+    def _add_step_entries(self, menu: PlainMenu, detail: MeetingDetail) -> None:
+        has_formal_roll = detail.roll_frozen_at is not None and not detail.has_short_minutes
+        if has_formal_roll or not detail.is_informal:
+            menu.addAction(_("Electoral roll"), lambda: self.step_requested.emit(MeetingStep.ROLL))
+        menu.addAction(_("Attendance"), lambda: self.step_requested.emit(MeetingStep.ATTEND))
+        for tool in MEETING_TOOLS.enabled(self._context.features):
+            if tool.applies_to(detail):
+                menu.addAction(_(tool.title), partial(self.open_tool, tool))
+
+        minutes_label = _("Meeting notes") if detail.has_short_minutes else _("Minutes")
+        menu.addAction(minutes_label, lambda: self.step_requested.emit(MeetingStep.MINUTES))
+        awaits_minutes = detail.minutes_state is MinutesState.NONE and detail.state in _BEFORE_MINUTES
+        if detail.kind not in ASSEMBLIES and awaits_minutes:
+            other_label = _("Write formal minutes") if detail.has_short_minutes else _("Write simple meeting notes")
+            menu.addAction(other_label, partial(self._choose_minutes_kind, detail))
+        menu.addAction(_("Decisions of the meeting"), lambda: self.step_requested.emit(MeetingStep.DECISIONS))
+
+    def _add_sending_entries(self, menu: PlainMenu, detail: MeetingDetail) -> None:
+        self._add_mailings_menu(menu, detail)
+        if detail.to_send_count:
+            menu.addAction(_("Mark the convocations as sent…"), lambda: self.step_requested.emit(MeetingStep.CONVENE))
+        elif detail.state is MeetingState.DRAFT and detail.convened_on is None:
+            menu.addAction(_("Mark as already convened…"), self.record_convened)
+        elif detail.convened_on and not detail.issued_count and detail.minutes_state not in LOCKED_MINUTES:
+            menu.addAction(_("Correct the convocation date…"), self.record_convened)
+        elif detail.state is MeetingState.CONVENED and detail.issued_count:
+            menu.addAction(_("Send a corrected convocation…"), self.compose_corrected_convocation)
+
+    def _add_ending_entries(self, menu: PlainMenu, detail: MeetingDetail) -> None:
+        held = menu.addAction(
+            _("Mark as held"), lambda: self.end_meeting(MeetingState.CLOSED), needs=Permission.SECRETARIAT
+        )
+        failed = menu.addAction(
+            _("Record that the quorum was not reached"),
+            lambda: self.end_meeting(MeetingState.QUORUM_FAILED),
+            needs=Permission.SECRETARIAT,
+        )
+        held.setVisible(detail.held_on <= detail.today)
+        failed.setVisible(held.isVisible() and detail.shows_quorum)
+
+        menu.addAction(
+            _("Cancel the meeting"), lambda: self.end_meeting(MeetingState.CANCELLED), needs=Permission.SECRETARIAT
+        )
 
     @needs(Permission.SECRETARIAT)
     def _choose_minutes_kind(self, detail: MeetingDetail) -> None:
@@ -360,6 +364,7 @@ class MeetingActions(QObject):
         self._add_convocations_entry(menu)
         menu.addAction(_("Attendance sheet…"), self.print_attendance)
         menu.addAction(_("Minutes as PDF…"), self.print_minutes)
+
         others = PlainMenu(menu)
         others.setTitle(_("Other documents"))
         menu.addMenu(others)
@@ -370,6 +375,7 @@ class MeetingActions(QObject):
             for document in self._detail.documents:
                 if document.digest:
                     others.addAction(document.title, partial(self.files.open_document, document))
+
         others.addSeparator()
         others.addAction(_("Register of minutes"), partial(self._context.go_to, MinuteBookRoute()))
         others.addAction(_("All decisions"), partial(self._context.go_to, DecisionsRoute()))
@@ -455,6 +461,7 @@ class MeetingActions(QObject):
         detail = self._detail
         if detail is None:
             return
+
         name = for_document(_("Deadlines")) + f" {detail.reference}.ics"
         target = self._context.ask_save(
             self._page, _("Add the deadlines to my calendar"), name, ((_("Calendar"), "*.ics"),)
@@ -497,13 +504,14 @@ class MeetingActions(QObject):
         if detail is None:
             return
         target = self._choose_pdf_path(_("Minutes {reference}", reference=detail.reference))
-        if target is not None:
+        if target is None:
+            return
 
-            def work(progress: Progress) -> Path:
-                self._app.minute_book.print_minutes(detail.id, target, progress)
-                return target
+        def work(progress: Progress) -> Path:
+            self._app.minute_book.print_minutes(detail.id, target, progress)
+            return target
 
-            act(self._context, work, on_done=self._on_saved, owner=self._page, title=_("Minutes"))
+        act(self._context, work, on_done=self._on_saved, owner=self._page, title=_("Minutes"))
 
     def export_minutes_to_word(self) -> None:
         """Save the minutes to a Word document chosen by the user."""
@@ -520,5 +528,5 @@ class MeetingActions(QObject):
     def _on_saved(self, target: Path) -> None:
         notify_file_saved(self._context, self._page, _("“{name}” saved", name=target.name), target)
 
-    def _run_action(self, work: Callable[[], Any], on_refused: Callable[[UserError], Any] | None = None) -> None:
-        act(self._context, lambda _progress: work(), on_refused=on_refused, owner=self._page)
+    def _run_action(self, work: Callable[[], Any]) -> None:
+        act(self._context, lambda _progress: work(), owner=self._page)

@@ -41,6 +41,8 @@ _COMMITTEE_KINDS = {
     MeetingKind.BUREAU: (CommitteeKind.BUREAU,),
     MeetingKind.COMMISSION: (CommitteeKind.COMMISSION, CommitteeKind.CLUB, CommitteeKind.COMMITTEE),
 }
+_FIRST_CONVOCATION = 1
+_SECOND_MEETING_DIALOG_SIZE = QSize(520, 360)
 
 
 class MeetingForm(FormWidget):
@@ -58,11 +60,14 @@ class MeetingForm(FormWidget):
         self.today = read_system_date()
         self.saved_date: date | None = None
         self._committees: tuple[CommitteeRow, ...] = ()
+        self.offers_typical_agenda = True
+
         candidacy = QPlainTextEdit()
         candidacy.setMaximumHeight(72)
         self.kind = ComboField(list_meeting_kinds(()))
         self.body = ComboField([(None, "")])
         self.typical_agenda_checkbox = QCheckBox(_("Prefill the agenda (usual and carried-over items)"))
+
         self.add("kind", pgettext("meeting", "Type"), self.kind, 6)
         self.add("body_id", _("Body"), self.body, 6)
         self.add_text("title", _("Title"), help=_("Optional"))
@@ -70,7 +75,9 @@ class MeetingForm(FormWidget):
         self.add("held_on", _("Day"), held_on, 4, required=True, check=self._check_date)
         self.add_time("starts", _("Start time"), span=3)
         self.add_time("ends", _("End time"), span=3)
-        rank = self.add("rank", _("Convocation"), ComboField([(1, _("First")), (2, _("Second"))]), 2)
+        ranks = ComboField([(_FIRST_CONVOCATION, _("First")), (2, _("Second"))])
+        rank = self.add("rank", _("Convocation"), ranks, 2)
+
         if not is_short:
             self.add_section(_("Where"))
         self.add_text("room", _("Place") if is_short else _("Room"), span=6)
@@ -79,6 +86,7 @@ class MeetingForm(FormWidget):
         self.add_text("city", _("Town"), span=9)
         self.add_text("video_link", _("Video link"), span=9)
         self.add_time("video_opens", _("Opens at"), span=3)
+
         if not is_short:
             self.add_section(_("Convocation"))
         self.add_text("convened_by", _("Convened by"), span=12, help=_("In French, for example “le président”"))
@@ -96,10 +104,12 @@ class MeetingForm(FormWidget):
             ),
             self.add("candidacy_text", _("Call for candidates"), candidacy),
         )
+
         self.add_widget(self.typical_agenda_checkbox)
         self.more = button(_("More options"), "link", compact=True, on=self._unfold)
         self._more_row = wrap_layout(row(self.more, None))
         self.add_widget(self._more_row)
+
         self.kind.currentIndexChanged.connect(lambda _index: self._on_kind_changed())
         self.body.currentIndexChanged.connect(lambda _index: self._propose_last_venue())
 
@@ -119,13 +129,19 @@ class MeetingForm(FormWidget):
         """Show the fields of the chosen kind, and unfold those that hold a value."""
         raw = self.get_raw_input()
         kind = self.kind.value()
-        filled = {key for key, value in raw.items() if value and (key, value) != ("rank", 1)}
-        self._folded -= filled if filled.isdisjoint(LOCATION_FACTS) else {*filled, *LOCATION_FACTS}
+        filled = {key for key, value in raw.items() if value}
+        if raw.get("rank") == _FIRST_CONVOCATION:  # the default
+            filled.discard("rank")
+        self._folded -= filled
+        if not filled.isdisjoint(LOCATION_FACTS):  # One part of the location unfolds the others.
+            self._folded -= set(LOCATION_FACTS)
+
         for key, field in self.fields.items():
             if key == "body_id":
                 field.setVisible(self.body.count() > 1 or kind is MeetingKind.COMMISSION)
             else:
-                field.setVisible(key not in self._folded and (kind in ASSEMBLIES or field not in self.assembly_fields))
+                applies = kind in ASSEMBLIES or field not in self.assembly_fields
+                field.setVisible(applies and key not in self._folded)
         self._more_row.setVisible(bool(self._folded))
 
     def _unfold(self) -> None:
@@ -140,6 +156,7 @@ class MeetingForm(FormWidget):
         typed = {key for key in VENUE_FIELDS if self._is_typed(key, before.get(key))}
         if not typed.isdisjoint(("room", *LOCATION_FACTS)):  # Half of another address would be wrong.
             typed |= {"room", *LOCATION_FACTS}
+
         if before or self._proposed:
             for key in VENUE_FIELDS:
                 if key not in typed:
@@ -157,7 +174,7 @@ class MeetingForm(FormWidget):
         self.body.set_options(options or [(None, _("Will be created automatically"))])
         self.body.setCurrentIndex(max(0, self.body.currentIndex()))
         self._propose_last_venue()
-        self.typical_agenda_checkbox.setVisible(self.typical_agenda_checkbox.property("offered") is not False)
+        self.typical_agenda_checkbox.setVisible(self.offers_typical_agenda)
 
     def _check_date(self, day: date) -> tuple[str, str] | None:
         if day == self.saved_date:
@@ -198,15 +215,15 @@ class MeetingEditor(FormPanel):
     ) -> None:
         """Start the form for a new meeting, restoring the draft if there is one."""
         self._detail = None
-        self._form.typical_agenda_checkbox.setProperty("offered", True)
+        self._form.offers_typical_agenda = True
         self._form.typical_agenda_checkbox.setChecked(True)
-        values = dict.fromkeys(self._form.fields) | {"kind": MeetingKind.ORDINARY, "rank": 1}
+        values = dict.fromkeys(self._form.fields) | {"kind": MeetingKind.ORDINARY, "rank": _FIRST_CONVOCATION}
         self._open(values, committees, today, last_venues, _("New meeting"), "meeting:new", _("Create the meeting"))
 
     def open_existing(self, detail: MeetingDetail, committees: tuple[CommitteeRow, ...]) -> None:
         """Fill the form with an existing meeting, restoring unsaved edits if there are any."""
         self._detail = detail
-        self._form.typical_agenda_checkbox.setProperty("offered", False)
+        self._form.offers_typical_agenda = False
         values = {key: getattr(detail, key) for key in self._form.fields}
         self._open(values, committees, detail.today, {}, _("Edit the meeting"), f"meeting:{detail.id}", _("Save"))
 
@@ -225,6 +242,7 @@ class MeetingEditor(FormPanel):
         self._form.kind.set_value(values["kind"])
         self._form.set_values(values)  # What the form held before must not unfold a field.
         self._form.prepare(committees, today, last_venues)
+
         self.record.setText(verb)
         self.begin(values, title=title, draft_name=draft)
         self._form.update_visibility()
@@ -233,15 +251,13 @@ class MeetingEditor(FormPanel):
 
     def _build_command(self, values: dict[str, Any]) -> SaveMeeting:
         form = self._form
-        is_assembly = values["kind"] in ASSEMBLIES
+        if values["kind"] not in ASSEMBLIES:
+            values = {key: value for key, value in values.items() if form.fields[key] not in form.assembly_fields}
+
+        checkbox = form.typical_agenda_checkbox
         return SaveMeeting(
-            **{
-                key: value
-                for key, value in values.items()
-                if is_assembly or form.fields[key] not in form.assembly_fields
-            },
-            with_typical_agenda=form.typical_agenda_checkbox.isVisibleTo(form)
-            and form.typical_agenda_checkbox.isChecked(),
+            **values,
+            with_typical_agenda=checkbox.isVisibleTo(form) and checkbox.isChecked(),
             meeting_id=self._detail.id if self._detail else None,
             version=self._detail.version if self._detail else None,
         )
@@ -306,9 +322,6 @@ class DocumentTitleEditor(FormPanel):
         )
 
 
-_SIZE = QSize(520, 360)
-
-
 class SecondMeetingDialog(ModalDialog, FormFrame):
     """Ask for the date and time of the second meeting. ``on_called`` receives the new meeting's id."""
 
@@ -317,13 +330,14 @@ class SecondMeetingDialog(ModalDialog, FormFrame):
         context: UiContext,
         parent: QWidget,
         detail: MeetingDetail,
-        call: SecondMeetingWindow,
+        window: SecondMeetingWindow,
         on_called: Callable[[int], Any],
     ) -> None:
-        super().__init__(parent, _("Call a second meeting"), detail.title, size=_SIZE)
+        super().__init__(parent, _("Call a second meeting"), detail.title, size=_SECOND_MEETING_DIALOG_SIZE)
         self._context = context
         self._app = context.opened
         self._on_called = on_called
+
         self.form = FormWidget()
         self.form.add(
             "held_on",
@@ -334,9 +348,11 @@ class SecondMeetingDialog(ModalDialog, FormFrame):
             check=lambda day: check_upcoming_date(day, detail.today),
         )
         self.form.add_time("starts", _("Start time"), span=6)
-        self.form.set_values({"held_on": call.proposed_on or call.earliest_on, "starts": detail.starts})
+        self.form.set_values({"held_on": window.proposed_on or window.earliest_on, "starts": detail.starts})
         self.enable_draft(context.drafts, f"second:{detail.id}", self.form)
-        self.summary = label(f"{format_second_meeting_dates(call)} {format_carried_proxies(call)}".strip(), wrap=True)
+
+        summary = f"{format_second_meeting_dates(window)} {format_carried_proxies(window)}".strip()
+        self.summary = label(summary, wrap=True)
         self.body.addWidget(self.summary)
         self.body.addWidget(
             label(
@@ -345,11 +361,13 @@ class SecondMeetingDialog(ModalDialog, FormFrame):
                 wrap=True,
             )
         )
+
         self.attach_form(self.form, lambda values: CallSecondMeeting(meeting_id=detail.id, **values), self._send)
         fill_layout(self.body, self.form, self.problems, None)
         self.call = self.add_form_buttons(
             _("Prepare the second meeting"), icon="calendar", on=self.submit, is_default=True
         )
+
         held_on = self.form.fields["held_on"].control
         assert isinstance(held_on, QLineEdit)
         held_on.setFocus()

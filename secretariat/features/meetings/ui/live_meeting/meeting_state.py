@@ -30,6 +30,11 @@ def build_resolution_key(resolution_id: int) -> str:
     return f"resolution:{resolution_id}"
 
 
+def build_election_key(election_id: int) -> str:
+    """Return the key of the agenda point of an election."""
+    return f"election:{election_id}"
+
+
 class LiveMeetingState:
     """Hold a meeting in memory; ``snapshot`` has its current attendees, proxies and quorum."""
 
@@ -120,11 +125,11 @@ class AgendaPoint:
     def key(self) -> str:
         """Return an identifier such as `resolution:12`, `election:3` or `item:7`."""
         if self.slate is not None:
-            return f"election:{self.slate.id}"
+            return build_election_key(self.slate.id)
         if self.resolution is not None:
             return build_resolution_key(self.resolution.id)
         if self.election is not None:
-            return f"election:{self.election.id}"
+            return build_election_key(self.election.id)
         return f"item:{self.item.id if self.item is not None else 0}"
 
     @property

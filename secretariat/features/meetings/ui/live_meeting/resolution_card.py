@@ -13,7 +13,7 @@ from secretariat.features.meetings.rules.vote_enums import METHOD_LABELS, Resolu
 from secretariat.features.meetings.text.meeting_phrases import format_reasons
 from secretariat.features.meetings.ui.live_meeting import captions
 from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint
-from secretariat.features.meetings.voting.rows import AdvanceVoteIssue, ElectionRow, VoteDetail
+from secretariat.features.meetings.voting.rows import AdvanceVoteIssue, ElectionRow, ResolutionRow, VoteDetail
 from secretariat.features.meetings.voting.text import format_advance_vote_issue
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
@@ -33,7 +33,7 @@ from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.notice_bar import ResultStrip
 
 MAX_SUMMARY_LENGTH = 220
-_NOT_DONE = (ResolutionState.PENDING, ResolutionState.OPEN)
+UNFINISHED_STATES = (ResolutionState.PENDING, ResolutionState.OPEN)
 _MAX_COLUMNS = 4
 
 
@@ -134,7 +134,7 @@ class ResolutionCard(CardPanel):
     ) -> None:
         """Show one of ``count`` resolutions; ``allows_import`` offers to import advance votes."""
         resolution = detail.resolution
-        is_done = resolution.state not in _NOT_DONE
+        is_done = resolution.state not in UNFINISHED_STATES
         self.number_pill.set_state(self._format_numbering(resolution, count, slate), "info")
         self.rule.set_state(captions.format_majority_name(resolution.rule), "neutral")
 

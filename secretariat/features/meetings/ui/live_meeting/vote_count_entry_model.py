@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import _, ngettext
+from secretariat.core.i18n import Reason, _, ngettext
 from secretariat.features.meetings.rules.presence import PresenceSnapshot
 from secretariat.features.meetings.rules.vote_enums import ADVANCE_CHANNELS, BallotChoice, VoteChannel, VoteProcedure
 from secretariat.features.meetings.ui.shared.vote_text import translate_reason
@@ -126,8 +126,7 @@ class VoteCountEntryModel:
         difference = present - tally.total
         obstacle = ""
         needs_explanation = False
-        obstacle_message, _values = detail.obstacle or (None, None)
-        if detail.obstacle is not None and obstacle_message == TOO_MANY_IN_FILE:
+        if detail.obstacle is not None and _is_too_many_in_file(detail.obstacle):
             obstacle = translate_reason(detail.obstacle)
         elif difference < 0:
             obstacle = ngettext(
@@ -156,6 +155,11 @@ class VoteCountEntryModel:
             needs_explanation=needs_explanation,
             advance_votes=sum(map(self.voters.count_channel_votes, ADVANCE_CHANNELS)),
         )
+
+
+def _is_too_many_in_file(obstacle: Reason) -> bool:
+    message, _values = obstacle
+    return message == TOO_MANY_IN_FILE
 
 
 def _format_missing_votes(difference: int) -> str:

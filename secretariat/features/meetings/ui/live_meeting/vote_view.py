@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass, replace
-from typing import Any
+from typing import Any, NamedTuple
 
 from PySide6.QtCore import Signal
 from PySide6.QtGui import QKeyEvent
@@ -19,9 +19,14 @@ from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.rules.vote_enums import CHOICE_LABELS, BallotChoice, ResolutionState, VoteProcedure
 from secretariat.features.meetings.ui.live_meeting import captions
 from secretariat.features.meetings.ui.live_meeting.captions import format_advance_voters_present
-from secretariat.features.meetings.ui.live_meeting.election_view import format_mandates_end
+from secretariat.features.meetings.ui.live_meeting.election_view import AUTOSAVE_DELAY_MS, format_mandates_end
 from secretariat.features.meetings.ui.live_meeting.pinnable_result_strip import ResultStripSlot
-from secretariat.features.meetings.ui.live_meeting.resolution_card import ResolutionCard, SlateCard, build_flow_row
+from secretariat.features.meetings.ui.live_meeting.resolution_card import (
+    UNFINISHED_STATES,
+    ResolutionCard,
+    SlateCard,
+    build_flow_row,
+)
 from secretariat.features.meetings.ui.live_meeting.vote_count_boxes import CountsPanel, VoteBreakdownTable, VoteCountBox
 from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import (
     UNGROUPED,
@@ -39,6 +44,14 @@ from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.widgets.basic_controls import KeyCap, button, column, label, make_placeholder_edit, row, wrap_layout
 from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.notice_bar import ResultStrip
+
+_BALLOT_METHODS = (VoteProcedure.PAPER, VoteProcedure.SECRET, VoteProcedure.ELECTRONIC)
+
+
+class _ResultText(NamedTuple):
+    tone: Tone
+    title: str
+    detail: str
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -66,10 +79,11 @@ def describe_vote_state(
 
     ``slate`` is the election that the resolution decides, and ``following`` names the next point.
     """
-    if resolution.state not in (ResolutionState.PENDING, ResolutionState.OPEN):
+    if resolution.state not in UNFINISHED_STATES:
         tone, text, detail = _describe_finished(resolution, slate)
         verb = _("Go to item {number}", number=following) if following else _("Finish")
         return VoteStripContent(tone=tone, text=text, detail=detail, verb=verb)
+
     if not quorum.allows_voting:
         detail = captions.format_quorum_progress(quorum)
         return VoteStripContent(
@@ -79,6 +93,7 @@ def describe_vote_state(
             verb=_("Declare the result"),
             may_act=False,
         )
+
     if is_paused:
         return VoteStripContent(
             tone="warn",
@@ -87,11 +102,13 @@ def describe_vote_state(
             verb=_("Declare the result"),
             may_act=False,
         )
+
     if resolution.state is ResolutionState.PENDING:
         detail = captions.format_votes_present(preview.present, preview.advance_votes)
         return VoteStripContent(
             tone="neutral", text=_("The vote is not open yet"), detail=detail, verb=_("Open the vote")
         )
+
     after = _("go to item {number}", number=following) if following else _("finish")
     verb = _("Declare, {following}", following=after) if slate is None else _("Declare the election")
     return _describe_running(preview, slate, verb, has_reason=has_reason)
@@ -109,48 +126,43 @@ def _describe_running(
         return waiting
     if preview.decision is None:
         return replace(waiting, text=_("No result yet"), may_act=True)
+
     tone, text, detail = _describe_result(preview.decision, tally, slate)
     return VoteStripContent(tone=tone, text=text, detail=detail, verb=verb)
 
 
-def _describe_result(result: VoteResult, tally: VoteTally, slate: ElectionRow | None) -> tuple[Tone, str, str]:
-    """Return ``(tone, title, detail)`` for the result of the counts."""
+def _describe_result(result: VoteResult, tally: VoteTally, slate: ElectionRow | None) -> _ResultText:
     tone: Tone = "ok" if result.is_adopted else "bad"
     counts = f"{format_tally(tally)}."
-    if slate is not None and result.is_adopted:
-        text = ngettext("The candidate is elected", "The {count} candidates are elected", len(slate.active_candidates))
-        return tone, text, f"{counts} {format_mandates_end(slate)}".strip()
-    if slate is not None:
-        return (
-            tone,
-            _("The list is not elected"),
-            _("{counts} Each candidate is now voted on separately.", counts=counts),
-        )
-    return tone, format_outcome_title(result), counts
+    if slate is None:
+        return _ResultText(tone, format_outcome_title(result), counts)
+
+    if result.is_adopted:
+        title = ngettext("The candidate is elected", "The {count} candidates are elected", len(slate.active_candidates))
+        return _ResultText(tone, title, f"{counts} {format_mandates_end(slate)}".strip())
+    detail = _("{counts} Each candidate is now voted on separately.", counts=counts)
+    return _ResultText(tone, _("The list is not elected"), detail)
 
 
-def _describe_finished(resolution: ResolutionRow, slate: ElectionRow | None) -> tuple[Tone, str, str]:
-    """Return ``(tone, title, detail)`` for a proclaimed, withdrawn or skipped resolution."""
+def _describe_finished(resolution: ResolutionRow, slate: ElectionRow | None) -> _ResultText:
+    """Describe a proclaimed, withdrawn or skipped resolution."""
     figures = resolution.figures
     if figures is None:
-        return "neutral", _(resolution.state.label), resolution.result_text or resolution.explanation
-    tone, text, detail = _describe_result(figures, figures.tally, slate)
-    checked = _("{counts}. The quorum was checked.", counts=detail.removesuffix("."))
+        return _ResultText("neutral", _(resolution.state.label), resolution.result_text or resolution.explanation)
+
+    tone, title, detail = _describe_result(figures, figures.tally, slate)
     if figures.quorum.reason:
-        checked = " ".join((detail, _("The vote is held without a quorum.")))
-    return tone, text, f"{checked} {figures.explanation}".strip()
-
-
-AUTOSAVE_DELAY_MS = 700
-_NOT_DONE = (ResolutionState.PENDING, ResolutionState.OPEN)
-_BALLOT_METHODS = (VoteProcedure.PAPER, VoteProcedure.SECRET, VoteProcedure.ELECTRONIC)
+        detail = " ".join((detail, _("The vote is held without a quorum.")))
+    else:
+        detail = _("{counts}. The quorum was checked.", counts=detail.removesuffix("."))
+    return _ResultText(tone, title, f"{detail} {figures.explanation}".strip())
 
 
 class VoteView(QWidget):
     """Show the vote on one resolution and emit signals for the actions to record."""
 
     open_requested = Signal(int)
-    counts_typed = Signal(object)  # the VoteEntry, after the autosave delay
+    counts_typed = Signal(object)  # the VoteCountEntryModel, after the autosave delay
     proclaim_requested = Signal(object)  # the entry
     counting = Signal()  # a count is typed
     next_requested = Signal()
@@ -159,23 +171,26 @@ class VoteView(QWidget):
     recuse_requested = Signal(int)
     import_requested = Signal(int)
     secret_requested = Signal(object)  # the vote detail
-    roll_call_answered = Signal(int, object, object)
-    marked = Signal(int, object, bool)
+    roll_call_answered = Signal(int, object, object)  # resolution id, party id, choice
+    marked = Signal(int, object, bool)  # resolution id, party id, whether the party has voted
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.entry: VoteCountEntryModel | None = None
-        self._next = ""
+        self._following = ""
         self._snapshot: PresenceSnapshot | None = None
         self._is_paused = False
         self._current_choice: BallotChoice = BallotChoice.FOR
-        self._is_compact = self._is_skipping = False
+        self._is_compact = False
+        self._is_skipping = False
         self.slate: ElectionRow | None = None
+
         self.card = ResolutionCard()
         self.slate_card = SlateCard()
         self.counts = CountsPanel()
         self.strip = ResultStrip()
         self.strip_slot = ResultStripSlot(self.strip)
+
         self.proclaim = button("", "primary", icon="right", large=True, on=self.act)
         self.enter_key = KeyCap(pgettext("key", "Enter"))
         self.pending_writes = 0  # Data loaded while counts are being saved is out of date.
@@ -183,6 +198,7 @@ class VoteView(QWidget):
         for widget in (self.anyway, self.proclaim, self.enter_key):
             self.strip.add_action(widget)
         self.anyway.hide()
+
         self.explanation = make_placeholder_edit(_("Reason for the difference from the votes present"))
         self.casting = SegmentedControl(
             [(choice.value, _(CHOICE_LABELS[choice])) for choice in (BallotChoice.FOR, BallotChoice.AGAINST)],
@@ -190,6 +206,7 @@ class VoteView(QWidget):
         )
         self.casting_row = wrap_layout(row(label(_("Chair’s vote"), "medium"), self.casting, None))
         self.skip = button(_("Do not put it to the vote"), "link", compact=True, on=self._skip)
+
         self.table = VoteBreakdownTable()
         self.voters = VoterChecklistCard()
         self._chosen_casting: BallotChoice | None = None
@@ -206,6 +223,7 @@ class VoteView(QWidget):
             spacing=12,
         )
         self.setLayout(self._parts)
+
         self._autosave_timer = make_debounce_timer(self, AUTOSAVE_DELAY_MS, self._emit_counts)
         self._connect()
 
@@ -228,7 +246,7 @@ class VoteView(QWidget):
             lambda party_id, choice: self._call_with_resolution_id(self.roll_call_answered.emit, party_id, choice)
         )
         self.voters.marked.connect(
-            lambda party_id, is_on: self._call_with_resolution_id(self.marked.emit, party_id, is_on)
+            lambda party_id, has_voted: self._call_with_resolution_id(self.marked.emit, party_id, has_voted)
         )
 
     def _call_with_resolution_id(self, call: Callable[..., Any], *values: object) -> None:
@@ -253,33 +271,32 @@ class VoteView(QWidget):
         previous = self.entry
         focus = self.window().focusWidget()
         had_focus = self.isAncestorOf(focus) or self.strip.isAncestorOf(focus)
-        is_same = previous is not None and previous.detail.resolution.id == detail.resolution.id
+        is_same_vote = previous is not None and previous.detail.resolution.id == detail.resolution.id
         is_running = detail.resolution.state is ResolutionState.OPEN
+
         fresh = VoteCountEntryModel(detail, snapshot, advance_prevails=statutes.advance_vote_prevails)
-        if (
-            is_same
-            and previous is not None
-            and previous.is_changed
-            and is_running
-            and (self._autosave_timer.isActive() or self.pending_writes)
-        ):
+        is_save_pending = self._autosave_timer.isActive() or self.pending_writes > 0
+        if previous is not None and previous.is_changed and is_same_vote and is_running and is_save_pending:
             fresh.merge_edits_from(previous)
-        if not is_same:
+
+        if not is_same_vote:
             self.explanation.clear()
             self.explanation.setPlaceholderText(_("Reason for the difference from the votes present"))
             self._chosen_casting = None
             self._is_skipping = False
             self._current_choice = BallotChoice.FOR
+
         self.entry = fresh
-        self._next = following
+        self._following = following
         self._snapshot = snapshot
         self._is_paused = is_paused
         self.slate = slate
+
         self.slate_card.show_list(slate, is_compact=self._is_compact)
         self.card.show_resolution(detail, count, slate, allows_import=allows_import)
         self.voters.show_detail(detail)
         self._refresh()
-        if had_focus and is_running and not is_same:
+        if had_focus and is_running and not is_same_vote:
             self.take_focus()
 
     def update_presence(self, snapshot: PresenceSnapshot, *, is_paused: bool) -> None:
@@ -288,7 +305,7 @@ class VoteView(QWidget):
             snapshot = self._snapshot or snapshot
         self._snapshot = snapshot
         self._is_paused = is_paused
-        if self.entry is not None and self.entry.detail.resolution.state in _NOT_DONE:
+        if self.entry is not None and self.entry.detail.resolution.state in UNFINISHED_STATES:
             self.entry.update_presence(snapshot)
             self._refresh()
 
@@ -312,15 +329,16 @@ class VoteView(QWidget):
         entry = self.entry
         if entry is None:
             return False
+
         if self.voters.is_roll_call and self.is_running:
             return self.voters.record_choice(choice)
-        if entry.detail.resolution.state is ResolutionState.PENDING and choice not in (
-            BallotChoice.BLANK,
-            BallotChoice.NULL,
-        ):
+
+        is_main_choice = choice not in (BallotChoice.BLANK, BallotChoice.NULL)
+        if entry.detail.resolution.state is ResolutionState.PENDING and is_main_choice:
             self._current_choice = choice
             self.open_requested.emit(entry.detail.resolution.id)
             return True
+
         if not self.is_running or not (entry.has_colleges or self.counts.has_visible_box(choice)):
             return False
         self._current_choice = choice
@@ -336,12 +354,12 @@ class VoteView(QWidget):
 
     def create_restore_point(self) -> Callable[[], None]:
         """Return a function that restores the current counts, selected choice and focus."""
-        box = self._current_choice
+        choice = self._current_choice
         counts = dict(self.entry.counts if self.entry is not None else {})
         had_focus = self.window().focusWidget()
 
         def restore() -> None:
-            self._current_choice = box
+            self._current_choice = choice
             if had_focus is not None and isValid(had_focus):
                 had_focus.setFocus()
             if self.entry is not None and self.is_running and self.entry.counts != counts:
@@ -357,7 +375,7 @@ class VoteView(QWidget):
 
     def request_secret_ballot(self) -> None:
         """Open the prompt for voters who request a secret ballot (S)."""
-        if self.entry is not None and self.entry.detail.resolution.state in _NOT_DONE:
+        if self.entry is not None and self.entry.detail.resolution.state in UNFINISHED_STATES:
             self.secret_requested.emit(self.entry.detail)
 
     def take_focus(self) -> None:
@@ -378,12 +396,15 @@ class VoteView(QWidget):
         entry = self.entry
         if entry is None:
             return
+
         if not self.proclaim.isEnabled():
             if not self.anyway.isHidden():
                 self.anyway.click()
             if self.casting_row.isVisibleTo(self) and self._chosen_casting is None:
-                next(part for part in self.casting.findChildren(QPushButton) if part.isChecked()).setFocus()
+                checked = next(part for part in self.casting.findChildren(QPushButton) if part.isChecked())
+                checked.setFocus()
             return
+
         state = entry.detail.resolution.state
         if state is ResolutionState.PENDING:
             self.open_requested.emit(entry.detail.resolution.id)
@@ -448,7 +469,7 @@ class VoteView(QWidget):
 
     def _choose_method(self) -> None:
         entry = self.entry
-        if entry is None or entry.detail.resolution.state not in _NOT_DONE:
+        if entry is None or entry.detail.resolution.state not in UNFINISHED_STATES:
             return
         menu = build_vote_method_menu(
             self,
@@ -465,12 +486,14 @@ class VoteView(QWidget):
         snapshot = self._snapshot
         if entry is None or snapshot is None:
             return
+
         resolution = entry.detail.resolution
         preview = entry.compute_preview(self._chosen_casting)
-        is_done = resolution.state not in _NOT_DONE
+        is_done = resolution.state not in UNFINISHED_STATES
         has_ballots = resolution.method in _BALLOT_METHODS
         by_name = resolution.method is VoteProcedure.ROLL_CALL
         is_locked = is_done or entry.has_colleges or by_name
+
         self._update_status(preview, is_done)
         self.card.show_advance_warning("" if is_done else format_advance_voters_present(entry.detail, snapshot))
         self.counts.setVisible(not resolution.result_text)
@@ -488,21 +511,26 @@ class VoteView(QWidget):
         # An extraordinary part has its own quorum (AG-22), and recusals may change it too.
         has_own_quorum = is_done or resolution.part is AssemblyPart.EXTRAORDINARY or bool(resolution.recused)
         quorum = entry.detail.quorum if has_own_quorum else snapshot.quorum
-        is_lost = not is_done and not quorum.allows_voting
-        hidden, shown = (self.proclaim, self.anyway) if is_lost else (self.anyway, self.proclaim)
-        hidden.hide()
-        shown.show()
+        lacks_quorum = not is_done and not quorum.allows_voting
+        if lacks_quorum:
+            self.proclaim.hide()
+            self.anyway.show()
+        else:
+            self.anyway.hide()
+            self.proclaim.show()
+
         decision = preview.decision
-        self.skip.setVisible(not is_done and (is_lost or not self.is_running or not preview.tally.total))
+        self.skip.setVisible(not is_done and (lacks_quorum or not self.is_running or not preview.tally.total))
         may_cast = resolution.rule.has_casting_vote
         is_tie = self.is_running and decision is not None and decision.is_tie
         self.casting_row.setVisible(is_tie and may_cast)
         self._update_explanation(resolution.state, preview, is_done)
+
         content = describe_vote_state(
             resolution,
             preview,
             quorum,
-            following=self._next,
+            following=self._following,
             is_paused=self._is_paused,
             has_reason=bool(self.explanation.text().strip()),
             slate=self.slate,
@@ -516,6 +544,6 @@ class VoteView(QWidget):
         self.proclaim.setEnabled(content.may_act)
 
     def _update_explanation(self, state: ResolutionState, preview: VoteResultPreview, is_done: bool) -> None:
-        needs_why = state is ResolutionState.OPEN and preview.needs_explanation and preview.tally.total > 0
-        is_typing_why = self.explanation.hasFocus() or bool(self.explanation.text())
-        self.explanation.setVisible(not is_done and (needs_why or is_typing_why))
+        needs_explanation = state is ResolutionState.OPEN and preview.needs_explanation and preview.tally.total > 0
+        is_typing = self.explanation.hasFocus() or bool(self.explanation.text())
+        self.explanation.setVisible(not is_done and (needs_explanation or is_typing))

@@ -45,7 +45,9 @@ class VoterChecklistCard(CardPanel):
         self._method = VoteProcedure.SHOW_OF_HANDS
         self._resolution_id = 0
         self._ids: tuple[int, ...] = ()
+        self._proxy_votes: Counter[int | None] = Counter()  # by holder id
         self.codes = ScannedCodeVerifier()
+
         self.title = label("", "strong")
         self.count = label("", "small")
         self.picker = VoterPicker(_("Voter’s card or name"), _("Voters"))
@@ -55,6 +57,7 @@ class VoterChecklistCard(CardPanel):
         self.list.setMinimumHeight(140)
         head = row(self.title, None, self.count, margins=(16, 0, 16, 0))
         self.add(head, row(self.picker, margins=(12, 0, 12, 0)), (self.list, 1))
+
         self.picker.picked.connect(self._on_voter_picked)
         self.picker.not_found.connect(self.picker.show_message)
         self.list.chosen.connect(self._toggle_voted)
@@ -79,13 +82,15 @@ class VoterChecklistCard(CardPanel):
         self._method = method
         self._state = state
         self.list.takes_enter = method is not VoteProcedure.ROLL_CALL
+
         has_list = method in (VoteProcedure.ROLL_CALL, VoteProcedure.PAPER, VoteProcedure.SECRET)
         self.setVisible(has_list and state is ResolutionState.OPEN)
         if not has_list:
             self._rows = ()
             return
+
         self._rows = tuple(rows)
-        self._proxy_votes: Counter[int | None] = Counter()  # by holder id
+        self._proxy_votes = Counter()
         if not self.is_roll_call:
             for voter in rows:
                 self._proxy_votes[voter.holder_id] += voter.votes
@@ -93,15 +98,18 @@ class VoterChecklistCard(CardPanel):
             self._rows = tuple(
                 voter for voter in rows if voter.way is not VoteChannel.PROXY and voter.way not in ADVANCE_CHANNELS
             )
+
         self.title.setText(_("Roll call") if self.is_roll_call else _("Who voted"))
         answered = sum(voter.has_voted for voter in self._rows)
         progress = _("{done} of {count}", done=answered, count=len(self._rows))
         if not self.is_roll_call:
             progress = _("{people}, {votes} in the box", people=progress, votes=format_vote_count(voted_votes))
         self.count.setText(progress)
+
         self.list.show_lines([self._build_line(voter) for voter in self._rows])
         height = self.list.sizeHintForRow(0) if self._rows else 46
         self.list.setFixedHeight(min(max(len(self._rows), 1), MAX_VISIBLE_ROWS) * height + 2)
+
         self._update_search_index()
         if self.list.current_id() is None and self._rows:
             first = next((index for index, voter in enumerate(self._rows) if not voter.has_voted), 0)
@@ -155,20 +163,22 @@ class VoterChecklistCard(CardPanel):
             format_vote_count(voter.votes + self._proxy_votes[voter.party_id]),
             _("represented by {name}", name=voter.holder) if voter.holder else "",
         )
-        picture = _ICONS.get(voter.way, "globe")
+
+        icon = _ICONS.get(voter.way, "globe")
         token = "text2"
         right = ""
         if voter.choice is not None:
-            picture = "checkcircle"
+            icon = "checkcircle"
             token = CHOICE_COLORS[voter.choice]
             right = _(CHOICE_LABELS[voter.choice])
         elif voter.has_voted:
-            picture = "checkcircle"
+            icon = "checkcircle"
             token = "ok"
             right = _("has voted")
+
         return PersonLine(
             id=voter.party_id,
-            icon=picture,
+            icon=icon,
             token=token,
             text=voter.name,
             detail=detail,
@@ -180,6 +190,7 @@ class VoterChecklistCard(CardPanel):
         index = next((index for index, voter in enumerate(self._rows) if voter.party_id == party_id), None)
         if index is None:
             return
+
         self.picker.clear()
         self.list.select_row(index)
         if self.is_roll_call:

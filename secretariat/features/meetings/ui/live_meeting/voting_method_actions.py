@@ -11,7 +11,7 @@ from secretariat.core.progress import Progress
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, is_office_election_title
 from secretariat.features.meetings.rules.vote_enums import ElectionKind, ResolutionState, VotingMethod
 from secretariat.features.meetings.ui.election_dialog import open_election_dialog
-from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint
+from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint, build_election_key
 from secretariat.features.meetings.ui.live_meeting.view import LiveMeetingView
 from secretariat.features.meetings.ui.live_meeting.voting_method_popup import VotingMethodPopup
 from secretariat.features.meetings.voting.rows import ElectionRow
@@ -44,12 +44,14 @@ class LiveVotingMethodActions:
         """Open the list of voting methods with the suggested one focused (M)."""
         page = self._page
         point = self._page.current_point()
+
         if page.centre.is_showing(page.vote):
             tag = page.vote.card.voting_method_button
         else:
             tag = page.election.voting_method_button
         if point is None or page.live is None or not tag.isEnabled():
             return
+
         election = point.election or point.slate
         if election is not None:
             current = election.voting_method
@@ -57,7 +59,7 @@ class LiveVotingMethodActions:
                 proposed = VotingMethod.WHOLE_LIST
             else:
                 proposed = current
-            disabled: dict[VotingMethod, str] = {}
+            disabled: dict[VotingMethod, str] = {}  # with the reason for each
         elif point.resolution is not None:
             current = VotingMethod.FOR_AGAINST
             proposed = VotingMethod.FOR_AGAINST
@@ -66,6 +68,7 @@ class LiveVotingMethodActions:
             disabled = {} if may_elect else dict.fromkeys(_CANDIDATE_METHODS, reason)
         else:
             return
+
         anchor = page.vote.card.other_methods if tag.isHidden() else tag
         self.popup.open_below(anchor, current, proposed, disabled, is_election=election is not None)
 
@@ -74,6 +77,7 @@ class LiveVotingMethodActions:
         point = self._page.current_point()
         if point is None:
             return
+
         self._page.flush_counts()
         election = point.election or point.slate
         if election is not None:
@@ -100,9 +104,10 @@ class LiveVotingMethodActions:
         page = self._page
         point = self._page.current_point()
         item = point.item if point is not None else None
-        is_election = item is not None and (
-            item.subject is AgendaSubject.ELECTION or is_office_election_title(item.title)
-        )
+        is_election = False
+        if item is not None:
+            is_election = item.subject is AgendaSubject.ELECTION or is_office_election_title(item.title)
+
         election = (point.election or point.slate) if point is not None else None
         if page.live is not None:
             item_id = item.id if item and is_election else None
@@ -113,17 +118,18 @@ class LiveVotingMethodActions:
         """Open the print preview of the ballots for the current vote, one per voter."""
         page = self._page
         point = self._page.current_point()
-        writing = self._app.minutes
+        minutes = self._app.minutes
         if page.live is None or point is None:
             return
+
         meeting = page.live.detail.meeting
         election = point.election
         resolution = point.resolution
 
         def write(target: Target, progress: Progress) -> int:
             if election is not None:
-                return writing.print_ballots(election.id, target, progress)
-            return writing.print_resolution_ballots(
+                return minutes.print_ballots(election.id, target, progress)
+            return minutes.print_resolution_ballots(
                 meeting.id, target, [resolution.number] if resolution else [], progress
             )
 
@@ -141,7 +147,7 @@ class LiveVotingMethodActions:
         def on_loaded(elections: tuple[ElectionRow, ...]) -> None:
             election = next((row for row in elections if row.agenda_item_id == point.item_id), None)
             page.focus_after_load = True
-            page.choose_point(point.key if election is None else f"election:{election.id}")
+            page.choose_point(point.key if election is None else build_election_key(election.id))
 
         act(self._context, lambda _progress: voting.elections(meeting_id), on_done=on_loaded, owner=page)
 
@@ -163,7 +169,8 @@ class LiveVotingMethodActions:
             page.load()
 
         page.typed_ahead.begin()
-        act(self._context, lambda _progress: work(starts_again), on_refused=on_error, owner=page).ended.connect(reload)
+        job = act(self._context, lambda _progress: work(starts_again), on_refused=on_error, owner=page)
+        job.ended.connect(reload)
 
     def _confirm_restart(self) -> bool:
         return self._context.ask(

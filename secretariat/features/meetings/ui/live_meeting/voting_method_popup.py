@@ -67,7 +67,9 @@ class VotingMethodPopup(QFrame):
             if is_election and method is VotingMethod.FOR_AGAINST:
                 name = _("By name")
                 description = _("each voter picks as many names as there are seats")
-            method_button = self.rows[method] = RowButton()
+
+            method_button = RowButton()
+            self.rows[method] = method_button
             tick = [ThemedIcon("check", "accent_text", 16)] if method is current else []
             labels = column(
                 label(name, "muted" if method in disabled else "medium"), label(description, "small"), spacing=0
@@ -75,6 +77,7 @@ class VotingMethodPopup(QFrame):
             method_button.setLayout(
                 row(ThemedIcon(icon), (labels, 1), *tick, KeyCap(str(number)), spacing=12, margins=(10, 4))
             )
+
             method_button.setAccessibleName(name)
             method_button.setAccessibleDescription(description)
             method_button.setEnabled(method not in disabled)
@@ -82,18 +85,24 @@ class VotingMethodPopup(QFrame):
             method_button.clicked.connect(lambda _checked=False, chosen=method: self._choose(chosen))
             self._rows.addWidget(method_button)
         show_added_widgets(self._rows)
+
+        self._show_below(tag)
+        self.rows[current if proposed in disabled else proposed].setFocus()
+
+    def _show_below(self, tag: QWidget) -> None:
+        """Show the popup below ``tag``, without going beyond the parent widget."""
         container = self.parentWidget()
         assert container is not None
         self.show()
         self._rows.activate()
         self.resize(min(max(_WIDTH, self.sizeHint().width()), container.width()), self.sizeHint().height())
+
         below = tag.mapTo(container, QPoint(0, tag.height() + 4))
         self.move(
             max(0, min(below.x(), container.width() - self.width() - 8)),
             max(0, min(below.y(), container.height() - self.height())),
         )
         self.raise_()
-        self.rows[current if proposed in disabled else proposed].setFocus()
 
     def leave(self) -> None:
         """Close the popup without changing the voting method."""
@@ -112,7 +121,8 @@ class VotingMethodPopup(QFrame):
         """Cycle the focus through the enabled methods without leaving the popup."""
         rows = [method_button for method_button in self.rows.values() if method_button.isEnabled()]
         index = next((index for index, method_button in enumerate(rows) if method_button is self.focusWidget()), 0)
-        rows[(index + (1 if is_next else -1)) % len(rows)].setFocus()
+        step = 1 if is_next else -1
+        rows[(index + step) % len(rows)].setFocus()
         return True
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
