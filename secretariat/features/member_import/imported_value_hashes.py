@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
-from itertools import starmap
 from typing import Any
 from zlib import crc32
 
@@ -42,21 +41,30 @@ def hash_draft_values(draft: MemberImportDraft) -> str:
     """Return the space-separated hashes of a line's tracked values and warnings; empty for most simple lists."""
     if not draft.warnings and _HASHED_KEYS.isdisjoint(draft.values):
         return ""
-    return " ".join(
-        (*starmap(hash_imported_value, _iter_tracked_values(draft.values)), *map(hash_imported_value, draft.warnings))
-    )
+    hashes = [hash_imported_value(*fact) for fact in _iter_tracked_values(draft.values)]
+    hashes += [hash_imported_value(warning) for warning in draft.warnings]
+    return " ".join(hashes)
 
 
 def _iter_tracked_values(values: Mapping[str, Any]) -> Iterator[tuple[object, ...]]:
-    for key in ("state", *(CONTACT_DETAIL_KEYS if values.get("contacts") else ())):
+    """Yield the parts to hash of each tracked value: what it belongs to, then the value."""
+    keys = ("state", *CONTACT_DETAIL_KEYS) if values.get("contacts") else ("state",)
+    for key in keys:
         if values.get(key):
             yield key, values[key]
-    yield from (("domains", tag) for tag in values.get("domains", ()))
+
+    for tag in values.get("domains", ()):
+        yield "domains", tag
+
     for address in values.get("addresses", ()):
-        yield from ((address.kind, name, getattr(address, name)) for name in ADDRESS_FACTS)
+        for name in ADDRESS_FACTS:
+            yield address.kind, name, getattr(address, name)
+
     for contact in values.get("contacts", ()):
         yield (contact.name,)
-        yield from ((contact.name, key, value) for key in CONTACT_VALUE_KEYS if (value := getattr(contact, key)))
+        for key in CONTACT_VALUE_KEYS:
+            if value := getattr(contact, key):
+                yield contact.name, key, value
 
 
 def load_imported_hashes(session: Session) -> dict[int, str]:

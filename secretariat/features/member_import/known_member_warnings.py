@@ -36,6 +36,7 @@ def flag_deleted_members(
     left_out = {mark for mark, party_id in load_previous_matches(session).items() if not party_id}
     if not (was_imported or deleted or left_out):
         return
+
     for index in matches.list_unmatched(drafts):
         draft = drafts[index]
         if was_imported:
@@ -61,9 +62,12 @@ def _load_deleted_name_keys(session: Session) -> set[str]:
         .where(change.table_name.in_((Party.__tablename__, Membership.__tablename__)), change.operation == "delete")
         .where(entry.kind == "do", entry.undone_by.is_(None))
     )
-    gone = [(table, id_, unpack_row_values(before) or {}) for table, id_, before in session.execute(query)]
-    members = {row.get("party_id") for table, _id, row in gone if table == Membership.__tablename__}
-    return {row.get("folded_name", "") for table, id_, row in gone if table == Party.__tablename__ and id_ in members}
+
+    deleted = [(table, id_, unpack_row_values(before) or {}) for table, id_, before in session.execute(query)]
+    members = {row.get("party_id") for table, _id, row in deleted if table == Membership.__tablename__}
+    return {
+        row.get("folded_name", "") for table, id_, row in deleted if table == Party.__tablename__ and id_ in members
+    }
 
 
 def warn_about_existing_contacts(
@@ -73,7 +77,11 @@ def warn_about_existing_contacts(
     firm = aliased(Party)
     query = select(Party.folded_name, firm.name).join(Contact, Contact.person_id == Party.id)
     firms = dict(session.execute(query.join(firm, firm.id == Contact.organisation_id)).all())
-    for draft in map(drafts.__getitem__, matches.list_unmatched(drafts) if firms else ()):
+    if not firms:
+        return
+
+    for index in matches.list_unmatched(drafts):
+        draft = drafts[index]
         if draft.kind is PartyKind.PERSON and draft.match_key in firms:
             draft.add_warning(
                 _(
@@ -89,12 +97,14 @@ def format_absent_members_note(
     """Format a note on the active members missing from a nearly complete list; empty for any other list."""
     if not matches.party_ids:
         return ""
+
     active = set(
         session.scalars(select_current_memberships(Membership.party_id).where(Membership.state == State.ACTIVE))
     )
     absent = active - {*matches.party_ids.values(), *(doubt.candidate.party_id for doubt in matches.doubts.values())}
     if not absent or len(active) - len(absent) < len(active) * _FULL_LIST_RATIO:
         return ""
+
     return ngettext(
         "{count} member is not in this list: {names}. The record does not change.",
         "{count} members are not in this list: {names}. Their records do not change.",

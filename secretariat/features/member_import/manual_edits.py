@@ -33,18 +33,21 @@ class ManualEdits(NamedTuple):
 
 ManualEditsByParty = Mapping[int, Mapping[str, ManualEdits]]
 
+_GROUP_MODELS: dict[str, type[Category | College | Party]] = {
+    "category_id": Category,
+    "college_id": College,
+    "parent_id": Party,
+}
+
 
 def load_manual_edits(session: Session) -> ManualEditsByParty:
     """Load from the journal the edits made by hand rather than by imports, by party id and field."""
     edits: dict[int, dict[str, ManualEdits]] = defaultdict(lambda: defaultdict(lambda: ManualEdits([], [])))
-    groups: dict[str, type[Category | College | Party]] = {
-        "category_id": Category,
-        "college_id": College,
-        "parent_id": Party,
-    }
     entry = journal_entry.c
     change = journal_change.c
-    is_typed = (entry.kind == "do") & entry.undone_by.is_(None) & ~entry.message_values.contains('"file"')
+    is_import = entry.message_values.contains('"file"')
+    is_typed = (entry.kind == "do") & entry.undone_by.is_(None) & ~is_import
+
     for kind, owner in (
         (Party, Party.id),
         (Membership, Membership.party_id),
@@ -59,15 +62,23 @@ def load_manual_edits(session: Session) -> ManualEditsByParty:
             .where(change.operation.in_(operations), is_typed)
             .order_by(entry.id)
         )
-        for party_id, *snapshots in session.execute(query).all():
-            for index, snapshot in enumerate(snapshots):
-                for name, value in (unpack_row_values(snapshot) or {}).items():
-                    if name in groups and value:
-                        value = getattr(session.get(groups[name], value), "name", value)
-                    edits[party_id][name.removesuffix("_id")][index].append(value)
+        for party_id, before, after in session.execute(query).all():
+            for name, value in _iter_field_values(session, before):
+                edits[party_id][name].replaced.append(value)
+            for name, value in _iter_field_values(session, after):
+                edits[party_id][name].typed.append(value)
+
     for party_id, name, value in _iter_form_entered_values(session):
         edits[party_id].setdefault(name, ManualEdits([None], [value]))
     return edits
+
+
+def _iter_field_values(session: Session, snapshot: Any) -> Iterator[tuple[str, Any]]:
+    """Yield ``(field, value)`` for a packed row of the journal, with a group's name in place of its id."""
+    for name, value in (unpack_row_values(snapshot) or {}).items():
+        if name in _GROUP_MODELS and value:
+            value = getattr(session.get(_GROUP_MODELS[name], value), "name", value)
+        yield name.removesuffix("_id"), value
 
 
 def _iter_form_entered_values(session: Session) -> Iterator[tuple[int, str, Any]]:
@@ -81,21 +92,22 @@ def _iter_form_entered_values(session: Session) -> Iterator[tuple[int, str, Any]
     by_hand = entry.message.in_((ADDED_BY_HAND, PROSPECT_ADDED))
     created_ids = select(change.first_id).select_from(joined).where(by_hand, entry.kind == "do")
     of_party = change.table_name == Party.__tablename__
-    later = select(change.first_id, change.after).where(of_party, change.operation == "update")
     parties = created_ids.where(of_party)
-    changed = {
-        (id_, name)
-        for id_, after in session.execute(later.where(change.first_id.in_(parties)))
-        for name in unpack_row_values(after) or ()
-    }
+
+    later = select(change.first_id, change.after).where(of_party, change.operation == "update")
+    changed = set()
+    for id_, after in session.execute(later.where(change.first_id.in_(parties))):
+        changed |= {(id_, name) for name in unpack_row_values(after) or ()}
+
     checked = (key for key in PARTY_FACTS if key in BY_KEY and BY_KEY[key].shape and key not in FullName._fields)
     names = [key for key in dict.fromkeys((*checked, *ADDRESS_FACTS)) if key != "country" and key in PARTY_FACTS]
     columns = select(Party.id, *(getattr(Party, name) for name in names))
     for id_, *values in session.execute(columns.where(Party.id.in_(parties))):
-        pairs = zip(names, values, strict=True)
-        yield from ((id_, name, value) for name, value in pairs if value and (id_, name) not in changed)
-    counted = Headcount.id.in_(created_ids.where(change.table_name == Headcount.__tablename__)) & (
-        Headcount.version == 1
-    )
+        for name, value in zip(names, values, strict=True):
+            if value and (id_, name) not in changed:
+                yield id_, name, value
+
+    headcount_ids = created_ids.where(change.table_name == Headcount.__tablename__)
+    counted = Headcount.id.in_(headcount_ids) & (Headcount.version == 1)
     for id_, count in session.execute(select(Headcount.party_id, Headcount.count).where(counted)):
         yield id_, Headcount.count.key, count

@@ -369,9 +369,9 @@ def compare_with_member(
     only_fills: bool = False,
     keeps_name: bool = False,
     reaches_contacts: bool = True,
-    hands: ManualEditsByParty | None = None,
+    manual_edits: ManualEditsByParty | None = None,
     imported_hashes: str = "",
-    is_right: bool = False,
+    prefers_file: bool = False,
     former: FormerIdentities | None = None,
 ) -> MemberImportUpdate:
     """Compute the changes that an imported line makes to a member. An empty cell never erases a value.
@@ -381,12 +381,12 @@ def compare_with_member(
         only_fills: Fill only empty fields, because a file imported again predates later corrections.
         keeps_name: Keep the stored name, for a line whose name is only similar.
         reaches_contacts: Contacts have their own e-mail and phone columns; otherwise the line's may be theirs.
-        hands: Edits made by hand, which the import does not undo.
-        said: Hashes of the values given by earlier imports, which are not applied again.
+        manual_edits: Edits made by hand, which the import does not undo.
+        imported_hashes: Hashes of the values given by earlier imports, which are not applied again.
         former: Former names, addresses and numbers, which an old list does not bring back.
-        is_right: The user chose the file's values over those protections.
+        prefers_file: The user chose the file's values over those protections.
     """
-    change = MemberImportUpdate(current, only_fills, hands or {}, imported_hashes, is_right, former=former)
+    change = MemberImportUpdate(current, only_fills, manual_edits or {}, imported_hashes, prefers_file, former=former)
     values = draft.values
     stored = current.values
     if not reaches_contacts and values.get("contacts"):
