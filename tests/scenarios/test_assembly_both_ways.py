@@ -293,7 +293,7 @@ def type_up(app: Application, club: Club, assembly: Assembly, votes: int) -> Non
 def read_quorum(app: Application, club: Club) -> object:
     facts = app.minutes.facts(club.meeting_id)
     assert facts.quorum is not None
-    return replace(facts.quorum, reason=""), facts.attendance.represented, facts.attendance.pouvoirs
+    return replace(facts.quorum, reason=""), facts.attendance.represented, facts.attendance.held_proxies
 
 
 def read_results(app: Application, club: Club) -> object:

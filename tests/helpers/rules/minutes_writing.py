@@ -60,7 +60,7 @@ def meeting(**values: object) -> MeetingFacts:
         "attendance": AttendanceFact(
             room=(WOMAN, MAN),
             represented=(FormattedName(text="Tramontane"),),
-            pouvoirs=(HeldProxiesFact(holder=WOMAN, givers=(MAN,)),),
+            held_proxies=(HeldProxiesFact(holder=WOMAN, givers=(MAN,)),),
         ),
         "quorum": QUORUM,
         "items": (ItemFact(number=1, title="Comptes 2026", resolutions=(vote(VoteTally(for_count=52)),)),),

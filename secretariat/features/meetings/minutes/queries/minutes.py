@@ -97,6 +97,8 @@ from secretariat.features.members.models import Contact, Membership, Party
 from secretariat.features.members.rules.members import Channel
 from secretariat.features.members.rules.name_parsing import build_name_sort_key
 
+_DECLARED_COMMITTEE_KINDS = (CommitteeKind.BOARD, CommitteeKind.BUREAU)
+
 
 @document_language()
 def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, today: date) -> MeetingFacts:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from functools import cached_property
+from typing import NamedTuple
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -34,15 +35,25 @@ from secretariat.features.members.models import Party
 from secretariat.features.members.rules.members import Gender, PartyKind, infer_gender
 from secretariat.features.members.rules.name_parsing import build_name_sort_key
 
-_TITLES = ("mme ", "mme. ", "madame ", "m. ", "mr ", "monsieur ")
+_CIVILITIES = ("mme ", "mme. ", "madame ", "m. ", "mr ", "monsieur ")
 # A roll stores titles in the language that was in use when it was frozen.
 _PLAIN_MEMBER_TITLES = {"Administrateur", "Administratrice", "Membre", "Board member", "Member"}
+_OFFICER_COMMITTEE_KINDS = (CommitteeKind.BOARD, CommitteeKind.BUREAU)
+
+
+class _PartyDetails(NamedTuple):
+    name: str
+    civility: str
+    kind: PartyKind
+
+
+_UNKNOWN_PARTY = _PartyDetails("", "", PartyKind.PERSON)
 
 
 def strip_civility(name: str) -> str:
     """Return a name without « Mme » or « M. »."""
     text = " ".join(name.split())
-    return text.split(" ", 1)[-1] if text.casefold().startswith(_TITLES) else text
+    return text.split(" ", 1)[-1] if text.casefold().startswith(_CIVILITIES) else text
 
 
 class ParticipantNames:
@@ -56,8 +67,10 @@ class ParticipantNames:
         self._persons = {row.party_id: row.person for row in detail.movements if row.person}
         self._electors = {elector.party_id: elector for elector in detail.electors}
         self._arrived_ids = {row.party_id for row in detail.movements}
-        self._parties: dict[int, tuple[str, str, PartyKind]] = {}
+
+        self._parties: dict[int, _PartyDetails] = {}
         self._load(self._electors)
+
         self._civilities: dict[str, str] = {}
         if self._is_assembly:
             for people in rolls.load_role_holders(session, detail.meeting.held_on).values():
@@ -78,25 +91,23 @@ class ParticipantNames:
 
         A committee's members keep the title on its roll, which later changes of mandates do not affect.
         """
-        held = [
-            row
-            for row in self.mandates
-            if row.body_kind in (CommitteeKind.BOARD, CommitteeKind.BUREAU)
-            and row.function is not MandateFunction.MEMBER
-        ]
-        # An office that ends on the day stands unless somebody takes it over on that day.
-        titles = {
-            name_key(row.person): neutralise_title(row.title, self._get_party(row.person_id)[1])
-            for function in MandateFunction
-            for row in select_in_office([row for row in held if row.function is function], self._held_on)
-        }
+        mandates = [row for row in self.mandates if row.body_kind in _OFFICER_COMMITTEE_KINDS]
+        titles = {}
+        for function in MandateFunction:
+            if function is MandateFunction.MEMBER:
+                continue
+            # An office that ends on the day stands unless somebody takes it over on that day.
+            for row in select_in_office([row for row in mandates if row.function is function], self._held_on):
+                titles[name_key(row.person)] = neutralise_title(row.title, self._get_party(row.person_id).civility)
+
         if not self._is_assembly and not find_record_by(self._session, Election.meeting_id, self._meeting_id):
             for elector in self._electors.values():
                 if elector.college in _PLAIN_MEMBER_TITLES:
                     title = ""
                 else:
-                    title = neutralise_title(elector.college, self._get_party(elector.party_id)[1])
+                    title = neutralise_title(elector.college, self._get_party(elector.party_id).civility)
                 titles[name_key(elector.name)] = title
+
         return {key: title[:1].lower() + title[1:] for key, title in titles.items()}
 
     def add_office(self, name: FormattedName | None) -> FormattedName | None:
@@ -109,40 +120,40 @@ class ParticipantNames:
         """Format a party's name: « Mme Claire Aubert », or « Abeille Data (Mme Claire Aubert) »."""
         name, civility, kind = self._get_party(party_id)
         elector = self._electors.get(party_id)
+        if elector:
+            name = elector.name
+
         if elector and (note := find_guardian_note(elector.reasons)):
-            child = build_formatted_name(elector.name, civility)
+            child = build_formatted_name(name, civility)
             return FormattedName(text=f"{child.text} ({format_reasons((note,))})", gender=child.gender)
+
         if kind is PartyKind.PERSON or not self._is_assembly:
-            person_name = build_formatted_name(elector.name if elector else name, civility)
-            if self._is_assembly:
-                office = ""
-            else:
-                office = self._offices.get(name_key(elector.name if elector else name), "")
-            return replace(person_name, office=office)
+            office = "" if self._is_assembly else self._offices.get(name_key(name), "")
+            return replace(build_formatted_name(name, civility), office=office)
+
         person = self._persons.get(party_id) or (elector.representative if elector else "")
-        organisation = elector.name if elector else name
-        formatted = build_formatted_name(person, self._civilities.get(name_key(person), ""), organisation)
-        return replace(formatted, organisation=organisation)
+        formatted = build_formatted_name(person, self._civilities.get(name_key(person), ""), name)
+        return replace(formatted, organisation=name)
 
     def get_attendee(self, party_id: int) -> tuple[str, str]:
         """Return (person's name, organisation's name or empty) for a party on the roll."""
         name, _civility, kind = self._get_party(party_id)
         elector = self._electors[party_id]
-        if kind is PartyKind.PERSON or not self._is_assembly:
-            return (find_guardian_note(elector.reasons) and elector.representative) or elector.name, ""
-        return self._persons.get(party_id) or elector.representative, elector.name or name
+        if kind is not PartyKind.PERSON and self._is_assembly:
+            return self._persons.get(party_id) or elector.representative, elector.name or name
+        if find_guardian_note(elector.reasons) and elector.representative:
+            return elector.representative, ""
+        return elector.name, ""
 
     def was_absent(self, name: str) -> bool:
         """Return whether arrivals were recorded and none is of the person with this name."""
-        attendees = (
-            self.get_attendee(party_id)[0] if party_id in self._electors else self._get_party(party_id)[0]
-            for party_id in self._arrived_ids
-        )
-        return bool(self._arrived_ids) and not any(is_same_name(name, attendee) for attendee in attendees)
+        if not self._arrived_ids:
+            return False
+        return not any(is_same_name(name, self._get_attendee_name(party_id)) for party_id in self._arrived_ids)
 
     def format_with_title(self, name: str, *, in_full: bool = False) -> str:
         """Format a name as title and surname (« Mme Toumi »), or in full if the civility is unknown."""
-        if name.casefold().startswith(_TITLES):
+        if name.casefold().startswith(_CIVILITIES):
             return name
         civility = self._civilities.get(name_key(name), "")
         is_short = not in_full and infer_gender(civility) is not Gender.NONE
@@ -155,10 +166,11 @@ class ParticipantNames:
     def sort_ids(self, party_ids: Iterable[int]) -> list[int]:
         """Sort party ids by surname or organisation name."""
         order = {party_id: elector.sort_key for party_id, elector in self._electors.items()}
-        return sorted(
-            party_ids,
-            key=lambda party_id: (order.get(party_id) or build_name_sort_key(self._get_party(party_id)[0]), party_id),
-        )
+
+        def get_sort_key(party_id: int) -> tuple[str, int]:
+            return order.get(party_id) or build_name_sort_key(self._get_party(party_id).name), party_id
+
+        return sorted(party_ids, key=get_sort_key)
 
     def format_chair(self, officers: MeetingOfficers) -> FormattedName | None:
         """Format the chair's name from the typed name, else from the linked voter; None if unknown."""
@@ -170,8 +182,9 @@ class ParticipantNames:
         text = text.strip()
         if not text:
             return None
-        if text.casefold().startswith(_TITLES):
+        if text.casefold().startswith(_CIVILITIES):
             return FormattedName(text=text, gender=infer_gender(text.split(" ")[0]))
+
         civility = self._civilities.get(name_key(text))
         if civility is None:
             civility = self._session.scalar(
@@ -183,20 +196,29 @@ class ParticipantNames:
 
     def format_candidate(self, name: str, person_id: int | None, organisation: str) -> FormattedName:
         """Format a candidate's name with the person first: « Mme Claire Aubert (Abeille Data) »."""
-        civility = self._get_party(person_id)[1] if person_id is not None else self._civilities.get(name_key(name), "")
+        if person_id is None:
+            civility = self._civilities.get(name_key(name), "")
+        else:
+            civility = self._get_party(person_id).civility
         person = build_formatted_name(name, civility)
         return FormattedName(text=f"{person.text} ({organisation})", gender=person.gender) if organisation else person
 
-    def _get_party(self, party_id: int) -> tuple[str, str, PartyKind]:
+    def _get_attendee_name(self, party_id: int) -> str:
+        if party_id not in self._electors:
+            return self._get_party(party_id).name
+        name, _organisation = self.get_attendee(party_id)
+        return name
+
+    def _get_party(self, party_id: int) -> _PartyDetails:
         if party_id not in self._parties:
             self._load((party_id,))
-        return self._parties.get(party_id, ("", "", PartyKind.PERSON))
+        return self._parties.get(party_id, _UNKNOWN_PARTY)
 
     def _load(self, party_ids: Iterable[int]) -> None:
         for chunk in chunk_ids(list(party_ids)):
             query = select(Party.id, Party.name, Party.civility, Party.kind).where(Party.id.in_(chunk))
             for party_id, name, civility, kind in self._session.execute(query):
-                self._parties[party_id] = (name, civility, kind)
+                self._parties[party_id] = _PartyDetails(name, civility, kind)
 
 
 def format_presenter(names: ParticipantNames, presenter: str, *, was_live: bool) -> str:
@@ -212,12 +234,12 @@ def format_presenter(names: ParticipantNames, presenter: str, *, was_live: bool)
         return presenter
     if not was_live:
         return ""
-    holder_ids = [
-        row.person_id
-        for row in names.mandates
-        if row.is_sitting and row.function is function and row.body_kind in (CommitteeKind.BOARD, CommitteeKind.BUREAU)
-        if not names.was_absent(row.person)
-    ]
+
+    holder_ids = []
+    for row in names.mandates:
+        holds_office = row.is_sitting and row.function is function and row.body_kind in _OFFICER_COMMITTEE_KINDS
+        if holds_office and not names.was_absent(row.person):
+            holder_ids.append(row.person_id)
     if holder_ids:
         return join_formatted_names(tuple(names.format_party(person_id) for person_id in dict.fromkeys(holder_ids)))
     return _("the {function}", function=presenter.lower())

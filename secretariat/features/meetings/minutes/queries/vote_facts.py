@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import datetime, time
-from typing import Any
+from typing import Any, NamedTuple
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import ColumnElement, select
@@ -82,6 +82,17 @@ from secretariat.features.meetings.voting.rules.for_against_majority import (
 from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 
+_MAX_NAMED_NON_VOTERS = 20
+_VOTED = (ResolutionState.ADOPTED, ResolutionState.REJECTED)
+# Puts the rounds of an election after the resolutions decided at the same instant.
+_ROUND_RANK_OFFSET = 1_000
+
+
+class _TimedVote(NamedTuple):
+    at: datetime
+    rank: int
+    record: Resolution | ElectionRound
+
 
 def find_round_withdrawals(
     candidates: Iterable[Candidate], record: ElectionRound, following: ElectionRound | None
@@ -96,25 +107,27 @@ def find_round_withdrawals(
     withdrawn = [
         candidate for candidate in all_withdrawn if candidate.elected_in is None and candidate.id in dropped_ids
     ]
-    return [candidate for candidate in all_withdrawn if _has_declined(candidate, record, following)], withdrawn
+    declined = [candidate for candidate in all_withdrawn if _has_declined(candidate, record, following)]
+    return declined, withdrawn
 
 
 def _has_declined(candidate: Candidate, record: ElectionRound, following: ElectionRound | None) -> bool:
-    at = candidate.withdrawn_at
+    """Return whether a winner of this round or of an earlier one withdrew between this round and the next."""
+    withdrawn_at = candidate.withdrawn_at
     elected_in = candidate.elected_in
-    if at is None or elected_in is None or elected_in > record.number:
+    if withdrawn_at is None or elected_in is None or elected_in > record.number:
         return False
-    return (elected_in == record.number or at >= record.opened_at) and (following is None or at < following.opened_at)
+
+    is_since_round = elected_in == record.number or withdrawn_at >= record.opened_at
+    is_before_next = following is None or withdrawn_at < following.opened_at
+    return is_since_round and is_before_next
 
 
 def _get_contender_ids(record: ElectionRound | None) -> set[int]:
     """Return the ids of the candidates of a closed round."""
-    figures: dict[str, Any] = (record.figures if record is not None else None) or {}
-    return {*figures.get("elected", ()), *figures.get("staying", ())}
-
-
-_MAX_NAMES = 20
-_VOTED = (ResolutionState.ADOPTED, ResolutionState.REJECTED)
+    if record is None or not record.figures:
+        return set()
+    return {*record.figures.get("elected", ()), *record.figures.get("staying", ())}
 
 
 class VoteFactsLoader:
@@ -136,54 +149,23 @@ class VoteFactsLoader:
         self._timeline = timeline
         self._quorums = QuorumTracker(session, meeting, quorum)
         self._is_typed_up = detail.opened_at is None
-        meeting_id = meeting.id
-        resolutions = load_resolutions(session, meeting_id)
-        self._elections = list(load_records_by(session, Election.meeting_id, meeting_id))
-        rounds = list(
-            session.scalars(
-                select(ElectionRound)
-                .join(Election, Election.id == ElectionRound.election_id)
-                .where(Election.meeting_id == meeting_id)
-                .order_by(ElectionRound.election_id, ElectionRound.number)
-            )
-        )
+
+        resolutions = load_resolutions(session, meeting.id)
+        self._elections = list(load_records_by(session, Election.meeting_id, meeting.id))
+        self._all_rounds = _load_rounds(session, meeting.id)
         self._candidates = [row for election in self._elections for row in load_candidates(session, election.id)]
-        self._all_rounds = rounds
+        self._tie_breaks = {election.id: election.tie_break for election in self._elections}
+        self._kinds = {election.id: election.kind for election in self._elections}
+
         # If no agenda was sent, no resolution can be missing from it.
         is_sent = detail.meeting.convened_on is not None
         self._late = find_late_resolution_ids(session, resolutions) if is_sent else frozenset()
+
         self._resolutions: dict[int, ResolutionFact] = {}
-        self._tie_breaks = {election.id: election.tie_break for election in self._elections}
-        self._kinds = {election.id: election.kind for election in self._elections}
         self._rounds: dict[int, list[RoundFact]] = {}
         self._voted: set[int] = set()  # candidates who had votes, even if they withdrew afterwards
-        timed_votes: list[tuple[datetime, int, Resolution | ElectionRound]] = []
-        for resolution in resolutions:
-            at = _get_decision_time(resolution)
-            if at is not None:
-                timed_votes.append((at, resolution.number, resolution))
-        timed_votes += [
-            (round_.closed_at or round_.opened_at, 1_000 + round_.number, round_)
-            for round_ in rounds
-            if round_.state is RoundState.CLOSED and round_.figures is not None
-        ]
-        for round_ in rounds:
-            if round_.state is RoundState.CLOSED and round_.figures is None:  # Typed up, at no known time.
-                self._rounds.setdefault(round_.election_id, []).append(self._build_round_fact(round_, ()))
-        for at, _rank, record in sorted(timed_votes, key=lambda timed_vote: timed_vote[:2]):
-            if isinstance(record, Resolution):
-                is_vote = record.state in _VOTED and self._drop_if_after_closing(at) is not None
-                movements = timeline.pop_movements_until(at, is_vote=is_vote, took_part=self._load_voter_ids(record))
-                self._resolutions[record.id] = self._build_resolution_fact(record, at, movements)
-            else:
-                marked = self._load_marked_ids(BallotMark.round_id == record.id)
-                movements = timeline.pop_movements_until(
-                    at, is_vote=self._drop_if_after_closing(at) is not None, took_part=marked
-                )
-                self._rounds.setdefault(record.election_id, []).append(self._build_round_fact(record, movements))
-        for resolution in resolutions:
-            fact = self._resolutions.get(resolution.id) or self._build_resolution_fact(resolution, None, ())
-            self._resolutions[resolution.id] = self._keep_stated_values(fact, resolution)
+        self._build_facts(resolutions)
+
         self._by_item: dict[int | None, list[Resolution]] = {}
         for resolution in resolutions:
             self._by_item.setdefault(resolution.agenda_item_id, []).append(resolution)
@@ -202,6 +184,30 @@ class VoteFactsLoader:
     def get_off_agenda_title(self) -> str:
         """Return the heading for votes held outside the agenda."""
         return _("Other votes")
+
+    def _build_facts(self, resolutions: Sequence[Resolution]) -> None:
+        """Build the facts of all closed rounds and resolutions."""
+        timed_votes = _list_timed_votes(resolutions, self._all_rounds)
+        for round_ in self._all_rounds:
+            if round_.state is RoundState.CLOSED and round_.figures is None:  # Typed up, at no known time.
+                self._rounds.setdefault(round_.election_id, []).append(self._build_round_fact(round_, ()))
+
+        # The timeline gives each movement only once, so the votes must be taken in order.
+        for at, _rank, record in timed_votes:
+            is_before_closing = self._drop_if_after_closing(at) is not None
+            if isinstance(record, Resolution):
+                is_vote = record.state in _VOTED and is_before_closing
+                voter_ids = self._load_voter_ids(record)
+                movements = self._timeline.pop_movements_until(at, is_vote=is_vote, took_part=voter_ids)
+                self._resolutions[record.id] = self._build_resolution_fact(record, at, movements)
+            else:
+                voter_ids = self._load_marked_ids(BallotMark.round_id == record.id)
+                movements = self._timeline.pop_movements_until(at, is_vote=is_before_closing, took_part=voter_ids)
+                self._rounds.setdefault(record.election_id, []).append(self._build_round_fact(record, movements))
+
+        for resolution in resolutions:
+            fact = self._resolutions.get(resolution.id) or self._build_resolution_fact(resolution, None, ())
+            self._resolutions[resolution.id] = self._keep_stated_values(fact, resolution)
 
     def _build_resolution_fact(
         self, record: Resolution, at: datetime | None, movements: tuple[MovementFact, ...]
@@ -231,26 +237,35 @@ class VoteFactsLoader:
         )
         if record.is_late and record.state not in (ResolutionState.NOT_PUT, ResolutionState.WITHDRAWN):
             fact = replace(fact, late_reason=record.explanation, explanation="")
+
         if record.figures is None:
-            # Resolutions still pending at the closing were not put to the vote either.
-            when = self._detail.closed_at if record.state is ResolutionState.PENDING else at
-            is_left = record.state in (ResolutionState.PENDING, ResolutionState.NOT_PUT)
-            if not is_left or when is None:
-                return fact
-            quorum, has_new_rule = self._quorums.load_quorum_at(record, when)
-            # List it after the departures that lost the quorum.
-            if quorum is not None and not quorum.is_reached:
-                fact = replace(fact, instant=self._drop_if_after_closing(when))
-            return replace(fact, quorum=quorum, has_new_quorum_rule=has_new_rule)
-        figures = VoteFigures.from_json(record.figures)
+            return self._add_quorum_if_not_put(fact, record, at)
+        return self._add_figures(fact, record, VoteFigures.from_json(record.figures), at)
+
+    def _add_quorum_if_not_put(self, fact: ResolutionFact, record: Resolution, at: datetime | None) -> ResolutionFact:
+        # Resolutions still pending at the closing were not put to the vote either.
+        is_not_put = record.state in (ResolutionState.PENDING, ResolutionState.NOT_PUT)
+        when = self._detail.closed_at if record.state is ResolutionState.PENDING else at
+        if not is_not_put or when is None:
+            return fact
+
+        quorum, has_new_rule = self._quorums.load_quorum_at(record, when)
+        # List it after the departures that lost the quorum.
+        if quorum is not None and not quorum.is_reached:
+            fact = replace(fact, instant=self._drop_if_after_closing(when))
+        return replace(fact, quorum=quorum, has_new_quorum_rule=has_new_rule)
+
+    def _add_figures(
+        self, fact: ResolutionFact, record: Resolution, figures: VoteFigures, at: datetime | None
+    ) -> ResolutionFact:
         rule: MajorityRule = figures.rule
-        quorum, is_new, has_new_rule = self._quorums.record_vote_quorum(record, figures.quorum)
+        quorum, has_new_figures, has_new_rule = self._quorums.record_vote_quorum(record, figures.quorum)
         is_lost = self._detail.statutes.empty_college is EmptyCollegePolicy.LOST
-        if record.presented_text and (opened_at := self._detail.opened_at) is not None:
-            fact = replace(
-                fact,
-                unamended_count=count_imported_votes_before(self._session, record.id, opened_at),
-            )
+
+        opened_at = self._detail.opened_at
+        if record.presented_text and opened_at is not None:
+            fact = replace(fact, unamended_count=count_imported_votes_before(self._session, record.id, opened_at))
+
         return replace(
             fact,
             chair=self._names.format_chair(self._detail.officers_at(figures.at)),
@@ -274,7 +289,7 @@ class VoteFactsLoader:
                 for college in figures.by_college
             ),
             quorum=quorum,
-            has_new_quorum=is_new,
+            has_new_quorum=has_new_figures,
             has_new_quorum_rule=has_new_rule,
             present_count=sum(
                 way.people_count for name, way in figures.ways.items() if name in (VoteChannel.ROOM, VoteChannel.REMOTE)
@@ -292,14 +307,21 @@ class VoteFactsLoader:
         stated = StatedResult.from_json(record.stated)
         if stated is None:
             return replace(fact, is_missing=record.state is ResolutionState.PENDING and self._is_typed_up)
+
         if self._is_typed_up:
             fact = replace(fact, has_new_quorum=fact.has_new_quorum_rule)
         if record.figures is None and record.state in _VOTED:
             quorum = self._quorums.load_special_quorum(record, self._resolve_stated_time(stated))
             fact = replace(fact, quorum=quorum, has_new_quorum=bool(quorum), has_new_quorum_rule=bool(quorum))
+
         if self._is_typed_up and record.figures is None and record.state is ResolutionState.ADOPTED:
             shortfall = find_unanimity_shortfall(self._session, self._meeting, record, self._detail.now)
-            fact = replace(fact, count_problem=_(shortfall[0], **shortfall[1]) if shortfall else "")
+            problem = ""
+            if shortfall:
+                message, values = shortfall
+                problem = _(message, **values)
+            fact = replace(fact, count_problem=problem)
+
         has_uncounted = fact.tally is not None and fact.tally.total != fact.vote_count
         return replace(
             fact,
@@ -324,6 +346,7 @@ class VoteFactsLoader:
         return datetime.combine(meeting.held_on, stated.at or time.max, ZoneInfo(meeting.time_zone))
 
     def _load_roll_call(self, record: Resolution) -> tuple[tuple[int, FormattedName, BallotChoice], ...]:
+        """Load (party id, name, choice) for each vote cast during a roll call, by name."""
         if record.method is not VoteProcedure.ROLL_CALL:
             return ()
         votes = load_named_votes(self._session, record.id)
@@ -348,12 +371,13 @@ class VoteFactsLoader:
         """Find attendees that did not vote, if individual voters are known and few are missing."""
         if at is None or not self._load_voter_ids(record, live_only=True):
             return ()
+
         voted = self._load_voter_ids(record)
         recused = set(self._session.scalars(select(Recusal.party_id).where(Recusal.resolution_id == record.id)))
         moment = self._detail.snapshot(at)
         recused_givers = {giver for giver, holder in moment.represented.items() if holder in recused}
         missing = moment.voters() - voted - recused - recused_givers
-        return self._names.format_parties(missing) if len(missing) <= _MAX_NAMES else ()
+        return self._names.format_parties(missing) if len(missing) <= _MAX_NAMED_NON_VOTERS else ()
 
     def _build_round_fact(self, record: ElectionRound, movements: tuple[MovementFact, ...]) -> RoundFact:
         figures: dict[str, Any] = record.figures or {}
@@ -363,6 +387,7 @@ class VoteFactsLoader:
         kind = self._kinds[record.election_id]
         votes = {row.candidate_id: row.votes for row in counted}
         self._voted |= votes.keys()
+
         of_election = (round_ for round_ in self._all_rounds if round_.election_id == record.election_id)
         following = next((round_ for round_ in of_election if round_.number == record.number + 1), None)
         declined, withdrawn = find_round_withdrawals(self._candidates, record, following)
@@ -393,9 +418,7 @@ class VoteFactsLoader:
             online=describe_imported_round_ballots(self._session, self._meeting, record, self._detail.closed_at),
             is_approved=kind is ElectionKind.APPROVAL,
             is_typed_up=record.figures is None,
-            has_quorum=self._detail.opened_at is None
-            or record.figures is None
-            or add_advance_voters(self._session, self._detail).snapshot(record.closed_at).quorum.is_reached,
+            has_quorum=self._has_round_quorum(record),
             no_quorum_reason=figures.get("quorum", {}).get("reason", ""),
             is_absolute=bool(figures.get("is_absolute")),
             needed=figures.get("needed"),
@@ -415,19 +438,21 @@ class VoteFactsLoader:
             movements=movements,
         )
 
+    def _has_round_quorum(self, record: ElectionRound) -> bool:
+        """Return whether the quorum held when a round closed. It is assumed for a round that was not run live."""
+        if self._detail.opened_at is None or record.figures is None:
+            return True
+        return add_advance_voters(self._session, self._detail).snapshot(record.closed_at).quorum.is_reached
+
     def _build_election_fact(self, record: Election) -> ElectionFact:
         candidates = [candidate for candidate in self._candidates if candidate.election_id == record.id]
-        elected = sorted(
-            filter(keeps_seat, candidates),
-            key=lambda candidate: candidate.elected_in or 0,
-        )
-        listed = [
-            candidate for candidate in candidates if record.kind is ElectionKind.LIST and candidate.withdrawn_at is None
-        ]
-        closed = (round_.closed_at for round_ in self._all_rounds if round_.election_id == record.id)
+        elected = sorted(filter(keeps_seat, candidates), key=lambda candidate: candidate.elected_in or 0)
+        closing_times = (round_.closed_at for round_ in self._all_rounds if round_.election_id == record.id)
+        first_closed_at = min(filter(None, closing_times), default=None)
         end_dates = select(Mandate.planned_end_on).where(
             Mandate.id.in_([candidate.mandate_id for candidate in elected if candidate.mandate_id is not None])
         )
+
         stated = StatedResult.from_json(record.stated)
         body = self._session.get_one(Committee, record.body_id)
         is_missing = self._is_typed_up and not record.is_closed and record.id not in self._rounds
@@ -437,6 +462,7 @@ class VoteFactsLoader:
             is_secret = None
         else:
             is_secret = record.is_secret
+
         return ElectionFact(
             title=record.title,
             is_secret=is_secret,
@@ -446,10 +472,7 @@ class VoteFactsLoader:
             is_accepted=record.is_accepted,
             ends_at_next_assembly=record.ends_at_next_assembly,
             mandate_ends_on=record.mandate_ends_on or self._session.scalar(end_dates.order_by(Mandate.id).limit(1)),
-            lists=tuple(
-                (name, self._format_candidates(candidate for candidate in listed if candidate.list_name == name))
-                for name in sorted({candidate.list_name for candidate in listed})
-            ),
+            lists=self._format_lists(candidates) if record.kind is ElectionKind.LIST else (),
             body=body.name,
             seats=record.seats,
             elected_to=format_elected_to(body.kind, body.name),
@@ -467,8 +490,16 @@ class VoteFactsLoader:
             elected=self._format_candidates(elected),
             id=record.id,
             is_ended=record.is_closed,
-            instant=None if stated else self._drop_if_after_closing(min(filter(None, closed), default=None)),
+            instant=None if stated else self._drop_if_after_closing(first_closed_at),
         )
+
+    def _format_lists(self, candidates: Iterable[Candidate]) -> tuple[tuple[str, tuple[FormattedName, ...]], ...]:
+        """Return (list name, candidates who did not withdraw) for each list, by name."""
+        by_list: dict[str, list[Candidate]] = {}
+        for candidate in candidates:
+            if candidate.withdrawn_at is None:
+                by_list.setdefault(candidate.list_name, []).append(candidate)
+        return tuple((name, self._format_candidates(by_list[name])) for name in sorted(by_list))
 
     def _drop_if_after_closing(self, at: datetime | None) -> datetime | None:
         """Return None for an instant after the closing, so that the vote stays under its item without a time."""
@@ -482,6 +513,31 @@ class VoteFactsLoader:
         return self._names.format_candidate(record.name, record.person_id, record.organisation)
 
 
+def _load_rounds(session: Session, meeting_id: int) -> list[ElectionRound]:
+    query = (
+        select(ElectionRound)
+        .join(Election, Election.id == ElectionRound.election_id)
+        .where(Election.meeting_id == meeting_id)
+        .order_by(ElectionRound.election_id, ElectionRound.number)
+    )
+    return list(session.scalars(query))
+
+
+def _list_timed_votes(resolutions: Iterable[Resolution], rounds: Iterable[ElectionRound]) -> list[_TimedVote]:
+    """List the resolutions and the closed rounds whose time is known, in voting order."""
+    votes = []
+    for resolution in resolutions:
+        at = _get_decision_time(resolution)
+        if at is not None:
+            votes.append(_TimedVote(at, resolution.number, resolution))
+
+    for round_ in rounds:
+        if round_.state is RoundState.CLOSED and round_.figures is not None:
+            votes.append(_TimedVote(round_.closed_at or round_.opened_at, _ROUND_RANK_OFFSET + round_.number, round_))
+
+    return sorted(votes, key=lambda vote: (vote.at, vote.rank))
+
+
 def _get_decision_time(record: Resolution) -> datetime | None:
     """Return when a resolution was decided or abandoned; None if it was never reached."""
     if record.figures is not None and record.state in _VOTED:
@@ -489,20 +545,31 @@ def _get_decision_time(record: Resolution) -> datetime | None:
     return record.closed_at or (record.opened_at if record.state is ResolutionState.NOT_PUT else None)
 
 
-def load_ballot_choices(session: Session, election: Election) -> tuple[tuple[str, ...], int, int]:
-    """Load (printed names, vacant seats, maximum names per ballot) for an election's next round."""
+class BallotChoices(NamedTuple):
+    """Hold the names printed on a ballot, the vacant seats, and how many names a voter may choose."""
+
+    names: tuple[str, ...]
+    seats: int
+    name_limit: int
+
+
+def load_ballot_choices(session: Session, election: Election) -> BallotChoices:
+    """Load what the ballot of an election's next round offers."""
     all_candidates = load_candidates(session, election.id)
     candidates = [
         candidate for candidate in all_candidates if candidate.withdrawn_at is None and candidate.elected_in is None
     ]
     seats = max(0, count_vacant_seats(election.seats, all_candidates))
+
     if election.kind is ElectionKind.LIST:
         lists: dict[str, list[str]] = {}
         for candidate in candidates:
             lists.setdefault(candidate.list_name, []).append(candidate.name)
-        return tuple(f"{name} ({', '.join(people)})" for name, people in lists.items()), seats, 1
+        names = tuple(f"{name} ({', '.join(people)})" for name, people in lists.items())
+        return BallotChoices(names, seats, name_limit=1)
+
     names = tuple(
         f"{candidate.name}, {candidate.organisation}" if candidate.organisation else candidate.name
         for candidate in candidates
     )
-    return names, seats, get_max_names_per_ballot(election.kind, seats)
+    return BallotChoices(names, seats, name_limit=get_max_names_per_ballot(election.kind, seats))

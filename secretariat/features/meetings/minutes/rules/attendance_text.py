@@ -46,6 +46,7 @@ def format_quorum_rule_sentence(quorum: QuorumFact, *, follows_verdict: bool = F
     """Format the sentence stating the required quorum and its article; empty if the statutes set none."""
     if quorum.fraction is None:
         return ""
+
     words = spell_fraction_with_article(quorum.fraction)
     if quorum.is_strict:
         share = pgettext("quorum", "more than {fraction}", fraction=words)
@@ -53,6 +54,7 @@ def format_quorum_rule_sentence(quorum: QuorumFact, *, follows_verdict: bool = F
         share = pgettext("quorum", "at least {fraction}", fraction=prefix_with_to(words))
     if quorum.is_plus_one:
         share = prefix_with_to(_("half plus one"))
+
     if quorum.counts_votes:
         share = _("{share} of the votes", share=share)
     elif quorum.counts_up_to_date:
@@ -60,6 +62,7 @@ def format_quorum_rule_sentence(quorum: QuorumFact, *, follows_verdict: bool = F
     else:
         share = _("{share} of the members", share=share)
     share += format_quorum_bounds(quorum.floor, quorum.cap)
+
     article = f"{NO_BREAK}({quorum.article})" if quorum.article else ""
     if follows_verdict:
         return _("It is set at {share}{article}.", share=share, article=article)
@@ -77,6 +80,7 @@ def format_quorum_numbers(quorum: QuorumFact) -> str:
             count,
             **values,
         )
+
     if quorum.counts_votes:
         if quorum.counts_represented:
             return ngettext(
@@ -91,6 +95,7 @@ def format_quorum_numbers(quorum: QuorumFact) -> str:
             count,
             **values,
         )
+
     if quorum.counts_represented:
         return ngettext(
             "{count} present or represented of {base}, {threshold} required",
@@ -112,7 +117,7 @@ def format_quorum_update(quorum: QuorumFact, *, has_new_rule: bool = False) -> s
         return ngettext("One member takes part.", "{count} members take part.", quorum.counted)
     if has_new_rule:
         figures = _("There are {figures}.", figures=format_quorum_numbers(quorum))
-        return " ".join(part for part in (format_quorum_rule_sentence(quorum), figures) if part)
+        return join_sentences(format_quorum_rule_sentence(quorum), figures)
     if quorum.is_reached:
         return _("The quorum is still reached: {figures}.", figures=format_quorum_numbers(quorum))
     return _("The quorum is no longer reached: {figures}.", figures=format_quorum_numbers(quorum))
@@ -152,24 +157,28 @@ def format_movement_sentence(fact: MovementFact) -> str:
     """
     if fact.moved in _ROLL_CHANGES:
         return _format_roll_change(fact, _("At {hour}", hour=format_time(fact.at)))
-    parts = [_format_main_clause(fact)]
+
+    main_clause = _format_main_clause(fact)
     if fact.brought:
-        parts[0] = ngettext(
+        main_clause = ngettext(
             "{arrival}, with the proxy {of_names}",
             "{arrival}, with the proxies {of_names}",
             len(fact.brought),
-            arrival=parts[0],
+            arrival=main_clause,
             of_names=_format_givers(fact.brought),
         )
+
+    clauses = [main_clause]
     if fact.fallen_holder is not None:
-        parts.append(_("the proxy given to {holder} ends", holder=fact.fallen_holder.text))
-    parts += _format_proxy_clauses(fact)
-    return join_clauses(parts) + "."
+        clauses.append(_("the proxy given to {holder} ends", holder=fact.fallen_holder.text))
+    clauses += _format_proxy_clauses(fact)
+    return join_clauses(clauses) + "."
 
 
 def _format_main_clause(fact: MovementFact) -> str:
     name = fact.who.text
     hour = format_time(fact.at)
+
     if fact.moved is MovementFactKind.JOINED:
         if fact.is_remote:
             return _("{name} joins the meeting remotely at {hour}", name=name, hour=hour)
@@ -182,6 +191,7 @@ def _format_main_clause(fact: MovementFact) -> str:
         if fact.is_remote:
             return _("{name} leaves the room and continues remotely at {hour}", name=name, hour=hour)
         return _("{name}, who was remote, comes into the room at {hour}", name=name, hour=hour)
+
     if fact.moved is MovementFactKind.GAVE and fact.gives_to is not None:
         return _("{name} gives a proxy to {holder} at {hour}", name=name, holder=fact.gives_to.text, hour=hour)
     if fact.moved is MovementFactKind.RECEIVED and fact.gives_to is not None:
@@ -192,10 +202,13 @@ def _format_main_clause(fact: MovementFact) -> str:
             hour=hour,
         )
         return capitalise_first(clause)
+
     if fact.moved is MovementFactKind.TOOK_CHAIR:
         return _("At {hour}, {name} takes the chair of the meeting", hour=hour, name=name)
     if fact.moved is MovementFactKind.TOOK_MINUTES:
         return _("At {hour}, {name} takes over the minutes of the meeting", hour=hour, name=name)
+
+    # Only a departure remains.
     if fact.gives_to is not None:
         return _(
             "{name} leaves the meeting at {hour} and gives a proxy to {holder}",
@@ -219,6 +232,7 @@ def _format_proxy_clauses(fact: MovementFact) -> list[str]:
                 of_names=_format_givers(fact.lapsed),
             )
         )
+
     if fact.suspended:
         parts.append(
             ngettext(
@@ -228,6 +242,7 @@ def _format_proxy_clauses(fact: MovementFact) -> list[str]:
                 of_names=_format_givers(fact.suspended),
             )
         )
+
     if fact.to_reassign:
         parts.append(
             ngettext(
@@ -237,6 +252,7 @@ def _format_proxy_clauses(fact: MovementFact) -> list[str]:
                 of_names=_format_givers(fact.to_reassign),
             )
         )
+
     if fact.resumed:
         parts.append(
             ngettext(
@@ -268,19 +284,24 @@ def build_opening_blocks(facts: MeetingFacts) -> list[str]:
             "{association}, whose registered office is at {address},", association=name, address=facts.registered_office
         )
     members = drop_repeated_association(_format_members(facts.kind, facts.body, name))
+
     when = format_date(facts.held_on)
     if (hour := facts.opened_at or facts.starts) is not None:
         when = _("{day} at {hour}", day=when, hour=format_time(hour))
+
     if facts.kind in ASSEMBLIES:
-        met = _(
+        meeting_sentence = _(
             "On {when}, {who} met in {meeting}.",
             when=when,
             who=members,
             meeting=format_meeting_kind(facts.kind, facts.title),
         )
     else:
-        met = _("On {when}, {who} met.", when=when, who=members)
-    return [block for block in (join_sentences(met, _format_venue(facts)), _format_officers(facts)) if block]
+        meeting_sentence = _("On {when}, {who} met.", when=when, who=members)
+
+    return [
+        block for block in (join_sentences(meeting_sentence, _format_venue(facts)), _format_officers(facts)) if block
+    ]
 
 
 def join_sentences(*sentences: str) -> str:
@@ -334,6 +355,7 @@ def build_convocation_blocks(facts: MeetingFacts) -> list[str]:
             sentences.append(_("Second convocation {details}.", details=details))
         else:
             sentences.append(_("Convocation {details}.", details=details))
+
     if facts.documents:
         sentences.append(_("Documents provided: {names}.", names=", ".join(facts.documents)))
     return [join_sentences(*sentences)] if sentences else []
@@ -359,8 +381,8 @@ _VENUE_WORDS = {
 def _prefix_venue(place: str) -> str:
     """Put a venue after its French preposition, as in « au siège social »; empty if that is unknown."""
     for preposition, words in _VENUE_WORDS.items():
-        if word := re.match(rf"({words})\b", place, re.IGNORECASE):
-            return preposition + word[0].lower() + place[word.end() :]
+        if match := re.match(rf"({words})\b", place, re.IGNORECASE):
+            return preposition + match.group().lower() + place[match.end() :]
     return ""
 
 
@@ -402,7 +424,26 @@ def build_attendance_blocks(facts: MeetingFacts) -> list[str]:
     attendance = facts.attendance
     if not attendance.is_recorded and facts.quorum is None:
         return [*facts.online, *_describe_imported_proxies(attendance)]
+
     blocks = _format_attendance_names(attendance) if attendance.lists_names else []
+    blocks.append(_format_attendance_paragraph(attendance))
+    if attendance.held_proxies and attendance.lists_names:
+        blocks.append(_format_held_proxies(attendance))
+    blocks += [format_overruled_proxy(giver.text, defect) for giver, defect in attendance.overruled_proxies]
+    blocks += [_format_roll_change(change, _("Before the opening")) for change in attendance.roll_changes]
+    if facts.quorum is not None:
+        blocks.append(format_opening_quorum(facts.quorum, facts))
+
+    return [
+        *filter(None, blocks),
+        *facts.online,
+        *_describe_advance_voters_present(attendance),
+        *_describe_imported_proxies(attendance),
+    ]
+
+
+def _format_attendance_paragraph(attendance: AttendanceFact) -> str:
+    """State the counts and the guests unless names are listed, and how many attendees are minors or have no vote."""
     sentences = [] if attendance.lists_names else [format_attendance_counts(attendance)]
     if attendance.child_count:
         sentences.append(
@@ -412,6 +453,7 @@ def build_attendance_blocks(facts: MeetingFacts) -> list[str]:
                 attendance.child_count,
             )
         )
+
     if attendance.non_voter_count:
         sentences.append(
             ngettext(
@@ -420,31 +462,24 @@ def build_attendance_blocks(facts: MeetingFacts) -> list[str]:
                 attendance.non_voter_count,
             )
         )
+
     if attendance.guests and not attendance.lists_names:
         sentences.append(_("Also attending without a vote: {names}.", names=join_formatted_names(attendance.guests)))
-    blocks.append(join_sentences(*sentences))
-    if attendance.held_proxies and attendance.lists_names:
-        held = [
-            ngettext(
-                "{holder} holds the proxy {of_names}",
-                "{holder} holds the proxies {of_names}",
-                len(proxies.givers),
-                holder=proxies.holder.text,
-                of_names=_format_givers(proxies.givers),
-            )
-            for proxies in attendance.held_proxies
-        ]
-        blocks.append(f"{join_clauses(held)}.")
-    blocks += [format_overruled_proxy(giver.text, defect) for giver, defect in attendance.overruled_proxies]
-    blocks += [_format_roll_change(change, _("Before the opening")) for change in attendance.roll_changes]
-    if facts.quorum is not None:
-        blocks.append(format_opening_quorum(facts.quorum, facts))
-    return [
-        *filter(None, blocks),
-        *facts.online,
-        *_describe_advance_voters_present(attendance),
-        *_describe_imported_proxies(attendance),
+    return join_sentences(*sentences)
+
+
+def _format_held_proxies(attendance: AttendanceFact) -> str:
+    clauses = [
+        ngettext(
+            "{holder} holds the proxy {of_names}",
+            "{holder} holds the proxies {of_names}",
+            len(proxies.givers),
+            holder=proxies.holder.text,
+            of_names=_format_givers(proxies.givers),
+        )
+        for proxies in attendance.held_proxies
     ]
+    return f"{join_clauses(clauses)}."
 
 
 def format_overruled_proxy(giver: str, defect: str) -> str:
@@ -458,28 +493,31 @@ def format_overruled_proxy(giver: str, defect: str) -> str:
 def _describe_advance_voters_present(attendance: AttendanceFact) -> list[str]:
     """State how many advance voters also attended, to explain why the counts differ."""
     givers = (giver for proxies in attendance.imported_proxies for giver in proxies.givers)
-    others = Counter(attendance.imported_voters) - Counter((*attendance.advance, *givers))
-    count = (others & Counter((*attendance.room, *attendance.remote, *attendance.represented))).total()
+    other_voters = Counter(attendance.imported_voters) - Counter((*attendance.advance, *givers))
+    attending = Counter((*attendance.room, *attendance.remote, *attendance.represented))
+    count = (other_voters & attending).total()
+    if not count or not attendance.advance:
+        return []
+
     sentence = ngettext(
         "One of these voters is counted above among those present or represented.",
         "Of these voters, {count} are counted above among those present or represented.",
         count,
     )
-    return [sentence] if count and attendance.advance else []
+    return [sentence]
 
 
 def _describe_imported_proxies(attendance: AttendanceFact) -> list[str]:
-    lines = [
-        "- "
-        + ngettext(
+    lines = []
+    for proxies in attendance.imported_proxies:
+        line = ngettext(
             "{holder} voted with the proxy {of_names}",
             "{holder} voted with the proxies {of_names}",
             len(proxies.givers),
             holder=proxies.holder.member_text,
             of_names=format_list([prefix_with_of(giver.member_text) for giver in proxies.givers]),
         )
-        for proxies in attendance.imported_proxies
-    ]
+        lines.append(f"- {line}")
     return [_("Proxies used online or by post:"), "\n".join(lines)] if lines else []
 
 
@@ -501,6 +539,7 @@ def format_attendance_counts(attendance: AttendanceFact) -> str:
         parts.append(
             ngettext("one member present remotely", "{count} members present remotely", len(attendance.remote))
         )
+
     if attendance.represented:
         parts.append(ngettext("one represented", "{count} represented", len(attendance.represented)))
     if attendance.excused:
@@ -515,6 +554,7 @@ def format_attendance_counts(attendance: AttendanceFact) -> str:
         parts.append(
             ngettext("one without the right to vote", "{count} without the right to vote", attendance.without_vote)
         )
+
     return _("Attendance: {figures}.", figures=format_list(parts)) if parts else ""
 
 
@@ -551,13 +591,18 @@ def _format_attendance_names(attendance: AttendanceFact) -> list[str]:
         (attendance.absent, pgettext("women", "Absent"), pgettext("men", "Absent")),
         (attendance.guests, pgettext("women", "Guests"), pgettext("men", "Guests")),
     )
+
     lines = []
     for people, feminine, masculine in groups:
-        if people:
-            label = _format_singular_label(people[0], feminine, masculine) if len(people) == 1 else ""
-            label = label or (feminine if is_all_women(people) else masculine)
-            names = ", ".join(person.text_with_office for person in people)
-            lines.append("- " + _("**{label}** ({count}): {names}", label=label, count=len(people), names=names))
+        if not people:
+            continue
+
+        if len(people) == 1:
+            label = _format_singular_label(people[0], feminine, masculine)
+        else:
+            label = feminine if is_all_women(people) else masculine
+        names = ", ".join(person.text_with_office for person in people)
+        lines.append("- " + _("**{label}** ({count}): {names}", label=label, count=len(people), names=names))
     return ["\n".join(lines)] if lines else []
 
 
@@ -573,6 +618,7 @@ def format_opening_quorum(quorum: QuorumFact, facts: MeetingFacts) -> str:
     """Format the opening quorum's rule and figures, and whether the meeting may deliberate (AG-22)."""
     if quorum.threshold is not None:
         return join_sentences(_format_video_decision(quorum), _format_quorum_verdict(quorum, facts))
+
     attendance = facts.attendance
     counts = [len(attendance.room), len(attendance.remote), len(attendance.represented)]
     if attendance.totals is not None:
@@ -620,13 +666,14 @@ def _format_no_quorum_rule(facts: MeetingFacts) -> str:
 def _format_quorum_verdict(quorum: QuorumFact, facts: MeetingFacts) -> str:
     rule = format_quorum_rule_sentence(quorum)
     figures = format_quorum_numbers(quorum)
-    if quorum.is_in_doubt:
-        verdict = _("The quorum is reached only if the members on video are counted.")
-    elif quorum.is_reached:
+    if quorum.is_reached and not quorum.is_in_doubt:
         verdict = _("The quorum is reached: {figures}.", figures=figures)
         return join_sentences(verdict, format_quorum_rule_sentence(quorum, follows_verdict=True))
-    elif facts.has_failed:
+    if facts.has_failed and not quorum.is_in_doubt:
         return join_sentences(rule, format_quorum_failure(quorum, facts))
+
+    if quorum.is_in_doubt:
+        verdict = _("The quorum is reached only if the members on video are counted.")
     elif facts.went_ahead:
         verdict = _("The quorum is not reached. The meeting is held anyway.")
     else:
@@ -661,6 +708,7 @@ def build_closing_blocks(facts: MeetingFacts) -> list[str]:
     """Write the closing time, with its day if the meeting ran past midnight; empty if it was not recorded."""
     if facts.closed_at is None:
         return []
+
     start = min(filter(None, (facts.starts, facts.opened_at)), default=time.min)
     hour = format_time(facts.closed_at)
     if facts.closed_at >= start:
