@@ -25,6 +25,7 @@ from secretariat.features.meetings.planning.commands import AcceptAgendaSuggesti
 from secretariat.features.meetings.routes import DecisionsRoute, MeetingStep, MinuteBookRoute, SendConvocationRoute
 from secretariat.features.meetings.rows import AgendaRow, DocumentRow, MeetingDetail
 from secretariat.features.meetings.rules.states import (
+    ENDED_MEETING_STATES,
     LOCKED_MINUTES,
     AssemblyPart,
     MeetingState,
@@ -280,7 +281,7 @@ class MeetingActions(QObject):
             menu.addAction(_("New meeting"), self.create_requested.emit, needs=Permission.SECRETARIAT)
             return menu
 
-        is_over = detail.state in (MeetingState.CLOSED, MeetingState.CANCELLED, MeetingState.QUORUM_FAILED)
+        is_over = detail.state in ENDED_MEETING_STATES
         edit = menu.addAction(_("Edit the meeting"), self.edit_requested.emit, needs=Permission.SECRETARIAT)
         edit.setVisible(not is_over)
         self._add_step_entries(menu.add_group(_("Steps")), detail)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from datetime import date
+from typing import NamedTuple
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import (
@@ -19,6 +20,8 @@ from secretariat.features.meetings.routes import MeetingStep
 from secretariat.features.meetings.rows import ConvocationProgress, MeetingDetail, MeetingRow, RecipientRow
 from secretariat.features.meetings.rules.electoral_roll import RollEntry
 from secretariat.features.meetings.rules.states import (
+    ENDED_MEETING_STATES,
+    HELD_MEETING_STATES,
     LOCKED_MINUTES,
     MINUTES_LABELS,
     AttendanceStatus,
@@ -39,6 +42,14 @@ from secretariat.ui.widgets.progress_stepper import ProgressStep, StepState
 _BALLOT_TONES: dict[Ballot, Tone] = {Ballot.OPEN: "info", Ballot.SECRET: "plum", Ballot.NONE: "neutral"}
 
 _MAX_LISTED_NAMES = 5  # further names are only counted
+_URGENT_DAYS = 2  # left for sending the convocations
+
+
+class _Step(NamedTuple):
+    key: MeetingStep
+    name: str
+    detail: str
+    is_done: bool | None  # None for a step that was skipped
 
 
 def format_short_title(row: MeetingRow | MeetingDetail) -> str:
@@ -53,9 +64,10 @@ def format_list_subtitle(row: MeetingRow) -> str:
         if row.state is MeetingState.CANCELLED:
             return _("Cancelled")
         return format_minutes_state(row.minutes_state, row.has_short_minutes)
-    venue = row.place or (_("by video link") if row.has_video else "")
-    if row.place and row.has_video:
-        venue = _("{place} and video", place=row.place)
+
+    venue = row.place
+    if row.has_video:
+        venue = _("{place} and video", place=row.place) if row.place else _("by video link")
     return join_details(format_time(row.starts), venue)
 
 
@@ -64,34 +76,39 @@ def build_list_pill(row: MeetingRow, today: date) -> PillSpec | None:
     if row.state is MeetingState.CANCELLED:
         return None
     if not row.is_past:
-        if row.is_sending:
-            return PillSpec(text=_("Under way"), tone="info")
-        if row.to_send_count:
-            return PillSpec(text=_("To send"), tone="warn")
-        if not (row.shows_deadline or row.is_postponed):
-            return None
-        if row.unconvened_count:
-            return PillSpec(text=_("To convene"), tone="warn")
-        if row.state is not MeetingState.DRAFT:
-            return None
-        if not row.agenda_count:
-            return PillSpec(text=_("To prepare"), tone="neutral")
-        is_urgent = row.last_sending_on is not None and (row.last_sending_on - today).days <= 2
-        return PillSpec(text=_("To convene"), tone="bad" if is_urgent else "warn")
+        return _build_convocation_pill(row, today)
+
     if row.has_short_minutes:
         return None if row.minutes_state in LOCKED_MINUTES else PillSpec(text=_("To do"), tone="warn")
-    short = {
-        MinutesState.NONE: _("Write minutes"),
-        MinutesState.DRAFT: _("Finish minutes"),
-        MinutesState.SIGNED: _("Finish minutes"),
-        MinutesState.APPROVED: _("Finish minutes"),
-    }.get(row.minutes_state)
-    return PillSpec(text=short, tone="warn") if short else None
+    if row.minutes_state is MinutesState.NONE:
+        return PillSpec(text=_("Write minutes"), tone="warn")
+    if row.minutes_state in (MinutesState.DRAFT, MinutesState.SIGNED, MinutesState.APPROVED):
+        return PillSpec(text=_("Finish minutes"), tone="warn")
+    return None
+
+
+def _build_convocation_pill(row: MeetingRow, today: date) -> PillSpec | None:
+    """Build the pill that says what remains to be done to convene an upcoming meeting, if anything."""
+    if row.is_sending:
+        return PillSpec(text=_("Under way"), tone="info")
+    if row.to_send_count:
+        return PillSpec(text=_("To send"), tone="warn")
+    if not (row.shows_deadline or row.is_postponed):
+        return None
+    if row.unconvened_count:
+        return PillSpec(text=_("To convene"), tone="warn")
+
+    if row.state is not MeetingState.DRAFT:
+        return None
+    if not row.agenda_count:
+        return PillSpec(text=_("To prepare"), tone="neutral")
+    is_urgent = row.last_sending_on is not None and (row.last_sending_on - today).days <= _URGENT_DAYS
+    return PillSpec(text=_("To convene"), tone="bad" if is_urgent else "warn")
 
 
 def build_meeting_state_pill(meeting: MeetingDetail) -> PillSpec:
     """Build the status pill shown beside a meeting's title."""
-    is_urgent = meeting.shows_deadline and meeting.sending.days_left <= 2
+    is_urgent = meeting.shows_deadline and meeting.sending.days_left <= _URGENT_DAYS
     if meeting.sending_id and not meeting.is_past:
         return PillSpec(text=_("Sending under way"), tone="info", sign="part")
     if meeting.to_send_count and not meeting.is_past:
@@ -99,6 +116,7 @@ def build_meeting_state_pill(meeting: MeetingDetail) -> PillSpec:
         return PillSpec(text=text, tone="bad" if is_urgent else "warn", sign="act")
     if meeting.has_unannounced_date:
         return PillSpec(text=_("To convene"), tone="bad" if is_urgent else "warn", sign="act")
+
     is_to_convene = meeting.state is MeetingState.DRAFT and not meeting.is_past
     if is_to_convene and not meeting.shows_deadline:
         return PillSpec(text=pgettext("meeting", "Planned"), tone="neutral", sign="none")
@@ -106,16 +124,16 @@ def build_meeting_state_pill(meeting: MeetingDetail) -> PillSpec:
         return PillSpec(text=_("To convene"), tone="bad" if is_urgent else "warn", sign="act")
     if meeting.unconvened:
         return PillSpec(text=format_to_convene_count(len(meeting.unconvened)), tone="warn", sign="act")
-    pills: dict[MeetingState, tuple[str, Tone, str]] = {
-        MeetingState.DRAFT: (_("Write minutes"), "warn", "act"),
-        MeetingState.CONVENED: (_("Convened"), "ok", "done"),
-        MeetingState.OPEN: (_("In session"), "info", "part"),
-        MeetingState.QUORUM_FAILED: (_("Quorum not reached"), "bad", "act"),
-        MeetingState.CLOSED: (_("Held"), "ok", "done"),
-        MeetingState.CANCELLED: (_("Cancelled"), "neutral", "none"),
+
+    pills = {
+        MeetingState.DRAFT: PillSpec(text=_("Write minutes"), tone="warn", sign="act"),
+        MeetingState.CONVENED: PillSpec(text=_("Convened"), tone="ok", sign="done"),
+        MeetingState.OPEN: PillSpec(text=_("In session"), tone="info", sign="part"),
+        MeetingState.QUORUM_FAILED: PillSpec(text=_("Quorum not reached"), tone="bad", sign="act"),
+        MeetingState.CLOSED: PillSpec(text=_("Held"), tone="ok", sign="done"),
+        MeetingState.CANCELLED: PillSpec(text=_("Cancelled"), tone="neutral", sign="none"),
     }
-    text, tone, sign = pills[meeting.state]
-    return PillSpec(text=text, tone=tone, sign=sign)
+    return pills[meeting.state]
 
 
 def format_sending_progress(progress: ConvocationProgress) -> str:
@@ -164,6 +182,8 @@ def build_voting_right_pill(row: RollEntry | RecipientRow) -> PillSpec:
         return PillSpec(text=format_vote_count(row.votes), tone="ok", sign="done")
     if isinstance(row, RecipientRow) and row.is_candidate:
         return PillSpec(text=_("No vote: candidate"), tone="neutral", sign="none")
+
+    # A frozen roll stores a reason as its untranslated message, with no code to tell its kind.
     is_dues = any("dues" in message or "renewed" in message for message, _values in row.reasons)
     text = _("No vote: {reason}", reason=format_reasons(row.reasons[:1]))
     return PillSpec(text=text, tone="bad" if is_dues else "neutral", sign="act" if is_dues else "none")
@@ -174,45 +194,48 @@ def build_meeting_steps(meeting: MeetingDetail, *, is_club: bool = False) -> tup
 
     Skipped steps are not marked as done. A club reaches attendance and votes through the main button.
     """
-    is_held = meeting.state in (MeetingState.CLOSED, MeetingState.QUORUM_FAILED) or meeting.is_past
+    vote_count = meeting.resolution_count or sum(item.ballot is not Ballot.NONE for item in meeting.agenda)
+    left_out = _find_steps_left_out(meeting, is_club=is_club, has_votes=vote_count > 0)
+    steps = [step for step in _list_all_steps(meeting, vote_count) if step.key not in left_out]
+
+    current = next((step for step in steps if step.is_done is False), None)
+    return tuple(
+        ProgressStep(
+            key=step.key, name=step.name, detail=step.detail, state=_get_step_state(step.is_done, step is current)
+        )
+        for step in steps
+    )
+
+
+def _list_all_steps(meeting: MeetingDetail, vote_count: int) -> list[_Step]:
+    is_held = meeting.state in HELD_MEETING_STATES or meeting.is_past
     is_begun = is_held or meeting.state is MeetingState.OPEN
-    is_skipped = is_begun and meeting.convened_on is None
+
     is_ready = is_held or (bool(meeting.agenda) and not meeting.gaps)
-    voted = meeting.resolution_count or sum(item.ballot is not Ballot.NONE for item in meeting.agenda)
+    items = ngettext("{count} item", "{count} items", len(meeting.agenda)) if is_ready else _("to complete")
+
+    skips_convocation = is_begun and meeting.convened_on is None
+    convocation_status, is_convened = _describe_convocation_step(meeting, is_skipped=skips_convocation)
+
     has_proxies = bool(meeting.presences.get(AttendanceStatus.REPRESENTED))
     if meeting.totals is not None:
         has_proxies = meeting.totals.represented > 0
-    skips_proxies = is_skipped or (is_held and not has_proxies)
-    is_written = meeting.minutes_state in LOCKED_MINUTES
-    items = ngettext("{count} item", "{count} items", len(meeting.agenda)) if is_ready else _("to complete")
+    skips_proxies = skips_convocation or (is_held and not has_proxies)
     due_on = _("until {date}", date=format_short_day_month(meeting.proxies_due_on)) if meeting.proxies_due_on else ""
+
+    held_on = _("on {date}", date=format_short_day_month(meeting.held_on))
+    has_attendance = meeting.totals is not None or (is_held and any(meeting.presences.values()))
+    resolutions = ngettext("{count} resolution", "{count} resolutions", vote_count)
     minutes_label = _(MINUTES_LABELS[meeting.minutes_state]) if is_held else _("afterwards")
-    convocation_status, is_convened = _describe_convocation_step(meeting, is_skipped=is_skipped)
-    steps = [
-        (MeetingStep.PREPARE, _("Prepare"), items, is_ready),
-        (MeetingStep.CONVENE, _("Convene"), convocation_status, is_convened),
-        (MeetingStep.PROXIES, _("Proxies"), due_on, None if skips_proxies else is_begun),
-        (
-            MeetingStep.ATTEND,
-            _("Sign in"),
-            _("on {date}", date=format_short_day_month(meeting.held_on)),
-            meeting.totals is not None or (is_held and any(meeting.presences.values())),
-        ),
-        (
-            MeetingStep.VOTE,
-            pgettext("step", "Vote"),
-            ngettext("{count} resolution", "{count} resolutions", voted),
-            is_held and meeting.has_results,
-        ),
-        (MeetingStep.MINUTES, pgettext("step", "Minutes"), minutes_label, is_written),
+
+    return [
+        _Step(MeetingStep.PREPARE, _("Prepare"), items, is_ready),
+        _Step(MeetingStep.CONVENE, _("Convene"), convocation_status, is_convened),
+        _Step(MeetingStep.PROXIES, _("Proxies"), due_on, None if skips_proxies else is_begun),
+        _Step(MeetingStep.ATTEND, _("Sign in"), held_on, has_attendance),
+        _Step(MeetingStep.VOTE, pgettext("step", "Vote"), resolutions, is_held and meeting.has_results),
+        _Step(MeetingStep.MINUTES, pgettext("step", "Minutes"), minutes_label, meeting.minutes_state in LOCKED_MINUTES),
     ]
-    left_out = _find_steps_left_out(meeting, is_club=is_club, has_votes=voted > 0)
-    visible_steps = [entry for entry in steps if entry[0] not in left_out]
-    current = next((step for step, _name, _detail, is_done in visible_steps if is_done is False), None)
-    return tuple(
-        ProgressStep(key=step, name=name, detail=detail, state=_get_step_state(is_done, step is current))
-        for step, name, detail, is_done in visible_steps
-    )
 
 
 def _describe_convocation_step(meeting: MeetingDetail, *, is_skipped: bool) -> tuple[str, bool | None]:
@@ -226,7 +249,9 @@ def _describe_convocation_step(meeting: MeetingDetail, *, is_skipped: bool) -> t
 
 
 def _find_steps_left_out(meeting: MeetingDetail, *, is_club: bool, has_votes: bool) -> set[MeetingStep]:
-    left_out = set() if meeting.shows_proxies else {MeetingStep.PROXIES}
+    left_out = set()
+    if not meeting.shows_proxies:
+        left_out.add(MeetingStep.PROXIES)
     if meeting.is_informal or (is_club and not meeting.is_typed_up):
         left_out |= {MeetingStep.ATTEND, MeetingStep.VOTE}
     if meeting.is_typed_up and not (meeting.postponements and meeting.mailings):
@@ -240,8 +265,7 @@ def is_held_today(meeting: MeetingDetail) -> bool:
     """Return whether a meeting is in progress, or is scheduled for today and has not ended."""
     if meeting.state is MeetingState.OPEN:
         return True
-    is_over = meeting.state in (MeetingState.CLOSED, MeetingState.QUORUM_FAILED, MeetingState.CANCELLED)
-    return meeting.held_on == meeting.today and not is_over and not meeting.is_past
+    return meeting.held_on == meeting.today and meeting.state not in ENDED_MEETING_STATES and not meeting.is_past
 
 
 def _get_step_state(is_done: bool | None, is_current: bool) -> StepState:
@@ -282,6 +306,7 @@ def format_date_and_venue(meeting: MeetingDetail, *, is_short: bool = False) -> 
     when = format_date_and_time(meeting.held_on, meeting.starts)
     if is_short:
         return when
+
     venue = ", ".join(part for part in (meeting.room, meeting.city) if part)
     if venue and meeting.video_link:
         venue = _("{place}, and video link", place=venue)

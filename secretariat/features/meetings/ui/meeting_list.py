@@ -8,7 +8,7 @@ from functools import partial
 from typing import Any
 
 from PySide6.QtCore import QAbstractListModel, QModelIndex, QPersistentModelIndex, QPoint, QRect, QSize, Qt, Signal
-from PySide6.QtGui import QFontMetrics, QKeyEvent, QPainter, QResizeEvent
+from PySide6.QtGui import QKeyEvent, QPainter, QResizeEvent
 from PySide6.QtWidgets import QFrame, QListView, QSizePolicy, QStyle, QStyledItemDelegate, QStyleOptionViewItem, QWidget
 
 from secretariat.core.i18n import _, pgettext
@@ -22,11 +22,13 @@ from secretariat.ui import indicator_painting, theme
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, divider_line, make_stack, row
 from secretariat.ui.widgets.filter_chips import ChipBar
+from secretariat.ui.widgets.inspector_items import draw_elided_text
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel
 from secretariat.ui.widgets.table_column import TableColumn
 
 WIDTH = 304
+NARROW_WIDTH = 240
 LINE_ROLE = int(Qt.ItemDataRole.UserRole)
 _ROW_HEIGHT = 49
 _HEADING_HEIGHT = 28
@@ -61,12 +63,14 @@ class MeetingListModel(QAbstractListModel):
             if isinstance(item, str):
                 return item
             pill = meeting_labels.build_list_pill(item, self.today)
-            parts = (
+            parts = [
                 format_short_day_month(item.held_on, self.today),
                 meeting_labels.format_short_title(item),
                 meeting_labels.format_list_subtitle(item),
-            )
-            return ", ".join((*parts, pill.text) if pill else parts)
+            ]
+            if pill is not None:
+                parts.append(pill.text)
+            return ", ".join(parts)
         return None
 
     def flags(self, index: QModelIndex | QPersistentModelIndex) -> Qt.ItemFlag:
@@ -96,6 +100,7 @@ class MeetingDelegate(QStyledItemDelegate):
             painter.setPen(look.color("text2"))
             painter.drawText(box.adjusted(16, 0, -8, 0), int(Qt.AlignmentFlag.AlignVCenter), item)
             return
+
         is_selected = bool(option.state & QStyle.StateFlag.State_Selected)
         is_hovered = bool(option.state & QStyle.StateFlag.State_MouseOver)
         if is_selected:
@@ -107,9 +112,11 @@ class MeetingDelegate(QStyledItemDelegate):
         painter.fillRect(box, look.color(background))
         if is_selected:
             painter.fillRect(QRect(box.left(), box.top(), 3, box.height()), look.color("accent"))
+
         model = index.model()
         today = model.today if isinstance(model, MeetingListModel) else date.min
         self.paint_date(painter, item.held_on, today, box, is_selected)
+
         pill = meeting_labels.build_list_pill(item, today)
         right = box.right() - 12
         if pill is not None:
@@ -120,24 +127,14 @@ class MeetingDelegate(QStyledItemDelegate):
                 QPoint(right, box.bottom() - 6 - size.height()), indicator_painting.pill_pixmap(pill, ratio, True)
             )
             right -= 6
-        title = look.font("bodyb" if is_selected else "bodym")
-        small = look.font("small")
+
         left = box.left() + 62
         half = box.height() // 2
-        painter.setFont(title)
-        painter.setPen(look.color("text"))
-        text_rect = QRect(left, box.top() + 6, box.right() - 10 - left, half - 6)
-        elided = QFontMetrics(title).elidedText(
-            meeting_labels.format_short_title(item), Qt.TextElideMode.ElideRight, text_rect.width()
-        )
-        painter.drawText(text_rect, int(Qt.AlignmentFlag.AlignVCenter), elided)
-        painter.setFont(small)
-        painter.setPen(look.color("text2"))
-        text_rect = QRect(left, box.top() + half, right - left, half - 5)
-        elided = QFontMetrics(small).elidedText(
-            meeting_labels.format_list_subtitle(item), Qt.TextElideMode.ElideRight, text_rect.width()
-        )
-        painter.drawText(text_rect, int(Qt.AlignmentFlag.AlignVCenter), elided)
+        title_font = look.font("bodyb" if is_selected else "bodym")
+        title_box = QRect(left, box.top() + 6, box.right() - 10 - left, half - 6)
+        draw_elided_text(painter, title_font, "text", meeting_labels.format_short_title(item), title_box)
+        subtitle_box = QRect(left, box.top() + half, right - left, half - 5)
+        draw_elided_text(painter, look.font("small"), "text2", meeting_labels.format_list_subtitle(item), subtitle_box)
 
     @staticmethod
     def paint_date(painter: QPainter, day: date, today: date, box: QRect, is_selected: bool) -> None:
@@ -145,14 +142,17 @@ class MeetingDelegate(QStyledItemDelegate):
         look = theme.current()
         number, _gap, month = format_short_day_month(day).partition("\u00a0")
         year = "" if day.year == today.year else str(day.year)
+
+        # Each line is its text, its font and its share of the height.
         lines = [(number, "sub", 4), (month, "caption" if year else "small", 3)]
         if year:
             lines.append((year, "caption", 3))
         margin = 3 if year else 6
-        parts = sum(part for *_line, part in lines)
+        total_shares = sum(share for _text, _font, share in lines)
+
         top = box.top() + margin
-        for text, font, part in lines:
-            height = (box.height() - 2 * margin) * part // parts
+        for text, font, share in lines:
+            height = (box.height() - 2 * margin) * share // total_shares
             painter.setFont(look.font(font))
             if is_selected:
                 color = "accent_text"
@@ -164,9 +164,6 @@ class MeetingDelegate(QStyledItemDelegate):
             flags = int(Qt.AlignmentFlag.AlignCenter) | int(Qt.TextFlag.TextDontClip)
             painter.drawText(QRect(box.left() + 12, top, 42, height), flags, text)
             top += height
-
-
-NARROW_WIDTH = 240
 
 
 class _MeetingListView(QListView):
@@ -204,17 +201,20 @@ class MeetingList(QFrame):
         self.setMinimumWidth(NARROW_WIDTH)
         self.setMaximumWidth(WIDTH)
         self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Expanding)
+
         self._rows: tuple[MeetingRow, ...] = ()
         self._today = date.min
         self._search_texts: Mapping[int, str] = {}
         self._kind: str = ""
         self._is_resetting = False
+
         self.search = SearchField(_("Meeting, resolution…"))
         self.chips = ChipBar()
         self.chips.add_state("all", pgettext("meetings", "All"), checked=True)
         self.chips.add_state("assembly", _("General"))
         self.chips.add_state("board", pgettext("short", "Board"))
         self.others = self.chips.add_field("other", _("Others"))
+
         self._model = MeetingListModel()
         self.view = _MeetingListView()
         self.view.setModel(self._model)
@@ -225,6 +225,7 @@ class MeetingList(QFrame):
         self.view.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.view.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
         self.view.setAccessibleName(_("Meetings"))
+
         self.empty = EmptyState("meeting", "")
         top = Panel("surface", margins=(12, 8, 12, 0))
         top.add(self.search)
@@ -259,9 +260,8 @@ class MeetingList(QFrame):
         return QSize(WIDTH, super().sizeHint().height())
 
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """Hide the "other" filter chip when the list is narrow."""
+        """Hide the least used filter, « Others », when the list is narrow."""
         super().resizeEvent(event)
-        # Hide the least used filter when the list is narrow.
         self.chips.show_field("other", self.width() >= WIDTH)
 
     def show_rows(
@@ -304,33 +304,35 @@ class MeetingList(QFrame):
 
     def _apply_filters(self, keep_id: int | None = None) -> None:
         current = self.current()
-        wanted = keep_id
-        if wanted is None and current:
-            wanted = current.id
+        wanted_id = keep_id
+        if wanted_id is None and current:
+            wanted_id = current.id
+
         query = self.search.text()
         kind = self._kind or self.chips.current()
-        matches = [
-            meeting
-            for meeting in self._rows
-            if (kind in ("all", "") or kind in (meeting_labels.get_filter_key(meeting.kind), meeting.kind.value))
-            and (
-                matches_search_key(query, meeting.search_key)
-                or matches_full_text_key(query, self._search_texts.get(meeting.id, ""))
-            )
-        ]
+        matches = [meeting for meeting in self._rows if _has_kind(meeting, kind) and self._matches(meeting, query)]
+
         lines: list[MeetingListItem] = []
         for title, is_past in ((_("Upcoming"), False), (_("Past"), True)):
-            part = [meeting for meeting in matches if meeting.is_past is is_past]
-            lines += [title, *part] if part else []
+            section = [meeting for meeting in matches if meeting.is_past is is_past]
+            if section:
+                lines += [title, *section]
+
         self._is_resetting = True
         self._model.replace(lines, self._today)
         self._is_resetting = False
+
         self._middle.setCurrentIndex(0 if lines else 1)
         if not lines:
             self._update_empty_state()
             self.chosen.emit(None)
-        elif not self.select_meeting(wanted):
+        elif not self.select_meeting(wanted_id):
             self.select_meeting(matches[0].id)
+
+    def _matches(self, meeting: MeetingRow, query: str) -> bool:
+        if matches_search_key(query, meeting.search_key):
+            return True
+        return matches_full_text_key(query, self._search_texts.get(meeting.id, ""))
 
     def _update_empty_state(self) -> None:
         if self._rows:
@@ -372,6 +374,11 @@ class MeetingList(QFrame):
         item = current.data(LINE_ROLE)
         if not self._is_resetting and isinstance(item, MeetingRow):
             self.chosen.emit(item)
+
+
+def _has_kind(meeting: MeetingRow, kind: str) -> bool:
+    """Return whether a meeting passes the filter ``kind``, which is the key of a chip or a kind of meeting."""
+    return kind in ("all", "", meeting_labels.get_filter_key(meeting.kind), meeting.kind.value)
 
 
 def build_meeting_list_columns() -> tuple[TableColumn, ...]:

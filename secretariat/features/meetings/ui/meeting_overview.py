@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from functools import partial
 from typing import Any
 
 from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QPoint, QRect, QSize, Qt, Signal
-from PySide6.QtGui import QDropEvent, QFontMetrics, QKeyEvent, QMouseEvent, QPainter, QResizeEvent
+from PySide6.QtGui import QDropEvent, QKeyEvent, QMouseEvent, QPainter, QResizeEvent
 from PySide6.QtWidgets import (
     QAbstractItemView,
     QBoxLayout,
@@ -35,7 +35,14 @@ from secretariat.features.meetings.rows import AgendaRow, MeetingDetail, RollDet
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, omit_standard_text
 from secretariat.features.meetings.rules.electoral_roll import find_guardian_note, is_too_young_to_vote
 from secretariat.features.meetings.rules.presence import QuorumCount
-from secretariat.features.meetings.rules.states import LOCKED_MINUTES, AssemblyPart, Ballot, MeetingState
+from secretariat.features.meetings.rules.states import (
+    ENDED_MEETING_STATES,
+    HELD_MEETING_STATES,
+    LOCKED_MINUTES,
+    AssemblyPart,
+    Ballot,
+    MeetingState,
+)
 from secretariat.features.meetings.text.meeting_phrases import explain_quorum, format_quorum_summary, format_vote_count
 from secretariat.features.meetings.ui import meeting_labels
 from secretariat.features.meetings.ui.documents_checks_deadlines_cards import (
@@ -63,10 +70,18 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.charts import Gauge, Legend
+from secretariat.ui.widgets.inspector_items import draw_elided_text
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn, SectionTitle
 from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.progress_stepper import ProgressStepper
 from secretariat.ui.widgets.text_list import TextList
+
+RIGHT_WIDTH = 352
+SIDE_WIDTH = 440
+_STACKED_BELOW_WIDTH = 820
+_UNLIMITED_WIDTH = 16_777_215  # Qt's QWIDGETSIZE_MAX
+_ROW_HEIGHT = 39
+_MENU_BUTTON_WIDTH = 40
 
 
 class MeetingQuorumCard(CardPanel):
@@ -80,14 +95,17 @@ class MeetingQuorumCard(CardPanel):
         self.heading = SectionTitle(_("Quorum"), role="sub")
         self.article = label("", "small")
         self.heading.layout_().addWidget(self.article)
+
         self.gauge = Gauge(160)
         self.legend = Legend()
         self.sentence = label("", "small", wrap=True)
         self.steps = label("", "small", wrap=True)
         self.steps.hide()
+
         self.roll = button(_("Electoral roll"), "link", compact=True, on=self.roll_requested.emit)
         self.tool_link = button("", "link", compact=True, on=self.tool_requested.emit)
         self.compute = button(_("Show the calculation"), "link", compact=True, on=self.toggle_computation)
+
         self.add(
             self.heading,
             row(None, self.gauge, None),
@@ -112,22 +130,15 @@ class MeetingQuorumCard(CardPanel):
     def show_quorum(self, roll: RollDetail, count: QuorumCount) -> None:
         """Show the quorum of a roll against the attendance counted."""
         quorum = roll.quorum if roll.quorum.base == count.base else roll.opening_quorum
-        parts = [BarPart(value=count.room, token="info_fill", text=_("in person"))]
-        if count.counts_remote:
-            parts.append(BarPart(value=count.remote, token="accent", text=_("remotely")))
-        if count.counts_represented:
-            text = ngettext("member represented", "members represented", count.represented)
-            parts.append(BarPart(value=count.represented, token="plum_fill", text=text))
-        parts.append(BarPart(value=count.advance, token="warn_fill", text=_("by advance vote")))
+        parts = _build_attendance_parts(count)
         attending_count = count.counted
-        labelled_parts = [
-            BarPart(value=part.value, token=part.token, text=f"{part.value:n} {part.text}") for part in parts
-        ]
         needed = quorum.threshold or 0
-        self.legend.set_parts([part for part in labelled_parts if part.value])
+
+        self.legend.set_parts([part for part in parts if part.value])
         self.legend.setVisible(bool(attending_count))
         self.heading.text.setText(_("Quorum") if attending_count or quorum.threshold is None else _("Quorum to reach"))
         self.article.setText(_("{article} of the statutes", article=quorum.article) if quorum.article else "")
+
         if attending_count:
             figure = str(attending_count)
             caption = _("for {needed} required", needed=needed)
@@ -136,7 +147,7 @@ class MeetingQuorumCard(CardPanel):
             caption = _("required of {base}", base=quorum.base)
         sentence = format_quorum_summary(quorum)
         self.gauge.set_gauge(
-            labelled_parts,
+            parts,
             total=max(quorum.base, 1),
             threshold=needed,
             figure=figure,
@@ -144,6 +155,7 @@ class MeetingQuorumCard(CardPanel):
             sentence=_("Quorum: {figure} {caption}. {sentence}", figure=figure, caption=caption, sentence=sentence),
         )
         self.gauge.setVisible(quorum.threshold is not None)
+
         has_members = quorum.member_count or attending_count
         self.sentence.setText(sentence if has_members else capitalise_first(format_vote_count(0)))
         self.steps.setText(
@@ -151,11 +163,23 @@ class MeetingQuorumCard(CardPanel):
         )
 
 
-_ROW_HEIGHT = 39
-_MENU_BUTTON_WIDTH = 40
+def _build_attendance_parts(count: QuorumCount) -> list[BarPart]:
+    """Build the segments of the gauge: one for each way of attending that counts, labelled with its number."""
+
+    def build_part(value: int, token: str, text: str) -> BarPart:
+        return BarPart(value=value, token=token, text=f"{value:n} {text}")
+
+    parts = [build_part(count.room, "info_fill", _("in person"))]
+    if count.counts_remote:
+        parts.append(build_part(count.remote, "accent", _("remotely")))
+    if count.counts_represented:
+        text = ngettext("member represented", "members represented", count.represented)
+        parts.append(build_part(count.represented, "plum_fill", text))
+    parts.append(build_part(count.advance, "warn_fill", _("by advance vote")))
+    return parts
 
 
-class _Delegate(QStyledItemDelegate):
+class _AgendaItemDelegate(QStyledItemDelegate):
     def sizeHint(self, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex) -> QSize:
         return QSize(200, theme.current().px(_ROW_HEIGHT))
 
@@ -167,6 +191,7 @@ class _Delegate(QStyledItemDelegate):
         item = view.rows[index.row()]
         look = theme.current()
         box = option.rect
+
         has_focus = bool(option.state & QStyle.StateFlag.State_HasFocus)
         is_hovered = bool(option.state & QStyle.StateFlag.State_MouseOver)
         if has_focus:
@@ -174,41 +199,39 @@ class _Delegate(QStyledItemDelegate):
             painter.fillRect(QRect(box.left(), box.top(), 3, box.height()), look.color("accent"))
         elif is_hovered:
             painter.fillRect(box, look.color("hover"))
-        middle = int(Qt.AlignmentFlag.AlignVCenter)
-        ratio = painter.device().devicePixelRatioF()
+
+        half = box.height() // 2
+        subtitle = format_agenda_item_subtitle(item)
+        title_height = half if subtitle else box.height()
         painter.setFont(look.font("small", 600))
         painter.setPen(look.color("text2"))
-        half = box.height() // 2
-        second = format_agenda_item_subtitle(item)
-        tall = half if second else box.height()
-        painter.drawText(QRect(box.left() + 16, box.top() + 1, 26, tall), middle, str(item.position))
-        more = icon_pixmap("more", "text2", 16, ratio)
+        number_box = QRect(box.left() + 16, box.top() + 1, 26, title_height)
+        painter.drawText(number_box, int(Qt.AlignmentFlag.AlignVCenter), str(item.position))
+
+        # The menu button and the pills take their width from the right edge.
+        more = icon_pixmap("more", "text2", 16, painter.device().devicePixelRatioF())
         painter.drawPixmap(QPoint(box.right() - 31, box.center().y() - 8), more)
         pill = meeting_labels.build_ballot_pill(item.ballot)
-        size = indicator_painting.pill_size(pill, True)
-        left = box.right() - 40 - size.width()
-        painter.drawPixmap(
-            QPoint(left, box.center().y() - size.height() // 2), indicator_painting.pill_pixmap(pill, ratio, True)
-        )
+        right = self._paint_pill(painter, pill, box, box.right() - _MENU_BUTTON_WIDTH)
         if item.is_late:
             late = indicator_painting.PillSpec(text=_("Not on the convocation"), tone="warn", sign="act")
-            size = indicator_painting.pill_size(late, True)
-            left -= size.width() + 6
-            painter.drawPixmap(
-                QPoint(left, box.center().y() - size.height() // 2),
-                indicator_painting.pill_pixmap(late, ratio, True),
-            )
-        text_width = left - box.left() - 44 - 8
-        title = look.font("bodym")
-        small = look.font("small")
-        painter.setFont(title)
-        painter.setPen(look.color("text"))
-        elided = QFontMetrics(title).elidedText(item.title, Qt.TextElideMode.ElideRight, text_width)
-        painter.drawText(QRect(box.left() + 44, box.top() + 1, text_width, tall), middle, elided)
-        painter.setFont(small)
-        painter.setPen(look.color("text2"))
-        elided = QFontMetrics(small).elidedText(second, Qt.TextElideMode.ElideRight, text_width)
-        painter.drawText(QRect(box.left() + 44, box.top() + half, text_width, half - 1), middle, elided)
+            right = self._paint_pill(painter, late, box, right - 6)
+
+        left = box.left() + 44
+        width = right - left - 8
+        draw_elided_text(
+            painter, look.font("bodym"), "text", item.title, QRect(left, box.top() + 1, width, title_height)
+        )
+        draw_elided_text(painter, look.font("small"), "text2", subtitle, QRect(left, box.top() + half, width, half - 1))
+
+    @staticmethod
+    def _paint_pill(painter: QPainter, pill: indicator_painting.PillSpec, box: QRect, right: int) -> int:
+        """Paint a small pill that ends at ``right``, and return where it starts."""
+        size = indicator_painting.pill_size(pill, True)
+        left = right - size.width()
+        pixmap = indicator_painting.pill_pixmap(pill, painter.device().devicePixelRatioF(), True)
+        painter.drawPixmap(QPoint(left, box.center().y() - size.height() // 2), pixmap)
+        return left
 
 
 def format_agenda_item_subtitle(item: AgendaRow) -> str:
@@ -246,7 +269,7 @@ class AgendaList(TextList):
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
-        self.setItemDelegate(_Delegate(self))
+        self.setItemDelegate(_AgendaItemDelegate(self))
         self.setFrameShape(QFrame.Shape.NoFrame)
         self.setMouseTracking(True)
         self.setDragDropMode(QAbstractItemView.DragDropMode.InternalMove)
@@ -255,9 +278,11 @@ class AgendaList(TextList):
         self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.setAccessibleName(_("Agenda"))
         self.setToolTip(_("Double-click an item to edit it. Drag it to move it."))
+
         self.rows: list[AgendaRow] = []
         self.doubleClicked.connect(lambda index: self.opened.emit(self.rows[index.row()]))
-        self._is_fixed = self._is_mixed = False
+        self._is_fixed = False
+        self._is_mixed = False
 
     def set_items(self, items: Sequence[AgendaRow], *, is_fixed: bool, is_mixed: bool = False) -> None:
         """Show the agenda items; ``is_fixed`` if the meeting is over, ``is_mixed`` if it has two parts."""
@@ -265,6 +290,7 @@ class AgendaList(TextList):
         self._is_fixed = is_fixed
         self._is_mixed = is_mixed
         self.setDragEnabled(not is_fixed)
+
         # After the meeting, a standard text such as « L’assemblée approuve… » would read as its decision.
         self.rows = [replace(item, details=omit_standard_text(item.details)) if is_fixed else item for item in items]
         self.set_texts([_format_accessible_text(item) for item in self.rows])
@@ -298,6 +324,7 @@ class AgendaList(TextList):
         target = index.row() if index.isValid() else self.count()
         if index.isValid() and point.y() > self.visualRect(index).center().y():
             target += 1
+
         event.setDropAction(Qt.DropAction.IgnoreAction)
         event.accept()
         if row is not None:
@@ -326,33 +353,26 @@ class AgendaList(TextList):
         menu.addAction(_("Edit"), lambda: self.opened.emit(row), needs=Permission.SECRETARIAT)
         if row.subject is AgendaSubject.ACTIVITY:
             menu.addAction(_("Open the annual report"), self.report_requested.emit)
+
+        def add_change(text: str, on: Callable[[], None], *, applies: bool = True) -> None:
+            """Add an entry that changes the agenda, hidden once the meeting is over."""
+            action = menu.addAction(text, on, needs=Permission.SECRETARIAT)
+            action.setVisible(applies and not self._is_fixed)
+
         if row.ballot is not Ballot.NONE:
-            menu.addAction(
-                _("Resolution and voting rule…"),
-                lambda: self.resolution_requested.emit(row),
-                needs=Permission.SECRETARIAT,
-            ).setVisible(not self._is_fixed)
-            menu.addAction(
-                _("Election and candidates…"), lambda: self.election_requested.emit(row), needs=Permission.SECRETARIAT
-            ).setVisible(not self._is_fixed)
+            add_change(_("Resolution and voting rule…"), lambda: self.resolution_requested.emit(row))
+            add_change(_("Election and candidates…"), lambda: self.election_requested.emit(row))
         if self._is_mixed:
             is_ordinary = row.part is AssemblyPart.ORDINARY
             other = AssemblyPart.EXTRAORDINARY if is_ordinary else AssemblyPart.ORDINARY
             text = _("Move to the extraordinary part") if is_ordinary else _("Move to the ordinary part")
-            menu.addAction(text, lambda: self.part_requested.emit(row, other), needs=Permission.SECRETARIAT).setVisible(
-                not self._is_fixed
-            )
-        up = menu.addAction(
-            _("Move up"), lambda: self.moved.emit(row.id, row.position - 1), needs=Permission.SECRETARIAT
+            add_change(text, lambda: self.part_requested.emit(row, other))
+
+        add_change(_("Move up"), lambda: self.moved.emit(row.id, row.position - 1), applies=row.position > 1)
+        add_change(
+            _("Move down"), lambda: self.moved.emit(row.id, row.position + 1), applies=row.position < self.count()
         )
-        down = menu.addAction(
-            _("Move down"), lambda: self.moved.emit(row.id, row.position + 1), needs=Permission.SECRETARIAT
-        )
-        up.setVisible(row.position > 1 and not self._is_fixed)
-        down.setVisible(row.position < self.count() and not self._is_fixed)
-        menu.addAction(_("Remove"), lambda: self.removed.emit(row), needs=Permission.SECRETARIAT).setVisible(
-            not self._is_fixed
-        )
+        add_change(_("Remove"), lambda: self.removed.emit(row))
         return menu
 
 
@@ -425,7 +445,7 @@ class AgendaCard(CardPanel):
 
     def show_detail(self, detail: MeetingDetail) -> None:
         """Show the agenda of a meeting."""
-        is_over = detail.state in (MeetingState.CLOSED, MeetingState.CANCELLED, MeetingState.QUORUM_FAILED)
+        is_over = detail.state in ENDED_MEETING_STATES
         self.items.set_items(detail.agenda, is_fixed=is_over, is_mixed=detail.kind is MeetingKind.MIXED)
         self.items.setVisible(bool(detail.agenda))
         self.empty.setVisible(not detail.agenda)
@@ -436,13 +456,39 @@ class AgendaCard(CardPanel):
             self.heading.link.setVisible(not is_over)
 
 
-RIGHT_WIDTH = 352
-SIDE_WIDTH = 440
-_STACKED_BELOW = 820
-
-
 def _is_coming(detail: MeetingDetail) -> bool:
     return detail.state in (MeetingState.DRAFT, MeetingState.CONVENED) and not detail.is_past
+
+
+def _find_next_step(detail: MeetingDetail) -> tuple[MeetingStep, str]:
+    """Return the next step of a meeting that is neither cancelled nor in progress, and the text of its button."""
+    # From the day of the meeting on.
+    is_held = detail.is_past or detail.state in HELD_MEETING_STATES
+    if detail.has_short_minutes and detail.held_on <= detail.today:
+        return MeetingStep.MINUTES, _("Open the notes")
+    if is_held or (detail.is_informal and detail.held_on == detail.today):
+        is_written = detail.minutes_state in LOCKED_MINUTES
+        return MeetingStep.MINUTES, _("Read the minutes") if is_written else _("Write the minutes")
+    if detail.held_on == detail.today:
+        return MeetingStep.SITTING, _("Start the meeting")
+
+    # While convocations remain to be sent.
+    if detail.sending_id:
+        return MeetingStep.CONVENE, _("Track sending")
+    if detail.sending_progress is not None:
+        return MeetingStep.CONVENE, _("Mark as sent") if detail.sending_progress.to_note else _("View the mailing")
+    if detail.state is MeetingState.DRAFT:
+        return MeetingStep.CONVENE, _("Announce the new date") if detail.postponements else _("Convene")
+    if detail.unconvened:
+        count = len(detail.unconvened)
+        return MeetingStep.CONVENE, ngettext("Convene {count} member", "Convene {count} members", count)
+
+    # Once everybody is convened.
+    if detail.is_informal:
+        return MeetingStep.MINUTES, _("Write the minutes")
+    if detail.shows_proxies:
+        return MeetingStep.PROXIES, _("Proxies")
+    return MeetingStep.ATTEND, _("Sign in")
 
 
 class MeetingView(QFrame):
@@ -464,6 +510,7 @@ class MeetingView(QFrame):
         self.roll: RollDetail | None = None
         self.plan: MeetingPlan | None = None
         self._main_step = MeetingStep.CONVENE
+
         self.pill = Pill()
         self.documents_button = button(
             _("Documents"), icon="file", on=lambda: self.documents_requested.emit(self.documents_button)
@@ -473,44 +520,35 @@ class MeetingView(QFrame):
             "more", _("Other actions"), on=lambda: self.more_requested.emit(self.more), kind="secondary"
         )
         self.header = DetailHeading(self.more, self.documents_button, self.main, pill=self.pill)
+
         self.rail = ProgressStepper()
         self.rail.chosen.connect(self.step_requested)
         head = Panel("surface", margins=(20, 12, 20, 12), spacing=14)
         head.add(self.header, self.rail)
+
         self.agenda = AgendaCard()
         self.documents = DocumentsCard()
         self.planning = MeetingDeadlinesCard()
         self.rules = StatuteChecksCard()
         self.quorum = MeetingQuorumCard()
+
         left = Panel("window", margins=(0,), spacing=12)
-        self.statutes_offer = ResultStrip("info")
-        self.guardian_warning = ResultStrip("warn")
-        self.statutes_offer.add_action(button(_("Answer the questions"), on=self.rules.statutes_requested.emit))
-        self._minor_id = 0
-        self.guardian_warning.add_action(
-            button(_("Open the record"), on=lambda: self.member_requested.emit(self._minor_id))
-        )
-        self.later_statutes = ResultStrip("warn")
-        self.later_statutes.add_action(
-            button(_("Apply the statutes"), on=self.earlier_statutes_requested.emit, needs=Permission.SECRETARIAT)
-        )
-        self.show_later_statutes(None)
-        self.renewal_warning = ResultStrip("warn")
-        self.departures_button = button(_("Record departures…"))
-        self.renewal_warning.add_action(self.departures_button)
-        self.show_unrenewed(())
+        self._build_advice_strips()
         left.add(self.later_statutes, self.statutes_offer, self.renewal_warning, self.guardian_warning)
         self.show_advice(False, {})
         left.add(self.agenda, self.documents, self.planning, None)
+
         self.summary_panel = Panel("window", margins=(0,), spacing=12)
         self.unfold_button = button(_("Show the voters and deadlines"), "link", compact=True, on=self._unfold)
         self.summary_panel.add(self.rules, self.quorum, row(self.unfold_button, None), None)
         self.right = self.summary_panel
+
         body = Panel("window", margins=(20, 12, 20, 16), spacing=0)
         self._columns = QBoxLayout(QBoxLayout.Direction.LeftToRight)
         set_layout_spacing(self._columns, spacing=16)
         fill_layout(self._columns, (left, 1), self.right)
         body.add(self._columns)
+
         self.side = QStackedWidget()
         self.side.setFixedWidth(SIDE_WIDTH)
         self._edge = divider_line(vertical=True)
@@ -520,6 +558,26 @@ class MeetingView(QFrame):
         )
         self.right.setFixedWidth(RIGHT_WIDTH)
         self.show_side(None)
+
+    def _build_advice_strips(self) -> None:
+        self.statutes_offer = ResultStrip("info")
+        self.guardian_warning = ResultStrip("warn")
+        self.statutes_offer.add_action(button(_("Answer the questions"), on=self.rules.statutes_requested.emit))
+        self._minor_id = 0
+        self.guardian_warning.add_action(
+            button(_("Open the record"), on=lambda: self.member_requested.emit(self._minor_id))
+        )
+
+        self.later_statutes = ResultStrip("warn")
+        self.later_statutes.add_action(
+            button(_("Apply the statutes"), on=self.earlier_statutes_requested.emit, needs=Permission.SECRETARIAT)
+        )
+        self.show_later_statutes(None)
+
+        self.renewal_warning = ResultStrip("warn")
+        self.departures_button = button(_("Record departures…"))
+        self.renewal_warning.add_action(self.departures_button)
+        self.show_unrenewed(())
 
     def show_meeting(
         self,
@@ -536,10 +594,12 @@ class MeetingView(QFrame):
         spec = meeting_labels.build_meeting_state_pill(detail)
         self.pill.set_state(spec.text, spec.tone, spec.sign)
         self.rail.set_steps(meeting_labels.build_meeting_steps(detail, is_club=self._is_club))
+
         self.agenda.show_detail(detail)
         is_coming = _is_coming(detail)
         self.agenda.show_suggestions(suggestions if is_coming and detail.first_meeting_id is None else ())
         self.documents.show_documents(detail.documents)
+
         has_children = any(find_guardian_note(row.reasons) or is_too_young_to_vote(row.reasons) for row in roll.entries)
         self.rules.show_detail(detail, plan if is_coming else None, has_children=has_children)
         self.quorum.roll.setVisible(detail.kind in ASSEMBLIES)
@@ -593,6 +653,7 @@ class MeetingView(QFrame):
             ),
         )
         self.statutes_offer.setVisible(offers_statutes)
+
         names = list(minors_without_guardian.values())
         self._minor_id = next(iter(minors_without_guardian), 0)
         title = ngettext("{count} minor has no legal guardian", "{count} minors have no legal guardian", len(names))
@@ -625,50 +686,21 @@ class MeetingView(QFrame):
             was_announced = detail.convened_on is not None or detail.issued_count > 0 or bool(detail.postponements)
             self.main.setVisible(was_announced and not detail.is_past)
             return
+
         second = self.plan.second if self.plan is not None else None
         if second is not None and second.meeting_id is None:
             self._main_step = MeetingStep.SECOND
             self.main.setText(_("Call a second meeting"))
             self.main.show()
             return
+
         if detail.state is MeetingState.OPEN:
             self._main_step = MeetingStep.SITTING
             self.main.setText(_("Resume the meeting"))
             self.main.show()
             return
-        is_held = detail.is_past or detail.state in (MeetingState.CLOSED, MeetingState.QUORUM_FAILED)
-        if detail.has_short_minutes and detail.held_on <= detail.today:
-            self._main_step = MeetingStep.MINUTES
-            text = _("Open the notes")
-        elif is_held or (detail.is_informal and detail.held_on == detail.today):
-            is_written = detail.minutes_state in LOCKED_MINUTES
-            self._main_step = MeetingStep.MINUTES
-            text = _("Read the minutes") if is_written else _("Write the minutes")
-        elif detail.held_on == detail.today:
-            self._main_step = MeetingStep.SITTING
-            text = _("Start the meeting")
-        elif detail.sending_id:
-            self._main_step = MeetingStep.CONVENE
-            text = _("Track sending")
-        elif detail.sending_progress is not None:
-            text = _("Mark as sent") if detail.sending_progress.to_note else _("View the mailing")
-            self._main_step = MeetingStep.CONVENE
-        elif detail.state is MeetingState.DRAFT:
-            self._main_step = MeetingStep.CONVENE
-            text = _("Announce the new date") if detail.postponements else _("Convene")
-        elif detail.unconvened:
-            count = len(detail.unconvened)
-            self._main_step = MeetingStep.CONVENE
-            text = ngettext("Convene {count} member", "Convene {count} members", count)
-        elif detail.is_informal:
-            self._main_step = MeetingStep.MINUTES
-            text = _("Write the minutes")
-        elif detail.shows_proxies:
-            self._main_step = MeetingStep.PROXIES
-            text = _("Proxies")
-        else:
-            self._main_step = MeetingStep.ATTEND
-            text = _("Sign in")
+
+        self._main_step, text = _find_next_step(detail)
         self.main.setText(text)
         is_first_sending = self._main_step is MeetingStep.CONVENE and not (detail.sending_id or detail.to_send_count)
         is_change = is_first_sending or self._main_step in (MeetingStep.SECOND, MeetingStep.SITTING)
@@ -681,6 +713,7 @@ class MeetingView(QFrame):
             if self.side.indexOf(widget) < 0:
                 self.side.addWidget(widget)
             self.side.setCurrentWidget(widget)
+
         self.side.setVisible(widget is not None)
         self._edge.setVisible(widget is not None)
         self.right.setVisible(widget is None and not (self.detail is not None and self.detail.is_informal))
@@ -688,14 +721,15 @@ class MeetingView(QFrame):
 
     @property
     def _is_narrow(self) -> bool:
-        return self.width() < _STACKED_BELOW
+        return self.width() < _STACKED_BELOW_WIDTH
 
     def _update_header(self) -> None:
         detail = self.detail
         if detail is not None:
             title = meeting_labels.format_short_title(detail) if self._is_narrow else detail.title
             self.header.set_texts(title, meeting_labels.format_date_and_venue(detail, is_short=self._is_narrow))
-            count = str(len(detail.documents) or "")
+
+            count = str(len(detail.documents)) if detail.documents else ""
             full_label = "  ".join(filter(None, (_("Documents"), count)))
             self.documents_button.setText(count if self._is_narrow else full_label)  # leave space for the title
             self.documents_button.setAccessibleName(full_label)
@@ -705,7 +739,7 @@ class MeetingView(QFrame):
         """Let the editor replace the overview in a narrow window, and place it alongside in a wide one."""
         has_side = not self.side.isHidden()
         self._scroller.setVisible(not (has_side and self._is_narrow))
-        self.side.setMaximumWidth(16_777_215 if self._is_narrow else SIDE_WIDTH)
+        self.side.setMaximumWidth(_UNLIMITED_WIDTH if self._is_narrow else SIDE_WIDTH)
         self.side.setMinimumWidth(0 if self._is_narrow else SIDE_WIDTH)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
@@ -715,8 +749,9 @@ class MeetingView(QFrame):
         is_narrow = self._is_narrow
         self._update_header()
         self._update_side_layout()
+
         wanted = QBoxLayout.Direction.TopToBottom if is_narrow else QBoxLayout.Direction.LeftToRight
         if self._columns.direction() != wanted:
             self._columns.setDirection(wanted)
             self.right.setMinimumWidth(0 if is_narrow else RIGHT_WIDTH)
-            self.right.setMaximumWidth(16_777_215 if is_narrow else RIGHT_WIDTH)
+            self.right.setMaximumWidth(_UNLIMITED_WIDTH if is_narrow else RIGHT_WIDTH)

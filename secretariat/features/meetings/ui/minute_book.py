@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import Any
 from zoneinfo import ZoneInfo
@@ -39,7 +39,7 @@ from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 
-_ROOMY = 780
+_ALL_COLUMNS_WIDTH = 780
 
 
 def _build_columns(zone: Callable[[], ZoneInfo]) -> tuple[TableColumn, ...]:
@@ -119,13 +119,16 @@ class MinuteBookView(MeetingSubview):
         super().__init__(_("Register of minutes"), self.print_button, self.check, parent=parent)
         self.context = context
         self._live = LiveQuery(self, context, lambda app: (app.minute_book.entries(), app.zone), self._show)
+
         self.result = ResultStrip()
         self.forget = button(_("Dismiss this warning…"), "link", compact=True, on=self._forget_local_record)
         self.result.add_action(self.forget)
         self.forget.hide()
+
         self.compare = button(_("Compare with a document…"), icon="upload", on=self.compare_with_document)
         self.fingerprint_field = make_placeholder_edit(_("or enter its fingerprint"), max_width=280)
         self.fingerprint_field.returnPressed.connect(lambda: self.verify(self.fingerprint_field.text()))
+
         self.search = SearchField(_("Meeting, number, fingerprint…"), widths=(248, 280))
         self.model = RowTableModel(
             _build_columns(lambda: self._zone),
@@ -136,9 +139,11 @@ class MinuteBookView(MeetingSubview):
         empty_state = EmptyState("lock", _("The minute book is empty"), _("Finished notes and minutes appear here."))
         self._stack = make_stack(self.table, make_centred_panel(empty_state))
         card = wrap_in_card(self._stack)
+
         self.open_button = button(_("Open the archived PDF"), icon="file", on=self.open_pdf)
         below = row(self.compare, (self.fingerprint_field, 9), None)
         fill_layout(self.body, self.result, row(self.search, None, self.open_button), (card, 1), below)
+
         self.search.connect_table(self.table)
         self.table.activated_row.connect(lambda _line: self.open_pdf())
         self.table.current_changed.connect(lambda line: self.open_button.setEnabled(line is not None))
@@ -180,12 +185,13 @@ class MinuteBookView(MeetingSubview):
         def work(target: Path, _progress: Progress) -> None:
             app.minute_book.print_minute_book(target)
 
+        name = for_document(_("Register of minutes"))
         preview_print(
             self._context,
             self,
             work,
             title=_("Register of minutes"),
-            file_name=f"{self._context.today().isoformat()} " + for_document(_("Register of minutes")) + ".pdf",
+            file_name=f"{self._context.today().isoformat()} {name}.pdf",
             progress_title=_("Creating the list"),
         )
 
@@ -195,12 +201,13 @@ class MinuteBookView(MeetingSubview):
         if seal is not None:
             open_archived_pdf(self._context, self, seal)
 
-    def _show(self, loaded: Any) -> None:
+    def _show(self, loaded: tuple[Sequence[SealRow], ZoneInfo]) -> None:
         rows, self._zone = loaded
         self.result.set_result("info", "")  # an earlier verification may be out of date
         self.model.replace(rows)
         if rows and self.table.current_row() is None:
             self.table.select_id(rows[-1].id)
+
         self._stack.setCurrentIndex(0 if rows else 1)
         self.print_button.setEnabled(bool(rows))
         self.open_button.setEnabled(self.table.current_row() is not None)
@@ -209,26 +216,24 @@ class MinuteBookView(MeetingSubview):
         )
 
     def _on_verified(self, verification: MinuteBookVerification) -> None:
-        agreeing = [testimony.text for testimony in verification.evidence_checks if testimony.agrees]
+        checks = verification.evidence_checks
+        agreements = [check.text for check in checks if check.agrees]
         if verification.faults:
-            self.result.set_result(
-                "bad", verification.verdict, " ".join((*verification.faults[1:], verification.advice))
-            )
+            _first_fault, *other_faults = verification.faults
+            self.result.set_result("bad", verification.verdict, " ".join((*other_faults, verification.advice)))
         elif verification.has_external_evidence:
+            title, *other_agreements = agreements
             self.result.set_result(
-                "ok", agreeing[0], " ".join((verification.verdict, *agreeing[1:], verification.advice))
+                "ok", title, " ".join((verification.verdict, *other_agreements, verification.advice))
             )
         else:
-            self.result.set_result("info", verification.verdict, " ".join((*agreeing, verification.advice)))
-        self.forget.setVisible(
-            any(testimony.is_workstation and not testimony.agrees for testimony in verification.evidence_checks)
-        )
-        broken = next(
-            (seal for seal in self.model.rows if verification.broken and seal.number == verification.broken.number),
-            None,
-        )
-        if broken is not None:
-            self.table.select_id(broken.id)
+            self.result.set_result("info", verification.verdict, " ".join((*agreements, verification.advice)))
+        self.forget.setVisible(any(check.is_workstation and not check.agrees for check in checks))
+
+        if verification.broken:
+            broken = next((seal for seal in self.model.rows if seal.number == verification.broken.number), None)
+            if broken is not None:
+                self.table.select_id(broken.id)
 
     def _on_error(self, error: UserError) -> None:
         self.forget.hide()
@@ -240,10 +245,10 @@ class MinuteBookView(MeetingSubview):
             "the warning again, but documents already sent will still show the difference."
         )
         if self._context.ask(self, _("Dismiss this warning?"), message, verb=_("Ignore")):
-            register = self._app.minute_book
+            minute_book = self._app.minute_book
             act(
                 self._context,
-                lambda _p: register.reset_fingerprint_log(),
+                lambda _p: minute_book.reset_fingerprint_log(),
                 on_done=lambda _done: self.verify(),
                 owner=self,
             )
@@ -252,7 +257,7 @@ class MinuteBookView(MeetingSubview):
         """Hide the "sealed" and "kind" columns when the view is narrow."""
         super().resizeEvent(event)
         for key in ("sealed", "kind"):
-            self.table.column_layout.set_shown(key, self.width() >= _ROOMY)
+            self.table.column_layout.set_shown(key, self.width() >= _ALL_COLUMNS_WIDTH)
 
     def _show_context_menu(self, position: QPoint, lines: Any) -> None:
         if not lines:
