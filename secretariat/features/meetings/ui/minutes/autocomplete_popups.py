@@ -9,7 +9,7 @@ from functools import partial
 from typing import Any, NamedTuple
 
 from PySide6.QtCore import QEvent, QModelIndex, QObject, QPersistentModelIndex, QPoint, QRectF, QSize, Qt
-from PySide6.QtGui import QInputMethodEvent, QKeyEvent, QPainter, QPen, QTextCursor, QTextDocument
+from PySide6.QtGui import QInputMethodEvent, QKeyEvent, QPainter, QPen, QTextBlock, QTextCursor, QTextDocument
 from PySide6.QtWidgets import QStyle, QStyledItemDelegate, QStyleOptionViewItem, QWidget
 
 from secretariat.core.i18n import _, pgettext
@@ -27,8 +27,9 @@ from secretariat.ui.widgets.rich_text_blocks import get_char_format
 from secretariat.ui.widgets.rich_text_edit import ENTER
 from secretariat.ui.widgets.text_list import TextList
 
-_WORD = re.compile(r"[^\W\d_]+$")
+_WORD = re.compile(r"[^\W\d_]+$")  # the letters that end a text
 _SLASH = re.compile(r"(?:^|\s)/$")
+_MAX_WORD_LENGTH = 40
 
 
 class MinutesSuggestion(NamedTuple):
@@ -54,12 +55,14 @@ class _MinutesSuggestionDelegate(QStyledItemDelegate):
         suggestion = self._owner.suggestions[index.row()]
         box = QRectF(option.rect)
         is_current = bool(option.state & QStyle.StateFlag.State_Selected) and self._owner.should_highlight_current()
+
         painter.save()
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         if is_current or option.state & QStyle.StateFlag.State_MouseOver:
             painter.setPen(Qt.PenStyle.NoPen)
             painter.setBrush(look.color("selected" if is_current else "hover"))
             painter.drawRoundedRect(box, 6, 6)
+
         ratio = self._owner.devicePixelRatioF()
         size = look.px(16 if suggestion.icon else 28)
         if suggestion.icon:
@@ -67,29 +70,40 @@ class _MinutesSuggestionDelegate(QStyledItemDelegate):
         else:
             picture = indicator_painting.avatar_pixmap(suggestion.text, size, ratio)
         painter.drawPixmap(round(box.left()) + 8, round(box.center().y() - size / 2), picture)
+
         text_rect = box.adjusted(size + 18, 0, -8, 0)
-        if cap := suggestion.cap or (pgettext("key", "Enter") if is_current else ""):
-            painter.setFont(look.font("caption"))
-            width = painter.fontMetrics().horizontalAdvance(cap) + 12
-            key = QRectF(
-                text_rect.right() - width + 0.5, round(box.center().y()) - look.px(9) + 0.5, width, look.px(18) - 1
-            )
-            painter.setPen(QPen(look.color("border_strong"), 1))
-            painter.setBrush(Qt.BrushStyle.NoBrush)
-            painter.drawRoundedRect(key, 4, 4)
-            painter.setPen(look.color("text2"))
-            painter.drawText(key, int(Qt.AlignmentFlag.AlignCenter), cap)
-            text_rect.setRight(key.left() - 8)
+        cap = suggestion.cap
+        if not cap and is_current:
+            cap = pgettext("key", "Enter")
+        if cap:
+            key_left = self._paint_key(painter, cap, text_rect)
+            text_rect.setRight(key_left - 8)
+
         shift = look.px(8) if suggestion.detail else 0
-        for text, step, colour, y_offset in (
+        for text, font_name, colour, y_offset in (
             (suggestion.text, "body" if suggestion.icon else "bodym", "text", -shift),
             (suggestion.detail, "small", "text2", shift),
         ):
-            painter.setFont(look.font(step))
+            painter.setFont(look.font(font_name))
             painter.setPen(look.color(colour))
             elided = painter.fontMetrics().elidedText(text, Qt.TextElideMode.ElideRight, int(text_rect.width()))
             painter.drawText(text_rect.translated(0, y_offset), int(Qt.AlignmentFlag.AlignVCenter), elided)
         painter.restore()
+
+    @staticmethod
+    def _paint_key(painter: QPainter, cap: str, box: QRectF) -> float:
+        """Paint a key cap at the right of ``box``, and return where it starts."""
+        look = theme.current()
+        painter.setFont(look.font("caption"))
+        width = painter.fontMetrics().horizontalAdvance(cap) + 12
+        key = QRectF(box.right() - width + 0.5, round(box.center().y()) - look.px(9) + 0.5, width, look.px(18) - 1)
+
+        painter.setPen(QPen(look.color("border_strong"), 1))
+        painter.setBrush(Qt.BrushStyle.NoBrush)
+        painter.drawRoundedRect(key, 4, 4)
+        painter.setPen(look.color("text2"))
+        painter.drawText(key, int(Qt.AlignmentFlag.AlignCenter), cap)
+        return key.left()
 
 
 class MinutesSuggestionList(TextList):
@@ -110,7 +124,8 @@ class MinutesSuggestionList(TextList):
         self.set_texts([join_details(suggestion.text, suggestion.detail) for suggestion in suggestions])
         self.setCurrentRow(0)
         self.ensurePolished()
-        self.setFixedHeight(sum(map(self.sizeHintForRow, range(len(suggestions)))) + 2 * self.frameWidth())
+        rows_height = sum(self.sizeHintForRow(index) for index in range(len(suggestions)))
+        self.setFixedHeight(rows_height + 2 * self.frameWidth())
 
     def should_highlight_current(self) -> bool:
         """Return whether key presses act on the current row, which is then highlighted."""
@@ -144,13 +159,16 @@ class MinutesCompleter(QObject):
         self._hour = hour
         self.speakers = SpeakerIndex()
         self.additions: Sequence[MinutesSuggestion] = ()
-        self.correction: Callable[[], str] = str
-        self._is_typing = self._is_slash = False
+        self.correction: Callable[[], str] = lambda: ""
+        self._is_typing = False
+        self._is_slash = False
         self._list_position = 0
         self._name_end_position: int | None = None
+
         self.list = MinutesSuggestionList(_("Proposals"), text)
         self.list.setProperty("popup", True)
         self.list.setFocusPolicy(Qt.FocusPolicy.NoFocus)
+
         self.correct = button("", "quiet", icon="edit", compact=True, on=correct)
         self._key = KeyCap("F2")
         self.restore = button(
@@ -170,6 +188,7 @@ class MinutesCompleter(QObject):
             button(_("Table"), "quiet", icon="table", compact=True, on=text.insert_table),
         )
         self.list.hide()
+
         text.key_filter = self._handle_key
         text.installEventFilter(self)
         text.edited.connect(self._update_suggestions)
@@ -214,24 +233,28 @@ class MinutesCompleter(QObject):
         key = event.key()
         popup = self.list
         self._add_space_after_name(event.text())
-        # open the paragraph after a fact first, so that this does not count as typing
+
+        # Open the paragraph after a fact first, so that this does not count as typing.
         cursor = self._text.textCursor()
-        line = cursor.block().text()
-        if event.text() == "/" and (cursor.atBlockStart() or (cursor.atBlockEnd() and not line[-1].isdigit())):
+        is_after_non_digit = cursor.atBlockEnd() and not cursor.block().text()[-1:].isdigit()
+        if event.text() == "/" and (cursor.atBlockStart() or is_after_non_digit):
             self._text.prepare_insertion()
         self._is_typing = key == Qt.Key.Key_Backspace or (bool(event.text()) and event.text().isprintable())
+
         if popup.isHidden():
             return False
-        letter = f"/ {event.text().upper()}"
-        chosen = next(
-            (suggestion for suggestion in popup.suggestions if self._is_slash and suggestion.cap == letter), None
-        )
+
+        chosen = None
+        if self._is_slash:
+            shortcut = f"/ {event.text().upper()}"
+            chosen = next((suggestion for suggestion in popup.suggestions if suggestion.cap == shortcut), None)
         if chosen is not None:
             chosen.take()
         elif key in ENTER:
             popup.activate_current()
         elif key in (Qt.Key.Key_Down, Qt.Key.Key_Up):
-            popup.setCurrentRow((popup.currentRow() + (1 if key == Qt.Key.Key_Down else -1)) % popup.count())
+            step = 1 if key == Qt.Key.Key_Down else -1
+            popup.setCurrentRow((popup.currentRow() + step) % popup.count())
         elif key == Qt.Key.Key_Escape:
             popup.hide()
         else:
@@ -244,25 +267,26 @@ class MinutesCompleter(QObject):
         cursor = self._text.textCursor()
         line = cursor.block().text()
         offset = cursor.positionInBlock()
+        is_inside_word = line[offset : offset + 1].isalpha()
+
         suggestions: list[MinutesSuggestion] = []
         self._is_slash = is_typing and self._text.is_in_free_text() and _SLASH.search(line[:offset]) is not None
         if self._is_slash:
             suggestions = [addition._replace(take=partial(self._run_addition, addition)) for addition in self.additions]
-        elif (
-            is_typing
-            and not line[offset : offset + 1].isalpha()
-            and (word := _WORD.search(line[max(0, offset - 40) : offset]))
-        ):
-            hour = self._hour() if self.speakers.search(word[0], None) else None
-            suggestions = [
-                MinutesSuggestion(
-                    speaker.name,
-                    partial(self._insert_speaker, speaker, len(word[0])),
-                    _format_speaker_detail(speaker, hour),
-                )
-                for speaker in self.speakers.search(word[0], hour)
-            ]
+        elif is_typing and not is_inside_word:
+            word = _WORD.search(line[max(0, offset - _MAX_WORD_LENGTH) : offset])
+            if word:
+                suggestions = self._suggest_speakers(word.group())
         self._show_list(suggestions)
+
+    def _suggest_speakers(self, prefix: str) -> list[MinutesSuggestion]:
+        hour = self._hour() if self.speakers.search(prefix, None) else None
+        return [
+            MinutesSuggestion(
+                speaker.name, partial(self._insert_speaker, speaker, len(prefix)), _format_speaker_detail(speaker, hour)
+            )
+            for speaker in self.speakers.search(prefix, hour)
+        ]
 
     def show_choices(self, suggestions: Sequence[MinutesSuggestion], width: int) -> None:
         """Show a list of suggestions at the cursor for the user to choose from."""
@@ -279,6 +303,7 @@ class MinutesCompleter(QObject):
         self._list_position = text.textCursor().position()
         popup.show_suggestions(suggestions)
         popup.setFixedWidth(min(theme.current().px(width), text.width() - 16))
+
         line = text.cursorRect().translated(text.viewport().pos())
         below = line.bottom() + 8
         top = below if below + popup.height() <= text.height() else max(0, line.top() - 8 - popup.height())
@@ -306,6 +331,7 @@ class MinutesCompleter(QObject):
         before = cursor.block().text()[: cursor.positionInBlock() - prefix_length]
         cursor = self._select_typed_prefix(prefix_length + speaker.measure_typed_start(before))
         is_first = bool(speaker.organisation) and not self._is_introduced(speaker, cursor.selectionStart())
+
         cursor.beginEditBlock()
         cursor.insertText(speaker.short_name, get_char_format(MarkdownRun("", is_bold=True)))
         cursor.insertText(f" ({speaker.organisation})" if is_first else "", get_char_format())
@@ -319,7 +345,11 @@ class MinutesCompleter(QObject):
         document = self._text.document()
         full_mention = f"{speaker.short_name} ({speaker.organisation})".replace("\u00a0", " ")
         flags = QTextDocument.FindFlag.FindBackward | QTextDocument.FindFlag.FindCaseSensitively
-        while position > 0 and not (mention := document.find(full_mention, position, flags)).isNull():
+
+        while position > 0:
+            mention = document.find(full_mention, position, flags)
+            if mention.isNull():
+                break
             position = mention.selectionStart()
             mention.setPosition(position + 1)
             if mention.charFormat().font().bold():  # the list of guests has the same words, in regular type
@@ -333,25 +363,33 @@ class MinutesCompleter(QObject):
         is_open = text.hasFocus() and not text.isReadOnly()
         if cursor.position() != self._list_position:
             self.list.hide()
-        has_marks = is_open and cursor.hasSelection() and text.is_in_free_text()
-        has_fact = is_open and not cursor.hasSelection() and text.current_fact() is not None
-        if has_marks:
+
+        shows_format_bar = is_open and cursor.hasSelection() and text.is_in_free_text()
+        shows_fact_bar = is_open and not cursor.hasSelection() and text.current_fact() is not None
+        if shows_format_bar:
             cursor.setPosition(cursor.selectionStart())
             self._move_toolbar(self.format_bar, text.cursorRect(cursor).topLeft())
-        if has_fact:
-            self.correct.setText(caption := self.correction())
-            for widget in (self.correct, self._key):
-                widget.setVisible(bool(caption))
-            self.restore.setVisible(text.is_in_reworded_fact())
-            self.fact_bar.adjustSize()
-            top = round(get_block_rect(text, find_fact_bounds(cursor.block())[0]).top())
-            right = text.viewport().width() - theme.current().px(RIGHT_MARGIN)
-            self._move_toolbar(
-                self.fact_bar, QPoint(right - self.fact_bar.width(), max(top, self.fact_bar.height() + 4))
-            )
-            has_fact = text.viewport().rect().intersects(text.cursorRect())
-        self.format_bar.setVisible(has_marks)
-        self.fact_bar.setVisible(has_fact)
+        if shows_fact_bar:
+            self._place_fact_bar(cursor.block())
+            shows_fact_bar = text.viewport().rect().intersects(text.cursorRect())
+
+        self.format_bar.setVisible(shows_format_bar)
+        self.fact_bar.setVisible(shows_fact_bar)
+
+    def _place_fact_bar(self, block: QTextBlock) -> None:
+        """Show the buttons that apply to the fact that holds ``block``, above its top right corner."""
+        text = self._text
+        caption = self.correction()
+        self.correct.setText(caption)
+        for widget in (self.correct, self._key):
+            widget.setVisible(bool(caption))
+        self.restore.setVisible(text.is_in_reworded_fact())
+        self.fact_bar.adjustSize()
+
+        first_block, _last_block = find_fact_bounds(block)
+        top = round(get_block_rect(text, first_block).top())
+        right = text.viewport().width() - theme.current().px(RIGHT_MARGIN)
+        self._move_toolbar(self.fact_bar, QPoint(right - self.fact_bar.width(), max(top, self.fact_bar.height() + 4)))
 
     def _move_toolbar(self, bar: Panel, above: QPoint) -> None:
         bar.adjustSize()

@@ -35,11 +35,16 @@ class MinutesAutosaver(QObject):
         self._meeting_id = meeting_id
         self._get_editor_text = get_editor_text
         self._draft_name = f"minutes:{meeting_id}"
+
         self.saved_text: str | None = None  # the last text read from the database
         self._base: str | None = None  # the stored text that is being edited; None overwrites any
         self.has_conflict = False
-        self._text = self._displayed_text = ""
-        self._is_edited = self.needs_save = self.has_failed = False
+        self._text = ""
+        self._displayed_text = ""
+        self._is_edited = False
+        self.needs_save = False
+        self.has_failed = False
+
         self._job: Job | None = None
         self._last_request_id = 0
         self._save_timer = make_debounce_timer(self, PAUSE_MS, self.save_now)
@@ -83,6 +88,7 @@ class MinutesAutosaver(QObject):
         draft = self._context.drafts.get(self._draft_name) if self.saved_text is None else None
         self.saved_text = saved_text
         typed = self.text  # also updates ``needs_save``
+
         if draft is not None:
             self._base = draft.get(ORIGINAL_VALUES_KEY, {}).get("body", saved_text)
             self._text = draft.get("body", "")
@@ -116,15 +122,16 @@ class MinutesAutosaver(QObject):
         if not self.needs_save:
             self.changed.emit()
             return
+
         self.needs_save = False
-        self._last_request_id = self._last_request_id + 1
+        self._last_request_id += 1
         request_id = self._last_request_id
-        writing = self._app.minutes
+        minutes = self._app.minutes
 
         def work(_progress: object) -> bool:
             if request_id != self._last_request_id:  # « Try again » on an older request would restore an older text
                 return False
-            writing.save_text(self._meeting_id, before, sent)
+            minutes.save_text(self._meeting_id, before, sent)
             return True
 
         self._job = act(
@@ -145,16 +152,19 @@ class MinutesAutosaver(QObject):
     def _on_saved(self, sent: str, is_saved: bool) -> None:
         if not is_saved:
             return
+
         self._job = None
         self.has_failed = False
         self.has_conflict = False
         self.saved_text = sent
         self._base = sent
+
         self.needs_save = self.text != sent
         if not self.needs_save:
             self._context.drafts.discard(self._draft_name)
         elif self._context.drafts.get(self._draft_name) is not None:
             self._store_draft()
+
         self.changed.emit()
         if self.needs_save and not self._save_timer.isActive():
             self.save_now()

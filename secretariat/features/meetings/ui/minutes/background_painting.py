@@ -74,6 +74,7 @@ def paint_page(
     painter.fillRect(area, look.color("surface"))
     for x in (0, viewport.width() - 1):
         painter.fillRect(QRectF(x, area.top(), 1, area.height()), look.color("border"))
+
     painter.setRenderHint(QPainter.RenderHint.Antialiasing)
     left = look.px(LEFT_MARGIN)
     right = viewport.width() - look.px(RIGHT_MARGIN)
@@ -83,17 +84,20 @@ def paint_page(
         layout, hour = facts[key]
         top = get_block_rect(text, first).top()
         head = QRectF(left, top, right - left, first.layout().lineAt(0).height())
+
         if layout.tone:
             _paint_card(painter, text, layout, head, last, is_incomplete=key in numbers)
         if layout.icon is not None:
-            picture = icon_pixmap(*layout.icon, look.px(16), viewport.devicePixelRatioF())
-            painter.drawPixmap(QPointF(left, head.center().y() - look.px(8)), picture)
+            icon, colour_token = layout.icon
+            pixmap = icon_pixmap(icon, colour_token, look.px(16), viewport.devicePixelRatioF())
+            painter.drawPixmap(QPointF(left, head.center().y() - look.px(8)), pixmap)
         if first == last and not first.text():
             painter.setPen(look.color("text2"))
             painter.setFont(look.font("small"))
             painter.drawText(
                 head.adjusted(first.blockFormat().leftMargin() + 4, 0, 0, 0), _ALIGN_LEFT, _("Text removed")
             )
+
         if hour:
             painter.setPen(look.color("text2"))
             painter.setFont(theme.with_tabular_figures(look.font("small")))
@@ -129,10 +133,12 @@ def _paint_card(
     card = QRectF(head.left(), round(head.top()) - look.px(10), head.width(), 0)
     card.setBottom(round(below.bottom()) + look.px(9))
     edge = card.adjusted(0.5, 0.5, -0.5, -0.5)
+
     painter.setBrush(Qt.BrushStyle.NoBrush)
-    painter.setPen(
-        QPen(look.color("warn_fill"), 1, Qt.PenStyle.DashLine) if is_incomplete else QPen(look.color("border"))
-    )
+    if is_incomplete:
+        painter.setPen(QPen(look.color("warn_fill"), 1, Qt.PenStyle.DashLine))
+    else:
+        painter.setPen(QPen(look.color("border")))
     painter.drawRoundedRect(edge, 8, 8)
     if not is_incomplete:
         painter.setPen(Qt.PenStyle.NoPen)

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date
 from functools import partial
-from typing import Any
 
 from PySide6.QtCore import QRectF, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QPainter, QPaintEvent, QPen
@@ -19,7 +18,7 @@ from PySide6.QtWidgets import (
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.roles import Permission
 from secretariat.features.meetings.minutes.rules.completeness_checks import MinutesCheck, MinutesFixTarget
-from secretariat.features.meetings.ui.minutes.autocomplete_popups import MinutesSuggestionList
+from secretariat.features.meetings.ui.minutes.autocomplete_popups import MinutesSuggestion, MinutesSuggestionList
 from secretariat.features.meetings.ui.minutes.background_painting import BADGE_SIZE, paint_badge
 from secretariat.ui import theme
 from secretariat.ui.ensure_visible import scroll_into_view
@@ -102,15 +101,19 @@ class MissingItemsPanel(Panel):
         self._met_texts: list[str] = []
         self._missing_layout = column(spacing=4)
         self._met_layout = column(spacing=4)
-        go = label(_("go to it"), "small")
-        back = label(_("go back"), "small")
-        self._keys = wrap_layout(row(KeyCap("F4"), go, 6, KeyCap("Alt+←"), back, None, spacing=6))
+
+        go_hint = label(_("go to it"), "small")
+        back_hint = label(_("go back"), "small")
+        self._keys = wrap_layout(row(KeyCap("F4"), go_hint, 6, KeyCap("Alt+←"), back_hint, None, spacing=6))
+
         self._count = label("", "small")
         self.toggle_button = button(_("See"), "link", compact=True, on=self._toggle_met_checks)
         self._met_box = wrap_layout(self._met_layout)
         self._met_box.hide()
+
         self.additions = MinutesSuggestionList(_("Add here"))
         self._additions_box = wrap_layout(column(label(_("Add here"), "sub"), self.additions, spacing=4))
+
         content = Panel("surface", margins=(16, 12, 14, 12), spacing=6)
         counted = row(ThemedIcon("checkcircle", "ok"), (self._count, 1), self.toggle_button)
         self._scrolled_additions = column(self._additions_box)
@@ -120,11 +123,10 @@ class MissingItemsPanel(Panel):
         )
         self.add((ScrollColumn(content), 1), self._pinned_additions)
 
-    def show_additions(self, suggestions: Sequence[Any]) -> None:
+    def show_additions(self, suggestions: Sequence[MinutesSuggestion]) -> None:
         """List the additions that can be inserted at the cursor."""
-        if [suggestion.text for suggestion in suggestions] != [
-            suggestion.text for suggestion in self.additions.suggestions
-        ]:
+        shown_texts = [suggestion.text for suggestion in self.additions.suggestions]
+        if [suggestion.text for suggestion in suggestions] != shown_texts:
             self.additions.show_suggestions(suggestions)
             # A short list stays in one place. A long one would leave no room for the missing items.
             layout = self._pinned_additions if len(suggestions) <= _MAX_PINNED_ADDITIONS else self._scrolled_additions
@@ -140,13 +142,16 @@ class MissingItemsPanel(Panel):
         missing = [check for check in checks if not check.is_met]
         met = [check for check in checks if check.is_met]
         self.title.setText(format_missing_count(missing))
+
         clear_layout(self._missing_layout)
         for index, check in enumerate(missing):
             if index == current:
                 self._missing_layout.addWidget(self._build_card(index + 1, check))
             else:
-                self._missing_layout.addWidget(item_button := _MissingItemButton(index + 1, check))
+                item_button = _MissingItemButton(index + 1, check)
+                self._missing_layout.addWidget(item_button)
                 item_button.clicked.connect(partial(self._on_item_clicked, index))
+
         self._keys.setVisible(bool(missing))
         self._count.setText(ngettext("{count} detail is filled in", "{count} details are filled in", len(met)))
         self._met_texts = [check.text for check in met]
@@ -166,10 +171,10 @@ class MissingItemsPanel(Panel):
         card = Panel("soft", margins=(12, 10, 12, 10), spacing=6)
         card.add(row((_Badge(number), _TOP), (label(check.text, "strong", wrap=True), 1)))
         is_date = isinstance(check.suggestion, date)
-        needs_text = check.goal in (MinutesFixTarget.TEXT, MinutesFixTarget.RESOLUTION)
         hint = _("Proposed text: “{text}”", text=check.suggestion) if check.suggestion and not is_date else check.hint
         if hint:
             card.add(label(hint, "small", wrap=True))
+
         if check.goal is MinutesFixTarget.REWORDING:
             self.first_button = button(
                 _("Keep my text"),
@@ -185,39 +190,25 @@ class MissingItemsPanel(Panel):
             )
             card.add(row(self.first_button, None), row(restore, None))
             return card
-        if check.goal is MinutesFixTarget.ALTERED_RESULT:
-            fix_label = _("Restore the proposed text")
-        elif check.goal is MinutesFixTarget.NOTICE:
-            fix_label = _("Edit")
-        elif not check.is_omission:
-            fix_label = _("See")
-        elif needs_text:
-            fix_label = pgettext("missing", "Write")
-        elif is_date:
-            fix_label = _("Choose another date")
-        else:
-            fix_label = _("Complete")
-        buttons = [
-            button(
-                fix_label,
-                "quiet" if check.suggestion else "secondary",
+
+        fix = button(
+            _get_fix_label(check),
+            "quiet" if check.suggestion else "secondary",
+            compact=True,
+            on=partial(self.fix_requested.emit, check),
+            needs=Permission.SECRETARIAT,
+        )
+        buttons = [fix]
+        if check.suggestion:
+            accept = button(
+                _("Confirm") if is_date else _("Use this text"),
+                icon="check",
                 compact=True,
-                on=partial(self.fix_requested.emit, check),
+                on=partial(self.default_accepted.emit, check),
                 needs=Permission.SECRETARIAT,
             )
-        ]
-        if check.suggestion:
-            accept_label = _("Confirm") if is_date else _("Use this text")
-            buttons.insert(
-                0,
-                button(
-                    accept_label,
-                    icon="check",
-                    compact=True,
-                    on=partial(self.default_accepted.emit, check),
-                    needs=Permission.SECRETARIAT,
-                ),
-            )
+            buttons = [accept, fix]
+
         card.add(row(*buttons, None, spacing=4))
         self.first_button = buttons[0]
         return card
@@ -235,6 +226,20 @@ class MissingItemsPanel(Panel):
             self._met_layout.addWidget(
                 wrap_layout(row((ThemedIcon("check", "ok", 14), _TOP), (label(text, "small", wrap=True), 1)))
             )
+
+
+def _get_fix_label(check: MinutesCheck) -> str:
+    if check.goal is MinutesFixTarget.ALTERED_RESULT:
+        return _("Restore the proposed text")
+    if check.goal is MinutesFixTarget.NOTICE:
+        return _("Edit")
+    if not check.is_omission:
+        return _("See")
+    if check.goal in (MinutesFixTarget.TEXT, MinutesFixTarget.RESOLUTION):
+        return pgettext("missing", "Write")
+    if isinstance(check.suggestion, date):
+        return _("Choose another date")
+    return _("Complete")
 
 
 def format_missing_count(checks: Sequence[MinutesCheck]) -> str:

@@ -31,6 +31,8 @@ _ICONS = {
     MinutesEntryKind.OFFICES: "usercheck",
     MinutesEntryKind.ROLL: "usercheck",
 }
+_MAIN_CHOICES = (BallotChoice.FOR, BallotChoice.AGAINST, BallotChoice.ABSTENTION)
+_CARD_PADDING = 22
 
 StyledLines = list[tuple[MarkdownLine | MarkdownTable, RichLineStyle]]
 
@@ -49,27 +51,31 @@ def build_fact_layout(entry: MinutesEntry) -> FactLayout:
     key = entry.key
     if is_result_missing(fact):
         return _build_empty_boxes_card(entry, fact)
+
     if isinstance(fact, ResolutionFact | ElectionFact):
-        if isinstance(fact, ResolutionFact):
-            tone = _TONES.get(fact.state)
-        elif fact.elected:
-            tone = "ok"
-        else:
-            tone = None
         lines = _parse_blocks(entry.blocks, RichLineStyle(key, left=18, right=14, bottom=3))
-        return FactLayout(_add_padding(lines), tone=tone or "neutral")
-    icon = (_ICONS[entry.kind], "text2") if entry.kind in _ICONS else None
-    if isinstance(fact, MovementFact) and icon is None:
-        if fact.moved is MovementFactKind.LEFT:
-            icon = ("door", "text2")
-        elif fact.is_remote:
-            icon = ("video", "info")
-        else:
-            icon = ("user", "ok")
-    return FactLayout(
-        _parse_blocks(entry.blocks, RichLineStyle(key, colour="text2", left=24) if icon else RichLineStyle(key)),
-        icon=icon,
-    )
+        return FactLayout(_add_padding(lines), tone=_get_result_tone(fact))
+
+    icon = _get_icon(entry)
+    style = RichLineStyle(key, colour="text2", left=24) if icon else RichLineStyle(key)
+    return FactLayout(_parse_blocks(entry.blocks, style), icon=icon)
+
+
+def _get_result_tone(fact: ResolutionFact | ElectionFact) -> Tone:
+    if isinstance(fact, ResolutionFact):
+        return _TONES.get(fact.state, "neutral")
+    return "ok" if fact.elected else "neutral"
+
+
+def _get_icon(entry: MinutesEntry) -> tuple[str, str] | None:
+    """Return the name and the colour token of the icon shown before a fact's sentence, if it has one."""
+    if entry.kind in _ICONS:
+        return _ICONS[entry.kind], "text2"
+    if not isinstance(entry.fact, MovementFact):
+        return None
+    if entry.fact.moved is MovementFactKind.LEFT:
+        return "door", "text2"
+    return ("video", "info") if entry.fact.is_remote else ("user", "ok")
 
 
 def is_result_missing(fact: object) -> TypeGuard[AwaitedFact | ResolutionFact | ElectionFact]:
@@ -80,6 +86,7 @@ def is_result_missing(fact: object) -> TypeGuard[AwaitedFact | ResolutionFact | 
 def _build_empty_boxes_card(entry: MinutesEntry, fact: AwaitedFact | ResolutionFact | ElectionFact) -> FactLayout:
     inside = RichLineStyle(entry.key, left=18, right=14, bottom=3)
     box = "[      ]".replace(" ", "\u00a0")
+
     if isinstance(fact, ResolutionFact):
         election = fact.election
     elif isinstance(fact, ElectionFact):
@@ -91,12 +98,14 @@ def _build_empty_boxes_card(entry: MinutesEntry, fact: AwaitedFact | ResolutionF
         names = [candidate.text for candidate in election.candidates] if election else []
         labels = names or [_("Candidates"), _("Votes")]
     else:
-        labels = [capitalise_first(_(choice.label)) for choice in tuple(BallotChoice)[:3]]
+        labels = [capitalise_first(_(choice.label)) for choice in _MAIN_CHOICES]
+
     title = _("Election") if is_election else _("Vote")
     heading = MarkdownLine(
         (MarkdownRun(title, is_bold=True), MarkdownRun(" · " + _("Click to enter the result"), tone="warn"))
     )
     boxes = "    ".join(f"{label}\u00a0{box}" for label in (*labels, _("Unanimously")))
+
     lines: StyledLines = [(heading, inside._replace(bottom=8))]
     if fact.title != entry.item:
         lines.append((MarkdownLine((MarkdownRun(fact.title),)), inside))
@@ -105,16 +114,29 @@ def _build_empty_boxes_card(entry: MinutesEntry, fact: AwaitedFact | ResolutionF
 
 
 def _parse_blocks(blocks: Iterable[str], style: RichLineStyle) -> StyledLines:
-    parts = [part for block in blocks for paragraph in split_paragraphs(block) for part in parse_markdown(paragraph)]
-    parts = parts or [MarkdownLine(())]  # A removed text keeps a line, from which it can be restored.
-    is_item = [isinstance(part, MarkdownLine) and part.number is not None for part in parts]
-    return [
-        (part, style._replace(bottom=0) if is_item[index : index + 2] == [True, True] else style)
-        for index, part in enumerate(parts)
-    ]
+    parts: list[MarkdownLine | MarkdownTable] = []
+    for block in blocks:
+        for paragraph in split_paragraphs(block):
+            parts += parse_markdown(paragraph)
+    if not parts:  # A removed text keeps a line, from which it can be restored.
+        parts = [MarkdownLine(())]
+
+    # There is no space between two items of a list.
+    lines: StyledLines = []
+    for part, next_part in zip(parts, [*parts[1:], None], strict=True):
+        is_inside_list = _is_list_item(part) and _is_list_item(next_part)
+        lines.append((part, style._replace(bottom=0) if is_inside_list else style))
+    return lines
+
+
+def _is_list_item(part: MarkdownLine | MarkdownTable | None) -> bool:
+    return isinstance(part, MarkdownLine) and part.number is not None
 
 
 def _add_padding(lines: StyledLines) -> StyledLines:
-    lines[0] = lines[0][0], lines[0][1]._replace(top=22)
-    lines[-1] = lines[-1][0], lines[-1][1]._replace(bottom=22)
+    """Add the margins of a card above the first line and below the last one, in place."""
+    first, first_style = lines[0]
+    lines[0] = first, first_style._replace(top=_CARD_PADDING)
+    last, last_style = lines[-1]
+    lines[-1] = last, last_style._replace(bottom=_CARD_PADDING)
     return lines

@@ -72,7 +72,16 @@ from secretariat.ui.widgets.notice_bar import ResultStrip
 
 _OUTLINE_WIDTH = 220
 _SIDE_WIDTH = 304
-_WIDE = 1270
+_BOTH_PANELS_WIDTH = 1270
+_TEXT_PAGE = 0
+_EMPTY_PAGE = 1
+_GOALS_IN_TEXT = (MinutesFixTarget.TEXT, MinutesFixTarget.REWORDING, MinutesFixTarget.ALTERED_RESULT)
+_GOALS_OUTSIDE_EDITOR = (
+    MinutesFixTarget.ASSOCIATION,
+    MinutesFixTarget.ATTENDANCE,
+    MinutesFixTarget.SITTING,
+    MinutesFixTarget.PERSON,
+)
 
 
 def is_minutes_only_change(changes: Changes) -> bool:
@@ -100,6 +109,7 @@ class MinutesView(Panel):
         self._page: MinutesEditorData | None = None
         self._row: MinutesRow | None = None
         self._open_panel: QWidget | None = None  # the side panel shown when the view is too narrow for both
+
         self.text = MinutesTextEdit()
         self.actions_ = MinutesFactActions(context, self.text, self.save_now)
         self.workflow = MinutesWorkflow(context, self, self.save_now)
@@ -108,6 +118,7 @@ class MinutesView(Panel):
         self.outline = MinutesOutline(self.text)
         self.missing = MissingItemsPanel()
         self.guide = MissingItemNavigator(context, self)
+
         self.outline_button = button(
             _("Plan"), icon="list", on=lambda: self.show_side_panel(self.outline, may_close=True)
         )
@@ -115,20 +126,24 @@ class MinutesView(Panel):
         self._key = KeyCap("F4")
         for widget in (self.outline_button, self.side_button, self._key):
             self.top.tools.addWidget(widget)
+
         self.begin = button(_("Begin"), "primary", icon="edit", on=self.begin_writing)
         empty = EmptyState(
             "note", _("The minutes have not been started."), _("They will be drafted from the agenda."), (self.begin,)
         )
+
         self.detached_strip = ResultStrip("info", "")
         self.follow_button = button(_("Update from the meeting"), compact=True, on=self.begin_writing)
         self.detached_strip.add_action(self.follow_button)
         self.conflict_strip = TextConflictStrip(context, self.text)
         self.conflict_strip.resolved.connect(self._resolve_conflict)
+
         self._middle = make_stack(self.text, make_centred_panel(empty, "window"))
         self._left = wrap_layout(row((self.outline, 1), divider_line(vertical=True), spacing=0))
         self._side = wrap_layout(row(divider_line(vertical=True), (self.missing, 1), (self.signed, 1), spacing=0))
         middle = column(self.detached_strip, self.conflict_strip, (self._middle, 1), spacing=0)
         self.add(self.top, divider_line(), (row(self._left, (middle, 1), self._side, spacing=0), 1))
+
         self._facts_query = LiveQuery(self, context)
         self._text_query = LiveQuery(self, context)
         self._facts_query.is_already_shown = is_minutes_only_change
@@ -145,12 +160,13 @@ class MinutesView(Panel):
 
     def open_meeting(self, detail: MeetingDetail) -> None:
         """Show or refresh the minutes of a meeting, first saving any text typed for another meeting."""
-        is_other = self.detail is None or self.detail.id != detail.id
+        is_other_meeting = self.detail is None or self.detail.id != detail.id
         self.detail = detail
         self.workflow.detail = detail
         self.top.open_meeting(detail)
         self.signed.open_meeting(detail)
-        if is_other:
+
+        if is_other_meeting:
             if self.autosaver is not None:
                 self.autosaver.save_with_draft()
                 self.autosaver.changed.disconnect(self._refresh)
@@ -159,6 +175,7 @@ class MinutesView(Panel):
             self._open_panel = None
             self.text.reset()
             self.guide.reset()
+
             self.autosaver = MinutesAutosaver(self._context, detail.id, self.text.body, self)
             self.autosaver.changed.connect(self._refresh)
             self._text_query.set_query(lambda app: app.meetings.minutes(detail.id), self._on_minutes_loaded)
@@ -186,6 +203,7 @@ class MinutesView(Panel):
         detail = self.detail
         if detail is None:
             return
+
         self.save_now()
         name = _("Minutes {reference}", reference=detail.reference)
         target = self._context.ask_save(
@@ -198,10 +216,10 @@ class MinutesView(Panel):
             self._app.minute_book.print_minutes(detail.id, target, progress)
             return target
 
-        def done(path: Path) -> None:
+        def on_saved(path: Path) -> None:
             notify_file_saved(self._context, self, _("“{name}” saved", name=path.name), path)
 
-        act(self._context, work, on_done=done, owner=self, title=_("Minutes"))
+        act(self._context, work, on_done=on_saved, owner=self, title=_("Minutes"))
 
     def focus_areas(self) -> list[QWidget]:
         """Return the visible widgets that F6 cycles through."""
@@ -226,6 +244,7 @@ class MinutesView(Panel):
         autosaver = self.autosaver
         if page is None or autosaver is None or autosaver.saved_text is None:
             return
+
         meeting = page.live_meeting.meeting
         is_signed = self.minutes_state in LOCKED_MINUTES
         is_locked = is_signed or not self._app.store.can_write(Permission.SECRETARIAT)
@@ -237,18 +256,21 @@ class MinutesView(Panel):
             displayed_body = restore_fact_references(body, page.entries)
         else:
             displayed_body = body
+
         titles = (
             _("Minutes {of_meeting}", of_meeting=format_of_meeting(meeting.kind, meeting.title)),
             " · ".join((page.facts.association, format_long_date(meeting.held_on))),
         )
         self.text.show_text(displayed_body, page.entries, titles, is_locked=is_locked)
         autosaver.set_displayed_text(self.text.body())
+
         is_empty = not displayed_body.strip() and self.minutes_state is MinutesState.NONE
-        was_empty = self._middle.currentIndex() == 1
-        self._middle.setCurrentIndex(int(is_empty))
+        was_empty = self._middle.currentIndex() == _EMPTY_PAGE
+        self._middle.setCurrentIndex(_EMPTY_PAGE if is_empty else _TEXT_PAGE)
         self.begin.setEnabled(not is_locked)
         if was_empty != is_empty:
             self.take_focus()
+
         # Minutes of a meeting run live follow the recorded times.
         self.outline.allow_moves(has_fact_links and not is_locked and page.facts.opened_at is None)
         is_detached = not (has_fact_links or is_locked or is_empty)
@@ -259,6 +281,7 @@ class MinutesView(Panel):
             () if is_empty else self.actions_.show_page(page, is_linked_to_facts=has_fact_links)
         )
         self.guide.show_page(page, body, is_checked=not (is_signed or is_empty))
+
         has_conflict = autosaver.has_conflict and not is_locked
         self.conflict_strip.show_conflict(has_conflict)
         self.top.setEnabled(not has_conflict)  # It would sign or print a text that is not the one shown.
@@ -276,10 +299,11 @@ class MinutesView(Panel):
             self.outline.set_save_status(_("Text locked"), "lock")
         elif self.autosaver.has_failed:
             self.outline.set_save_status(_("Saved on this computer only"), "alert")
+        elif saved_at:
+            hour = format_time(self._context.to_local_time(saved_at).time())
+            self.outline.set_save_status(_("Saved at {hour}", hour=hour))
         else:
-            self.outline.set_save_status(
-                _("Saved at {hour}", hour=format_time(self._context.to_local_time(saved_at).time())) if saved_at else ""
-            )
+            self.outline.set_save_status("")
 
     @needs(Permission.SECRETARIAT)
     def begin_writing(self) -> None:
@@ -325,7 +349,8 @@ class MinutesView(Panel):
 
     def take_focus(self) -> None:
         """Focus the text, or the « Begin » button if the minutes are empty."""
-        (self.begin if self._middle.currentIndex() else self.text).setFocus()
+        target = self.begin if self._middle.currentIndex() == _EMPTY_PAGE else self.text
+        target.setFocus()
 
     def show_side_panel(self, part: QWidget | None = None, *, may_close: bool = False) -> None:
         """Choose the panel shown beside the text in a narrow view: the outline, the missing items or none.
@@ -335,14 +360,20 @@ class MinutesView(Panel):
         part = self._side if part is self.missing else part
         self._open_panel = None if may_close and part is self._open_panel else part
         self._lay_out()
-        if may_close:
-            (self.outline.lines.setFocus if self._open_panel is self.outline else self.take_focus)()
+        if not may_close:
+            return
+
+        if self._open_panel is self.outline:
+            self.outline.lines.setFocus()
+        else:
+            self.take_focus()
 
     def _lay_out(self) -> None:
         look = theme.current()
         is_signed = self.minutes_state in LOCKED_MINUTES
-        is_wide = self.width() >= look.px(_WIDE)
-        is_begun = self._middle.currentIndex() == 0
+        is_wide = self.width() >= look.px(_BOTH_PANELS_WIDTH)
+        is_begun = self._middle.currentIndex() == _TEXT_PAGE
+
         self._left.setFixedWidth(look.px(_OUTLINE_WIDTH) + 1)
         self._side.setFixedWidth(look.px(_SIDE_WIDTH) + 1)
         self._left.setVisible(is_begun and (is_wide or self._open_panel is self.outline))
@@ -350,11 +381,14 @@ class MinutesView(Panel):
         self.missing.setVisible(not is_signed)
         self.signed.setVisible(is_signed)
         self.top.set_narrow(not is_wide)
+
         count = len(self.guide.missing)
         self.side_button.setText(_("Next steps") if is_signed else format_missing_count(self.guide.missing))
         set_icon(self.side_button, "alert" if count else "checkcircle")
-        for widget, is_shown in ((self.outline_button, True), (self.side_button, True), (self._key, bool(count))):
-            set_shown(widget, is_shown and is_begun and not is_wide)
+        shows_buttons = is_begun and not is_wide
+        set_shown(self.outline_button, shows_buttons)
+        set_shown(self.side_button, shows_buttons)
+        set_shown(self._key, shows_buttons and count > 0)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
@@ -381,15 +415,6 @@ class MinutesView(Panel):
             self.left.emit()
 
 
-_GOALS_IN_TEXT = (MinutesFixTarget.TEXT, MinutesFixTarget.REWORDING, MinutesFixTarget.ALTERED_RESULT)
-_GOALS_OUTSIDE_EDITOR = (
-    MinutesFixTarget.ASSOCIATION,
-    MinutesFixTarget.ATTENDANCE,
-    MinutesFixTarget.SITTING,
-    MinutesFixTarget.PERSON,
-)
-
-
 class MissingItemNavigator(QObject):
     """Lead the user through the items missing from minutes, numbered alike in the list, outline and text."""
 
@@ -404,6 +429,7 @@ class MissingItemNavigator(QObject):
         self._return_position: CursorPosition | None = None
         self._was_writing = False
         self.bar: ResultStrip | None = None
+
         for key, call in (("F4", self.go_next), ("Alt+Left", self.go_back)):
             QShortcut(QKeySequence(key), view).activated.connect(call)
         view.missing.item_selected.connect(self._open_item)
@@ -412,7 +438,9 @@ class MissingItemNavigator(QObject):
 
     def reset(self) -> None:
         """Clear the missing items and the return position before other minutes are shown."""
-        self._current = self._return_position = self._checked = None
+        self._current = None
+        self._return_position = None
+        self._checked = None
         self.missing = []
 
     def show_page(self, page: MinutesEditorData, body: str, *, is_checked: bool) -> None:
@@ -420,13 +448,17 @@ class MissingItemNavigator(QObject):
 
         ``is_checked`` is false for signed or empty minutes, which are not checked.
         """
-        if self._checked is not None and self._checked[0] is page and self._checked[1:] == (body, is_checked):
-            return
+        if self._checked is not None:
+            last_page, last_body, was_checked = self._checked
+            if page is last_page and body == last_body and is_checked == was_checked:
+                return
+
         self._checked = page, body, is_checked
         self._checks = compute_minutes_checks(page.facts, body, page.check_context, page.entries) if is_checked else ()
         order = {entry.key: rank for rank, entry in enumerate(page.entries)}
         self._checks = tuple(sorted(self._checks, key=lambda check: order.get(check.key, 0)))
         self.missing = [check for check in self._checks if not check.is_met]
+
         numbers: dict[str, tuple[int, ...]] = {}
         for number, check in enumerate(self.missing, start=1):
             numbers[check.key] = (*numbers.get(check.key, ()), number)
@@ -476,6 +508,7 @@ class MissingItemNavigator(QObject):
         detail = self._view.detail
         if detail is None or view.text.isReadOnly():
             return
+
         self._remember_position()
         self._current = check
         view.text.setFocus()
@@ -496,11 +529,10 @@ class MissingItemNavigator(QObject):
         else:
             if check.person_id is not None:
                 self._context.go_to(OfficerDetailsRoute(check.subject_id, check.person_id))
+            elif check.goal is MinutesFixTarget.PERSON:
+                self._context.go_to(MemberRoute(check.subject_id))
             else:
-                if check.goal is MinutesFixTarget.PERSON:
-                    self._context.go_to(MemberRoute(check.subject_id))
-                else:
-                    self._context.go_to(LiveMeetingRoute(detail.id))
+                self._context.go_to(LiveMeetingRoute(detail.id))
             self._show_return_bar(check)
 
     def _show_attendance_list(self, check: MinutesCheck) -> None:
@@ -521,8 +553,9 @@ class MissingItemNavigator(QObject):
     def _remember_position(self) -> None:
         """Store the line being edited. Moving from one missing item to the next keeps the stored line."""
         text = self._view.text
-        was_led = self._was_writing and self._current is not None and self._current.goal is MinutesFixTarget.TEXT
-        if self._return_position is None or (text.is_in_free_text() and not was_led):
+        is_at_missing_text = self._current is not None and self._current.goal is MinutesFixTarget.TEXT
+        was_led_here = self._was_writing and is_at_missing_text
+        if self._return_position is None or (text.is_in_free_text() and not was_led_here):
             self._return_position = text.capture_position()
             self._was_writing = text.is_in_free_text()
 
@@ -544,20 +577,23 @@ class MissingItemNavigator(QObject):
     def _show_return_bar(self, check: MinutesCheck) -> None:
         """Show a « Back to the minutes » bar above the current page while the minutes are hidden."""
         if self.bar is None:
-            self.bar = bar = ResultStrip("info", "")
+            bar = ResultStrip("info", "")
+            self.bar = bar
             self.back = button(_("Back to the minutes"), icon="back", compact=True, on=self.go_back)
             for widget in (self.back, KeyCap("Alt+←"), icon_button("x", _("Close"), on=bar.hide, compact=True)):
                 bar.add_action(widget)
             QShortcut(QKeySequence("Alt+Left"), bar).activated.connect(self.go_back)
             _insert_above_pages(self._view, bar)
             self._view.destroyed.connect(bar.deleteLater)
-        # names the person
+
+        # For a person's missing details, the hint names that person.
         message = f"{check.text} · {check.hint}" if check.goal is MinutesFixTarget.PERSON else check.text
         self.bar.set_result("info", "" if self._view.isVisible() else message)
 
 
 def _insert_above_pages(view: QWidget, bar: QWidget) -> None:
     window = view.window()
-    layout = ((window.centralWidget() if isinstance(window, QMainWindow) else None) or window).layout()
+    central_widget = window.centralWidget() if isinstance(window, QMainWindow) else None
+    layout = (central_widget or window).layout()
     assert isinstance(layout, QBoxLayout)
     layout.insertWidget(layout.count() - 1, bar)
