@@ -24,6 +24,7 @@ from secretariat.features.committees.queries.mandates import load_mandate_rows
 from secretariat.features.committees.rules import (
     GOVERNING_KINDS,
     PRESIDENCY,
+    CommitteeKind,
     MandateFunction,
     list_held_offices,
 )

@@ -57,6 +57,18 @@ _VOTED = (ResolutionState.ADOPTED, ResolutionState.REJECTED)
 _TO_VOTE = (ResolutionState.PENDING, ResolutionState.OPEN)
 # A sentence about the convocation that has a date.
 _CONVENED_ON = re.compile(r"\b(convo|conven)\w+[^.]*\d")
+_CHAIR_MESSAGE = N_("who chaired")
+# The law of 1901 asks for none of these in minutes, and paper notes often lack them.
+_ADVISED = (
+    N_("the address of the association"),
+    N_("the place of the meeting"),
+    N_("the date the convocation was sent"),
+    N_("how the convocation was sent"),
+    N_("who kept the minutes"),
+    N_("the hour of the closing"),
+)
+_MAX_QUOTE_IN_REASON = 50
+_MAX_QUOTE_IN_HINT = 400
 
 
 class MinutesFixTarget(enum.Enum):
@@ -101,7 +113,8 @@ class MinutesCheck:
 
     @property
     def text(self) -> str:
-        return capitalise_first(_(self.reason[0], **self.reason[1]))
+        message, values = self.reason
+        return capitalise_first(_(message, **values))
 
 
 class UndeclaredWinner(NamedTuple):
@@ -156,6 +169,7 @@ def compute_minutes_checks(
     entries = entries or build_minutes_entries(facts)
     text = _normalize_for_search(render_minutes(facts, body, entries))
     is_linked = is_linked_to_facts(facts, body)
+
     results = list(_iter_meeting_checks(facts, text))
     results += _iter_rewording_checks(apply_rewordings(body, entries))
     if context is not None and context.totals_requirements and facts.attendance.totals:
@@ -164,38 +178,51 @@ def compute_minutes_checks(
         results.append(_build_notice_check(facts.notice_warning))
     if context is not None and context.is_roll_outdated:
         results.append(_build_outdated_roll_check())
+
+    free_text = "" if is_linked else text
     for item in _get_discussed_items(facts):
-        if _has_unannounced_vote(item, facts):
-            results.append(_build_unannounced_check(item))
-        for resolution in item.resolutions:
-            results += _iter_resolution_checks(
-                resolution, item, facts, "" if is_linked else text, context or MinutesCheckContext()
-            )
-            if context is not None and resolution.election is not None and resolution.state is ResolutionState.ADOPTED:
-                results += _iter_winner_checks(
-                    resolution.election, item, facts, context, build_entry_key(MinutesEntryKind.VOTE, resolution.id)
-                )
-        for election in item.elections:
-            results += _iter_election_checks(election, item, facts, context)
-        if item.awaited is not None and is_linked:
-            key = build_entry_key(MinutesEntryKind.AWAITED, item.id)
-            results.append(_build_missing_result_check(item.title, item.awaited.is_election, item, key))
+        results += _iter_item_checks(item, facts, context, free_text, is_linked=is_linked)
     if context is not None and is_linked and facts.opened_at is None:
         results += _iter_empty_item_checks(body, entries)
-    is_closed = facts.closed_at is not None
-    results.append(
-        _build_check(
-            N_("the hour of the closing"),
-            is_closed,
-            MinutesFixTarget.OPENING,
-            key=MinutesEntryKind.END.value,
-            hint=_("Closing"),
-        )
-    )
+    results.append(_build_closing_check(facts))
+
     if not is_linked:
-        results += _iter_free_text_checks(facts, text) if text else ()
-        results = [replace(check, is_required=check.reason[0] in _SIGNING) for check in results]
+        if text:
+            results += _iter_free_text_checks(facts, text)
+        results = [replace(check, is_required=check.reason == (_CHAIR_MESSAGE, {})) for check in results]
+
     return (*_drop_repeats(results), _build_check(N_("the text of the minutes"), text, MinutesFixTarget.TEXT))
+
+
+def _iter_item_checks(
+    item: ItemFact, facts: MeetingFacts, context: MinutesCheckContext | None, free_text: str, *, is_linked: bool
+) -> Iterator[MinutesCheck]:
+    """Check the resolutions and elections of an agenda item."""
+    if _has_unannounced_vote(item, facts):
+        yield _build_unannounced_check(item)
+
+    for resolution in item.resolutions:
+        yield from _iter_resolution_checks(resolution, item, facts, free_text, context or MinutesCheckContext())
+        if context is not None and resolution.election is not None and resolution.state is ResolutionState.ADOPTED:
+            key = build_entry_key(MinutesEntryKind.VOTE, resolution.id)
+            yield from _iter_winner_checks(resolution.election, item, facts, context, key)
+
+    for election in item.elections:
+        yield from _iter_election_checks(election, item, facts, context)
+
+    if item.awaited is not None and is_linked:
+        key = build_entry_key(MinutesEntryKind.AWAITED, item.id)
+        yield _build_missing_result_check(item.title, item, key, is_election=item.awaited.is_election)
+
+
+def _build_closing_check(facts: MeetingFacts) -> MinutesCheck:
+    return _build_check(
+        N_("the hour of the closing"),
+        facts.closed_at is not None,
+        MinutesFixTarget.OPENING,
+        key=MinutesEntryKind.END.value,
+        hint=_("Closing"),
+    )
 
 
 def _iter_empty_item_checks(body: str, entries: Sequence[MinutesEntry]) -> Iterator[MinutesCheck]:
@@ -227,18 +254,6 @@ def _drop_repeats(checks: Sequence[MinutesCheck]) -> Iterator[MinutesCheck]:
         yield check
 
 
-_SIGNING = (N_("who chaired"),)
-# The law of 1901 asks for none of these in minutes, and paper notes often lack them.
-_ADVISED = (
-    N_("the address of the association"),
-    N_("the place of the meeting"),
-    N_("the date the convocation was sent"),
-    N_("how the convocation was sent"),
-    N_("who kept the minutes"),
-    N_("the hour of the closing"),
-)
-
-
 def _build_check(
     message: str, value: object, goal: MinutesFixTarget, *, key: str = MinutesEntryKind.OPENING.value, hint: str = ""
 ) -> MinutesCheck:
@@ -261,10 +276,12 @@ def _iter_meeting_checks(facts: MeetingFacts, text: str) -> Iterator[MinutesChec
     yield _build_check(
         N_("the place of the meeting"), facts.place or facts.is_remote_possible, MinutesFixTarget.OPENING, hint=opening
     )
+
     # The user may have typed the convocation's day and way as text.
     # After a postponement, the text already has the date of a convocation that no longer counts.
     is_dated = facts.convened_on or (not facts.postponements and _CONVENED_ON.search(text))
     yield _build_check(N_("the date the convocation was sent"), is_dated, MinutesFixTarget.CONVOCATION, hint=opening)
+
     has_channel = (
         facts.channels
         or facts.is_convened_verbally
@@ -272,10 +289,12 @@ def _iter_meeting_checks(facts: MeetingFacts, text: str) -> Iterator[MinutesChec
         or "par courriel" in text  # the catalogue only has « par e-mail »
     )
     yield _build_check(N_("how the convocation was sent"), has_channel, MinutesFixTarget.CONVOCATION, hint=opening)
+
     has_agenda = facts.agenda or re.search(_normalize_for_search(_("Agenda")) + " ?:", text)
     yield _build_check(N_("the agenda"), has_agenda, MinutesFixTarget.TEXT, hint=_("to write: “Agenda: …”"))
-    yield _build_check(_SIGNING[0], facts.chair, MinutesFixTarget.OPENING, hint=opening)
+    yield _build_check(_CHAIR_MESSAGE, facts.chair, MinutesFixTarget.OPENING, hint=opening)
     yield _build_check(N_("who kept the minutes"), facts.secretary, MinutesFixTarget.OPENING, hint=opening)
+
     attendance_hint = _("totals or names") if facts.kind in ASSEMBLIES else _("in the attendance list")
     yield _build_check(
         N_("the list of attendees"), facts.attendance.is_recorded, MinutesFixTarget.ATTENDANCE, hint=attendance_hint
@@ -308,6 +327,7 @@ def _iter_attendance_checks(facts: MeetingFacts) -> Iterator[MinutesCheck]:
     is_typed_up = facts.opened_at is None
     goal = MinutesFixTarget.ATTENDANCE if is_typed_up else MinutesFixTarget.OPENING
     check = partial(MinutesCheck, is_met=False, goal=goal, key=key, hint=_("in the attendance list"))
+
     quorum = facts.quorum
     if quorum is not None and quorum.threshold is not None:
         if is_typed_up and quorum.video_counts is not None and quorum.video_decision is None:
@@ -318,12 +338,13 @@ def _iter_attendance_checks(facts: MeetingFacts) -> Iterator[MinutesCheck]:
             yield check(reason=(N_("the quorum at the opening"), {}), is_met=True)
         elif not (facts.went_ahead or facts.is_held or facts.has_failed):
             yield check(reason=(N_("whether the meeting was adjourned for lack of a quorum"), {}))
+
     warn = partial(check, is_required=False)
-    for giver_id, giver, defect in facts.attendance.void_proxies:
+    for proxy in facts.attendance.void_proxies:
         yield warn(
-            reason=(N_("the uncounted proxy of {name}"), {"name": giver.text}),
-            hint=defect,
-            subject_id=giver_id,
+            reason=(N_("the uncounted proxy of {name}"), {"name": proxy.giver.text}),
+            hint=proxy.defect,
+            subject_id=proxy.giver_id,
             is_omission=False,
         )
     for name in facts.attendance.absent_officers:
@@ -331,6 +352,7 @@ def _iter_attendance_checks(facts: MeetingFacts) -> Iterator[MinutesCheck]:
             reason=(N_("the presence of {name}"), {"name": name}),
             hint=_("This person chairs the meeting or takes its minutes, but is counted as absent."),
         )
+
     if not is_typed_up:
         return
     for vote in facts.resolutions:
@@ -386,16 +408,17 @@ def _iter_rewording_checks(entries: Sequence[MinutesEntry]) -> Iterator[MinutesC
 def _build_rewording_check(entry: MinutesEntry) -> MinutesCheck:
     """Warn about a passage that the user reworded before its facts changed."""
     proposed = re.sub(r"[*#|\\]|-{3,}", "", " ".join(entry.proposed or ()))
+    excerpt = proposed if len(proposed) <= _MAX_QUOTE_IN_HINT else f"{proposed[:_MAX_QUOTE_IN_HINT]}…"
     return MinutesCheck(
         reason=(
             N_("your text to review, as the facts have changed: “{text}”"),
-            {"text": shorten(proposed, 50, placeholder="…")},
+            {"text": shorten(proposed, _MAX_QUOTE_IN_REASON, placeholder="…")},
         ),
         is_met=False,
         is_required=False,
         goal=MinutesFixTarget.REWORDING,
         key=entry.key,
-        hint=_("Proposed text: “{text}”", text=proposed if len(proposed) <= 400 else f"{proposed[:400]}…"),
+        hint=_("Proposed text: “{text}”", text=excerpt),
     )
 
 
@@ -416,7 +439,7 @@ def _format_item_hint(item: ItemFact, *more: str) -> str:
     return " · ".join((_("item {number}", number=item.number) if item.number else item.title, *more))
 
 
-def _build_missing_result_check(title: str, is_election: bool, item: ItemFact, key: str) -> MinutesCheck:
+def _build_missing_result_check(title: str, item: ItemFact, key: str, *, is_election: bool) -> MinutesCheck:
     message = N_("the result of the election “{title}”") if is_election else N_("the result of the vote “{title}”")
     return MinutesCheck(
         reason=(message, {"title": title}),
@@ -433,7 +456,7 @@ def is_for_or_against(fact: ResolutionFact) -> bool:
 
 
 def _iter_resolution_checks(
-    fact: ResolutionFact, item: ItemFact, facts: MeetingFacts, typed: str, context: MinutesCheckContext
+    fact: ResolutionFact, item: ItemFact, facts: MeetingFacts, free_text: str, context: MinutesCheckContext
 ) -> Iterator[MinutesCheck]:
     values = {"number": fact.number}
     base_check = MinutesCheck(
@@ -446,17 +469,19 @@ def _iter_resolution_checks(
         # In a meeting run live, a pending resolution is reported as not voted; otherwise its fate is unknown.
         is_required=fact.state is ResolutionState.OPEN or facts.opened_at is None,
     )
+
     if fact.state in (*_VOTED, *_TO_VOTE) and is_for_or_against(fact):
         yield replace(
             base_check,
             reason=(N_("the text of resolution {number}"), values),
             goal=MinutesFixTarget.RESOLUTION,
-            is_met=bool(fact.text.strip()) or (bool(typed) and _has_typed_resolution_text(fact, facts, typed)),
+            is_met=bool(fact.text.strip()) or (bool(free_text) and _has_typed_resolution_text(fact, facts, free_text)),
             is_required=fact.state in _VOTED,
             suggestion=context.usual_texts.get(fact.id),
         )
     if fact.state in _VOTED:
         yield from _iter_wording_warnings(fact, item, context, replace(base_check, is_met=False, is_required=False))
+
     if fact.is_missing:
         yield replace(base_check, goal=MinutesFixTarget.RESULT)
     elif fact.count_problem:
@@ -465,6 +490,7 @@ def _iter_resolution_checks(
         yield replace(base_check, is_met=False, hint=_("There are more votes than voters. Correct the figures."))
     else:
         yield replace(base_check, hint=_format_item_hint(item, _("confirm if it was not put to the vote")))
+
     if fact.state is ResolutionState.ADOPTED and context.subjects.get(fact.id) is AgendaSubject.STATUTES:
         titles = (*facts.documents, *(annex.title for annex in facts.annexes))
         yield replace(
@@ -475,11 +501,13 @@ def _iter_resolution_checks(
             is_required=False,
             hint=_format_item_hint(item, _("to attach as an annex")),
         )
+
     if fact.state in _VOTED and fact.quorum is not None and not fact.quorum.is_reached:
         yield _build_no_quorum_check(base_check, item, (N_("the quorum at the vote on resolution {number}"), values))
+
     # Secret ballots count only actual voters.
-    is_open = fact.state in _VOTED and fact.method is not VoteProcedure.SECRET
-    if is_open and fact.tally is not None and fact.tally.total < fact.vote_count and not fact.explanation:
+    is_public_vote = fact.state in _VOTED and fact.method is not VoteProcedure.SECRET
+    if is_public_vote and fact.tally is not None and fact.tally.total < fact.vote_count and not fact.explanation:
         reason = N_("the votes not counted on resolution {number}"), values
         yield replace(base_check, reason=reason, is_met=False, is_required=False)
 
@@ -496,6 +524,7 @@ def _iter_wording_warnings(
             goal=MinutesFixTarget.RESOLUTION,
             suggestion=announced,
         )
+
     suggested = guess_subject(fact.title)
     if suggested not in SPECIAL_RULE_SUBJECTS:
         suggested = guess_subject(item.title)
@@ -542,27 +571,24 @@ def _iter_election_checks(
     fact: ElectionFact, item: ItemFact, facts: MeetingFacts, context: MinutesCheckContext | None
 ) -> Iterator[MinutesCheck]:
     key = fact.key
+    result_check = _build_missing_result_check(fact.title, item, key, is_election=True)
     if fact.is_missing:
-        yield _build_missing_result_check(fact.title, True, item, key)
+        yield result_check
         return
+
     if fact.count_problem:
-        yield replace(_build_missing_result_check(fact.title, True, item, key), hint=fact.count_problem)
-    elif fact.is_typed_up and any(map(_has_loser_ahead, fact.rounds)):
-        check = _build_missing_result_check(fact.title, True, item, key)
-        yield replace(check, is_required=False, hint=_("Someone is elected with fewer votes than another candidate."))
+        yield replace(result_check, hint=fact.count_problem)
+    elif fact.is_typed_up and any(_has_loser_ahead(round_) for round_ in fact.rounds):
+        hint = _("Someone is elected with fewer votes than another candidate.")
+        yield replace(result_check, is_required=False, hint=hint)
+
     if not fact.rounds and not fact.is_typed_up:
         # Its votes may still be imported.
         if context is not None and fact.candidates and facts.opened_at is not None:
-            yield MinutesCheck(
-                reason=(N_("the result of the election “{title}”"), {"title": fact.title}),
-                is_met=False,
-                goal=MinutesFixTarget.SITTING if facts.closed_at is None else MinutesFixTarget.RESULT,
-                key=key,
-                hint=_format_item_hint(item),
-                subject_id=fact.id,
-                is_required=False,
-            )
+            goal = MinutesFixTarget.SITTING if facts.closed_at is None else MinutesFixTarget.RESULT
+            yield replace(result_check, goal=goal, subject_id=fact.id, is_required=False)
         return
+
     base_check = MinutesCheck(
         reason=(N_("the declaration of the winners of “{title}”"), {"title": fact.title}),
         is_met=fact.is_ended,
@@ -572,6 +598,7 @@ def _iter_election_checks(
         subject_id=fact.id,
     )
     yield base_check
+
     if not all(round_.has_quorum for round_ in fact.rounds):
         yield _build_no_quorum_check(
             base_check, item, (N_("the quorum at the election “{title}”"), {"title": fact.title})
@@ -601,6 +628,7 @@ def _iter_winner_checks(
     )
     if fact.is_secret:
         yield advised
+
     for record_id, name, reasons in context.ineligible.get(fact.id, ()):
         yield replace(
             advised,
@@ -610,31 +638,45 @@ def _iter_winner_checks(
             subject_id=record_id,
             hint=_format_item_hint(item, reasons),
         )
+
     if fact.elected:
-        usual = context.usual_ends.get(fact.id)
-        if usual:
-            hint = _format_item_hint(item, _("{date}, to be confirmed", date=format_date(usual)))
-        else:
-            hint = _format_item_hint(item)
-        yield replace(
-            advised,
-            reason=(N_("the end date of the mandates"), {}),
-            is_met=fact.mandate_ends_on is not None or fact.ends_at_next_assembly,
-            suggestion=usual,
-            goal=MinutesFixTarget.MANDATES,
-            hint=hint,
-        )
-        people = context.undeclared.get(fact.id, ())
-        names = _("{name} and {count} more", name=people[0][1], count=len(people) - 1) if len(people) > 1 else ""
-        yield replace(
-            advised,
-            reason=(N_("profession, address and nationality of those elected"), {}),
-            is_met=not people,
-            goal=MinutesFixTarget.PERSON,
-            subject_id=people[0][0] if people else 0,
-            person_id=people[0][2] if people else None,
-            hint=_format_item_hint(item, names or people[0][1]) if people else _format_item_hint(item),
-        )
+        yield _build_mandate_end_check(advised, fact, item, context.usual_ends.get(fact.id))
+        yield _build_undeclared_check(advised, item, context.undeclared.get(fact.id, ()))
+
+
+def _build_mandate_end_check(
+    base_check: MinutesCheck, fact: ElectionFact, item: ItemFact, usual_end: date | None
+) -> MinutesCheck:
+    if usual_end:
+        hint = _format_item_hint(item, _("{date}, to be confirmed", date=format_date(usual_end)))
+    else:
+        hint = _format_item_hint(item)
+    return replace(
+        base_check,
+        reason=(N_("the end date of the mandates"), {}),
+        is_met=fact.mandate_ends_on is not None or fact.ends_at_next_assembly,
+        suggestion=usual_end,
+        goal=MinutesFixTarget.MANDATES,
+        hint=hint,
+    )
+
+
+def _build_undeclared_check(
+    base_check: MinutesCheck, item: ItemFact, winners: Sequence[UndeclaredWinner]
+) -> MinutesCheck:
+    """Check the details that the prefecture requires, and point to the first winner who lacks one."""
+    check = replace(
+        base_check,
+        reason=(N_("profession, address and nationality of those elected"), {}),
+        is_met=not winners,
+        goal=MinutesFixTarget.PERSON,
+    )
+    if not winners:
+        return replace(check, subject_id=0, hint=_format_item_hint(item))
+
+    first, *others = winners
+    names = _("{name} and {count} more", name=first.name, count=len(others)) if others else first.name
+    return replace(check, subject_id=first.member_id, person_id=first.person_id, hint=_format_item_hint(item, names))
 
 
 def _iter_free_text_checks(facts: MeetingFacts, text: str) -> Iterator[MinutesCheck]:
@@ -648,6 +690,7 @@ def _iter_free_text_checks(facts: MeetingFacts, text: str) -> Iterator[MinutesCh
                 omissions.append((N_("in the text: resolution {number} in full"), values))
             elif resolution.state in _VOTED and not _mentions_result(resolution, text):
                 omissions.append((N_("in the text: the result of resolution {number}"), values))
+
     if facts.closed_at is not None and _normalize_for_search(format_time(facts.closed_at)) not in text:
         omissions.append((N_("in the text: the time of the closing"), {}))
     if facts.kind in ASSEMBLIES and facts.chair is not None and _normalize_for_search(facts.chair.text) not in text:
@@ -674,7 +717,7 @@ def _mentions_result(fact: ResolutionFact, text: str) -> bool:
     if fact.tally is None:
         return True
     start = text.find(_normalize_for_search(format_resolution_ordinal(fact.number)))
-    after = text[start if start >= 0 else 0 :]
+    after = text[max(start, 0) :]
     return str(fact.tally.for_count) in after or fact.tally.for_count <= 1
 
 

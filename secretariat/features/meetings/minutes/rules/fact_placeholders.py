@@ -12,17 +12,18 @@ from __future__ import annotations
 
 import hashlib
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, time
 from itertools import pairwise
+from typing import NamedTuple
 
 from secretariat.core.locale_formatting import format_time
 from secretariat.features.meetings.minutes.rules.paragraphs import join_paragraphs, split_paragraphs
 from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKind, MinutesPosition, split_annexes
 
-_REFERENCE = re.compile(rf"^\{{\{{((?:{'|'.join(MinutesEntryKind)})(?: \w+)*)\}}\}}$", re.MULTILINE)
-_REWORDING = re.compile(r"\n\{\{([0-9a-f]{8})\}\}((?:\n>.*)*)")
+_REFERENCE = re.compile(rf"^\{{\{{(?P<key>(?:{'|'.join(MinutesEntryKind)})(?: \w+)*)\}}\}}$", re.MULTILINE)
+_REWORDING = re.compile(r"\n\{\{(?P<digest>[0-9a-f]{8})\}\}(?P<quoted>(?:\n>.*)*)")
 _HEADINGS = (MinutesEntryKind.OPENING, MinutesEntryKind.ITEM, MinutesEntryKind.END)
 _HEADING_WEIGHT = 1_000
 _SECTION_STARTS = (
@@ -32,6 +33,28 @@ _SECTION_STARTS = (
     MinutesEntryKind.END,
     MinutesEntryKind.ANNEXES,
 )
+_BEFORE_FIRST_ENTRY = -1
+
+
+class _Rewording(NamedTuple):
+    """Hold the user's paragraphs for a fact, and the digest of the text that was proposed then."""
+
+    digest: str
+    paragraphs: list[str]
+
+
+class _Reference(NamedTuple):
+    """Locate a reference by its ``position`` among the paragraphs, and the ``rank`` of its entry."""
+
+    position: int
+    rank: int
+
+
+class _Chain(NamedTuple):
+    """Hold references whose ranks increase, with the sum of their weights."""
+
+    weight: int
+    references: tuple[_Reference, ...]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -83,7 +106,10 @@ def format_fact_reference(key: str) -> str:
 def parse_fact_reference(paragraph: str) -> str:
     """Return the key of a ``{{key}}`` paragraph, reworded or not; empty for a typed paragraph."""
     match = _REFERENCE.match(paragraph)
-    return match[1] if match and (match[0] == paragraph or _REWORDING.fullmatch(paragraph, match.end())) else ""
+    if match is None:
+        return ""
+    is_whole_paragraph = match.end() == len(paragraph) or _REWORDING.fullmatch(paragraph, match.end())
+    return match["key"] if is_whole_paragraph else ""
 
 
 def format_rewording(entry: MinutesEntry, paragraphs: Sequence[str]) -> str:
@@ -97,23 +123,27 @@ def _compute_digest(blocks: Sequence[str]) -> str:
     return hashlib.sha256(join_paragraphs(blocks).encode()).hexdigest()[:8]
 
 
-def _parse_rewording(paragraph: str) -> tuple[str, list[str]] | None:
-    """Return (digest, the user's paragraphs) of a reworded fact; None for any other paragraph."""
+def _parse_rewording(paragraph: str) -> _Rewording | None:
+    """Parse a reworded fact; return None for any other paragraph."""
     match = _REWORDING.search(paragraph) if parse_fact_reference(paragraph) else None
-    return (match[1], split_paragraphs(re.sub(r"\n> ?", "\n", match[2]))) if match else None
+    if match is None:
+        return None
+    unquoted = re.sub(r"\n> ?", "\n", match["quoted"])
+    return _Rewording(match["digest"], split_paragraphs(unquoted))
 
 
 def parse_rewordings(body: str) -> dict[str, list[str]]:
     """Return the user's paragraphs for each reworded fact of a draft, by key."""
-    return {
-        parse_fact_reference(part): rewording[1]
-        for part in split_paragraphs(body)
-        if (rewording := _parse_rewording(part))
-    }
+    rewordings = {}
+    for part in split_paragraphs(body):
+        if rewording := _parse_rewording(part):
+            rewordings[parse_fact_reference(part)] = rewording.paragraphs
+    return rewordings
 
 
 def apply_rewordings(body: str, entries: Sequence[MinutesEntry]) -> tuple[MinutesEntry, ...]:
     """Return the generated entries with the wording that the user gave them in ``body``."""
+    # Reversed, so that the first paragraph wins if a key appears twice.
     rewordings = {parse_fact_reference(part): _parse_rewording(part) for part in reversed(split_paragraphs(body))}
     reworded = list(entries)
     for index, entry in enumerate(reworded):
@@ -136,7 +166,7 @@ def has_references(body: str) -> bool:
 
 def strip_fact_references(body: str) -> str:
     """Remove the ``{{key}}`` references from minutes, leaving the typed text."""
-    return _REFERENCE.sub("", _REWORDING.sub(r"\2", body))
+    return _REFERENCE.sub("", _REWORDING.sub(r"\g<quoted>", body))
 
 
 def sync_fact_references(body: str, entries: Sequence[MinutesEntry]) -> str:
@@ -147,39 +177,51 @@ def sync_fact_references(body: str, entries: Sequence[MinutesEntry]) -> str:
     """
     parts = split_paragraphs(body)
     keys = [parse_fact_reference(part) for part in parts]
+
+    # These entries stay where the user put them, like typed text.
     placed_keys = {
         entry.key
         for entry in entries
         if entry.kind is MinutesEntryKind.ANNEX or (entry.is_movable and entry.key in keys)
     }
     ranks = {entry.key: rank for rank, entry in enumerate(entries) if entry.key not in placed_keys}
-    anchors = _select_anchors([(index, ranks[key]) for index, key in enumerate(keys) if key in ranks], entries)
+    references = [_Reference(index, ranks[key]) for index, key in enumerate(keys) if key in ranks]
+    anchors = _select_anchors(references, entries)
+
+    # Attach each typed paragraph to the last reference before it that stays in place.
     typed_after: dict[int, list[str]] = {}
     reworded: dict[str, str] = {}
-    rank = -1
+    rank = _BEFORE_FIRST_ENTRY
     for index, (part, key) in enumerate(zip(parts, keys, strict=True)):
         rank = anchors.get(index, rank)
         if not key or key in placed_keys:
             placed_keys.discard(key)
             reworded[key] = part
             typed_after.setdefault(rank, []).append(part)
-        elif (rewording := _parse_rewording(part)) and reworded.setdefault(key, part) != part:
-            typed_after.setdefault(rank, []).extend(rewording[1])
-    output = typed_after.get(-1, [])
+        elif rewording := _parse_rewording(part):
+            first_rewording = reworded.setdefault(key, part)
+            if part != first_rewording:
+                typed_after.setdefault(rank, []).extend(rewording.paragraphs)
+
+    output = typed_after.get(_BEFORE_FIRST_ENTRY, [])
     for key, rank in ranks.items():
         output += [reworded.get(key, format_fact_reference(key)), *typed_after.get(rank, ())]
     return join_paragraphs(output)
 
 
-def _select_anchors(references: Sequence[tuple[int, int]], entries: Sequence[MinutesEntry]) -> dict[int, int]:
-    """Select the most (position, rank) references that can stay in place, favouring headings."""
-    if all(before[1] < after[1] for before, after in pairwise(references)):
+def _select_anchors(references: Sequence[_Reference], entries: Sequence[MinutesEntry]) -> dict[int, int]:
+    """Select the most references that can stay in place, favouring headings, and return their ranks by position."""
+    if all(before.rank < after.rank for before, after in pairwise(references)):
         return dict(references)
-    best: list[tuple[int, tuple[tuple[int, int], ...]]] = []
-    for index, rank in references:
-        weight, chain = max((candidate for candidate in best if candidate[1][-1][1] < rank), default=(0, ()))
-        best.append((weight + (_HEADING_WEIGHT if entries[rank].kind in _HEADINGS else 1), (*chain, (index, rank))))
-    return dict(max(best)[1])
+
+    # For each reference, find the heaviest chain that ends with it.
+    chains: list[_Chain] = []
+    for reference in references:
+        extendable = [chain for chain in chains if chain.references[-1].rank < reference.rank]
+        heaviest = max(extendable, default=_Chain(0, ()))
+        weight = _HEADING_WEIGHT if entries[reference.rank].kind in _HEADINGS else 1
+        chains.append(_Chain(heaviest.weight + weight, (*heaviest.references, reference)))
+    return dict(max(chains).references)
 
 
 def split_sections(body: str) -> list[list[str]]:
@@ -208,9 +250,14 @@ def reorder_sections(body: str, keys: Sequence[str]) -> str:
 def find_position_after(before: Sequence[str]) -> MinutesPosition | None:
     """Return the position that follows the given paragraphs, ignoring empty ones; None before any fact."""
     for count, part in enumerate(filter(None, reversed(before))):
-        if (key := parse_fact_reference(part)) and not key.startswith(f"{MinutesEntryKind.ANNEX} "):
+        key = parse_fact_reference(part)
+        if key and not _is_annex_key(key):
             return MinutesPosition(key=key, count=count)
     return None
+
+
+def _is_annex_key(key: str) -> bool:
+    return key.startswith(f"{MinutesEntryKind.ANNEX} ")
 
 
 def insert_fact_reference(body: str, entries: Sequence[MinutesEntry], key: str, spot: MinutesPosition) -> str:
@@ -220,16 +267,22 @@ def insert_fact_reference(body: str, entries: Sequence[MinutesEntry], key: str, 
     keys = [parse_fact_reference(part) for part in parts]
     if spot.key not in keys:
         return join_paragraphs(parts)
-    if new_reference in parts and spot.key != key and any(entry.is_movable for entry in entries if entry.key == key):
+
+    is_movable = any(entry.is_movable for entry in entries if entry.key == key)
+    if is_movable and new_reference in parts and spot.key != key:
         parts.remove(new_reference)
         keys.remove(key)
         parts.insert(keys.index(spot.key) + 1 + spot.count, new_reference)
         return join_paragraphs(parts)
+
+    # Other facts keep their order, so the new one moves only within the typed text that follows the fact at ``spot``.
     start = keys.index(spot.key) + 1
-    stop = next(
-        (index for index in range(start, len(parts)) if find_position_after(parts[index : index + 1])), len(parts)
-    )
-    if key.startswith(f"{MinutesEntryKind.ANNEX} ") or parts[stop : stop + 1] == [new_reference]:
+    stop = start
+    while stop < len(parts) and (not keys[stop] or _is_annex_key(keys[stop])):
+        stop += 1
+
+    is_next_fact = stop < len(parts) and parts[stop] == new_reference
+    if is_next_fact or _is_annex_key(key):
         parts = [part for part in parts if part != new_reference]
         parts.insert(min(start + spot.count, stop), new_reference)
     return join_paragraphs(parts)
@@ -266,17 +319,22 @@ def restore_fact_references(body: str, entries: Sequence[MinutesEntry]) -> str:
     search_from = 0
     for entry in entries:
         printed = entry.printed_paragraphs
-        start = next(
-            _iter_match_positions(parts, printed, 0 if entry.kind is MinutesEntryKind.ANNEX else search_from), None
-        )
-        if start is not None:
-            parts[start : start + len(printed)] = [format_fact_reference(entry.key)]
-            search_from = search_from if entry.kind is MinutesEntryKind.ANNEX else start + 1
+        is_annex = entry.kind is MinutesEntryKind.ANNEX  # It may be mentioned anywhere.
+        start = _find_passage(parts, printed, 0 if is_annex else search_from)
+        if start is None:
+            continue
+
+        parts[start : start + len(printed)] = [format_fact_reference(entry.key)]
+        if not is_annex:
+            search_from = start + 1
     return join_paragraphs(parts)
 
 
-def _iter_match_positions(parts: list[str], wanted: list[str], since: int) -> Iterator[int]:
-    return (index for index in range(since, len(parts)) if parts[index : index + len(wanted)] == wanted)
+def _find_passage(parts: list[str], wanted: list[str], since: int) -> int | None:
+    for index in range(since, len(parts)):
+        if parts[index : index + len(wanted)] == wanted:
+            return index
+    return None
 
 
 def convert_to_linked_minutes(body: str, entries: Sequence[MinutesEntry]) -> str:
@@ -284,13 +342,14 @@ def convert_to_linked_minutes(body: str, entries: Sequence[MinutesEntry]) -> str
 
     Paragraphs that repeat a fact are replaced by its reference; the others are kept after it.
     """
-    owners: dict[str, list[str]] = {}
+    keys_by_paragraph: dict[str, list[str]] = {}
     for entry in entries:
         for part in entry.printed_paragraphs:
-            owners.setdefault(_normalize_paragraph(part), []).append(entry.key)
+            keys_by_paragraph.setdefault(_normalize_paragraph(part), []).append(entry.key)
+
     output = [format_fact_reference(entries[0].key)]
     for part in split_paragraphs(body):
-        keys = owners.get(_normalize_paragraph(part))
+        keys = keys_by_paragraph.get(_normalize_paragraph(part))
         if not keys:
             output.append(part)
         elif len(keys) == 1 and format_fact_reference(keys[0]) not in output:

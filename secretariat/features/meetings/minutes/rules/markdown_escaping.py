@@ -17,9 +17,9 @@ _BULLET = re.compile(r"^[-+*]\s+")
 def escape_markdown_line(line: str) -> str:
     """Escape a line for Markdown, including a leading number such as « 5. », but keep a list bullet."""
     line = line.strip()
-    bullet = _BULLET.match(line)
-    start, rest = ("- ", line[bullet.end() :]) if bullet else ("", line)
-    return start + escape_markdown_inline(rest)
+    if bullet := _BULLET.match(line):
+        return "- " + escape_markdown_inline(line[bullet.end() :])
+    return escape_markdown_inline(line)
 
 
 def escape_markdown_lines(text: str) -> list[str]:

@@ -6,7 +6,6 @@ import enum
 from dataclasses import dataclass, field
 from datetime import date, datetime, time
 from fractions import Fraction
-from typing import NamedTuple
 
 from secretariat.features.association.rules import MajorityBase, MeetingKind, TieBreak
 from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
@@ -56,7 +55,8 @@ class HeldProxiesFact:
     givers: tuple[FormattedName, ...]
 
 
-class VoidProxyFact(NamedTuple):
+@dataclass(frozen=True, slots=True)
+class VoidProxyFact:
     """Describe a proxy that does not count; ``defect`` is translated."""
 
     giver_id: int
@@ -82,7 +82,7 @@ class AttendanceFact:
     held_proxies: tuple[HeldProxiesFact, ...] = ()
     child_count: int = 0  # Children counted as present because their guardian votes.
     void_proxies: tuple[VoidProxyFact, ...] = ()
-    overruled_proxies: tuple[tuple[FormattedName, str], ...] = ()  # Likewise, but counted.
+    overruled_proxies: tuple[tuple[FormattedName, str], ...] = ()  # (giver, defect), counted despite the defect
     absent_officers: tuple[str, ...] = ()  # The meeting's chair or secretary, if counted as absent.
     vote_count: int = 0
     lists_names: bool = False
@@ -111,7 +111,7 @@ class MovementFactKind(enum.Enum):
     TOOK_MINUTES = "took_minutes"
     ENROLLED = "enrolled"  # was added to the roll
     ADMITTED = "admitted"  # was given the right to vote
-    BARRED = "barred"  # lost it
+    BARRED = "barred"  # lost the right to vote
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -366,7 +366,6 @@ class MeetingFacts:
     """Hold all the content of the minutes (AG-34). Empty values were not recorded and are omitted.
 
     ``chair`` and ``secretary`` are those of the opening; ``last_chair`` and ``last_secretary`` their successors.
-    ``seat`` is the registered office.
     """
 
     association: str
@@ -396,9 +395,8 @@ class MeetingFacts:
     tellers: str = ""
     attendance: AttendanceFact = AttendanceFact()
     quorum: QuorumFact | None = None
-    # None was applied, and the user did not confirm that none is required.
     second_needs_no_quorum: bool = False
-    is_quorum_unknown: bool = False
+    is_quorum_unknown: bool = False  # None was applied, and the user did not confirm that none is required.
     notice_warning: str = ""  # for the checks; it is not printed
     has_failed: bool = False
     is_held: bool = True  # Marked as held, which finishing the minutes also does.

@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime
+from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
 from secretariat.core.i18n import _, document_language, pgettext
@@ -40,6 +41,7 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     MeetingFacts,
     MovementFact,
     NoteFact,
+    PauseFact,
     ResolutionFact,
 )
 from secretariat.features.meetings.minutes.rules.vote_text import (
@@ -55,6 +57,14 @@ from secretariat.features.meetings.rules.states import AssemblyPart
 
 _VOTES = (MinutesEntryKind.VOTE, MinutesEntryKind.ELECTION)
 _ITEM_ENTRY_KINDS = (*_VOTES, MinutesEntryKind.NOTE)
+
+
+class _TimedEntry(NamedTuple):
+    """Hold an entry whose time is known; ``item_rank`` is the index of its agenda item, None if it has none."""
+
+    instant: datetime
+    item_rank: int | None
+    entry: MinutesEntry
 
 
 def is_linked_to_facts(facts: MeetingFacts, body: str) -> bool:
@@ -91,28 +101,33 @@ def build_minutes_entries(facts: MeetingFacts) -> tuple[MinutesEntry, ...]:
             fields=_list_total_fields(facts),
         ),
     ]
+
     if facts.has_failed:
         entries += map(_build_note_entry, facts.notes)
     else:
-        proceedings, last = _build_proceedings(facts)
+        proceedings, last_movements = _build_proceedings(facts)
         rules = build_usual_rule_blocks(escape_fact(facts.resolutions), facts.all_items)
-        if any(entry.is_movable for entry in proceedings):  # An entry of their own would follow the typed text.
+        # Without an agenda the rules join the attendance, since an entry of their own would follow the typed text.
+        if any(entry.is_movable for entry in proceedings):
             entries[-1] = replace(entries[-1], blocks=(*entries[-1].blocks, *rules))
             rules = []
-        entries += [MinutesEntry(key=MinutesEntryKind.RULES.value, blocks=tuple(rules)), *proceedings, *last]
+        entries += [MinutesEntry(key=MinutesEntryKind.RULES.value, blocks=tuple(rules)), *proceedings, *last_movements]
         if facts.decisions:
-            entries.append(
-                MinutesEntry(
-                    key=MinutesEntryKind.DECISIONS.value, blocks=tuple(build_decision_blocks(escaped.decisions))
-                )
-            )
+            decisions = build_decision_blocks(escaped.decisions)
+            entries.append(MinutesEntry(key=MinutesEntryKind.DECISIONS.value, blocks=tuple(decisions)))
+
     closing = build_closing_blocks(escaped)
     # Without other times in the margin, the closing time would stand there alone.
     margin_time = facts.closed_at if any(entry.instant or entry.at for entry in entries) else None
     fields = (PrintedField(key="closed_at", text=format_time(facts.closed_at)),) if facts.closed_at else ()
     entries.append(MinutesEntry(key=MinutesEntryKind.END.value, blocks=tuple(closing), at=margin_time, fields=fields))
     entries += _build_annex_entries(facts)
-    zone = ZoneInfo(facts.time_zone)
+
+    return tuple(entry for entry in _complete_entries(entries, ZoneInfo(facts.time_zone)) if entry.blocks)
+
+
+def _complete_entries(entries: Sequence[MinutesEntry], zone: ZoneInfo) -> list[MinutesEntry]:
+    """Make repeated keys unique by numbering them, and give each entry its local time."""
     seen = Counter[str]()
     keyed_entries = []
     for entry in entries:
@@ -120,7 +135,7 @@ def build_minutes_entries(facts: MeetingFacts) -> tuple[MinutesEntry, ...]:
         key = entry.key if seen[entry.key] == 1 else f"{entry.key} {seen[entry.key]}"
         at = entry.instant.astimezone(zone).time().replace(second=0, microsecond=0) if entry.instant else entry.at
         keyed_entries.append(replace(entry, key=key, at=at))
-    return tuple(entry for entry in keyed_entries if entry.blocks)
+    return keyed_entries
 
 
 def _list_opening_fields(facts: MeetingFacts) -> tuple[PrintedField, ...]:
@@ -152,39 +167,22 @@ def _build_proceedings(facts: MeetingFacts) -> tuple[list[MinutesEntry], list[Mi
     item_entries = [
         list(_iter_item_entries(item, replace(usual, heading=escape_markdown_inline(item.title)))) for item in items
     ]
-    others = [*map(_build_note_entry, facts.notes), *map(_build_movement_entry, facts.last_movements)]
-    others += [
-        MinutesEntry(
-            key=build_entry_key(MinutesEntryKind.PAUSE, pause.id),
-            blocks=(format_suspension(pause),),
-            instant=pause.instant,
-            fact=pause,
-        )
-        for pause in facts.pauses
+    others = [
+        *map(_build_note_entry, facts.notes),
+        *map(_build_movement_entry, facts.last_movements),
+        *map(_build_pause_entry, facts.pauses),
     ]
-    timed: list[tuple[datetime, int | None, MinutesEntry]] = [
-        (other.instant, None, other) for other in others if other.instant
-    ]
-    for rank, entries in enumerate(item_entries):
-        timed += [
-            (item_entry.instant, rank if item_entry.kind in _ITEM_ENTRY_KINDS else None, item_entry)
-            for item_entry in entries
-            if item_entry.instant
-        ]
-    timed.sort(
-        key=lambda timed_entry: (
-            timed_entry[0],
-            timed_entry[2].kind in _VOTES,
-            timed_entry[2].kind is MinutesEntryKind.NOTE,
-        )
-    )
-    remaining = Counter(rank for _at, rank, _entry in timed)
-    builder = _ProceedingsBuilder(
-        facts, item_entries, untimed={rank for rank in range(len(items)) if not remaining[rank]}
-    )
-    builder.entries += [other for other in others if other.kind is MinutesEntryKind.NOTE and not other.instant]
+    timed = _sort_timed_entries(others, item_entries)
+    untimed_others = [other for other in others if not other.instant]
+
+    remaining = Counter(timed_entry.item_rank for timed_entry in timed)
+    untimed_ranks = {rank for rank in range(len(items)) if not remaining[rank]}
+    builder = _ProceedingsBuilder(facts, item_entries, untimed=untimed_ranks)
+    builder.entries += [other for other in untimed_others if other.kind is MinutesEntryKind.NOTE]
+
+    # Movements and pauses wait for the next vote or note, and go under the same heading.
     waiting: list[MinutesEntry] = []
-    for _at, item_rank, entry in timed:
+    for _instant, item_rank, entry in timed:
         waiting.append(entry)
         if item_rank is not None or entry.kind is MinutesEntryKind.NOTE:
             builder.enter_item(item_rank)
@@ -194,16 +192,30 @@ def _build_proceedings(facts: MeetingFacts) -> tuple[list[MinutesEntry], list[Mi
             if item_rank is not None and not remaining[item_rank]:
                 builder.finish_item(item_rank)
     builder.add_untimed_items(len(items))
+
+    entries = builder.entries
     if not facts.items and not timed:  # The user's own headings stand for the agenda.
-        builder.entries = [
-            replace(entry, item="", is_movable=True)
-            for entry in builder.entries
-            if entry.kind is not MinutesEntryKind.ITEM
+        entries = [
+            replace(entry, item="", is_movable=True) for entry in entries if entry.kind is not MinutesEntryKind.ITEM
         ]
-    return builder.entries, [
-        *waiting,
-        *(other for other in others if other.kind is not MinutesEntryKind.NOTE and not other.instant),
-    ]
+
+    waiting += [other for other in untimed_others if other.kind is not MinutesEntryKind.NOTE]
+    return entries, waiting
+
+
+def _sort_timed_entries(others: list[MinutesEntry], item_entries: list[list[MinutesEntry]]) -> list[_TimedEntry]:
+    """Sort the entries that have a time. At the same instant, movements and pauses come first, then notes and votes."""
+    timed = [_TimedEntry(other.instant, None, other) for other in others if other.instant]
+    for rank, entries in enumerate(item_entries):
+        for entry in entries:
+            if entry.instant:
+                timed.append(_TimedEntry(entry.instant, rank if entry.kind in _ITEM_ENTRY_KINDS else None, entry))
+
+    def get_sort_key(timed_entry: _TimedEntry) -> tuple[datetime, bool, bool]:
+        kind = timed_entry.entry.kind
+        return timed_entry.instant, kind in _VOTES, kind is MinutesEntryKind.NOTE
+
+    return sorted(timed, key=get_sort_key)
 
 
 class _ProceedingsBuilder:
@@ -235,58 +247,43 @@ class _ProceedingsBuilder:
 
     def add(self, entries: Sequence[MinutesEntry]) -> None:
         """Append entries under the current agenda item."""
-        item = self._facts.all_items[self._begun[-1]] if self._begun else None
-        self.entries += [
-            replace(entry, item_id=item.id or None, item=item.title) if item else entry for entry in entries
-        ]
+        if not self._begun:
+            self.entries += entries
+            return
+        item = self._facts.all_items[self._begun[-1]]
+        self.entries += [replace(entry, item_id=item.id or None, item=item.title) for entry in entries]
 
     def finish_item(self, rank: int) -> None:
         """Add an agenda item's remaining entries without a time, such as votes that were not reached."""
-        self.add(
-            [
-                entry
-                for entry in self._item_entries[rank]
-                if entry.kind is not MinutesEntryKind.NOTE and not entry.instant
-            ]
-        )
+        self.add([entry for entry in self._list_untimed_entries(rank) if entry.kind is not MinutesEntryKind.NOTE])
+
+    def _list_untimed_entries(self, rank: int) -> list[MinutesEntry]:
+        return [entry for entry in self._item_entries[rank] if not entry.instant]
 
     def _begin_item(self, rank: int) -> None:
         item = self._facts.all_items[rank]
-        is_again = rank in self._begun
+        is_resumed = rank in self._begun
         self._begun.append(rank)
+
         if self._facts.kind is MeetingKind.MIXED and item.number and item.part is not self._part:
             self._part = item.part
-            self.entries.append(
-                MinutesEntry(
-                    key=build_entry_key(MinutesEntryKind.PART, item.part.value),
-                    blocks=(format_markdown_heading(_(item.part.label), 1),),
-                )
-            )
-        self.add(
-            [
-                MinutesEntry(
-                    key=build_entry_key(MinutesEntryKind.ITEM, item.id),
-                    blocks=_build_item_blocks(item, is_again),
-                    fact=item,
-                )
-            ]
-        )
-        if not is_again:
-            self.add(
-                [
-                    entry
-                    for entry in self._item_entries[rank]
-                    if entry.kind is MinutesEntryKind.NOTE and not entry.instant
-                ]
-            )
+            part_key = build_entry_key(MinutesEntryKind.PART, item.part.value)
+            part_heading = format_markdown_heading(_(item.part.label), 1)
+            self.entries.append(MinutesEntry(key=part_key, blocks=(part_heading,)))
+
+        key = build_entry_key(MinutesEntryKind.ITEM, item.id)
+        self.add([MinutesEntry(key=key, blocks=_build_item_blocks(item, is_resumed), fact=item)])
+        if not is_resumed:
+            self.add([entry for entry in self._list_untimed_entries(rank) if entry.kind is MinutesEntryKind.NOTE])
 
 
-def _build_item_blocks(item: ItemFact, is_again: bool) -> tuple[str, ...]:
-    title = (
-        f"{item.number}. {escape_markdown_inline(item.title)}" if item.number else escape_markdown_inline(item.title)
-    )
-    if is_again:
+def _build_item_blocks(item: ItemFact, is_resumed: bool) -> tuple[str, ...]:
+    title = escape_markdown_inline(item.title)
+    if item.number:
+        title = f"{item.number}. {title}"
+    if is_resumed:
         return (format_markdown_heading(_("{title} (continued)", title=title)),)
+
     blocks = [format_markdown_heading(title)]
     if item.presenter:
         blocks.append(_format_presenters(item.presenter))
@@ -301,12 +298,14 @@ def _iter_item_entries(item: ItemFact, context: VoteContext) -> Iterator[Minutes
     for resolution in item.resolutions:
         yield from map(_build_movement_entry, resolution.movements)
         yield _build_vote_entry(replace(resolution, movements=()), replace(context, is_item_late=item.is_late))
+
     for election in item.elections:
         if election.rounds:
             first, *later = election.rounds
             yield from map(_build_movement_entry, first.movements)
             election = replace(election, rounds=(replace(first, movements=()), *later))
         yield _build_election_entry(election, context.heading)
+
     if item.awaited is not None:
         yield MinutesEntry(
             key=build_entry_key(MinutesEntryKind.AWAITED, item.id),
@@ -343,24 +342,27 @@ def _build_movement_entry(fact: MovementFact) -> MinutesEntry:
     )
 
 
+def _build_pause_entry(fact: PauseFact) -> MinutesEntry:
+    key = build_entry_key(MinutesEntryKind.PAUSE, fact.id)
+    return MinutesEntry(key=key, blocks=(format_suspension(fact),), instant=fact.instant, fact=fact)
+
+
 def _build_annex_entries(facts: MeetingFacts) -> list[MinutesEntry]:
     """Build an entry that mentions each annex, and one that lists them all."""
     if not facts.annexes:
         return []
+
     names = [
         _("Annex {number}: {title}", number=annex.number, title=escape_markdown_inline(annex.title))
         for annex in facts.annexes
     ]
-    return [
-        *(
-            MinutesEntry(key=build_entry_key(MinutesEntryKind.ANNEX, annex.id), blocks=(f"{name}.",), fact=annex)
-            for annex, name in zip(facts.annexes, names, strict=True)
-        ),
-        MinutesEntry(
-            key=MinutesEntryKind.ANNEXES.value,
-            blocks=(format_markdown_heading(_("Annexes")), "\n".join(f"- {name}" for name in names)),
-        ),
+    mentions = [
+        MinutesEntry(key=build_entry_key(MinutesEntryKind.ANNEX, annex.id), blocks=(f"{name}.",), fact=annex)
+        for annex, name in zip(facts.annexes, names, strict=True)
     ]
+
+    blocks = (format_markdown_heading(_("Annexes")), "\n".join(f"- {name}" for name in names))
+    return [*mentions, MinutesEntry(key=MinutesEntryKind.ANNEXES.value, blocks=blocks)]
 
 
 def _format_late_item_note(item: ItemFact) -> str:
@@ -383,17 +385,16 @@ def build_decision_blocks(decisions: tuple[DecisionFact, ...]) -> list[str]:
         f"| {' | '.join(titles)} |",
         "|---|---|---|---|",
     ]
-    rows += [
-        f"| {decision.reference} | {decision.text} | {decision.responsible} "
-        f"| {format_date(decision.due_on) if decision.due_on else ''} |"
-        for decision in decisions
-    ]
+    for decision in decisions:
+        due_on = format_date(decision.due_on) if decision.due_on else ""
+        rows.append(f"| {decision.reference} | {decision.text} | {decision.responsible} | {due_on} |")
     return [format_markdown_heading(_("Decisions")), "\n".join(rows)]
 
 
 def _format_presenters(names: str) -> str:
     """Name the presenters, in the plural only if « et » joins two capitalised names."""
-    first, _and, last = names.partition(format_list(("", "")))
+    conjunction = format_list(("", ""))
+    first, _conjunction, last = names.partition(conjunction)
     if first[:1].isupper() and last[:1].isupper():
         return pgettext("several", "Presented by: {name}.", name=escape_markdown_inline(names))
     return _("Presented by: {name}.", name=escape_markdown_inline(names))

@@ -1,4 +1,4 @@
-"""Tell whether the user's wording of a fact still states its recorded result or figures."""
+"""Check whether the user's wording of a fact still states its recorded result or figures."""
 
 from __future__ import annotations
 
