@@ -921,7 +921,7 @@ class MemberImporter:
     ) -> Iterator[tuple[int, MemberImportUpdate]]:
         """Yield ``(draft index, update)`` for matched lines, given by index, loading the members in batches."""
         common_options: dict[str, Any] = {"with_roles": "contact.1.roles" in self._mapping.keys}
-        common_options |= {"hands": self._manual_edits, "former": self._former}
+        common_options |= {"manual_edits": self._manual_edits, "former": self._former}
         common_options["reaches_contacts"] = has_contact_detail_columns(self._mapping.keys)
         differently_named = self._matches.doubts.keys() | self._matches.matched_by_user
         payments: dict[int, list[Difference]] = defaultdict(list)
@@ -948,7 +948,7 @@ class MemberImporter:
                 is_right = index in self._matches.party_ids and self._choices.get(draft.key) is MemberImportAction.MERGE
                 only_fills = self._only_fills and not is_right and index not in self._matches.doubts
                 only_fills = only_fills and draft.line not in self._whole_names
-                options = common_options | {"only_fills": only_fills, "is_right": is_right}
+                options = common_options | {"only_fills": only_fills, "prefers_file": is_right}
                 options["imported_hashes"] = self._last_hashes.get(party_id, "")
                 change = compare_with_member(
                     draft, current[party_id], self._today, keeps_name=index in differently_named, **options

@@ -49,7 +49,9 @@ from secretariat.importing.cells import is_building, is_street
 
 _SEVERAL_PHONES = re.compile(r":::|[;|\n]| / | ou |(?<=\d\d)\s?[,/-] ?(?=0\d(?:\W?\d\d){4}$)")
 _DIALLED = re.compile(r"\+?\d[\d\s./()-]{4,}\d")
-_REMARK = re.compile(r"(.{1,80}?) ?\((.+)\)")
+_NAME_WITH_REMARK = re.compile(r"(?P<name>.{1,80}?) ?\((?P<remark>.+)\)")
+_SIREN_LENGTH = 9
+_NIC_LENGTH = 5
 MOBILE_PREFIXES = ("+336", "+337")
 _WITHOUT_LEADING_ZERO = re.compile(r"[1-9](?: ?\d){8}")  # a spreadsheet read it as a number
 _FRENCH_MOBILE = re.compile(r"0[67](?:\W?\d\d){4}$")
@@ -86,7 +88,7 @@ class ImportColumnSummary:
     phones: tuple[str, ...]
     has_people: bool
     has_addresses: bool
-    has_roles: frozenset[str]
+    role_keys: frozenset[str]
     name_orders: Mapping[str, NameOrder]
     ending: State
     has_contact_details: bool
@@ -111,7 +113,7 @@ class ImportColumnSummary:
             phones=tuple(key for key in ("phone", "mobile") if key in key_set or "phone" in key_set),
             has_people=any(key.startswith("contact.") or key in _PERSON_KEYS for key in key_set),
             has_addresses=any(key.startswith(("postal.", "billing.")) for key in key_set),
-            has_roles=frozenset(key for key in key_set if key.endswith(".roles")),
+            role_keys=frozenset(key for key in key_set if key.endswith(".roles")),
             name_orders=name_orders,
             ending=ending,
             has_contact_details=has_contact_detail_columns(key_set),
@@ -130,29 +132,26 @@ def _assign_name(draft: MemberImportDraft, columns: ImportColumnSummary) -> None
         values["kind"] = PartyKind.PERSON
         draft.add_warning(_("Imported as a person. If it is an organisation, you can convert its record."))
         _resolve_kind_and_name(draft, columns)
-    elif (
-        not columns.has_people
-        and not columns.has_kind
-        and not columns.has_only_persons
-        and "name" in values
-        and not is_titled_person_name(values["name"])
-    ):
+        return
+
+    has_only_organisations = not (columns.has_people or columns.has_kind or columns.has_only_persons)
+    if has_only_organisations and "name" in values and not is_titled_person_name(values["name"]):
         draft.name = values["name"]
-    else:
-        remark = _clean_family_names(draft)
-        _resolve_kind_and_name(draft, columns)
-        if (
-            remark
-            and draft.kind is PartyKind.PERSON
-            and (state_label := draft.set_inferred_state(infer_state_from_remark(remark)))
-        ):
-            draft.add_warning(
-                _(
-                    "The list says “{remark}”, so a new member gets the status “{state}”.",
-                    remark=remark,
-                    state=state_label,
-                )
-            )
+        return
+
+    remark = _clean_family_names(draft)
+    _resolve_kind_and_name(draft, columns)
+    if remark and draft.kind is PartyKind.PERSON:
+        _apply_remark(draft, remark)
+
+
+def _apply_remark(draft: MemberImportDraft, remark: str) -> None:
+    """Give a new member the state that a remark such as « décédé » implies, with a warning."""
+    state_label = draft.set_inferred_state(infer_state_from_remark(remark))
+    if state_label:
+        draft.add_warning(
+            _("The list says “{remark}”, so a new member gets the status “{state}”.", remark=remark, state=state_label)
+        )
 
 
 def assemble_member_draft(
@@ -163,42 +162,63 @@ def assemble_member_draft(
     The name keys are computed later by ``assign_name_keys``.
     """
     values = draft.values
-    if columns.has_order and values.pop("order_status", ""):
-        draft.reject(_("The order is cancelled, refunded or not paid yet. If its payment was recorded, cancel it."))
-    if columns.has_order_day and (ordered := values.pop("ordered_on", None)) and "joined_on" not in values:
-        values["joined_on"] = ordered
-        draft.is_ordered = True
+    if columns.has_order or columns.has_order_day:
+        _apply_order(draft)
     if columns.has_siren:
         _combine_siren_and_nic(draft)
+
     _assign_name(draft, columns)
     if "extra" in values:
         _infer_civility(draft)
-    if columns.has_country or not is_normalized_postcode(values.get("postcode", ""), territory):
-        normalize_draft_address(draft, "", territory, splits=not columns.has_postcode)
-    if "building" in values and is_street(values["building"]) and _is_address_complement(values.get("street", "")):
-        values["building"], values["street"] = values["street"], values["building"]
-    if city := values.get("city"):
-        values["city"] = normalize_town_name(city, values.get("postcode", ""))
-    is_french = values.get("country", "") in FRENCH_COUNTRY_CODES
-    for key in columns.phones:
-        if is_french and (plain := parse_mainland_phone(values.get(key, ""))):
-            values[key] = plain
-        elif key in values:
-            _normalize_phone(draft, values, key, territory)
+
+    _normalize_address_and_phones(draft, territory, columns)
     if columns.has_people:
         _build_contacts(draft, territory, columns)
     if columns.has_addresses:
         _build_addresses(draft, territory)
+
     if columns.has_end and (left_on := values.get("left_on")):
         _apply_departure(draft, left_on, today, columns.ending)
     if state := values.get("state"):
         values["state"] = adapt_state_to_kind(draft.kind, state)
+
     if draft.kept:
         notes = "\n".join(draft.kept)
         values["notes"] = f"{values['notes']}\n{notes}" if values.get("notes") else notes
     if draft.name in NO_NAMES and not draft.reasons:
         draft.reject(_("This line has no name. Add it in your list."))
         draft.may_be_member = bool(values.get("contacts"))
+
+
+def _apply_order(draft: MemberImportDraft) -> None:
+    """Reject the line of an order that is not paid, and take the order's date as a missing joining date."""
+    values = draft.values
+    is_unpaid = values.pop("order_status", "")
+    if is_unpaid:
+        draft.reject(_("The order is cancelled, refunded or not paid yet. If its payment was recorded, cancel it."))
+
+    ordered_on = values.pop("ordered_on", None)
+    if ordered_on and "joined_on" not in values:
+        values["joined_on"] = ordered_on
+        draft.is_ordered = True
+
+
+def _normalize_address_and_phones(draft: MemberImportDraft, territory: Territory, columns: ImportColumnSummary) -> None:
+    """Normalize the main address, then the phones, whose form depends on its country."""
+    values = draft.values
+    if columns.has_country or not is_normalized_postcode(values.get("postcode", ""), territory):
+        normalize_draft_address(draft, "", territory, splits=not columns.has_postcode)
+    if "building" in values and is_street(values["building"]) and _is_address_complement(values.get("street", "")):
+        values["building"], values["street"] = values["street"], values["building"]
+    if city := values.get("city"):
+        values["city"] = normalize_town_name(city, values.get("postcode", ""))
+
+    is_french = values.get("country", "") in FRENCH_COUNTRY_CODES
+    for key in columns.phones:
+        if is_french and (plain := parse_mainland_phone(values.get(key, ""))):
+            values[key] = plain
+        elif key in values:
+            _normalize_phone(draft, values, key, territory)
 
 
 def _is_address_complement(text: str) -> bool:
@@ -221,11 +241,12 @@ def _combine_siren_and_nic(draft: MemberImportDraft) -> None:
     nic = values.pop("nic", "")
     if "siret" in values or not siren:
         return
-    digits = "".join(filter(str.isdecimal, siren)).zfill(9)
+
+    digits = "".join(filter(str.isdecimal, siren)).zfill(_SIREN_LENGTH)
     number = "".join(filter(str.isdecimal, nic))
     if number:
         try:
-            values["siret"] = check_siret(digits + number.zfill(5))
+            values["siret"] = check_siret(digits + number.zfill(_NIC_LENGTH))
         except UserError as error:
             draft.report_invalid_cell("siren", f"{siren} {nic}", error)
     else:
@@ -250,20 +271,33 @@ def _clean_family_names(draft: MemberImportDraft) -> str:
     values = draft.values
     remark = ""
     for prefix in ("contact.1.", ""):
-        key = f"{prefix}last_name"
-        if (first_name := values.get(f"{prefix}first_name", "")).startswith("M") and _are_civilities(first_name):
+        first_name = values.get(f"{prefix}first_name", "")
+        if first_name.startswith("M") and _are_civilities(first_name):
             values.setdefault(f"{prefix}civility", first_name)
             values[f"{prefix}first_name"] = ""
-        if (name := values.get(key)) and (values.get(f"{prefix}first_name") or values.get("name")):
-            if name[-1] == ")" and (match := _REMARK.fullmatch(name)):
-                draft.keep_in_notes(key, name)
-                name, remark = match.groups()
-            first, _space, rest = name.partition(" ")
-            if rest and is_civility(first) and not is_civility(rest.split()[-2:][0]):  # except couples
-                name = rest
-                values.setdefault(f"{prefix}civility", first)
-            values[key] = name
+
+        key = f"{prefix}last_name"
+        name = values.get(key)
+        if not name or not (values.get(f"{prefix}first_name") or values.get("name")):
+            continue
+
+        if name.endswith(")") and (match := _NAME_WITH_REMARK.fullmatch(name)):
+            draft.keep_in_notes(key, name)
+            name = match["name"]
+            remark = match["remark"]
+
+        first, _space, rest = name.partition(" ")
+        if rest and is_civility(first) and not _names_couple(rest):
+            name = rest
+            values.setdefault(f"{prefix}civility", first)
+        values[key] = name
     return remark
+
+
+def _names_couple(text: str) -> bool:
+    """Return whether the text after a civility has a second one among its last words, as in « et Mme PETIT »."""
+    last_words = text.split()[-2:]
+    return is_civility(last_words[0])
 
 
 def _are_civilities(text: str) -> bool:
@@ -275,8 +309,10 @@ def _resolve_kind_and_name(draft: MemberImportDraft, columns: ImportColumnSummar
     """Make the draft a person, or an organisation with a first contact, by its kind column or else its names."""
     values = draft.values
     kind = values.pop("kind", None)
-    kind = PartyKind.PERSON if columns.has_only_persons else kind
+    if columns.has_only_persons:
+        kind = PartyKind.PERSON
     _split_whole_names(draft, columns, kind)
+
     name = values.get("name", "")
     first = values.get("first_name", "")
     last = values.get("last_name", "")
@@ -288,6 +324,7 @@ def _resolve_kind_and_name(draft: MemberImportDraft, columns: ImportColumnSummar
     if kind is None and not (name or first or values.get("civility")) and _is_firm(last, values):
         name = values.pop("last_name")
         last = ""
+
     draft.kind = _guess_party_kind(values, name, first, last) if kind is None else kind
     if draft.kind is PartyKind.PERSON:
         _fill_person_names(draft, name, first, last, columns.name_orders.get("name", UNKNOWN_ORDER))
@@ -332,6 +369,7 @@ def _fill_person_names(draft: MemberImportDraft, name: str, first: str, last: st
     elif not last:
         last = first
         first = ""
+
     values["first_name"] = first
     values["last_name"] = last
     draft.name = f"{first} {last}".strip()
@@ -349,7 +387,8 @@ def _fill_organisation_names(draft: MemberImportDraft, name: str, first: str, la
     elif not name and "siret" in values:
         name = _("Establishment {siret}", siret=siret_text(values["siret"]))
     values["name"] = draft.name = name
-    for key in (*FullName._fields, *(_PERSON_ONLY_KEYS if first or last else ())):
+    keys = FullName._fields + _PERSON_ONLY_KEYS if first or last else FullName._fields
+    for key in keys:
         if value := values.pop(key, ""):
             values.setdefault(f"contact.1.{key}", value)
     if profession := values.pop("profession", ""):
@@ -406,10 +445,12 @@ def _normalize_phone(
         except UserError as error:
             draft.report_invalid_cell(prefix + key, typed, error)
             continue
+
         if key not in fields:
             fields[key] = number
         elif number.startswith(MOBILE_PREFIXES):
             fields.setdefault("mobile", number)
+
         has_extra_text = any(map(str.isalpha, typed)) or sum(map(str.isdecimal, typed)) > len(number) + 3
         if number not in (fields[key], fields.get("mobile")) or has_extra_text:
             draft.keep_in_notes(prefix + key, typed)
@@ -422,6 +463,7 @@ def _parse_phone(typed: str, territory: Territory, values: dict[str, Any]) -> st
     """
     if not _FRENCH_MOBILE.match(typed) and (foreign := _parse_foreign_phone(typed, values.get("country", ""))):
         return foreign
+
     try:
         return check_phone(typed, territory, values.get("postcode", ""))
     except UserError:
@@ -429,14 +471,15 @@ def _parse_phone(typed: str, territory: Territory, values: dict[str, Any]) -> st
             with suppress(UserError):
                 return check_phone(f"0{typed}", territory, values.get("postcode", ""))
         inside = _DIALLED.search(typed)
-        if inside is None or inside[0] == typed:
+        if inside is None or inside.group() == typed:
             raise
-        return _parse_phone(inside[0], territory, values)
+        return _parse_phone(inside.group(), territory, values)
 
 
 def _parse_foreign_phone(typed: str, country: str) -> str:
     if len(country) != 2 or country in FRENCH_COUNTRY_CODES:
         return ""
+
     import phonenumbers
 
     try:
@@ -449,45 +492,65 @@ def _parse_foreign_phone(typed: str, country: str) -> str:
 
 
 def _build_contacts(draft: MemberImportDraft, territory: Territory, columns: ImportColumnSummary) -> None:
+    """Replace the ``contact.N.…`` values of a draft by its ``contacts``."""
     values = draft.values
     if not any(key.startswith("contact.") for key in values):
         return
+
     people: dict[int, dict[str, Any]] = {}
     for key in tuple(values):
         if key.startswith("contact."):
             _contact, rank, name = key.split(".")
             people.setdefault(int(rank), {})[name] = values.pop(key)
+
     contacts = []
     for number, fields in sorted(people.items()):
         prefix = f"contact.{number}."
-        if "name" in fields:
-            _fill_name_parts(draft, fields.pop("name"), fields, columns.name_orders[f"{prefix}name"], draft.name)
-        if not fields.get("last_name"):
-            fields["last_name"] = fields.pop("first_name", "")
-        for key in ("phone", "mobile"):
-            if fields.get(key):
-                _normalize_phone(draft, fields, key, territory, prefix)
+        _normalize_contact_fields(draft, fields, prefix, territory, columns)
         if not any(map(str.isalpha, fields["last_name"])):
-            for key, value in fields.items():
-                if value and key in CONTACT_DETAIL_KEYS and not values.get(key):
-                    values[key] = value
-                elif value and value != values.get(key):
-                    draft.keep_in_notes(f"{prefix}{key}", str(value))
+            _keep_nameless_contact(draft, fields, prefix)
             continue
+
         if draft.kind is PartyKind.PERSON:  # a parent or emergency contact, not a representative
             if email := fields.pop("email", ""):
                 draft.keep_in_notes(f"{prefix}email", email)
-            draft.keep_in_notes(f"{prefix}name", " ".join(map(str, filter(None, fields.values()))))
+            draft.keep_in_notes(f"{prefix}name", " ".join(str(value) for value in fields.values() if value))
             continue
-        if number == 1 and f"{prefix}roles" not in columns.has_roles:
-            fields["roles"] = (ContactRoleKind.REPRESENTATIVE,)
-        if f"{prefix}roles" not in columns.has_roles and is_accounts_function(fields.get("function", "")):
-            fields["roles"] = (*fields.get("roles", ()), ContactRoleKind.INVOICING)
+
+        if f"{prefix}roles" not in columns.role_keys:
+            if number == 1:
+                fields["roles"] = (ContactRoleKind.REPRESENTATIVE,)
+            if is_accounts_function(fields.get("function", "")):
+                fields["roles"] = (*fields.get("roles", ()), ContactRoleKind.INVOICING)
         if not columns.has_contact_details:
             _give_personal_details(values, fields, is_only_contact=len(people) == 1)
         contacts.append(NewContact(**fields))
+
     if contacts:
         values["contacts"] = tuple(contacts)
+
+
+def _normalize_contact_fields(
+    draft: MemberImportDraft, fields: dict[str, Any], prefix: str, territory: Territory, columns: ImportColumnSummary
+) -> None:
+    """Split a contact's whole name, take a lone first name as the family name, and convert the phones."""
+    if "name" in fields:
+        _fill_name_parts(draft, fields.pop("name"), fields, columns.name_orders[f"{prefix}name"], draft.name)
+    if not fields.get("last_name"):
+        fields["last_name"] = fields.pop("first_name", "")
+    for key in ("phone", "mobile"):
+        if fields.get(key):
+            _normalize_phone(draft, fields, key, territory, prefix)
+
+
+def _keep_nameless_contact(draft: MemberImportDraft, fields: Mapping[str, Any], prefix: str) -> None:
+    """Give the member the e-mail and phones of a contact without a name if it has none, and note the rest."""
+    values = draft.values
+    for key, value in fields.items():
+        if value and key in CONTACT_DETAIL_KEYS and not values.get(key):
+            values[key] = value
+        elif value and value != values.get(key):
+            draft.keep_in_notes(f"{prefix}{key}", str(value))
 
 
 def _give_personal_details(values: dict[str, Any], contact: dict[str, Any], *, is_only_contact: bool) -> None:

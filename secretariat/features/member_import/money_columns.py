@@ -64,7 +64,7 @@ _ROLES_BY_HINT = {
     _Hint.FEE: ColumnRole.FEE,
     _Hint.PRICE: ColumnRole.PRICE,
 }
-_YEAR = re.compile(r"\b(?:20)?([23]\d)( ?[-/–] ?(?:20)?[23]\d)?\b(?! ?(?:€|ans|h))")
+_YEAR = re.compile(r"\b(?:20)?(?P<start>[23]\d)(?P<end> ?[-/–] ?(?:20)?[23]\d)?\b(?! ?(?:€|ans|h))")
 _DUES_WORDS = re.compile(
     r"\b(?:\w{1,2}|\d\w*|montants?|somme|total|deja|coti\w*|adhesions?|famille|foyer|jour|euros?|eur|xpf|saison|par"
     r"|encaisser|deposer|partir|debut|fin"
@@ -93,6 +93,10 @@ class _AmountColumn:
     is_asked: bool = False
     is_summed: bool = False
 
+    def turn_into_question(self) -> None:
+        self.role = None
+        self.is_asked = True
+
 
 class MoneyColumnDetector:
     """Detect the roles of the columns of amounts among some ``positions``.
@@ -119,14 +123,15 @@ class MoneyColumnDetector:
         self.asked: set[int] = set()
         self.schedule: set[int] = set()
         self._columns: list[_AmountColumn] = []
-        self._others: dict[int, _Hint] = {}  # the columns that tell of money in words, dates or ticks
+        self._non_amount_hints: dict[int, _Hint] = {}  # by position, for money written as words, dates or ticks
         self._has_composite_payments = False
         self._discounted_rows: dict[int, list[int]] = {}  # by the position of each column of discounts
+
         for position in _drop_earlier_years(headers, positions):
             self._add_column(position, headers[position], [cells[position] for cells in lines], find_named_role)
         del self._columns[_MAX_COLUMNS:]
 
-        self._compared = [row for row, cells in enumerate(lines) if "%" not in "".join(cells)][:_MAX_LINES]
+        self._compared_rows = [row for row, cells in enumerate(lines) if "%" not in "".join(cells)][:_MAX_LINES]
         self._drop_other_numbers(totals)
         if self._is_itemised():
             self._assign_roles()
@@ -154,7 +159,7 @@ class MoneyColumnDetector:
         amounts = [cell for cell in filled if _is_amount(cell, allows_words=hint in (*_PAYMENT_HINTS, _Hint.DISCOUNT))]
         if not filled:
             if hint is _Hint.PAID and any(map(str.isalpha, cells)):  # « non » on every line
-                self._others[position] = hint
+                self._non_amount_hints[position] = hint
             return
 
         if hint is _Hint.DISCOUNT:
@@ -171,17 +176,23 @@ class MoneyColumnDetector:
                 self._columns.append(_AmountColumn(position, title, hint, values, role or _ROLES_BY_HINT.get(hint)))
             if hint is _Hint.PAID:
                 self._has_composite_payments |= any(len(parse_written_amounts(cell)) > 1 for cell in amounts)
-        elif header.casefold().startswith("soldé") and any(map(is_tick, filled)):
-            self._others[position] = _Hint.BALANCE
+        else:
+            self._add_non_amount_column(position, header, title, hint, filled)
+
+    def _add_non_amount_column(self, position: int, header: str, title: str, hint: _Hint, filled: list[str]) -> None:
+        """Note a column that is about money without holding amounts. ``filled`` are its non-blank cells."""
+        if header.casefold().startswith("soldé") and any(map(is_tick, filled)):
+            self._non_amount_hints[position] = _Hint.BALANCE
         elif hint is _Hint.METHOD or (hint is not _Hint.PAID and are_mostly(_MEANS.match, filled)):
-            self._others[position] = _Hint.METHOD
+            self._non_amount_hints[position] = _Hint.METHOD
         elif hint is _Hint.PAID or (re.search(_Hint.PAID.value, title) and are_mostly(is_date, filled)):
-            self._others[position] = _Hint.PAID
-        elif (hint in (_Hint.PART, _Hint.VOUCHER) and are_mostly(is_tick, filled)) or (
-            hint is _Hint.DISCOUNT and any("%" in cell for cell in filled)
-        ):
-            self._others[position] = hint
-            if hint is _Hint.PART and split_priced_name(header)[1]:  # « Acompte (30 €) »
+            self._non_amount_hints[position] = _Hint.PAID
+        elif hint is _Hint.DISCOUNT and any("%" in cell for cell in filled):
+            self._non_amount_hints[position] = hint
+        elif hint in (_Hint.PART, _Hint.VOUCHER) and are_mostly(is_tick, filled):
+            self._non_amount_hints[position] = hint
+            _name, price = split_priced_name(header)
+            if hint is _Hint.PART and price:  # « Acompte (30 €) »
                 self.roles[position] = ColumnRole.INSTALMENT
 
     def _drop_other_numbers(self, totals: Mapping[int, Decimal]) -> None:
@@ -204,7 +215,11 @@ class MoneyColumnDetector:
             return any(_looks_like_prices(column) for column in self._columns if column.hint is _Hint.NONE)
         if hints == [_Hint.DISCOUNT]:
             return False
-        if self._has_composite_payments or _Hint.VOUCHER in self._others.values() or hints.count(_Hint.PAID) > 1:
+        if (
+            self._has_composite_payments
+            or _Hint.VOUCHER in self._non_amount_hints.values()
+            or hints.count(_Hint.PAID) > 1
+        ):
             return True
 
         others = [column for column in self._columns if column.hint is not _Hint.PAID]
@@ -212,19 +227,30 @@ class MoneyColumnDetector:
             return bool(others) or not re.match("paye|regle|verse|montant|coti", self._columns[0].title)
         if others[0].title.startswith(("coti", "adhesion")):
             return _Hint.PAID in hints
-        return not (others[0].title.startswith("montant") and _Hint.PAID in self._others.values())
+        return not (others[0].title.startswith("montant") and _Hint.PAID in self._non_amount_hints.values())
 
-    def _find(self, *roles: ColumnRole | None) -> list[_AmountColumn]:
+    def _list_columns(self, *roles: ColumnRole | None) -> list[_AmountColumn]:
+        """Return the columns of amounts that have one of the roles; None selects those without a role."""
         return [column for column in self._columns if column.role in roles]
+
+    def _find_payments(self) -> list[_AmountColumn]:
+        """Return the columns of all that was paid, or else those of its instalments."""
+        return self._list_columns(ColumnRole.PAYMENT) or self._list_columns(ColumnRole.INSTALMENT)
+
+    def _find_without_vouchers(self, *roles: ColumnRole) -> list[_AmountColumn]:
+        return [column for column in self._list_columns(*roles) if column.hint is not _Hint.VOUCHER]
+
+    def _has_summed_prices(self) -> bool:
+        return any(column.is_summed and column.role not in _PAID_ROLES for column in self._columns)
 
     def _read_owed_columns(self) -> None:
         """Take « Doit » as the amount due if it does not go down when people pay. Ask if nothing shows it."""
-        payments = self._find(ColumnRole.PAYMENT) or self._find(ColumnRole.INSTALMENT)
-        paid = {row: amount for row in self._compared if (amount := _sum_row(payments, row))}
-        for column in self._find(ColumnRole.BALANCE):
+        payments = self._find_payments()
+        paid = {row: amount for row in self._compared_rows if (amount := _sum_row(payments, row))}
+        for column in self._list_columns(ColumnRole.BALANCE):
             if not paid or not _OWES.fullmatch(column.title):
                 continue
-            prices = self._find_prices() or self._find(None)
+            prices = self._find_prices() or self._list_columns(None)
             cleared_count = sum(column.values[row] in (0, _sum_row(prices, row) - paid[row]) for row in paid)
             equal_count = sum(column.values[row] == paid[row] for row in paid)
 
@@ -232,14 +258,14 @@ class MoneyColumnDetector:
                 column.hint = _Hint.DUE
                 column.role = ColumnRole.AMOUNT_DUE
             elif not cleared_count and not prices:
-                column.role = None
-                column.is_asked = True
+                column.turn_into_question()
 
     def _assign_roles(self) -> None:
         self._read_owed_columns()
         for column in self._columns:
             if terms := self._find_terms(column):
                 self._read_sum(column, terms)
+
         self._read_entry_fees()
         self._read_total_paid_in_full()
         self._read_unit_prices()
@@ -260,10 +286,11 @@ class MoneyColumnDetector:
         if total.hint in (_Hint.PART, _Hint.VOUCHER, _Hint.DISCOUNT, _Hint.APART, _Hint.PERIOD, _Hint.FEE):
             return {}
         left = [column for column in self._columns if column.position < total.position and not column.is_summed]
-        rows = [row for row in self._compared if total.values[row] or total.hint is _Hint.BALANCE]
+        rows = [row for row in self._compared_rows if total.values[row] or total.hint is _Hint.BALANCE]
 
         best: dict[_AmountColumn, int] = {}
-        best_count = max(len(rows) * _MIN_SHARE, 1 + (total.hint is _Hint.NONE))
+        min_count = 2 if total.hint is _Hint.NONE else 1
+        best_count = max(len(rows) * _MIN_SHARE, min_count)
         for start in reversed(range(len(left) - 1)):
             terms, count = _fit_signs(total, left[start:], rows)
             if len(terms) > 1 and count > best_count:
@@ -272,10 +299,13 @@ class MoneyColumnDetector:
         return best
 
     def _read_sum(self, total: _AmountColumn, terms: dict[_AmountColumn, int]) -> None:
+        """Give their roles to a total and its signed terms: a balance, a sum of payments or a sum of prices."""
         added = [column for column, sign in terms.items() if sign > 0]
         taken_off = [column for column, sign in terms.items() if sign < 0]
         has_prices = any(column.hint in _PRICE_HINTS or column.role is ColumnRole.AMOUNT_DUE for column in added)
-        follows_due = any(column not in terms and column is not total for column in self._find(ColumnRole.AMOUNT_DUE))
+        follows_due = any(
+            column not in terms and column is not total for column in self._list_columns(ColumnRole.AMOUNT_DUE)
+        )
         adds_payments = any(column.role in _PAID_ROLES for column in added)
         takes_payments = any(column.role in _PAID_ROLES and column.hint is not _Hint.VOUCHER for column in taken_off)
 
@@ -313,20 +343,20 @@ class MoneyColumnDetector:
 
     def _read_entry_fees(self) -> None:
         """Take a lone fee that few people pay beside their « Cotisation » as an entry fee, which is not their rate."""
-        fees = self._find(ColumnRole.FEE)
-        has_dues = any(column.title.startswith("coti") for column in self._find(ColumnRole.PRICE))
+        fees = self._list_columns(ColumnRole.FEE)
+        has_dues = any(column.title.startswith("coti") for column in self._list_columns(ColumnRole.PRICE))
         if has_dues and len(fees) == 1 and sum(map(bool, fees[0].values)) * 2 < len(fees[0].values):
             fees[0].role = ColumnRole.PRICE
 
     def _read_total_paid_in_full(self) -> None:
         """Take as the amount due an unknown column that is all that most people paid, although they have a fee too."""
-        if self._find(ColumnRole.AMOUNT_DUE):
+        if self._list_columns(ColumnRole.AMOUNT_DUE):
             return
 
-        fees = self._find(ColumnRole.FEE, ColumnRole.PRICE)
-        payments = self._find(ColumnRole.PAYMENT) or self._find(ColumnRole.INSTALMENT)
-        rows = [row for row in self._compared if _sum_row(fees, row) and _sum_row(payments, row)]
-        for column in self._find(None):
+        fees = self._list_columns(ColumnRole.FEE, ColumnRole.PRICE)
+        payments = self._find_payments()
+        rows = [row for row in self._compared_rows if _sum_row(fees, row) and _sum_row(payments, row)]
+        for column in self._list_columns(None):
             match_count = sum(column.values[row] == _sum_row(payments, row) for row in rows)
             if column.hint is _Hint.NONE and match_count > max(len(rows) / 2, 1):
                 column.role = ColumnRole.AMOUNT_DUE
@@ -334,7 +364,7 @@ class MoneyColumnDetector:
 
     def _read_unit_prices(self) -> None:
         """Leave out a price per term or per month, of which a later price is the same multiple on every line."""
-        for unit, price in combinations(self._find(ColumnRole.PRICE, ColumnRole.AMOUNT_DUE, None), 2):
+        for unit, price in combinations(self._list_columns(ColumnRole.PRICE, ColumnRole.AMOUNT_DUE, None), 2):
             if unit.is_summed or price.role is None or len(set(unit.values)) <= _MAX_CLASS_PRICES:
                 continue
             factor = sum(price.values) // (sum(unit.values) or 1)
@@ -343,55 +373,54 @@ class MoneyColumnDetector:
 
     def _read_repeated_prices(self) -> None:
         """Never add up two columns that mostly hold the same price: the second is a net price or a payment."""
-        for first, second in combinations(self._find(ColumnRole.PRICE, ColumnRole.FEE, None), 2):
+        for first, second in combinations(self._list_columns(ColumnRole.PRICE, ColumnRole.FEE, None), 2):
             if first.role is None or first.is_summed or second.hint in (_Hint.TOTAL, _Hint.PERIOD):
                 continue
-            are_equal = [first.values[row] == second.values[row] for row in self._compared if second.values[row]]
+            are_equal = [first.values[row] == second.values[row] for row in self._compared_rows if second.values[row]]
             if sum(are_equal) < len(are_equal) * _MIN_SHARE:
                 continue
-            between = [self._others.get(position) for position in range(first.position, second.position)]
+            between = [self._non_amount_hints.get(position) for position in range(first.position, second.position)]
             second.is_asked = _Hint.DISCOUNT not in between
             second.role = None if second.is_asked else ColumnRole.AMOUNT_DUE
 
-    def _tells_of_payments(self) -> bool:
-        is_told = not set(self._others.values()).isdisjoint((_Hint.PAID, _Hint.PART, _Hint.METHOD))
-        return is_told or any(c.hint is not _Hint.VOUCHER for c in self._find(*_PAID_ROLES, ColumnRole.BALANCE))
+    def _mentions_payments(self) -> bool:
+        has_payment_marks = not set(self._non_amount_hints.values()).isdisjoint((_Hint.PAID, _Hint.PART, _Hint.METHOD))
+        return has_payment_marks or bool(self._find_without_vouchers(*_PAID_ROLES, ColumnRole.BALANCE))
 
     def _read_unexplained_totals(self) -> None:
         """Take a total as due if something else tells what was paid, and keep one column of amounts due."""
-        first_payment = next((c.position for c in self._find(*_PAID_ROLES) if c.hint is not _Hint.VOUCHER), None)
-        for column in self._find(None):
+        first_payment = min((column.position for column in self._find_without_vouchers(*_PAID_ROLES)), default=None)
+        for column in self._list_columns(None):
             if column.hint is _Hint.TOTAL:
                 is_late = first_payment is not None and first_payment < column.position
-                if self._tells_of_payments() and not (is_late or self._find(ColumnRole.AMOUNT_DUE)):
+                if self._mentions_payments() and not (is_late or self._list_columns(ColumnRole.AMOUNT_DUE)):
                     column.role = ColumnRole.AMOUNT_DUE
                 else:
                     column.is_asked = True
 
         # « À payer » after « Payé » is what is left if it is mostly the lower of the two.
-        for due in self._find(ColumnRole.AMOUNT_DUE):
-            for paid in self._find(ColumnRole.PAYMENT):
+        for due in self._list_columns(ColumnRole.AMOUNT_DUE):
+            for paid in self._list_columns(ColumnRole.PAYMENT):
                 lower = [asked < got for asked, got in zip(due.values, paid.values, strict=True) if got]
                 if paid.position < due.position and sum(lower) * 2 >= len(lower):
                     due.role = ColumnRole.BALANCE
-        for column in self._find(ColumnRole.AMOUNT_DUE)[:-1]:
+        for column in self._list_columns(ColumnRole.AMOUNT_DUE)[:-1]:
             column.role = ColumnRole.SUBTOTAL
 
-        prices = self._find(ColumnRole.PRICE, ColumnRole.FEE, ColumnRole.AMOUNT_DUE, ColumnRole.ACTIVITY)
-        if len(prices) != 1 or self._tells_of_payments() or self._find(None, ColumnRole.AMOUNT_DUE):
+        prices = self._list_columns(ColumnRole.PRICE, ColumnRole.FEE, ColumnRole.AMOUNT_DUE, ColumnRole.ACTIVITY)
+        if len(prices) != 1 or self._mentions_payments() or self._list_columns(None, ColumnRole.AMOUNT_DUE):
             return
         if re.search("coti|montant|adhesion", prices[0].title):
-            prices[0].role = None
-            prices[0].is_asked = True
+            prices[0].turn_into_question()
 
     def _read_unknown_columns(self) -> None:
         """Propose as an activity a column of a few prices before the total or the payments, and ask about the rest."""
-        ends = self._find(ColumnRole.AMOUNT_DUE, *_PAID_ROLES)
-        end = min((*(c.position for c in ends if c.hint is not _Hint.VOUCHER), *self._others), default=None)
-        is_due_explained = any(column.is_summed and column.role not in _PAID_ROLES for column in self._columns)
+        ends = [column.position for column in self._find_without_vouchers(ColumnRole.AMOUNT_DUE, *_PAID_ROLES)]
+        end = min((*ends, *self._non_amount_hints), default=None)
+        is_due_explained = self._has_summed_prices()
         has_money = len(self._columns) > 1 or end is not None
 
-        for column in self._find(None):
+        for column in self._list_columns(None):
             is_price = column.hint is _Hint.NONE and not column.is_asked and _looks_like_prices(column)
             is_price = is_price and _may_be_one_class(column)
             if is_price and has_money and not is_due_explained and (end is None or column.position < end):
@@ -400,13 +429,15 @@ class MoneyColumnDetector:
                 column.is_asked = True
 
     def _find_prices(self) -> list[_AmountColumn]:
-        return self._find(ColumnRole.AMOUNT_DUE) or self._find(ColumnRole.PRICE, ColumnRole.FEE, ColumnRole.ACTIVITY)
+        return self._list_columns(ColumnRole.AMOUNT_DUE) or self._list_columns(
+            ColumnRole.PRICE, ColumnRole.FEE, ColumnRole.ACTIVITY
+        )
 
     def _ask_about_doubtful_instalments(self) -> None:
         """Ask about the columns that may be a schedule, cheque numbers or money for something else."""
-        highest_due = max((_sum_row(self._find_prices(), row) for row in self._compared), default=0)
+        highest_due = max((_sum_row(self._find_prices(), row) for row in self._compared_rows), default=0)
         doubtful = []
-        for column in self._find(ColumnRole.INSTALMENT):
+        for column in self._list_columns(ColumnRole.INSTALMENT):
             if column.hint is not _Hint.PART or self._is_proven_paid(column):
                 continue
             are_large = [value > highest_due * _MAX_DUES_PER_PAYMENT > 0 for value in column.values if value]
@@ -417,25 +448,24 @@ class MoneyColumnDetector:
                 self.schedule.add(column.position)
 
         for column in doubtful:
-            column.role = None
-            column.is_asked = True
+            column.turn_into_question()
 
         # A bare « Total » of such columns is no more a payment than they are.
         if any(column.is_summed for column in doubtful):
-            for total in self._find(ColumnRole.PAYMENT):
+            for total in self._list_columns(ColumnRole.PAYMENT):
                 if total.hint is not _Hint.PAID:
                     total.role = ColumnRole.SUBTOTAL if self._find_prices() else ColumnRole.AMOUNT_DUE
 
     def _is_proven_paid(self, column: _AmountColumn) -> bool:
         """Return whether a total paid or a balance counts an instalment on every line that has one."""
-        parts = self._find(ColumnRole.INSTALMENT)
-        paid = {row: _sum_row(parts, row) for row in self._compared if column.values[row]}
-        for total in self._find(ColumnRole.PAYMENT):
+        parts = self._list_columns(ColumnRole.INSTALMENT)
+        paid = {row: _sum_row(parts, row) for row in self._compared_rows if column.values[row]}
+        for total in self._list_columns(ColumnRole.PAYMENT):
             if total.hint is _Hint.PAID and all(total.values[row] == paid[row] for row in paid):
                 return True
 
         prices = self._find_prices()
-        for balance in self._find(ColumnRole.BALANCE):
+        for balance in self._list_columns(ColumnRole.BALANCE):
             if all(abs(_sum_row(prices, row) - paid[row]) == abs(balance.values[row]) for row in paid):
                 return True
         return False
@@ -444,66 +474,68 @@ class MoneyColumnDetector:
         """Add to the amount due the prices that people pay on top of it, or else ask about those that follow it."""
         extras = [
             column
-            for column in self._find(ColumnRole.PRICE, ColumnRole.FEE, ColumnRole.ACTIVITY, None)
+            for column in self._list_columns(ColumnRole.PRICE, ColumnRole.FEE, ColumnRole.ACTIVITY, None)
             if not column.is_summed
         ]
-        payments = [column for column in self._find(*_PAID_ROLES) if not column.is_summed]
-        for due in self._find(ColumnRole.AMOUNT_DUE):
+        payments = [column for column in self._list_columns(*_PAID_ROLES) if not column.is_summed]
+
+        for due in self._list_columns(ColumnRole.AMOUNT_DUE):
             are_added = []
-            for row in self._compared:
+            for row in self._compared_rows:
                 extra = sum(column.values[row] for column in extras)
                 paid = sum(column.values[row] for column in payments)
                 if extra and paid:
                     are_added.append(paid == due.values[row] + extra)
 
-            has_terms = any(column.is_summed and column.role not in _PAID_ROLES for column in self._columns)
-            if sum(are_added) * 2 > len(are_added) and not has_terms:
+            if sum(are_added) * 2 > len(are_added) and not self._has_summed_prices():
                 due.role = ColumnRole.PRICE
                 continue
             for column in extras:
                 if column.position > due.position and column.role is not ColumnRole.ACTIVITY:
-                    column.role = None
-                    column.is_asked = True
+                    column.turn_into_question()
 
     def _read_payments(self) -> None:
         """Decide whether each « Payé » is all that was paid, or adds to the other payments."""
-        for column in self._find(ColumnRole.PAYMENT):
+        for column in self._list_columns(ColumnRole.PAYMENT):
             if _has_other_subject(column.title):
-                column.role = None
-                column.is_asked = True
+                column.turn_into_question()
 
-        totals = self._find(ColumnRole.PAYMENT)
-        parts = self._find(ColumnRole.INSTALMENT)
+        totals = self._list_columns(ColumnRole.PAYMENT)
+        parts = self._list_columns(ColumnRole.INSTALMENT)
         for column in totals:
             others = [other for other in (*totals, *parts) if other is not column]
             apart = [other for other in others if not other.is_summed]
-            if len(apart) == len(others) > 0 and not self._includes(column, apart):
-                column.role = ColumnRole.INSTALMENT
+            if others and len(apart) == len(others):
+                self._read_payment_beside(column, apart)
 
         # After « Acompte » or « Versement 1 », « Solde » is either the second payment or what is still owed.
         payments = [column for column in (*totals, *parts) if column.hint is not _Hint.VOUCHER]
         has_deposit = not totals and any(re.search("acompte|arrhes", part.title) for part in parts)
         if has_deposit or (len(payments) == 1 and _RANK.search(payments[0].title)):
-            for column in self._find(ColumnRole.BALANCE):
+            for column in self._list_columns(ColumnRole.BALANCE):
                 if column.title == "solde":
-                    column.role = None
-                    column.is_asked = True
+                    column.turn_into_question()
 
-    def _includes(self, total: _AmountColumn, parts: Sequence[_AmountColumn]) -> bool:
-        """Return whether a column of payments already counts some others. In doubt it does, and is asked about."""
+    def _read_payment_beside(self, total: _AmountColumn, parts: Sequence[_AmountColumn]) -> None:
+        """Make a column of payments an instalment unless it counts the ``parts``. In doubt it does, and is asked."""
         if _RANK.search(total.title) or re.search(_Hint.PERIOD.value, total.title):  # « Versement 1 »
-            return False
+            total.role = ColumnRole.INSTALMENT
+            return
+
         votes = 0
-        for row in self._compared:
-            if not (apart := sum(part.values[row] for part in parts)):
+        for row in self._compared_rows:
+            apart = _sum_row(parts, row)
+            if not apart:
                 continue
-            expected = _sum_row(self._find_prices(), row) - _sum_row(self._find(ColumnRole.BALANCE), row)
+            expected = _sum_row(self._find_prices(), row) - _sum_row(self._list_columns(ColumnRole.BALANCE), row)
             if total.values[row] + apart == expected or total.values[row] < apart:
                 votes -= 1
             elif total.values[row] in (apart, expected):
                 votes += 1
+
         total.is_asked = not votes
-        return votes >= 0
+        if votes < 0:
+            total.role = ColumnRole.INSTALMENT
 
     def _read_net_price(self) -> None:
         """Take the only price as net of the discounts if it was paid despite them. Ask if it merely follows them."""
@@ -512,7 +544,7 @@ class MoneyColumnDetector:
             return
         (price,) = prices
 
-        payments = self._find(ColumnRole.PAYMENT) or self._find(ColumnRole.INSTALMENT)
+        payments = self._find_payments()
         rows = {row for rows in self._discounted_rows.values() for row in rows if _sum_row(payments, row)}
         is_proven = sum(_sum_row(payments, row) == price.values[row] for row in rows) * 2 > len(rows)
         if is_proven or price.position > max(self._discounted_rows):
@@ -520,16 +552,20 @@ class MoneyColumnDetector:
             price.is_asked = not is_proven
 
     def _read_other_columns(self) -> None:
-        has_amounts_paid = any(c.hint is not _Hint.VOUCHER for c in self._find(*_PAID_ROLES, ColumnRole.BALANCE))
-        for position, hint in self._others.items():
+        has_amounts_paid = bool(self._find_without_vouchers(*_PAID_ROLES, ColumnRole.BALANCE))
+        for position, hint in self._non_amount_hints.items():
             if hint is _Hint.DISCOUNT:
                 self.roles[position] = ColumnRole.DEDUCTION
             elif hint is _Hint.VOUCHER:
                 self.roles[position] = ColumnRole.INSTALMENT
-            elif position not in self.roles and not has_amounts_paid and _Hint.PAID not in self._others.values():
+            elif (
+                position not in self.roles
+                and not has_amounts_paid
+                and _Hint.PAID not in self._non_amount_hints.values()
+            ):
                 if hint is _Hint.BALANCE:  # « Soldé ? »
                     self.roles[position] = ColumnRole.PAYMENT
-                elif _Hint.BALANCE not in self._others.values():
+                elif _Hint.BALANCE not in self._non_amount_hints.values():
                     self.asked.add(position)  # how somebody pays does not prove that she has
 
 
@@ -594,8 +630,8 @@ def _drop_earlier_years(headers: Sequence[str], positions: Iterable[int]) -> lis
     earlier = set()
     for (position, year), (other, later) in permutations(years.items(), 2):
         is_same_title = _YEAR.sub("", headers[position]) == _YEAR.sub("", headers[other])
-        are_seasons = year[2] and later[2]
-        if year[1] < later[1] and (is_same_title or are_seasons):
+        are_seasons = year["end"] and later["end"]
+        if year["start"] < later["start"] and (is_same_title or are_seasons):
             earlier.add(position)
     return [position for position in titled if position not in earlier]
 
@@ -613,6 +649,7 @@ def _fit_signs(
         is_after_total |= column.role is ColumnRole.AMOUNT_DUE or column.hint is _Hint.TOTAL
     gaps = [total.values[row] - sum(sign * column.values[row] for column, sign in signs.items()) for row in rows]
 
+    # In two passes, change each sign, or drop its column, wherever this makes the sum hold on more rows.
     for column in (*columns, *columns):
         for sign in (0, 1, -1):
             tried = [gap + (signs[column] - sign) * column.values[row] for gap, row in zip(gaps, rows, strict=True)]

@@ -31,14 +31,15 @@ def guess_custom_fields(
     for extra in extras:
         for title, value in extra.items():
             values[title].append(str(value))
-    candidates = (
-        ExtraField(name=title, kind=kind)
-        for title, texts in values.items()
-        if len(texts) >= _MIN_VALUES and existing_names.isdisjoint((title, normalize(title)))
-        for kind, pattern in _PATTERNS.items()
-        if all(map(pattern.fullmatch, texts))
-    )
-    return [field for field in candidates if _can_parse(field, set(values[field.name]), today)]
+
+    fields = []
+    for title, texts in values.items():
+        if len(texts) < _MIN_VALUES or not existing_names.isdisjoint((title, normalize(title))):
+            continue
+        for kind, pattern in _PATTERNS.items():
+            if all(map(pattern.fullmatch, texts)):
+                fields.append(ExtraField(name=title, kind=kind))
+    return [field for field in fields if _can_parse(field, set(values[field.name]), today)]
 
 
 def _can_parse(field: ExtraField, texts: Collection[str], today: date) -> bool:
