@@ -59,13 +59,36 @@ _STANDARD_SENTENCES = (
     N_("This information is noted."),
     N_("This item is postponed to the next meeting."),
 )
-_FIELD_BY_MISSING_ITEM = {
+_FIELD_BY_MISSING_ITEM = {  # by the untranslated message of the check
     "who chaired": "chaired_by",
     "who kept the minutes": "secretary",
     "the tellers of the election": "tellers",
     "the place of the meeting": "room",
     "the hour of the closing": "closed_at",
 }
+
+
+_CursorAction = Callable[[facts.MinutesLocation], object]
+_Correction = tuple[str, _CursorAction]  # its label, and what opens it
+
+
+def _offer_only(action: _CursorAction) -> list[_Correction]:
+    """Return a single correction. It needs no label, since it opens without a choice."""
+    return [("", action)]
+
+
+def _list_all_resolutions(page: MinutesEditorData) -> list[ResolutionFact]:
+    return [resolution for item in page.facts.all_items for resolution in item.resolutions]
+
+
+def _list_resolution_corrections(fact: ResolutionFact, *, is_meeting_open: bool) -> list[_Correction]:
+    open_text = partial(votes.open_resolution_text_dialog, fact=fact)
+    corrections: list[_Correction] = [(_("Text of the resolution"), open_text)]
+    if fact.text and not fact.presented_text:
+        corrections.append((_("Text changed in the meeting"), partial(open_text, is_changed=True)))
+    if not is_meeting_open:
+        corrections += counts.iter_resolution_corrections(fact)
+    return corrections
 
 
 class MinutesFactActions(QObject):
@@ -80,6 +103,7 @@ class MinutesFactActions(QObject):
         self._text = text
         self._save = save
         self.page: MinutesEditorData | None = None
+
         self.suggestions = MinutesCompleter(text, hour=self._compute_cursor_time, correct=self.correct_current_fact)
         self.suggestions.correction = lambda: _("Edit") if self._build_correction_suggestions() else ""
         text.fact_clicked.connect(self._open_missing_result)
@@ -92,6 +116,7 @@ class MinutesFactActions(QObject):
         self._typing_pause.setInterval(_TYPING_PAUSE_MS)
         self._typing_pause.timeout.connect(self._open_offered_correction)
         text.edited.connect(self._typing_pause.stop)
+
         filter_suggestion_key = text.key_filter
         text.is_correction_pending = self._is_correction_pending
         text.key_filter = lambda event: self._collect_key(event) or filter_suggestion_key(event)
@@ -139,8 +164,8 @@ class MinutesFactActions(QObject):
         elif entry.kind is MinutesEntryKind.ATTENDANCE:
             location = self._save_and_locate_cursor()
             self.correct_attendance(partial(self._go_to_step, MeetingStep.ATTEND, location), edit)
-        elif isinstance(fact := entry.fact, ResolutionFact):
-            self._correct_vote_count(fact, edit)
+        elif isinstance(entry.fact, ResolutionFact):
+            self._correct_vote_count(entry.fact, edit)
         else:
             self._run_at_cursor(lambda location: facts.open_opening_dialog(location).continue_edit(edit))
 
@@ -175,34 +200,47 @@ class MinutesFactActions(QObject):
         """Set the facts to work on and return the additions that can be inserted into the text."""
         self.page = page
         self.suggestions.speakers = page.speakers
-        is_closed = page.live_meeting.closed_at is not None
+
         state = page.live_meeting.meeting.state
         is_held = state not in (MeetingState.OPEN, MeetingState.QUORUM_FAILED, MeetingState.CANCELLED)
-        has_texts = any(item.resolutions for item in page.facts.all_items) and not page.facts.has_failed
-        is_after = is_linked_to_facts and is_held
-        add_movement = facts.open_movement_dialog if is_closed else self._write_movement
-        add_pause = facts.open_pause_dialog if is_closed else self._write_pause
-        additions = [
-            MinutesSuggestion(text, partial(self._run_at_cursor, call), icon=icon, cap=f"/ {letter}")
-            for letter, text, icon, call, is_offered in (
-                ("N", _("New item"), "plus", self._add_topic, is_after),
-                ("V", _("Vote"), "vote", self._add_vote, is_after),
-                ("E", _("Election"), "usercheck", votes.open_minutes_election_dialog, is_after),
-                ("D", _("Decision"), "check", typed_up.open_decision_dialog, is_after),
-                ("M", _("Text changed in the meeting"), "edit", self._add_amendment, is_linked_to_facts and has_texts),
-                ("P", _("Arrival or departure"), "user", add_movement, is_after or (is_linked_to_facts and is_closed)),
-                ("S", _("Suspension"), "pause", add_pause, is_after or (is_linked_to_facts and is_closed)),
-                ("A", _("Annex"), "file", facts.open_annex_dialog, is_linked_to_facts),
-                ("T", _("Standard text"), "list", self._add_sentence, True),
-                ("O", _("Observer"), "people", facts.open_observer_dialog, is_linked_to_facts),
-            )
-            if is_offered and not self._text.isReadOnly()
-        ]
+        can_type_up = is_linked_to_facts and is_held
+        additions = self._list_additions(page, is_linked_to_facts=is_linked_to_facts, can_type_up=can_type_up)
         self.suggestions.additions = additions
+
         usual = [addition for addition in additions if addition.cap in _USUAL_ADDITIONS]
-        if self._context.member_kind.has_organisations or not is_after or not usual:
+        if self._context.member_kind.has_organisations or not can_type_up or not usual:
             return additions
         return [*usual, MinutesSuggestion(_("Something else…"), self._choose_rare_addition, icon="more")]
+
+    def _list_additions(
+        self, page: MinutesEditorData, *, is_linked_to_facts: bool, can_type_up: bool
+    ) -> list[MinutesSuggestion]:
+        if self._text.isReadOnly():
+            return []
+
+        is_closed = page.live_meeting.closed_at is not None
+        has_texts = any(item.resolutions for item in page.facts.all_items) and not page.facts.has_failed
+        can_add_times = can_type_up or (is_linked_to_facts and is_closed)
+        add_movement = facts.open_movement_dialog if is_closed else self._write_movement
+        add_pause = facts.open_pause_dialog if is_closed else self._write_pause
+
+        additions: tuple[tuple[str, str, str, _CursorAction, bool], ...] = (
+            ("N", _("New item"), "plus", self._add_topic, can_type_up),
+            ("V", _("Vote"), "vote", self._add_vote, can_type_up),
+            ("E", _("Election"), "usercheck", votes.open_minutes_election_dialog, can_type_up),
+            ("D", _("Decision"), "check", typed_up.open_decision_dialog, can_type_up),
+            ("M", _("Text changed in the meeting"), "edit", self._add_amendment, is_linked_to_facts and has_texts),
+            ("P", _("Arrival or departure"), "user", add_movement, can_add_times),
+            ("S", _("Suspension"), "pause", add_pause, can_add_times),
+            ("A", _("Annex"), "file", facts.open_annex_dialog, is_linked_to_facts),
+            ("T", _("Standard text"), "list", self._add_sentence, True),
+            ("O", _("Observer"), "people", facts.open_observer_dialog, is_linked_to_facts),
+        )
+        return [
+            MinutesSuggestion(text, partial(self._run_at_cursor, call), icon=icon, cap=f"/ {letter}")
+            for letter, text, icon, call, is_offered in additions
+            if is_offered
+        ]
 
     def _choose_rare_addition(self) -> None:
         self._text.setFocus()
@@ -212,14 +250,17 @@ class MinutesFactActions(QObject):
     def _compute_cursor_time(self) -> datetime | None:
         if self.page is None or self.page.live_meeting.opened_at is None:
             return None
+
         before = self._text.find_preceding_facts()
-        instant = (before[-1].instant if before else None) or self.page.live_meeting.opened_at
-        return min(instant + _JUST_AFTER, self.page.live_meeting.closed_at or instant + _JUST_AFTER)
+        last_instant = before[-1].instant if before else None
+        instant = (last_instant or self.page.live_meeting.opened_at) + _JUST_AFTER
+        return min(instant, self.page.live_meeting.closed_at or instant)
 
     def _save_and_locate_cursor(self) -> facts.MinutesLocation:
         page = self.page
         assert page is not None
         self._save()
+
         meeting = page.live_meeting.meeting
         position = self._text.capture_position()
         starts_at = datetime.combine(meeting.held_on, meeting.starts or time.min, ZoneInfo(meeting.time_zone))
@@ -239,7 +280,7 @@ class MinutesFactActions(QObject):
         before = self._text.find_preceding_facts()
         return before[-1].instant + _JUST_AFTER if before and before[-1].instant else None
 
-    def _run_at_cursor(self, call: Callable[[facts.MinutesLocation], object]) -> None:
+    def _run_at_cursor(self, call: _CursorAction) -> None:
         self._text.setFocus()
         call(self._save_and_locate_cursor())
 
@@ -260,17 +301,14 @@ class MinutesFactActions(QObject):
 
     def _find_item_resolutions(self, location: facts.MinutesLocation) -> list[ResolutionFact]:
         """Return the resolutions of the agenda item that holds the cursor."""
-        return [
-            resolution
-            for item in location.page.facts.all_items
-            if (item.id or None) == location.item_id
-            for resolution in item.resolutions
-        ]
+        resolutions: list[ResolutionFact] = []
+        for item in location.page.facts.all_items:
+            if (item.id or None) == location.item_id:
+                resolutions += item.resolutions
+        return resolutions
 
     def _add_amendment(self, location: facts.MinutesLocation) -> None:
-        resolutions = self._find_item_resolutions(location) or [
-            resolution for item in location.page.facts.all_items for resolution in item.resolutions
-        ]
+        resolutions = self._find_item_resolutions(location) or _list_all_resolutions(location.page)
         self._choose(
             [
                 MinutesSuggestion(
@@ -297,14 +335,11 @@ class MinutesFactActions(QObject):
             )
             for resolution in unvoted
         ]
-        self._choose(
-            [
-                *suggestions,
-                MinutesSuggestion(
-                    _("Another standard text"), partial(votes.open_vote_count_dialog, location), icon="plus"
-                ),
-            ]
+
+        other = MinutesSuggestion(
+            _("Another standard text"), partial(votes.open_vote_count_dialog, location), icon="plus"
         )
+        self._choose([*suggestions, other])
 
     def _write_movement(self, location: facts.MinutesLocation) -> object:
         return typed_up.open_movement_sentence_dialog(location, self._insert_sentence)
@@ -314,12 +349,13 @@ class MinutesFactActions(QObject):
 
     def _add_sentence(self, location: facts.MinutesLocation) -> None:
         meeting = location.page.live_meeting.meeting
-        usual = [
-            get_standard_resolution_text(item.subject, meeting.kind, item.title)
-            for item in meeting.agenda
-            if item.id == location.item_id
-        ]
-        texts = (*(() if self._find_item_resolutions(location) else filter(None, usual)), *map(_, _STANDARD_SENTENCES))
+        item = next((item for item in meeting.agenda if item.id == location.item_id), None)
+        texts = [_(sentence) for sentence in _STANDARD_SENTENCES]
+        if item is not None and not self._find_item_resolutions(location):
+            standard_text = get_standard_resolution_text(item.subject, meeting.kind, item.title)
+            if standard_text:
+                texts.insert(0, standard_text)
+
         self._choose(
             [MinutesSuggestion(sentence, partial(self._insert_sentence, sentence), icon="list") for sentence in texts],
             560,
@@ -347,72 +383,64 @@ class MinutesFactActions(QObject):
             for text, call in self._list_corrections(entry, page)
         ]
 
-    def _list_corrections(
-        self, entry: MinutesEntry, page: MinutesEditorData
-    ) -> list[tuple[str, Callable[[facts.MinutesLocation], object]]]:
+    def _list_corrections(self, entry: MinutesEntry, page: MinutesEditorData) -> list[_Correction]:
         fact = entry.fact
         is_open = page.live_meeting.meeting.state is MeetingState.OPEN
+
+        # Agenda items, votes and elections.
         if is_result_missing(fact):
-            return [("", partial(votes.open_result_dialog, fact=fact))]
+            return _offer_only(partial(votes.open_result_dialog, fact=fact))
         if isinstance(fact, ItemFact) and fact.id and not is_open:
-            return [("", partial(typed_up.open_topic_dialog, item_id=fact.id))]
+            return _offer_only(partial(typed_up.open_topic_dialog, item_id=fact.id))
         if isinstance(fact, ResolutionFact) and fact.is_typed_up and is_for_or_against(fact):
-            return [("", partial(votes.open_vote_count_dialog, fact=fact))]
+            return _offer_only(partial(votes.open_vote_count_dialog, fact=fact))
         if isinstance(fact, ElectionFact) and (fact.is_typed_up or not (is_open or fact.rounds)):
-            return [("", partial(votes.open_minutes_election_dialog, election_id=fact.id))]
+            return _offer_only(partial(votes.open_minutes_election_dialog, election_id=fact.id))
         if entry.kind is MinutesEntryKind.DECISIONS:
-            return [("", partial(self._go_to_step, MeetingStep.DECISIONS))]
+            return _offer_only(partial(self._go_to_step, MeetingStep.DECISIONS))
         if entry.kind is MinutesEntryKind.ATTENDANCE:
             return self._list_attendance_corrections(page)
         if isinstance(fact, ResolutionFact):
-            corrections: list[tuple[str, Callable[[facts.MinutesLocation], object]]] = [
-                (_("Text of the resolution"), partial(votes.open_resolution_text_dialog, fact=fact))
-            ]
-            if fact.text and not fact.presented_text:
-                corrections.append(
-                    (
-                        _("Text changed in the meeting"),
-                        partial(votes.open_resolution_text_dialog, fact=fact, is_changed=True),
-                    )
-                )
-            return corrections if is_open else [*corrections, *counts.iter_resolution_corrections(fact)]
+            return _list_resolution_corrections(fact, is_meeting_open=is_open)
         if isinstance(fact, ElectionFact):
             return list(counts.iter_election_corrections(fact))
+
+        # Notes and annexes.
         if isinstance(fact, NoteFact):
-            return [("", partial(facts.open_note_dialog, note_id=fact.id))]
+            return _offer_only(partial(facts.open_note_dialog, note_id=fact.id))
         if isinstance(fact, AnnexFact):
-            return [("", partial(facts.open_annex_title_dialog, annex=fact))]
+            return _offer_only(partial(facts.open_annex_title_dialog, annex=fact))
         if entry.kind is MinutesEntryKind.ANNEXES:
             return [(annex.title, partial(facts.open_annex_title_dialog, annex=annex)) for annex in page.facts.annexes]
+
+        return self._list_proceedings_corrections(entry, is_meeting_open=is_open)
+
+    def _list_proceedings_corrections(self, entry: MinutesEntry, *, is_meeting_open: bool) -> list[_Correction]:
+        """List the corrections of the convocation, opening, closing, suspensions, arrivals and departures."""
         if entry.kind is MinutesEntryKind.CONVOCATION:
-            return [("", facts.correct_convocation)]
-        if entry.kind in (MinutesEntryKind.OPENING, MinutesEntryKind.END):
-            return [
-                (
-                    "",
-                    partial(
-                        facts.open_opening_dialog, focus_key="closed_at" if entry.kind is MinutesEntryKind.END else ""
-                    ),
-                )
-            ]
-        if entry.kind in (MinutesEntryKind.MOVEMENT, MinutesEntryKind.PAUSE) and is_open:
-            return [("", lambda location: self._context.go_to(LiveMeetingRoute(location.meeting_id)))]
-        if isinstance(fact, PauseFact):
-            return [("", partial(facts.open_pause_dialog, pause_id=fact.id))]
+            return _offer_only(facts.correct_convocation)
+        if entry.kind is MinutesEntryKind.OPENING:
+            return _offer_only(facts.open_opening_dialog)
+        if entry.kind is MinutesEntryKind.END:
+            return _offer_only(partial(facts.open_opening_dialog, focus_key="closed_at"))
+
+        if entry.kind in (MinutesEntryKind.MOVEMENT, MinutesEntryKind.PAUSE) and is_meeting_open:
+            return _offer_only(lambda location: self._context.go_to(LiveMeetingRoute(location.meeting_id)))
+        if isinstance(entry.fact, PauseFact):
+            return _offer_only(partial(facts.open_pause_dialog, pause_id=entry.fact.id))
         if entry.kind is MinutesEntryKind.MOVEMENT:
-            return [("", partial(facts.open_movement_dialog, movement_id=int(entry.key.split()[1])))]
+            _kind, movement_id = entry.key.split()  # as ``build_entry_key`` wrote it
+            return _offer_only(partial(facts.open_movement_dialog, movement_id=int(movement_id)))
         return []
 
-    def _list_attendance_corrections(
-        self, page: MinutesEditorData
-    ) -> list[tuple[str, Callable[[facts.MinutesLocation], object]]]:
+    def _list_attendance_corrections(self, page: MinutesEditorData) -> list[_Correction]:
         show_list = partial(self._go_to_step, MeetingStep.ATTEND)
         if page.live_meeting.opened_at is None:
-            return [("", lambda location: self.correct_attendance(partial(show_list, location)))]
+            return _offer_only(lambda location: self.correct_attendance(partial(show_list, location)))
         if page.live_meeting.closed_at is None:
             return []
 
-        corrections: list[tuple[str, Callable[[facts.MinutesLocation], object]]] = [
+        corrections: list[_Correction] = [
             (_("Arrival or departure"), facts.open_missed_checkin_dialog),
             (_("Observer"), facts.open_observer_dialog),
             (_("Proxies"), partial(self._go_to_step, MeetingStep.PROXIES)),
@@ -455,14 +483,13 @@ class MinutesFactActions(QObject):
     def open_fix(self, check: MinutesCheck) -> None:
         """Open the dialog or page that supplies the item reported missing by ``check``."""
         location = self._save_and_locate_cursor()
-        matches = (
-            resolution
-            for item in location.page.facts.all_items
-            for resolution in item.resolutions
-            if resolution.id == check.subject_id
-        )
+
+        def find_resolution() -> ResolutionFact:
+            return next(fact for fact in _list_all_resolutions(location.page) if fact.id == check.subject_id)
+
         if check.goal is MinutesFixTarget.OPENING:
-            facts.open_opening_dialog(location, _FIELD_BY_MISSING_ITEM.get(check.reason[0], ""))
+            message, _values = check.reason
+            facts.open_opening_dialog(location, _FIELD_BY_MISSING_ITEM.get(message, ""))
         elif check.goal in (MinutesFixTarget.CONVOCATION, MinutesFixTarget.NOTICE):
             facts.correct_convocation(location)
         elif check.goal is MinutesFixTarget.ITEM:
@@ -478,10 +505,13 @@ class MinutesFactActions(QObject):
             assert isinstance(fact_to_complete, (AwaitedFact, ResolutionFact, ElectionFact))
             votes.open_result_dialog(location, fact_to_complete)
         elif check.goal is MinutesFixTarget.RESOLUTION:
-            votes.open_resolution_text_dialog(location, next(matches))
-        elif (
-            fact := next(matches)
-        ).state is ResolutionState.OPEN or location.page.live_meeting.meeting.state is MeetingState.OPEN:
+            votes.open_resolution_text_dialog(location, find_resolution())
+        else:
+            self._open_vote_fix(location, find_resolution())
+
+    def _open_vote_fix(self, location: facts.MinutesLocation, fact: ResolutionFact) -> None:
+        """Go to the live meeting if it or the vote is still open; else open the dialog of the counts."""
+        if fact.state is ResolutionState.OPEN or location.page.live_meeting.meeting.state is MeetingState.OPEN:
             self._context.go_to(LiveMeetingRoute(location.meeting_id))
         else:
             votes.open_vote_count_dialog(location, fact)
@@ -489,11 +519,11 @@ class MinutesFactActions(QObject):
     @needs(Permission.SECRETARIAT)
     def apply_default(self, check: MinutesCheck) -> None:
         """Fill a missing item with its default: the standard resolution text or the usual mandate end date."""
-        writing = self._context.opened.minutes
+        minutes = self._context.opened.minutes
         usual = check.suggestion
         self._save()
         if isinstance(usual, date):
-            act(self._context, lambda _p: writing.set_mandate_end(check.subject_id, usual), owner=self)
+            act(self._context, lambda _p: minutes.set_mandate_end(check.subject_id, usual), owner=self)
         elif usual:
             command = WriteResolution(resolution_id=check.subject_id, text=usual)
-            act(self._context, lambda _p: writing.write_resolution(command), owner=self)
+            act(self._context, lambda _p: minutes.write_resolution(command), owner=self)

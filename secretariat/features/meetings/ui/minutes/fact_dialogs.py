@@ -79,9 +79,9 @@ class MinutesLocation:
 
     def to_local_time(self, at: datetime | None) -> time | None:
         """Convert an instant to the time of day in the meeting's time zone, truncated to the minute."""
-        return (
-            at.astimezone(ZoneInfo(self.page.facts.time_zone)).time().replace(second=0, microsecond=0) if at else None
-        )
+        if at is None:
+            return None
+        return at.astimezone(ZoneInfo(self.page.facts.time_zone)).time().replace(second=0, microsecond=0)
 
     def to_instant(self, hour: time, near: datetime | None = None) -> datetime:
         """Convert a local time of day to the instant closest to ``near``, by default to this location's instant."""
@@ -121,7 +121,7 @@ class MinutesLocation:
 def open_movement_dialog(location: MinutesLocation, movement_id: int | None = None) -> FactDialog:
     """Open a dialog to add a forgotten arrival or departure, or to correct ``movement_id``."""
     detail = location.page.live_meeting
-    writing = location.context.opened.minutes
+    minutes = location.context.opened.minutes
     existing = next((movement for movement in detail.movements if movement.id == movement_id), None)
     people = [
         NameChoice(
@@ -133,17 +133,20 @@ def open_movement_dialog(location: MinutesLocation, movement_id: int | None = No
         )
         for elector in detail.electors
     ]
+
     dialog = location.build_dialog(_("Arrival or departure"), _("The quorum of later votes will be recalculated."), 340)
     name_field = NamePicker(people, unknown=N_("Nobody on the roll has this name."))
-    movement_field = ComboField([(key, _(step[2])) for key, step in _MOVEMENT_OPTIONS.items()])
+    movement_field = ComboField([(key, _(text)) for key, (_kind, _mode, text) in _MOVEMENT_OPTIONS.items()])
     dialog.form.add("who", _("Who"), name_field, required=True)
     dialog.form.add("step", _("What happened"), movement_field, 7)
     dialog.form.add_time("at", _("Time"), span=5, required=True)
 
     def preselect_movement() -> None:
-        if existing is None and (party_id := name_field.known_value()) is not None:
-            moment = detail.snapshot(location.at)
-            movement_field.set_value("left" if party_id in {*moment.present, *moment.guests} else "room")
+        party_id = name_field.known_value() if existing is None else None
+        if party_id is not None:
+            snapshot = detail.snapshot(location.at)
+            is_present = party_id in snapshot.present or party_id in snapshot.guests
+            movement_field.set_value("left" if is_present else "room")
 
     def build_command(values: dict[str, Any]) -> CorrectMovement:
         kind, mode, _text = _MOVEMENT_OPTIONS[values["step"]]
@@ -163,13 +166,14 @@ def open_movement_dialog(location: MinutesLocation, movement_id: int | None = No
         values["who"] = existing.party_id
         values["step"] = "left" if existing.kind is MovementKind.LEFT else existing.mode.value
         location.watch(dialog, lambda page: [row for row in page.live_meeting.movements if row.id == movement_id])
-        dialog.add_secondary_action(_("Delete from the minutes"), partial(writing.remove_movement, existing.id))
+        dialog.add_secondary_action(_("Delete from the minutes"), partial(minutes.remove_movement, existing.id))
+
     name_field.textChanged.connect(preselect_movement)
     return dialog.open_with(
         location.build_draft_name("movement", movement_id),
         values,
         build_command,
-        writing.correct_movement,
+        minutes.correct_movement,
         "at" if existing else "who",
     )
 
@@ -181,15 +185,17 @@ def open_missed_checkin_dialog(location: MinutesLocation) -> FactDialog:
 
 def open_pause_dialog(location: MinutesLocation, pause_id: int | None = None) -> FactDialog:
     """Open a dialog to add a forgotten suspension of the meeting, or to correct ``pause_id``."""
-    writing = location.context.opened.minutes
+    minutes = location.context.opened.minutes
     existing = next((pause for pause in location.page.live_meeting.pauses if pause.id == pause_id), None)
-    start, end = (existing.from_at, existing.to_at) if existing else (location.at, None)
+    start = existing.from_at if existing else location.at
+    end = existing.to_at if existing else None
+
     dialog = location.build_dialog(_("Suspension"), height=260)
     dialog.form.add_time("from_at", _("Suspended at"), span=6, required=True)
     dialog.form.add_time("to_at", _("Resumed at"), span=6, required=True)
     if existing is not None:
         location.watch(dialog, lambda page: [row for row in page.live_meeting.pauses if row.id == pause_id])
-        dialog.add_secondary_action(_("Delete from the minutes"), partial(writing.remove_pause, existing.id))
+        dialog.add_secondary_action(_("Delete from the minutes"), partial(minutes.remove_pause, existing.id))
 
     def build_command(values: dict[str, Any]) -> CorrectPause:
         return CorrectPause(
@@ -201,22 +207,22 @@ def open_pause_dialog(location: MinutesLocation, pause_id: int | None = None) ->
         )
 
     values = {"from_at": location.to_local_time(start), "to_at": location.to_local_time(end)}
-    return dialog.open_with(location.build_draft_name("pause", pause_id), values, build_command, writing.correct_pause)
+    return dialog.open_with(location.build_draft_name("pause", pause_id), values, build_command, minutes.correct_pause)
 
 
 def open_note_dialog(location: MinutesLocation, note_id: int) -> FactDialog:
     """Open a dialog to edit or remove a note taken during the meeting."""
-    writing = location.context.opened.minutes
+    minutes = location.context.opened.minutes
     note = next(candidate for candidate in location.page.live_meeting.notes if candidate.id == note_id)
     dialog = location.build_dialog(_("Note for the minutes"))
     dialog.form.add_paragraphs("text", _("Text"), required=True)
-    dialog.add_secondary_action(_("Remove the note"), partial(writing.delete_note, note_id))
+    dialog.add_secondary_action(_("Remove the note"), partial(minutes.delete_note, note_id))
 
     def build_command(values: dict[str, Any]) -> TakeNote:
         return TakeNote(meeting_id=location.meeting_id, note_id=note_id, text=values["text"], version=note.version)
 
     return dialog.open_with(
-        location.build_draft_name("note", note_id), {"text": note.text}, build_command, writing.correct_note
+        location.build_draft_name("note", note_id), {"text": note.text}, build_command, minutes.correct_note
     )
 
 
@@ -229,6 +235,7 @@ def open_opening_dialog(location: MinutesLocation, focus_key: str = "") -> FactD
     # Until the meeting is held, its own form changes what the convocation announces.
     is_held = detail.meeting.state in HELD_MEETING_STATES
     has_date = can_correct_date(detail.meeting)
+
     hint = "" if has_date else _("To change the date, choose “Edit the meeting” on the meeting’s page.")
     dialog = location.build_dialog(_("Officers, place and times"), hint, height=540 if is_held else 420)
     form = dialog.form
@@ -238,6 +245,7 @@ def open_opening_dialog(location: MinutesLocation, focus_key: str = "") -> FactD
     if has_date:
         day = DateEdit(DateTense.PAST, today=location.context.today)
         form.add("held_on", _("Date of the meeting"), day, 6, required=True)
+
     form.add_text("room", _("Room"), span=6)
     if is_closed or (detail.opened_at is None and (is_held or not detail.meeting.issued_count)):
         form.add_time("opened_at", _("Opened at"), span=3, required=is_closed)
@@ -266,13 +274,15 @@ def open_opening_dialog(location: MinutesLocation, focus_key: str = "") -> FactD
             over=initial_values,
         )
 
-    call = location.context.opened.minutes.correct_opening
-    proposed = {key: name for key, name in location.page.usual_officers.items() if not initial_values[key]}
+    values = initial_values
+    if not initial_values["chaired_by"]:
+        proposed = {key: name for key, name in location.page.usual_officers.items() if not initial_values[key]}
+        values = initial_values | proposed
     return dialog.open_with(
         location.build_draft_name("opening"),
-        initial_values if initial_values["chaired_by"] else initial_values | proposed,
+        values,
         build_command,
-        call,
+        location.context.opened.minutes.correct_opening,
         focus_key if focus_key in form.fields else "",
     )
 
@@ -382,6 +392,7 @@ def open_annex_dialog(location: MinutesLocation) -> FactDialog | None:
     if not documents:
         _annex_file(location)
         return None
+
     dialog = location.build_dialog(_("Annex"), height=260)
     dialog.form.add(
         "document", _("Document"), ComboField([(document.id, document.title) for document in documents.values()])
@@ -428,11 +439,11 @@ def _annex_file(location: MinutesLocation) -> None:
 
 def open_annex_title_dialog(location: MinutesLocation, annex: AnnexFact) -> FactDialog:
     """Open a dialog to rename or remove an annex."""
-    writing = location.context.opened.minutes
+    minutes = location.context.opened.minutes
     dialog = location.build_dialog(_("Annex"), annex.file_name, 270)
     dialog.form.add_text("title", _("Title"), required=True)
-    dialog.add_secondary_action(_("Remove the annex"), partial(writing.remove_annex, annex.id))
-    rename: Callable[[str], None] = partial(writing.rename_annex, annex.id)
+    dialog.add_secondary_action(_("Remove the annex"), partial(minutes.remove_annex, annex.id))
+    rename: Callable[[str], None] = partial(minutes.rename_annex, annex.id)
     return dialog.open_with(
         location.build_draft_name("annex", annex.id), {"title": annex.title}, lambda values: values["title"], rename
     )

@@ -78,6 +78,7 @@ class _StepDialog(ModalDialog):
         self._perform = perform
         self._on_done = on_done
         self._is_draft_attached = False
+
         self.error_strip = ResultStrip("bad", "")
         self.form = FormWidget()
         fill_layout(self.body, self.form, self.error_strip, None)
@@ -95,6 +96,7 @@ class _StepDialog(ModalDialog):
         if not self.form.validate_all():
             self.form.focus(self.form.invalid_keys()[0])
             return
+
         app = self._app
         perform = self._perform
         values = self.form.values()
@@ -152,6 +154,7 @@ class ApproveDialog(_StepDialog):
             lambda app, values: app.minute_book.approve(detail.id, values["in_meeting_id"], values["on"]),
             on_done,
         )
+
         later = find_later_meetings(detail, meetings)
         self._meeting_dates = {meeting.id: meeting.held_on for meeting in later}
         self.meeting = ComboField(
@@ -163,6 +166,7 @@ class ApproveDialog(_StepDialog):
         self.on = DateEdit(DateTense.PAST, today=lambda: detail.today)
         self.form.add("in_meeting_id", _("Approved by"), self.meeting)
         self.form.add("on", _("On"), self.on, 6, required=True)
+
         self.meeting.set_value(next((meeting.id for meeting in later if meeting.held_on <= detail.today), None))
         self._fill_date()
         self.meeting.currentIndexChanged.connect(self._fill_date)
@@ -190,7 +194,10 @@ class FinishDialog(_StepDialog):
         place: str = "",
     ) -> None:
         self._is_blocked = any(check.is_required for check in missing)
-        lines = min(len(missing), _MAX_VISIBLE_ITEMS) - (2 if self._is_blocked or not missing else 0)
+
+        extra_lines = min(len(missing), _MAX_VISIBLE_ITEMS)
+        if self._is_blocked or not missing:  # The form is hidden, or there is no strip.
+            extra_lines -= 2
         super().__init__(
             context,
             parent,
@@ -199,8 +206,9 @@ class FinishDialog(_StepDialog):
             _("Finish"),
             lambda app, values: app.minute_book.finish(detail.id, values["on"], place=values["place"]),
             on_done,
-            QSize(560, _SIZE.height() + _ITEM_HEIGHT * lines),
+            QSize(560, _SIZE.height() + _ITEM_HEIGHT * extra_lines),
         )
+
         self.place = QLineEdit(place)
         self.form.add("place", _("Written in"), self.place, 6)
         self.on = DateEdit(DateTense.PAST, context.today(), today=context.today)
@@ -209,7 +217,8 @@ class FinishDialog(_StepDialog):
         self.form.add_widget(label(explanation, "small", wrap=True))
         if missing:
             self._show_missing(missing)
-        (self.complete if self._is_blocked else self.on).setFocus()
+        target = self.complete if self._is_blocked else self.on
+        target.setFocus()
 
     def submit(self) -> None:
         """Finish the minutes, unless a required item is missing."""
@@ -223,8 +232,10 @@ class FinishDialog(_StepDialog):
                 listed.add(build_icon_row("errorc", "bad", check.text))
             else:
                 listed.add(build_icon_row("alert", "warn", check.text))
+
         content = Panel("surface", margins=(0,), spacing=0)
         content.add(listed, None)
+
         has_facts_to_check = not self._is_blocked and not all(check.is_omission for check in missing)
         if self._is_blocked:
             message = format_missing_count([check for check in missing if check.is_required])
@@ -237,6 +248,7 @@ class FinishDialog(_StepDialog):
         reason = _("Complete the items marked in red before finishing.") if self._is_blocked else ""
         self.body.insertWidget(0, ResultStrip("bad" if self._is_blocked else "warn", message, reason))
         self.body.insertWidget(1, ScrollColumn(content), 100)
+
         kind: ButtonKind = "primary" if self._is_blocked else "secondary"
         verb = _("See") if has_facts_to_check else _("Complete them")
         self.complete = self.add_button(verb, kind, on=self._complete, is_default=self._is_blocked)
@@ -272,11 +284,13 @@ class MinutesWorkflow(QObject):
         app = self._app
         if detail is None:
             return
+
         if detail.minutes_state in LOCKED_MINUTES:  # signed with an earlier program version, so already dated
             act(
                 self._context, lambda _p: app.minute_book.finish(detail.id), on_done=self._on_finished, owner=self._view
             )
             return
+
         self._save_now()
         act(
             self._context,
@@ -313,7 +327,7 @@ class MinutesWorkflow(QObject):
     def show_pdf(self) -> None:
         """Open a print preview of the minutes. Finished minutes use their archived PDF."""
         detail = self.detail
-        register = self._app.minute_book
+        minute_book = self._app.minute_book
         if detail is None:
             return
         self._save_now()
@@ -323,7 +337,7 @@ class MinutesWorkflow(QObject):
             preview_print(
                 self._context,
                 self._view,
-                lambda target, progress: register.print_minutes(detail.id, target, progress),
+                lambda target, progress: minute_book.print_minutes(detail.id, target, progress),
                 title=name,
                 file_name=f"{for_document(name)}.pdf",
                 progress_title=_("Minutes"),
@@ -358,14 +372,14 @@ class MinutesWorkflow(QObject):
             on_done=lambda content: show_pdf(self._context, window, name, f"{for_document(name)}.pdf", content),
         )
 
-    def _ask_to_finish(self, detail: MeetingDetail, loaded: Any) -> None:
+    def _ask_to_finish(self, detail: MeetingDetail, loaded: tuple[Sequence[MinutesCheck], str]) -> None:
         checks, city = loaded
         missing = [check for check in checks if not check.is_met]
         dialog = FinishDialog(self._context, self._view, detail, missing, self._on_finished, city or detail.city)
         dialog.missing_requested.connect(self.missing_requested)
         dialog.open()
 
-    def _ask_approval(self, detail: MeetingDetail, meetings: Any) -> None:
+    def _ask_approval(self, detail: MeetingDetail, meetings: Sequence[MeetingRow]) -> None:
         ApproveDialog(self._context, self._view, detail, meetings, lambda _done: None).open()
 
     def _on_finished(self, document: SignedDocumentRow) -> None:

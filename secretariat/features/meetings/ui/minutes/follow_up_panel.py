@@ -57,7 +57,8 @@ _TOP = Qt.AlignmentFlag.AlignTop
 
 def _load_approval(app: Application, meeting_id: int) -> tuple[ApprovalRow, PostMeetingTasks | None]:
     approval = app.minute_book.approval(meeting_id)
-    return approval, app.minute_book.post_meeting_tasks(meeting_id) if approval.state in LOCKED_MINUTES else None
+    tasks = app.minute_book.post_meeting_tasks(meeting_id) if approval.state in LOCKED_MINUTES else None
+    return approval, tasks
 
 
 class FinishedMinutesPanel(Panel):
@@ -73,6 +74,7 @@ class FinishedMinutesPanel(Panel):
         self._offers_sending = offers_sending
         self._print_actions = MeetingPrintActions(context, self)
         self._live = LiveQuery(self, context)
+
         self.buttons: dict[str, QPushButton] = {}
         self._tasks = Panel("surface", margins=(0,), spacing=10)
         holder = Panel("surface", margins=(16, 14, 16, 8), spacing=0)
@@ -81,9 +83,9 @@ class FinishedMinutesPanel(Panel):
 
     def open_meeting(self, meeting: MeetingDetail) -> None:
         """Show the follow-up tasks of a meeting's minutes. Nothing is reloaded if the meeting is the same."""
-        is_other = self._detail is None or self._detail.id != meeting.id
+        is_other_meeting = self._detail is None or self._detail.id != meeting.id
         self._detail = meeting
-        if is_other:
+        if is_other_meeting:
             self._loaded = None
             clear_layout(self._tasks.content)
             self._live.set_query(partial(_load_approval, meeting_id=meeting.id), self._show)
@@ -93,14 +95,16 @@ class FinishedMinutesPanel(Panel):
         meeting = self._detail
         if loaded == self._loaded or meeting is None:
             return
-        focused = next(
-            (key for key, task_button in self.buttons.items() if self._loaded and task_button.hasFocus()), ""
-        )
+
+        focused_key = ""
+        if self._loaded:
+            focused_key = next((key for key, task_button in self.buttons.items() if task_button.hasFocus()), "")
         self._loaded = loaded
         self.buttons = {}
         clear_layout(self._tasks.content)
         if follow_up is None:
             return
+
         self._show_versions(approval)
         self._tasks.add(divider_line(), label(_("Next steps"), "sub"))
         self._show_declaration(meeting, approval, follow_up)
@@ -108,11 +112,12 @@ class FinishedMinutesPanel(Panel):
         self._show_sending(meeting, follow_up)
         self._show_mandates(follow_up)
         self._show_approval(meeting, approval)
+
         buttons = list(self.buttons.values())
         for before, after in pairwise(buttons):
             QWidget.setTabOrder(before, after)
-        if focused and buttons:
-            self.buttons.get(focused, buttons[0]).setFocus()
+        if focused_key and buttons:
+            self.buttons.get(focused_key, buttons[0]).setFocus()
 
     def _show_versions(self, approval: ApprovalRow) -> None:
         versions = select_versions(approval.documents)
@@ -122,6 +127,7 @@ class FinishedMinutesPanel(Panel):
             self._add_task("lock", "ok", title, _("Print the PDF to have it signed."), see)
         else:
             self._add_task("lock", "warn", _("Not in the minute book yet"), _("Click “Finish” to add these minutes."))
+
         if len(approval.documents) == 1:
             return
         for rank, document in enumerate(approval.documents):
@@ -134,35 +140,41 @@ class FinishedMinutesPanel(Panel):
             self._tasks.add(wrap_layout(row(self._build_button(f"document {rank}", text, show, "file", "link"), None)))
 
     def _show_declaration(self, meeting: MeetingDetail, approval: ApprovalRow, follow_up: PostMeetingTasks) -> None:
+        if follow_up.deadline is None and not follow_up.mandate_count and meeting.kind not in ASSEMBLIES:
+            return
+
         is_recent = meeting.today < add_months(meeting.held_on, 12)  # older meetings are no longer flagged
         is_due = follow_up.deadline is not None and follow_up.declared_on is None and is_recent
-        if follow_up.deadline is not None or follow_up.mandate_count or meeting.kind in ASSEMBLIES:
-            kind: ButtonKind = "primary" if is_due else "secondary"
-            ask = partial(open_prefecture_pack_dialog, self._context, self, meeting)
-            buttons = [self._build_button("pack", _("Prepare the folder"), ask, "folder", kind)]
-            tone: Tone = "ok" if follow_up.deadline else "neutral"
-            if follow_up.deadline is None:
-                title = _("Folder for the bank or a funder")
-                detail = _("nothing to declare to the prefecture")
-            elif follow_up.declared_on is not None:
-                title = _("Declared to the prefecture")
-                detail = _("on {date}", date=format_date(follow_up.declared_on))
-                if _is_corrected_since(approval, follow_up.declared_on):
-                    detail = _("{when}. If the correction changed what you declared, declare it again.", when=detail)
-                    tone = "warn"
+        kind: ButtonKind = "primary" if is_due else "secondary"
+        ask = partial(open_prefecture_pack_dialog, self._context, self, meeting)
+        buttons = [self._build_button("pack", _("Prepare the folder"), ask, "folder", kind)]
+
+        tone: Tone
+        if follow_up.deadline is None:
+            title = _("Folder for the bank or a funder")
+            detail = _("nothing to declare to the prefecture")
+            tone = "neutral"
+        elif follow_up.declared_on is not None:
+            title = _("Declared to the prefecture")
+            detail = _("on {date}", date=format_date(follow_up.declared_on))
+            tone = "ok"
+            if _is_corrected_since(approval, follow_up.declared_on):
+                detail = _("{when}. If the correction changed what you declared, declare it again.", when=detail)
+                tone = "warn"
+        else:
+            title = _format_declaration_title(follow_up)
+            day = follow_up.deadline.target
+            when = format_day_month(day) if day.year == meeting.today.year else format_date(day)
+            if follow_up.deadline.rolled < meeting.today:
+                detail = _("to the prefecture: the deadline of {date} has passed", date=when)
+                tone = "bad" if is_due else "neutral"
             else:
-                title = _format_declaration_title(follow_up)
-                is_late = follow_up.deadline.rolled < meeting.today
-                day = follow_up.deadline.target
-                when = format_day_month(day) if day.year == meeting.today.year else format_date(day)
                 detail = _("to the prefecture, by {date}", date=when)
                 tone = "warn"
-                if is_late:
-                    detail = _("to the prefecture: the deadline of {date} has passed", date=when)
-                    tone = "bad" if is_due else "neutral"
-                declare = partial(self._declare, meeting)
-                buttons.append(self._build_button("declared", _("Mark as done"), declare, kind="link"))
-            self._add_task("bank", tone, title, detail, *buttons)
+            declare = partial(self._declare, meeting)
+            buttons.append(self._build_button("declared", _("Mark as done"), declare, kind="link"))
+
+        self._add_task("bank", tone, title, detail, *buttons)
 
     def _show_sending(self, meeting: MeetingDetail, follow_up: PostMeetingTasks) -> None:
         if follow_up.reader_count and self._offers_sending:
@@ -174,6 +186,7 @@ class FinishedMinutesPanel(Panel):
             self._add_task(
                 "send", "ok" if follow_up.sent_count >= follow_up.reader_count else "info", title, detail, send
             )
+
         if follow_up.has_votes:
             choose = self._build_button(
                 "extract", _("Choose"), partial(self._print_actions.open_extract_dialog, meeting), "list"
@@ -216,12 +229,8 @@ class FinishedMinutesPanel(Panel):
                 detail = _("will be suggested for the agenda of {meeting}", meeting=name)
             else:
                 detail = _("will be first on the agenda of {meeting}", meeting=name)
-            note = self._build_button(
-                "approve",
-                _("Mark as approved…"),
-                self.workflow.approve,
-                kind="link",
-            )
+
+            note = self._build_button("approve", _("Mark as approved…"), self.workflow.approve, kind="link")
             restrict(Permission.SECRETARIAT, note)
             self._add_task("checkcircle", "neutral", _("Approval"), detail, note)
 
@@ -237,7 +246,8 @@ class FinishedMinutesPanel(Panel):
     def _build_button(
         self, key: str, text: str, on: Callable[[], Any], icon: str = "", kind: ButtonKind = "secondary"
     ) -> QPushButton:
-        task_button = self.buttons[key] = button(text, kind, icon=icon, on=on, compact=True)
+        task_button = button(text, kind, icon=icon, on=on, compact=True)
+        self.buttons[key] = task_button
         return task_button
 
     def _build_link(self, key: str, text: str, route: Route, icon: str = "", kind: ButtonKind = "link") -> QPushButton:
@@ -271,15 +281,16 @@ def _build_text_column(title: str, detail: str) -> QVBoxLayout:
 
 def _format_declaration_title(follow_up: PostMeetingTasks) -> str:
     count = follow_up.incoming_count
-    subjects = [
-        ngettext("the new director", "the {count} new directors", count) if count else "",
-        _("the change of officers") if follow_up.has_other_officers and not count else "",
-        _("the new statutes") if follow_up.amending else "",
-        _("the new registered office") if follow_up.moves_head_office else "",
-    ]
-    return _(
-        "Declare {things}", things=format_list([subject for subject in subjects if subject] or [_("the dissolution")])
-    )
+    subjects = []
+    if count:
+        subjects.append(ngettext("the new director", "the {count} new directors", count))
+    elif follow_up.has_other_officers:
+        subjects.append(_("the change of officers"))
+    if follow_up.amending:
+        subjects.append(_("the new statutes"))
+    if follow_up.moves_head_office:
+        subjects.append(_("the new registered office"))
+    return _("Declare {things}", things=format_list(subjects or [_("the dissolution")]))
 
 
 def _format_approving_meeting(meeting: MeetingDetail, later: ApprovingMeeting | None) -> str:

@@ -44,14 +44,16 @@ class FactDialog(ModalDialog):
         self._context = context
         self._height = context.theme.px(height)
         self._build_command: Callable[[dict[str, Any]], Any] = dict
-        self._call: Callable[[Any], object] = id
+        self._call: Callable[[Any], object] = lambda _command: None  # both are set by ``open_with``
         self.check_unchanged: Callable[[], None] = lambda: None  # runs in the background, before any saving
+
         self.form = FormWidget()
         self.error_strip = ResultStrip("bad", "")
         fields = Panel("surface", margins=(0,))
         fields.add(self.form, None)
         self.body.addLayout(column((ScrollColumn(fields), 1), self.error_strip))
         self.body.setContentsMargins(26, 4, 26, 8)
+
         self.submit_button = self.add_form_buttons(_("Save"), on=self.submit, is_default=True)
         self.form.submitted.connect(self.submit)
 
@@ -104,6 +106,7 @@ class FactDialog(ModalDialog):
         self._call = call
         self.form.set_values(values)
         self.enable_draft(self._context.drafts, draft_name, self.form)
+
         self.open()
         if focus_key:
             self.form.focus(focus_key)
@@ -155,7 +158,7 @@ class FactDialog(ModalDialog):
     def _on_error(self, error: UserError) -> None:
         if show_field_errors(self.form, error):
             self.form.focus(self.form.invalid_keys()[0])
+        elif isinstance(error, StaleRecordError):
+            self.error_strip.set_result("bad", format_edit_conflict_message())
         else:
-            self.error_strip.set_result(
-                "bad", format_edit_conflict_message() if isinstance(error, StaleRecordError) else str(error)
-            )
+            self.error_strip.set_result("bad", str(error))

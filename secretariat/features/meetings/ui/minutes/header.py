@@ -39,11 +39,13 @@ class MinutesHeader(Panel):
         self.workflow = workflow
         self.workflow.missing_requested.connect(self.missing_requested)
         self._live = LiveQuery(self, context)
+
         self.back = icon_button("back", _("Back to the meeting"), on=self.left.emit, key="Esc", kind="secondary")
         self.title = label(_("Minutes"), "title")
         self.subtitle = ElidedLabel("", "small")
         self.pill = Pill()
         self.tools = row()
+
         self.pdf = button(_("PDF"), icon="file", on=self.workflow.show_pdf)
         self.word = button(_("Word"), on=self.workflow.export_word)
         self.review = button(
@@ -53,6 +55,7 @@ class MinutesHeader(Panel):
         self.discard = button(_("Discard the correction"), "link", compact=True, on=self.workflow.discard_correction)
         self.correct = button(_("Correct"), icon="edit", on=self._correct)
         self.finish = button(_("Finish"), "primary", icon="check", on=self.workflow.finish)
+
         titles = column(row(self.title, self.pill, self.discard, None, spacing=10), self.subtitle, spacing=0)
         actions = row(None, self.tools, self.review, self.pdf, self.word, self.correct, self.finish)
         self.add(row(self.back, (titles, 1), actions, spacing=12))
@@ -60,10 +63,10 @@ class MinutesHeader(Panel):
 
     def open_meeting(self, meeting: MeetingDetail) -> None:
         """Show or refresh the header for the minutes of a meeting."""
-        is_other = self._detail is None or self._detail.id != meeting.id
+        is_other_meeting = self._detail is None or self._detail.id != meeting.id
         self._detail = meeting
         self.subtitle.setText(format_short_title(meeting))
-        if is_other:
+        if is_other_meeting:
             self._approval = None
             self._live.set_query(lambda app: app.minute_book.approval(meeting.id), self._show)
         self._lay_out()
@@ -83,12 +86,14 @@ class MinutesHeader(Panel):
         documents = self._approval.documents if self._approval else ()
         is_locked = state in LOCKED_MINUTES
         is_correction = bool(documents) and not is_locked
+
         if is_locked:
             self.pill.set_state(format_minutes_state(state), "ok", "done")
         elif is_correction:
             self.pill.set_state(_("Draft of version {number}", number=documents[-1].version_number + 1), "warn", "")
         else:
             self.pill.set_state(_("Draft"), "info", "")
+
         set_shown(self.subtitle, not self._is_narrow)
         set_shown(self.pill, not (is_correction and self._is_narrow))
         for export_button in (self.pdf, self.word):
