@@ -53,6 +53,7 @@ class SaveScale:
         check.parse_choice("prorata", Prorata)
         if self.prorata is Prorata.FROM_DATE and not (self.late_percent and self.late_from):
             check.add_error("prorata", N_("Enter the date from which the price is reduced."))
+
         if not self.lines:
             check.add_error("lines", N_("Add at least one amount to the scale."))
         for index, error in find_bracket_errors(self.lines).items():
@@ -60,6 +61,7 @@ class SaveScale:
         for index, line in enumerate(self.lines):
             if line.amount < 0:
                 check.add_error(f"lines.{index}", N_("Dues cannot be negative. Enter 0 if they are free."))
+
         seen = set()
         for index, rule in enumerate(self.reductions):
             if not 0 < rule.percent <= 100:
@@ -183,7 +185,7 @@ REASON_REQUIRED = N_("Enter a short reason. It is kept in the history.")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CallDues:
-    """Call the dues of one membership year from all active members. Raises ``ValidationError``."""
+    """Call the dues of the season that starts in ``year`` from all active members. Raises ``ValidationError``."""
 
     year: int
     label: str = ""
@@ -207,7 +209,10 @@ class CallDues:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CallMissingDues:
-    """Add to a campaign the members not called yet, such as new members or those whose headcount was missing."""
+    """Add to a campaign the members not called yet, such as new members or those whose headcount was missing.
+
+    Raises ``ValidationError`` if ``due_on`` precedes ``called_on``.
+    """
 
     campaign_id: int
     called_on: date
@@ -229,15 +234,20 @@ class Cheque(NamedTuple):
 class RecordPayment:
     """Record money received from a member, or from a ``payer`` who is not in the database.
 
-    ``allocation`` gives amounts by receivable id, possibly of other people; by default the season ``year`` (else
-    the running one) is paid first, which enrols the payer if need be, then her oldest dues, then places and sales.
-    An excess is rejected unless it goes to ``rest_category`` (an id or a key), as a gift does, or ``keep_credit`` keeps
-    it for the member's next dues.
-    Unless ``is_another`` is set, probable duplicates are rejected: the same amount on the same date, dues already
-    covered by a held cheque, or a balance that no longer equals ``owed``. The same cheque of the same bank is always
-    rejected. ``operation`` is an idempotency key. A cheque with a future ``deposit_from`` is held until it is put on a
-    deposit slip. With ``cheques``, the amount is their total and each becomes a payment. Other income that is not a
-    cheque needs no payer. Raises ``ValidationError``.
+    Raises ``ValidationError``. Probable duplicates are rejected: the same amount on the same date, dues already covered
+    by a held cheque, or a balance that no longer equals ``owed``. The same cheque of the same bank is always rejected.
+    Other income that is not a cheque needs no payer.
+
+    Attributes:
+        operation: An idempotency key.
+        deposit_from: A cheque with a future date here is held until it is put on a deposit slip.
+        year: The starting year of the season that is paid first; by default the running one.
+        allocation: Amounts by receivable id, possibly of other people. By default the season ``year`` is paid first,
+            which enrols the payer if need be, then her oldest dues, then places and sales.
+        keep_credit: Keep an excess for the member's next dues. Without this or ``rest_category``, it is rejected.
+        rest_category: The id or the key of the category that takes an excess, as for a gift.
+        cheques: Several cheques that total ``amount``. Each becomes a payment.
+        is_another: Accept a probable duplicate.
     """
 
     party_id: int | None = None
@@ -273,11 +283,13 @@ class RecordPayment:
         check.collapse_all_spaces()
         check.parse("cheque_number", clean_cheque_number)
         check.parse_choice("method", PaymentMethod)
+
         if self.amount <= 0:
             check.add_error("amount", N_("Enter the amount received."))
         needs_payer = self.allocation or not self.rest_category or self.method is PaymentMethod.CHEQUE
         if self.is_anonymous and needs_payer:
             check.add_error("party_id", N_("Choose the member who paid."))
+
         if (self.deposit_from or self.cheques) and self.method is not PaymentMethod.CHEQUE:
             check.add_error("deposit_from", N_("Only a cheque can be deposited later."))
         if self.cheques and sum(cheque.amount for cheque in self.cheques) != self.amount:
@@ -314,7 +326,7 @@ class EditPayment:
     """Correct a payment as if it had been right from the start; None leaves a value as it is.
 
     ``payer_name`` is the name on the cheque or the transfer, ``party_id`` the member for whom it was paid, and ``year``
-    the season that it pays first. Raises ``ValidationError``.
+    the starting year of the season that it pays first. Raises ``ValidationError``.
     """
 
     id: int
@@ -354,7 +366,10 @@ class AllocatePaymentCredit:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ReserveCredit:
-    """Keep the credit of the payment ``id`` for the season ``year`` or for a refund; with neither, for any due."""
+    """Keep the credit of the payment ``id`` for the season that starts in ``year``, or for a refund.
+
+    With neither, the credit may pay any due.
+    """
 
     id: int
     version: int
@@ -391,7 +406,7 @@ class CancelPayment:
 
     ``ended_on`` is the bank date on which the money went back (default: today) and ``ending`` how it did. Without
     either, the payment was an entry mistake and counts on no date outside locked periods. ``fee`` is what the bank
-    charged for a payment that bounced.
+    charged for a payment that bounced. Raises ``ValidationError``.
     """
 
     id: int
@@ -425,12 +440,12 @@ class RefundCredit:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CancelDue:
-    """Cancel a due for which nothing was received, with its reason."""
+    """Cancel a due for which nothing was received. Raises ``ValidationError`` without a reason."""
 
     id: int
     version: int
     reason: str
-    changed_on: date | None = None  # of a new fact; without it, a mistake is corrected
+    changed_on: date | None = None  # the date of the change; without it, a mistake is corrected
     ends_enrolment: bool = False  # its members are then no longer enrolled
 
     def __post_init__(self) -> None:
@@ -439,7 +454,10 @@ class CancelDue:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AdjustDue:
-    """Change the amount of a due, with a reason; ``keep_credit`` keeps any overpayment as credit."""
+    """Change the amount of a due, with a reason; ``keep_credit`` keeps any overpayment as credit.
+
+    Raises ``ValidationError`` without a reason, or for a negative amount.
+    """
 
     id: int
     version: int
@@ -447,7 +465,7 @@ class AdjustDue:
     reason: str
     keep_credit: bool = False
     is_to_refund: bool = False  # that credit then pays no other due
-    changed_on: date | None = None  # of a new fact; without it, a mistake is corrected
+    changed_on: date | None = None  # the date of the change; without it, a mistake is corrected
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)
@@ -463,7 +481,7 @@ class AddDueLines:
     """Add fees or reductions to a due, with a reason.
 
     ``amounts`` has one positive amount per kind of line, reductions included. ``vat_rate`` adds tax on the resulting
-    total.
+    total. Raises ``ValidationError``.
     """
 
     id: int
@@ -471,7 +489,7 @@ class AddDueLines:
     amounts: Mapping[AdjustmentKind, Decimal] = field(default_factory=dict)
     vat_rate: Decimal | None = None
     reason: str = ""
-    changed_on: date | None = None  # of a new fact; without it, a mistake is corrected
+    changed_on: date | None = None  # the date of the change; without it, a mistake is corrected
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)
@@ -507,7 +525,7 @@ class SetDueFollowUp:
 class RecordDebtorNote:
     """Record a note of a conversation with a debtor; ``promised_on`` applies to all overdue dues.
 
-    Without ``is_about_dues``, it applies to the places and sales instead.
+    Without ``is_about_dues``, it applies to the places and sales instead. Raises ``ValidationError`` without a text.
     """
 
     party_id: int

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import re
-from argparse import Namespace
+from argparse import ArgumentParser, Namespace
 from collections.abc import Iterable
 from dataclasses import replace
 from datetime import date
+from decimal import Decimal
 from typing import TYPE_CHECKING, Any
 
 from secretariat.cli.command_context import (
@@ -31,7 +32,7 @@ from secretariat.features.dues.rows.dues import DueRow, format_due_status
 from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
 from secretariat.features.dues.rules.payment_season import find_labelled_year
 from secretariat.features.dues.rules.rates import Rate
-from secretariat.features.dues.rules.settlement import split_payment
+from secretariat.features.dues.rules.settlement import Charge, split_payment
 from secretariat.features.dues.text.dues_phrases import describe_payment_parts
 from secretariat.features.ledger.cli import find_by_name
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, AdjustmentKind, CategoryKey, PaymentMethod
@@ -51,6 +52,7 @@ class NoScaleError(UserError):
 
 
 _TYPED_KINDS = [kind for kind in AdjustmentKind if kind is not AdjustmentKind.SETTLED]
+_RATE_PATTERN = re.compile(r"(?P<name>.+)=(?P<amount>[^/]+)(?:/(?P<unit>household|foyer|person|personne))?")
 
 
 def add_commands(commands: Subparsers) -> None:
@@ -73,26 +75,37 @@ def add_commands(commands: Subparsers) -> None:
     call_parser.add_argument("--year", type=parse_year_argument, metavar="Y")
     call_parser.add_argument("--due", metavar=_("DATE"))
 
-    pay_parser = add_command(dues, "pay", record_payment, _("record a payment"))
-    pay_parser.add_argument("number", metavar=_("MEMBER"))
-    pay_parser.add_argument("amount", metavar=_("AMOUNT"))
-    pay_parser.add_argument("--year", type=parse_year_argument, metavar="Y")
-    pay_parser.add_argument("--on", metavar=_("DATE"), default="")
+    _add_pay_options(add_command(dues, "pay", record_payment, _("record a payment")))
+    _add_change_options(add_command(dues, "change", change_due, _("increase or reduce a due")))
+
+    instalments_parser = add_command(dues, "instalments", agree_instalments, _("set up instalments for a due"))
+    instalments_parser.add_argument("reference", metavar=_("REFERENCE"))
+    instalments_parser.add_argument("parts", nargs="*", metavar=_("DATE=AMOUNT"))
+
+
+def _add_pay_options(parser: ArgumentParser) -> None:
+    parser.add_argument("number", metavar=_("MEMBER"))
+    parser.add_argument("amount", metavar=_("AMOUNT"))
+    parser.add_argument("--year", type=parse_year_argument, metavar="Y")
+    parser.add_argument("--on", metavar=_("DATE"), default="")
+
     methods = [str(method) for method in PaymentMethod if method is not PaymentMethod.VOUCHER]  # --account names those
-    pay_parser.add_argument("--method", choices=methods, default="transfer")
-    pay_parser.add_argument("--reference", default="", metavar="TEXT")
-    pay_parser.add_argument("--payer", default="", metavar=_("NAME"), help=_("the name on the cheque or the transfer"))
-    pay_parser.add_argument("--cheque", default="", metavar=_("NUMBER"), help=_("the cheque number"))
-    pay_parser.add_argument("--bank", default="", metavar="TEXT")
-    pay_parser.add_argument("--credit", action="store_true", help=_("keep any excess as credit"))
-    pay_parser.add_argument("--gift", action="store_true", help=_("record any excess as a gift"))
-    pay_parser.add_argument(
+    parser.add_argument("--method", choices=methods, default="transfer")
+    parser.add_argument("--reference", default="", metavar="TEXT")
+    parser.add_argument("--payer", default="", metavar=_("NAME"), help=_("the name on the cheque or the transfer"))
+    parser.add_argument("--cheque", default="", metavar=_("NUMBER"), help=_("the cheque number"))
+    parser.add_argument("--bank", default="", metavar="TEXT")
+
+    parser.add_argument("--credit", action="store_true", help=_("keep any excess as credit"))
+    parser.add_argument("--gift", action="store_true", help=_("record any excess as a gift"))
+    parser.add_argument(
         "--category", default="", metavar=_("NAME"), help=_("record any excess in this income category")
     )
-    pay_parser.add_argument("--whole", action="store_true", help=_("record the whole amount as that gift or income"))
-    pay_parser.add_argument("--account", default="", metavar=_("NAME"))
-    pay_parser.add_argument("--again", action="store_true", help=_("the same amount was received a second time"))
-    pay_parser.add_argument(
+    parser.add_argument("--whole", action="store_true", help=_("record the whole amount as that gift or income"))
+
+    parser.add_argument("--account", default="", metavar=_("NAME"))
+    parser.add_argument("--again", action="store_true", help=_("the same amount was received a second time"))
+    parser.add_argument(
         "--for",
         dest="debtors",
         action="append",
@@ -100,24 +113,20 @@ def add_commands(commands: Subparsers) -> None:
         metavar=_("MEMBER"),
         help=_("pay the dues of this member instead"),
     )
-    pay_parser.add_argument("--unknown", action="store_true", help=_("MEMBER is the name of a non-member"))
-    pay_parser.add_argument("--bank-from", metavar=_("DATE"), default="", help=_("hold the cheque until this date"))
-    pay_parser.add_argument("--operation", metavar="TEXT", help=_("an identifier that prevents recording it twice"))
+    parser.add_argument("--unknown", action="store_true", help=_("MEMBER is the name of a non-member"))
+    parser.add_argument("--bank-from", metavar=_("DATE"), default="", help=_("hold the cheque until this date"))
+    parser.add_argument("--operation", metavar="TEXT", help=_("an identifier that prevents recording it twice"))
 
-    change_parser = add_command(dues, "change", change_due, _("increase or reduce a due"))
-    change_parser.add_argument("reference", metavar=_("REFERENCE"))
+
+def _add_change_options(parser: ArgumentParser) -> None:
+    parser.add_argument("reference", metavar=_("REFERENCE"))
     for kind in _TYPED_KINDS:
-        change_parser.add_argument(
-            f"--{kind.replace('_', '-')}", dest=kind, metavar="%" if kind == "vat" else _("AMOUNT")
-        )
-    change_parser.add_argument(
+        metavar = "%" if kind is AdjustmentKind.VAT else _("AMOUNT")
+        parser.add_argument(f"--{kind.replace('_', '-')}", dest=kind, metavar=metavar)
+    parser.add_argument(
         "--on", metavar=_("DATE"), default="", help=_("date of the change; without it, a mistake is corrected")
     )
-    change_parser.add_argument("--reason", default="", metavar="TEXT")
-
-    instalments_parser = add_command(dues, "instalments", agree_instalments, _("set up instalments for a due"))
-    instalments_parser.add_argument("reference", metavar=_("REFERENCE"))
-    instalments_parser.add_argument("parts", nargs="*", metavar=_("DATE=AMOUNT"))
+    parser.add_argument("--reason", default="", metavar="TEXT")
 
 
 def list_debts(context: CommandContext, arguments: Namespace) -> None:
@@ -132,6 +141,7 @@ def list_debts(context: CommandContext, arguments: Namespace) -> None:
             rows, "number name names reference year label called paid balance held overdue due_on standing is_due"
         )
         return
+
     currency_code = app.association.detail().currency
     echo_table(
         (_("No."), _("Member"), _("Reference"), _("Due date"), _("Balance"), _("State")),
@@ -147,10 +157,10 @@ def list_debts(context: CommandContext, arguments: Namespace) -> None:
             for row in rows
         ],
     )
+
     count = len({party_id for row in dues for party_id in row.party_ids})
-    owed, other_owed = (
-        format_money(sum((row.balance for row in part), ZERO), currency_code) for part in (dues, others)
-    )
+    owed = format_money(sum((row.balance for row in dues), ZERO), currency_code)
+    other_owed = format_money(sum((row.balance for row in others), ZERO), currency_code)
     echo(ngettext("{count} member owes {owed}.", "{count} members owe {owed}.", count, owed=owed))
     if others:
         echo(_("{amount} to collect besides dues", amount=other_owed))
@@ -164,7 +174,7 @@ def list_debts(context: CommandContext, arguments: Namespace) -> None:
 
 
 def list_dues(context: CommandContext, arguments: Namespace) -> None:
-    """Print a year's dues with the totals called, received and late."""
+    """Print a season's dues with the totals called, received and late."""
     from secretariat.features.dues.queries.campaigns import compute_campaign_figures
 
     rows = context.app.dues.enrolled_dues(arguments.year)
@@ -173,7 +183,7 @@ def list_dues(context: CommandContext, arguments: Namespace) -> None:
         echo_json_rows(rows, "reference number name names year label called paid balance due_on standing")
         return
 
-    def format_amount(amount: Any) -> str:
+    def format_amount(amount: Decimal) -> str:
         return format_money(amount, currency)
 
     is_automatic = not context.app.member_kind.has_organisations
@@ -200,6 +210,7 @@ def list_dues(context: CommandContext, arguments: Namespace) -> None:
             for row in rows
         ],
     )
+
     figures = compute_campaign_figures(rows)
     if is_automatic:
         message = N_("Expected {called}, received {collected}, late {late}.")
@@ -216,20 +227,27 @@ def list_dues(context: CommandContext, arguments: Namespace) -> None:
 
 
 def set_rates(context: CommandContext, arguments: Namespace) -> None:
-    """Add or change the given rates of this year or of a later one, and print all of that year's rates."""
+    """Add or change the given rates of this season or of a later one, and print all of that season's rates.
+
+    Raises ``UserError`` if a rate is not written as NAME=AMOUNT, and ``NotFoundError`` if an option names an unknown
+    rate.
+    """
     app = context.app
     period = app.association.period(date(arguments.year, 12, 31) if arguments.year else None)
     currency = get_currency(app.association.detail().currency)
+
     rates = {normalize(rate.name): rate for rate in app.dues.rates(period.starts_on)}
     for text in arguments.rates:
-        if (match := re.fullmatch(r"(.+)=([^/]+)(?:/(household|foyer|person|personne))?", text)) is None:
+        match = _RATE_PATTERN.fullmatch(text)
+        if match is None:
             raise UserError(
                 N_("“{text}” is not a rate. Write for example Normal=40 or Couple=65/household."), text=text
             )
-        rate = rates.get(normalize(match[1]), Rate(name=match[1], amount=ZERO))
-        is_per_household = match[3] in ("household", "foyer") if match[3] else rate.is_per_household
-        amount = parse_amount(match[2], currency)
-        rates[normalize(match[1])] = replace(rate, amount=amount, is_per_household=is_per_household)
+        key = normalize(match["name"])
+        rate = rates.get(key, Rate(name=match["name"], amount=ZERO))
+        is_per_household = match["unit"] in ("household", "foyer") if match["unit"] else rate.is_per_household
+        amount = parse_amount(match["amount"], currency)
+        rates[key] = replace(rate, amount=amount, is_per_household=is_per_household)
 
     marks = read_never_reduced(arguments, rates)
     for key, is_marked in marks.items():
@@ -237,10 +255,12 @@ def set_rates(context: CommandContext, arguments: Namespace) -> None:
 
     if arguments.rates or marks:
         app.dues.start_season(StartSeason(year=period.year, rates=tuple(rates.values())))
+
     saved = app.dues.rates(period.starts_on)
     if arguments.json:
         echo_json_rows(saved, "name amount per_household=is_per_household never_reduced=is_never_reduced")
         return
+
     amounts = (format_money(rate.amount, currency) for rate in saved)
     echo_table(
         (_("Rates {year}", year=period.label), _("Amount")),
@@ -255,11 +275,15 @@ def set_rates(context: CommandContext, arguments: Namespace) -> None:
 
 
 def call_dues(context: CommandContext, arguments: Namespace) -> None:
-    """Create a year's dues for all active members, and report the members left out."""
+    """Create a season's dues for all active members, and report the members left out.
+
+    Raises ``NoScaleError`` if no scale has been saved.
+    """
     dues = context.app.dues
     if not context.app.member_kind.has_organisations:
         echo(_("Members owe their dues once enrolled. Use “dues enrol”, then “calls” to write to them."))
         return
+
     draft = dues.campaign_draft(arguments.year)
     if draft.scale_id is None:
         raise NoScaleError(N_("Save your rates first, in Dues › Rates."))
@@ -268,8 +292,10 @@ def call_dues(context: CommandContext, arguments: Namespace) -> None:
         draft,
         due_on=parse_date(arguments.due, DateTense.COMING, draft.called_on) if arguments.due else draft.due_on,
     )
+
     preview = dues.preview_campaign(command)
     dues.call_dues(command, ConsoleProgress())
+
     echo(
         ngettext(
             "{count} due requested for {year}.", "{count} dues requested for {year}.", preview.count, year=draft.label
@@ -280,7 +306,10 @@ def call_dues(context: CommandContext, arguments: Namespace) -> None:
 
 
 def record_payment(context: CommandContext, arguments: Namespace) -> None:
-    """Record a dues payment and print the remaining balance of each member concerned."""
+    """Record a dues payment and print the remaining balance of each member concerned.
+
+    Raises ``UserError`` if ``--whole`` is misused, and ``OverpaidError`` if no option says where an excess goes.
+    """
     from secretariat.features.dues.service.payments import OverpaidError
 
     app = context.app
@@ -288,17 +317,16 @@ def record_payment(context: CommandContext, arguments: Namespace) -> None:
     today = app.today
     amount = parse_amount(arguments.amount, currency_unit)
     party_id = None if arguments.unknown else find_member_id(app, arguments.number)
-    debtors = [find_member_id(app, number) for number in arguments.debtors]
+    debtor_ids = [find_member_id(app, number) for number in arguments.debtors]
     paid_on = parse_date(arguments.on, DateTense.PAST, today) if arguments.on else today
+
     year = arguments.year or find_labelled_year(arguments.reference)
-    year = year or _find_year_of_payment(app, debtors[0] if debtors else party_id, paid_on)
-    drafts = [app.dues.payment_draft(debtor, year, paid_on=paid_on) for debtor in debtors]
-    first_ids = [due.charge.id for draft in drafts for due in draft.dues if due.is_proposed]
-    charges = [
-        due.charge for draft in drafts for due in (*draft.dues, *draft.others) if due.is_proposed or due.reference
-    ]
+    if not year:
+        year = _find_year_of_payment(app, debtor_ids[0] if debtor_ids else party_id, paid_on)
+    charges, first_ids = _load_payable_charges(app, debtor_ids, year, paid_on)
+
     rest_category = _find_rest_category(app, arguments)
-    if arguments.whole and (rest_category is None or debtors):
+    if arguments.whole and (rest_category is None or debtor_ids):
         raise UserError(N_("--whole goes with --gift or --category, and without --for."))
     account = find_by_name(app.ledger.accounts(), arguments.account) if arguments.account else None
     method = PaymentMethod(arguments.method)
@@ -306,6 +334,11 @@ def record_payment(context: CommandContext, arguments: Namespace) -> None:
         method = PaymentMethod.CHEQUE
     elif account and account.kind is AccountKind.VOUCHERS:
         method = PaymentMethod.VOUCHER
+
+    allocation = None
+    if debtor_ids or arguments.whole:  # with --whole there is no charge, so nothing is allocated
+        allocation = split_payment(amount, charges, first_ids=first_ids).parts
+
     command = RecordPayment(
         party_id=party_id,
         payer=arguments.number if arguments.unknown else "",
@@ -317,7 +350,7 @@ def record_payment(context: CommandContext, arguments: Namespace) -> None:
         bank=arguments.bank,
         reference=arguments.reference,
         year=year,
-        allocation=split_payment(amount, charges, first_ids=first_ids).parts if debtors or arguments.whole else None,
+        allocation=allocation,
         rest_category=rest_category,
         account_id=account.id if account else None,
         keep_credit=arguments.credit,
@@ -331,8 +364,25 @@ def record_payment(context: CommandContext, arguments: Namespace) -> None:
         raise OverpaidError(
             N_("{refusal} Add --credit to keep it as credit, or --gift for a gift."), refusal=error
         ) from error
-    _print_balances(context, debtors or filter(None, [party_id]), currency_unit)
+
+    if debtor_ids:
+        _print_balances(context, debtor_ids, currency_unit)
+    elif party_id is not None:
+        _print_balances(context, [party_id], currency_unit)
     _print_allocation(context, payment_id, currency_unit, is_payer_unknown=arguments.unknown)
+
+
+def _load_payable_charges(
+    app: Application, debtor_ids: Iterable[int], year: int, paid_on: date
+) -> tuple[list[Charge], list[int]]:
+    """Return the stored or proposed debts of some members, and the ids of the proposed dues, which are paid first."""
+    charges: list[Charge] = []
+    first_ids: list[int] = []
+    for debtor_id in debtor_ids:
+        draft = app.dues.payment_draft(debtor_id, year, paid_on=paid_on)
+        charges += [due.charge for due in (*draft.dues, *draft.others) if due.is_proposed or due.reference]
+        first_ids += [due.charge.id for due in draft.dues if due.is_proposed]
+    return charges, first_ids
 
 
 def _find_year_of_payment(app: Application, party_id: int | None, paid_on: date) -> int:
@@ -370,6 +420,7 @@ def _print_allocation(
     for season in dict.fromkeys(part.label for part in payment.parts if part.is_due):
         paid = sum((part.amount for part in payment.parts if part.is_due and part.label == season), ZERO)
         echo(_("Paid for {year}: {amount}.", year=season, amount=format_money(paid, currency_unit)))
+
     if any(not part.is_due for part in payment.parts):
         echo(_("Allocated to {references}", references=", ".join(describe_payment_parts(payment, currency_unit.code))))
     elif is_payer_unknown:
@@ -381,8 +432,10 @@ def change_due(context: CommandContext, arguments: Namespace) -> None:
     app = context.app
     row = find_due_by_reference(app, arguments.reference)
     currency_unit = get_currency(app.association.detail().currency)
+
     amount_texts = {kind: text for kind in _TYPED_KINDS if (text := getattr(arguments, kind))}
     rate = amount_texts.pop(AdjustmentKind.VAT, None)
+
     command = AddDueLines(
         id=row.id,
         version=row.version,
@@ -400,19 +453,19 @@ def agree_instalments(context: CommandContext, arguments: Namespace) -> None:
     app = context.app
     row = find_due_by_reference(app, arguments.reference)
     currency_unit = get_currency(app.association.detail().currency)
+
     parts = []
-    for day, _sign, amount in (text.partition("=") for text in arguments.parts):
-        parts.append(
-            ScheduledInstalment(
-                due_on=parse_date(day, DateTense.COMING, app.today), amount=parse_amount(amount, currency_unit)
-            )
-        )
+    for text in arguments.parts:
+        date_text, _sign, amount_text = text.partition("=")
+        due_on = parse_date(date_text, DateTense.COMING, app.today)
+        parts.append(ScheduledInstalment(due_on=due_on, amount=parse_amount(amount_text, currency_unit)))
+
     app.dues.agree_instalments(AgreeInstalments(id=row.id, version=row.version, parts=tuple(parts)))
     _echo_due(app, arguments.reference)
 
 
 def find_due_by_reference(app: Application, reference: str) -> DueRow:
-    """Return the due with this reference, or raise a not-found error."""
+    """Return the due with this reference. Raises ``NotFoundError`` if there is none."""
     due = app.dues.find_due(reference)
     if due is None:
         raise NotFoundError(N_("No due has the reference “{reference}”. See “dues list”."), reference=reference)
@@ -441,6 +494,7 @@ def add_letter_commands(commands: Subparsers) -> None:
     reminders.add_argument("--notice", action="store_true", help=_("send formal notices to members who were reminded"))
     receipts = add_command(commands, "receipts", write_receipts, _("create payment receipts"), has_json=True)
     receipts.add_argument("--certificate", action="store_true", help=_("certify that the dues of the year are paid"))
+
     for parser in (calls, receipts):
         parser.add_argument("--year", type=parse_year_argument, metavar="Y")
     for parser in (calls, reminders, receipts):
@@ -451,53 +505,52 @@ def add_letter_commands(commands: Subparsers) -> None:
 
 
 def write_calls(context: CommandContext, arguments: Namespace) -> None:
-    """Print or send the letters that call for a year's dues."""
+    """Print or send the letters that call for a season's dues."""
     year = arguments.year or context.app.association.period().year
     _print_or_send(context, context.app.dues_letters.prepare_calls(year), arguments)
 
 
 def write_reminders(context: CommandContext, arguments: Namespace) -> None:
-    """Print or send reminders, or formal notices, to members whose dues are late."""
-    letters = context.app.dues_letters
+    """Print or send reminders, or formal notices, to members whose dues are late.
+
+    Raises ``UserError`` if ``--notice`` is given with ``--other``.
+    """
     if arguments.notice and arguments.other:
         raise UserError(N_("A formal notice is for dues only."))
-    prepare = letters.prepare_formal_notices if arguments.notice else letters.prepare_reminders
-    _print_or_send(context, letters.prepare_payment_reminders() if arguments.other else prepare(), arguments)
+
+    service = context.app.dues_letters
+    if arguments.other:
+        _print_or_send(context, service.prepare_payment_reminders(), arguments)
+    elif arguments.notice:
+        _print_or_send(context, service.prepare_formal_notices(), arguments)
+    else:
+        _print_or_send(context, service.prepare_reminders(), arguments)
 
 
 def write_receipts(context: CommandContext, arguments: Namespace) -> None:
-    """Print or send receipts for a year's payments, or certificates that the dues are paid."""
+    """Print or send receipts for a season's payments, or certificates that the dues are paid."""
     app = context.app
     period = app.association.period(date(arguments.year, 12, 31) if arguments.year else None)
     is_duplicate = not (arguments.send or arguments.dry_run)  # a receipt printed without sending is a duplicate
+
     if arguments.certificate:
         party_ids = [find_member_id(app, number) for number in arguments.member]
         letters = app.dues_letters.prepare_certificates(period.year, party_ids, again=is_duplicate)
         _print_or_send(context, letters, arguments)
         return
+
     payments = [row.id for row in app.dues.payments() if period.starts_on <= row.paid_on <= period.ends_on]
     _print_or_send(context, app.dues_letters.prepare_receipts(payments, again=is_duplicate), arguments)
 
 
 def _print_or_send(context: CommandContext, letters: Correspondence, arguments: Namespace) -> None:
     """Print or send the letters, and report each excluded addressee with the reason."""
-    from secretariat.features.dues.documents.letters import DebtLetters
-
     letters = letters.without_bounced_addresses(context.app.outbox.bounced_addresses())
-    numbers = set(arguments.member)
-    if isinstance(letters, DebtLetters):  # a household's letter goes to the member who holds its due
-        holders = {
-            member.number: due.number
-            for debtor in letters.debtors.values()
-            for due in debtor.dues
-            for member in due.covered
-        }
-        numbers = {holders.get(number, number) for number in numbers}
-    requested = [addressee for addressee in letters.addressees if not numbers or addressee.number in numbers]
-    if unknown := numbers - {addressee.number for addressee in requested}:
-        raise NotFoundError(N_("There is no letter to send to member “{number}”."), number=min(unknown))
+    requested = _select_addressees(letters, set(arguments.member))
     recipients = [addressee for addressee in requested if addressee.exclusion_reason is None]
     warn_of_missing_sender_details(letters)
+
+    report: list[str] = []
     if not arguments.dry_run:
         if requested and not recipients:
             raise UserError(
@@ -505,32 +558,64 @@ def _print_or_send(context: CommandContext, letters: Correspondence, arguments: 
                 name=requested[0].name,
                 reason=_format_exclusion_reason(requested[0]),
             )
-        emails = [addressee for addressee in recipients if arguments.send and addressee.channel is Channel.EMAIL]
-        if not arguments.target and len(emails) < len(recipients):
-            raise UserError(N_("Enter the name of the PDF, or use --dry-run to list the recipients."))
-        target = check_document_path(arguments.target, ending=".pdf") if arguments.target else None
-        if arguments.send:
-            keys = [enclosure.key for enclosure in letters.enclosures if enclosure.is_selected]
-            message = send_letters(context.app, letters, recipients, keys, target)
-        elif target is not None:
-            letters.write_pages(target, recipients, (), ConsoleProgress())
+        report = _deliver_letters(context, letters, recipients, arguments)
+
     if arguments.json:
         echo_json([_serialize_addressee(addressee) for addressee in requested])
         return
+
     if arguments.dry_run:
         rows = [(addressee.number, addressee.name, addressee.detail) for addressee in recipients]
         echo_table((_("No."), _("Name"), letters.detail_title), rows)
-    else:
-        if emails:
-            echo(message)
-        if len(emails) < len(recipients):
-            count = len(recipients) - len(emails)
-            echo(ngettext("{count} letter: {file}", "{count} letters: {file}", count, file=target))
+    for line in report:
+        echo(line)
     for addressee in requested:
         if addressee.exclusion_reason is not None:
             echo_error(
                 _("No letter for {name} ({reason})", name=addressee.name, reason=_format_exclusion_reason(addressee))
             )
+
+
+def _select_addressees(letters: Correspondence, numbers: set[str]) -> list[Addressee]:
+    """Return the addressees with these member numbers, or all of them if no number is given."""
+    from secretariat.features.dues.documents.letters import DebtLetters
+
+    if isinstance(letters, DebtLetters):  # a household's letter goes to the member who holds its due
+        holder_numbers = {}
+        for debtor in letters.debtors.values():
+            for due in debtor.dues:
+                for member in due.covered:
+                    holder_numbers[member.number] = due.number
+        numbers = {holder_numbers.get(number, number) for number in numbers}
+
+    selected = [addressee for addressee in letters.addressees if not numbers or addressee.number in numbers]
+    if unknown := numbers - {addressee.number for addressee in selected}:
+        raise NotFoundError(N_("There is no letter to send to member “{number}”."), number=min(unknown))
+    return selected
+
+
+def _deliver_letters(
+    context: CommandContext, letters: Correspondence, recipients: list[Addressee], arguments: Namespace
+) -> list[str]:
+    """Write the PDF and, with ``--send``, queue the e-mails. Return the lines that report what was done."""
+    email_count = sum(addressee.channel is Channel.EMAIL for addressee in recipients) if arguments.send else 0
+    printed_count = len(recipients) - email_count
+    if printed_count and not arguments.target:
+        raise UserError(N_("Enter the name of the PDF, or use --dry-run to list the recipients."))
+    target = check_document_path(arguments.target, ending=".pdf") if arguments.target else None
+
+    report = []
+    if arguments.send:
+        keys = [enclosure.key for enclosure in letters.enclosures if enclosure.is_selected]
+        message = send_letters(context.app, letters, recipients, keys, target)
+        if email_count:
+            report.append(message)
+    elif target is not None:
+        letters.write_pages(target, recipients, (), ConsoleProgress())
+
+    if printed_count:
+        report.append(ngettext("{count} letter: {file}", "{count} letters: {file}", printed_count, file=target))
+    return report
 
 
 def _serialize_addressee(addressee: Addressee) -> dict[str, Any]:

@@ -23,7 +23,7 @@ from secretariat.hookspecs.cli import Subparsers
 if TYPE_CHECKING:
     from secretariat.features.dues.rows.headcounts import DueHeadcountRow
 
-_HEADCOUNT_PATTERN = re.compile(r"(.+)=([0-9]{1,7})")
+_HEADCOUNT_PATTERN = re.compile(r"(?P<member>.+)=(?P<count>[0-9]{1,7})")
 
 
 def add_commands(commands: Subparsers) -> None:
@@ -32,15 +32,18 @@ def add_commands(commands: Subparsers) -> None:
     add_command(
         counts, "list", list_headcounts, _("list the declared headcounts and their effect on dues"), has_json=True
     )
+
     note_parser = add_command(
         counts, "note", record_headcounts, _("record headcounts without changing the dues"), has_json=True
     )
     note_parser.add_argument("answers", nargs="+", metavar=_("MEMBER=NUMBER"))
+
     import_parser = add_command(
         counts, "import", import_headcounts, _("import headcounts from a spreadsheet"), has_json=True
     )
     import_parser.add_argument("source", metavar="SOURCE")
     add_map_option(import_parser, "name, number, headcount")
+
     add_command(counts, "correct", correct_dues, _("correct all dues whose bracket changes"), has_json=True)
 
 
@@ -51,7 +54,7 @@ def list_headcounts(context: CommandContext, arguments: Namespace) -> None:
 
 
 def record_headcounts(context: CommandContext, arguments: Namespace) -> None:
-    """Record headcounts given as MEMBER=NUMBER, without changing any due."""
+    """Record headcounts given as MEMBER=NUMBER, without changing any due. Raises ``UserError`` for any other text."""
     counts = {}
     for spec in arguments.answers:
         if (match := _HEADCOUNT_PATTERN.fullmatch(spec)) is None:
@@ -59,19 +62,23 @@ def record_headcounts(context: CommandContext, arguments: Namespace) -> None:
                 N_("“{text}” is not valid. Enter the member’s number and its headcount, for example 0042=19."),
                 text=spec,
             )
-        counts[find_member_id(context.app, match[1])] = int(match[2])
+        counts[find_member_id(context.app, match["member"])] = int(match["count"])
     _save_and_echo(context, RecordHeadcounts(counts=counts), arguments)
 
 
 def import_headcounts(context: CommandContext, arguments: Namespace) -> None:
-    """Import headcounts from a spreadsheet. Ambiguous rows are reported and skipped."""
+    """Import headcounts from a spreadsheet. Ambiguous rows are reported and skipped.
+
+    Raises ``UnclearColumnsError`` if the columns must be named with ``--map``.
+    """
     from secretariat.importing.proposal import UnclearColumnsError
 
-    pointed = parse_map_option(arguments.mapping)
+    column_mapping = parse_map_option(arguments.mapping)
     try:
-        answers = context.app.dues.read_headcount_file(Path(arguments.source), ConsoleProgress(), pointed)
+        answers = context.app.dues.read_headcount_file(Path(arguments.source), ConsoleProgress(), column_mapping)
     except UnclearColumnsError as error:
         raise add_map_hint(error) from error
+
     _save_and_echo(context, RecordHeadcounts(counts=answers.counts), arguments)
     if answers.warnings:
         echo_error(answers.format_report())
@@ -86,10 +93,14 @@ def _save_and_echo(context: CommandContext, headcounts: RecordHeadcounts, argume
 
 
 def correct_dues(context: CommandContext, arguments: Namespace) -> None:
-    """Correct, in one step, the dues whose bracket changes with the declared headcounts."""
+    """Correct, in one step, the dues whose bracket changes with the declared headcounts.
+
+    Raises ``UserError`` if there is none.
+    """
     detail = context.app.dues.headcount_detail()
     if not detail.to_correct:
         raise UserError(N_("No dues to correct"))
+
     context.app.dues.correct_calls(
         AdjustDuesToHeadcounts(changes={row.due_id: row.change for row in detail.to_correct})
     )
@@ -102,6 +113,7 @@ def _echo_headcounts(rows: Sequence[DueHeadcountRow], currency_code: str, argume
     if arguments.json:
         echo_json_rows(rows, "number name known declared former_bracket bracket price change outcome")
         return
+
     echo_table(
         (
             _("No."),

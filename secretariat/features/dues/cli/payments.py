@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from argparse import ArgumentParser, Namespace
+from datetime import date
 from typing import TYPE_CHECKING
 
 from secretariat.cli.command_context import (
@@ -31,7 +32,7 @@ from secretariat.features.dues.rows.dues import PaymentRow
 from secretariat.features.dues.rules.settlement import split_payment
 from secretariat.features.dues.text.dues_phrases import describe_payment_parts
 from secretariat.features.ledger.cli import find_by_name
-from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod, PaymentReversal
+from secretariat.features.ledger.rules.kinds import PaymentMethod, PaymentReversal
 from secretariat.features.members.cli import find_member_id
 from secretariat.hookspecs.cli import Subparsers
 
@@ -60,9 +61,12 @@ def add_commands(commands: Subparsers) -> None:
         payments, "refund", record_credit_refund, _("record the refund of a credit by transfer")
     )
     give_parser = add_command(payments, "give", give_credit, _("turn the credit of a payment into a gift"))
+
+    # The payment's number is added first, so that it precedes the other positional arguments.
     for parser in (share_parser, assign_parser, edit_parser, bank_parser, cancel_parser, refund_parser, give_parser):
         parser.add_argument("number", metavar="PAI-…")
         parser.add_argument("--json", action="store_true")
+
     share_parser.add_argument("references", nargs="+", metavar="COT-…")
     assign_parser.add_argument("member", metavar=_("MEMBER"))
     cancel_parser.add_argument("--reason", required=True, metavar="TEXT")
@@ -94,7 +98,7 @@ def list_payments(context: CommandContext, arguments: Namespace) -> None:
     if arguments.json:
         echo_json_rows(rows, _JSON_KEYS)
         return
-    allocation_texts = (_("Cancelled") if row.cancelled_on else _format_parts(row, currency_code) for row in rows)
+
     echo_table(
         (_("Receipt number"), _("Date"), _("Member"), _("Amount"), _("Allocated to")),
         [
@@ -103,7 +107,7 @@ def list_payments(context: CommandContext, arguments: Namespace) -> None:
                 format_short_date(row.paid_on),
                 row.name,
                 format_money(row.amount, currency_code),
-                next(allocation_texts),
+                _("Cancelled") if row.cancelled_on else _format_parts(row, currency_code),
             )
             for row in rows
         ],
@@ -116,10 +120,13 @@ def allocate_payment(context: CommandContext, arguments: Namespace) -> None:
 
     app = context.app
     row = find_payment_by_number(context.app, arguments.number)
+
+    # A reference names either a debt that is not a due, such as a place or a sale, or a due.
     others = {debt.reference: debt for debt in app.dues.other_debts() if debt.reference in arguments.references}
     debtor_ids = {find_due_by_reference(app, text).party_id for text in arguments.references if text not in others}
     dues = [due for party_id in debtor_ids for due in app.dues.payment_draft(party_id).dues]
     charges = [due.charge for due in dues if due.reference in arguments.references]
+
     parts = split_payment(row.credit, [*charges, *map(build_charge, others.values())]).parts
     app.dues.allocate_payment_credit(AllocatePaymentCredit(id=row.id, version=row.version, allocation=parts))
     _echo_payment(app, arguments)
@@ -160,7 +167,7 @@ def record_cheque_deposit(context: CommandContext, arguments: Namespace) -> None
     """Record that a cheque was deposited without a deposit slip from this program."""
     app = context.app
     row = find_payment_by_number(context.app, arguments.number)
-    banked_on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else app.today
+    banked_on = _parse_past_date(app, arguments.on)
     app.dues.mark_cheque_deposited(RecordChequeDeposit(id=row.id, version=row.version, banked_on=banked_on))
     _echo_payment(app, arguments)
 
@@ -170,13 +177,17 @@ def cancel_payment(context: CommandContext, arguments: Namespace) -> None:
     app = context.app
     row = find_payment_by_number(context.app, arguments.number)
     ended_on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else None
-    fields = {
-        "reason": arguments.reason,
-        "ended_on": ended_on,
-        "ending": arguments.ending and PaymentReversal(arguments.ending),
-        "fee": parse_amount(arguments.fee, get_currency(app.association.detail().currency)) if arguments.fee else ZERO,
-    }
-    app.dues.cancel_payment(CancelPayment(id=row.id, version=row.version, **fields))
+    fee = parse_amount(arguments.fee, get_currency(app.association.detail().currency)) if arguments.fee else ZERO
+
+    command = CancelPayment(
+        id=row.id,
+        version=row.version,
+        reason=arguments.reason,
+        ended_on=ended_on,
+        ending=PaymentReversal(arguments.ending) if arguments.ending else None,
+        fee=fee,
+    )
+    app.dues.cancel_payment(command)
     _echo_payment(app, arguments, _("Payment {number} cancelled", number=row.number))
 
 
@@ -184,21 +195,26 @@ def record_credit_refund(context: CommandContext, arguments: Namespace) -> None:
     """Record that part or all of a payment's credit was refunded."""
     app = context.app
     row = find_payment_by_number(context.app, arguments.number)
-    refunded_on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else app.today
+    refunded_on = _parse_past_date(app, arguments.on)
     amount = parse_amount(arguments.amount, get_currency(app.association.detail().currency))
     app.dues.refund_credit(RefundCredit(id=row.id, version=row.version, amount=amount, refunded_on=refunded_on))
     _echo_payment(app, arguments)
 
 
 def give_credit(context: CommandContext, arguments: Namespace) -> None:
-    """Turn all of a payment's credit into a gift."""
+    """Turn all of a payment's credit into a gift. Raises ``NotFoundError`` if it has no credit."""
     app = context.app
     row = find_payment_by_number(context.app, arguments.number)
     if not row.credit:
         raise NotFoundError(N_("Payment {number} is already fully used."), number=row.number)
-    given_on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else app.today
+    given_on = _parse_past_date(app, arguments.on)
     app.dues.give_credit(GiveCredit(id=row.id, version=row.version, amount=row.credit, given_on=given_on))
     _echo_payment(app, arguments)
+
+
+def _parse_past_date(app: Application, text: str) -> date:
+    """Parse the value of an ``--on`` option, which is today if empty."""
+    return parse_date(text, DateTense.PAST, app.today) if text else app.today
 
 
 def _format_parts(row: PaymentRow, currency_code: str) -> str:
@@ -206,7 +222,7 @@ def _format_parts(row: PaymentRow, currency_code: str) -> str:
 
 
 def find_payment_by_number(app: Application, number: str) -> PaymentRow:
-    """Return the payment with this number, or raise a not-found error."""
+    """Return the payment with this number. Raises ``NotFoundError`` if there is none."""
     payment = next((row for row in app.dues.payments() if row.number == number), None)
     if payment is None:
         raise NotFoundError(N_("No payment has the number “{number}”. See “payments list”."), number=number)
@@ -219,22 +235,24 @@ def _echo_payment(app: Application, arguments: Namespace, message: str = "") -> 
     currency_code = app.association.detail().currency
     if arguments.json:
         echo_json_rows([row], _JSON_KEYS)
-        return
-    echo(
-        message
-        or _(
-            "{number} is allocated to {references}. Credit left: {credit}.",
-            number=row.number,
-            references=_format_parts(row, currency_code) or "—",
-            credit=format_money(row.credit, currency_code),
+    elif message:
+        echo(message)
+    else:
+        echo(
+            _(
+                "{number} is allocated to {references}. Credit left: {credit}.",
+                number=row.number,
+                references=_format_parts(row, currency_code) or "—",
+                credit=format_money(row.credit, currency_code),
+            )
         )
-    )
 
 
 def add_deposit_slip_commands(commands: Subparsers) -> None:
     """Register the ``slips`` subcommands."""
     deposit_slips = add_command_group(commands, "slips", _("manage cheque deposit slips"))
     add_command(deposit_slips, "list", list_deposit_slips, _("list the slips, newest first"), has_json=True)
+
     make_parser = add_command(
         deposit_slips,
         "make",
@@ -245,6 +263,7 @@ def add_deposit_slip_commands(commands: Subparsers) -> None:
     make_parser.add_argument("numbers", nargs="*", metavar="PAI-…")
     make_parser.add_argument("--on", metavar=_("DATE"), default="")
     make_parser.add_argument("--account", metavar=_("NAME"), default="")
+
     print_parser = add_command(
         deposit_slips, "print", write_deposit_slip_pdf, _("print both copies of a slip"), has_json=True
     )
@@ -263,6 +282,7 @@ def list_deposit_slips(context: CommandContext, arguments: Namespace) -> None:
     if arguments.json:
         echo_json_rows(rows, "number deposited_on account cheques=cheque_count total cancelled_on matched=is_matched")
         return
+
     echo_table(
         (_("Slip"), _("Date"), _("Cheques"), pgettext("payment", "Amount"), _("State")),
         [
@@ -276,6 +296,7 @@ def list_deposit_slips(context: CommandContext, arguments: Namespace) -> None:
             for row in rows
         ],
     )
+
     if waiting.ids:
         echo(
             ngettext(
@@ -290,13 +311,12 @@ def list_deposit_slips(context: CommandContext, arguments: Namespace) -> None:
 def create_deposit_slip(context: CommandContext, arguments: Namespace) -> None:
     """Put the given cheques, or all undeposited ones, on a new deposit slip."""
     app = context.app
-    on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else app.today
+    on = _parse_past_date(app, arguments.on)
     waiting = app.dues.undeposited_cheques(on)
-    deposit_slip = app.dues.create_deposit_slip(
-        [find_payment_by_number(app, number).id for number in arguments.numbers] or waiting.ids,
-        find_by_name(app.ledger.accounts(), arguments.account).id if arguments.account else None,
-        on,
-    )
+    payment_ids = [find_payment_by_number(app, number).id for number in arguments.numbers]
+    account_id = find_by_name(app.ledger.accounts(), arguments.account).id if arguments.account else None
+    deposit_slip = app.dues.create_deposit_slip(payment_ids or waiting.ids, account_id, on)
+
     if arguments.json:
         echo_json({"number": deposit_slip.number, "cheques": deposit_slip.cheque_count, "total": deposit_slip.total})
     else:

@@ -25,13 +25,14 @@ from secretariat.hookspecs.cli import Subparsers
 if TYPE_CHECKING:
     from secretariat.features.dues.rows.scales import ScaleDetail
 
-_SCALE_LINE_PATTERN = re.compile(r"(.+?)(?::([0-9]{1,7}))?=(.+)")
+_SCALE_LINE_PATTERN = re.compile(r"(?P<category>.+?)(?::(?P<from_headcount>[0-9]{1,7}))?=(?P<amount>.+)")
 
 
 def add_commands(commands: Subparsers) -> None:
     """Register the ``scales`` subcommands."""
     scales = add_command_group(commands, "scales", _("the amounts of dues, by category and headcount"))
     add_command(scales, "list", list_scales, _("list the scales, newest first"), has_json=True)
+
     add_parser = add_command(scales, "add", add_scale, _("copy the latest scale with other amounts"), has_json=True)
     add_parser.add_argument("name", metavar=_("NAME"))
     add_parser.add_argument("day", metavar=_("DATE"), help=_("In force from"))
@@ -54,6 +55,7 @@ def list_scales(context: CommandContext, arguments: Namespace) -> None:
     if arguments.json:
         echo_json_rows(detail.scales, "name effective_on prorata years lines reductions")
         return
+
     if not context.app.member_kind.has_organisations:
         rows = [
             (
@@ -66,6 +68,7 @@ def list_scales(context: CommandContext, arguments: Namespace) -> None:
         ]
         echo_table((_("Year"), _("Name"), _("Amount")), rows)
         return
+
     echo_table(
         (_("Scale"), _("In force from"), _("Category"), _("Bracket"), _("Amount")),
         [
@@ -85,7 +88,8 @@ def list_scales(context: CommandContext, arguments: Namespace) -> None:
 def add_scale(context: CommandContext, arguments: Namespace) -> None:
     """Create a dues scale from the latest one and print its income forecast.
 
-    Reductions and the amounts of categories that are not named are carried over.
+    Reductions and the amounts of categories that are not named are carried over. Raises ``NotFoundError`` if a line or
+    an option does not name a category.
     """
     from secretariat.features.dues.text.income_forecast import (
         format_forecast_exclusions,
@@ -101,6 +105,7 @@ def add_scale(context: CommandContext, arguments: Namespace) -> None:
     unchanged_lines = [line for line in latest_lines if line.category_id not in changed_category_ids]
     lines = (*new_lines, *unchanged_lines)
 
+    # The latest scale's marks come last, so that a category with new amounts keeps its mark.
     marks = {normalize(line.category): line.is_never_reduced for line in (*new_lines, *latest_lines)}
     marks |= read_never_reduced(arguments, marks)
 
@@ -113,10 +118,12 @@ def add_scale(context: CommandContext, arguments: Namespace) -> None:
         late_from=latest.late_from if latest else None,
         reductions=latest.reductions if latest else (),
     )
+
     trial = SimulateScale(id=scale.id, effective_on=scale.effective_on, lines=scale.lines, reductions=scale.reductions)
     forecast = app.dues.simulate_scale(trial)
     if not arguments.dry_run:
         app.dues.save_scale(scale)
+
     if arguments.json:
         total = {"count": forecast.total.count, "after": forecast.total.amount}
         echo_json({"total": total, "saved": not arguments.dry_run})
@@ -130,25 +137,25 @@ def add_scale(context: CommandContext, arguments: Namespace) -> None:
 
 def _parse_scale_lines(detail: ScaleDetail, specs: Iterable[str]) -> list[ScaleLineRow]:
     """Parse CATEGORY[:FROM]=AMOUNT arguments. A bracket ends just below the next one of its category."""
-    lines = []
-    for spec in specs:
-        match = _SCALE_LINE_PATTERN.fullmatch(spec)
-        category = next(
-            (
-                candidate
-                for candidate in detail.categories
-                if match and normalize(candidate.name) == normalize(match[1])
-            ),
-            None,
-        )
-        if match is None or category is None:
-            message = N_("“{text}” must give a category and its amount. The categories are: {names}.")
-            raise NotFoundError(message, text=spec, names=", ".join(candidate.name for candidate in detail.categories))
-        amount = parse_amount(match[3], get_currency(detail.currency))
-        first = int(match[2] or 0)
-        lines.append(ScaleLineRow(category_id=category.id, category=category.name, from_headcount=first, amount=amount))
+    lines = [_parse_scale_line(detail, spec) for spec in specs]
     lines.sort(key=lambda line: (line.category_id, line.from_headcount))
+
     for index, following in enumerate(lines[1:]):
         if following.category_id == lines[index].category_id:
             lines[index] = replace(lines[index], to_headcount=following.from_headcount - 1)
     return lines
+
+
+def _parse_scale_line(detail: ScaleDetail, spec: str) -> ScaleLineRow:
+    if match := _SCALE_LINE_PATTERN.fullmatch(spec):
+        for category in detail.categories:
+            if normalize(category.name) == normalize(match["category"]):
+                return ScaleLineRow(
+                    category_id=category.id,
+                    category=category.name,
+                    from_headcount=int(match["from_headcount"] or 0),
+                    amount=parse_amount(match["amount"], get_currency(detail.currency)),
+                )
+
+    message = N_("“{text}” must give a category and its amount. The categories are: {names}.")
+    raise NotFoundError(message, text=spec, names=", ".join(category.name for category in detail.categories))
