@@ -401,7 +401,6 @@ class MeetingFacts:
     has_failed: bool = False
     is_held: bool = True  # Marked as held, which finishing the minutes also does.
     went_ahead: bool = True  # Somebody recorded that the meeting went ahead, whatever its quorum.
-    second_gap_days: int = 15
     notes: tuple[NoteFact, ...] = ()
     items: tuple[ItemFact, ...] = ()
     off_agenda_item: ItemFact | None = None

@@ -22,6 +22,9 @@ class SpeakerPresence:
     start: datetime | None = None
     end: datetime | None = None
 
+    def covers(self, at: datetime) -> bool:
+        return (self.start is None or self.start <= at) and (self.end is None or at < self.end)
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Speaker:
@@ -35,7 +38,8 @@ class Speaker:
     @property
     def search_words(self) -> tuple[str, ...]:
         """Return the normalised words that match the name, e.g. « aicha », « le », « goff », « legoff »."""
-        return tuple(dict.fromkeys((*split_words(self.name), name_key(self.name.partition(" ")[2]))))
+        _first_name, _space, surname = self.name.partition(" ")
+        return tuple(dict.fromkeys((*split_words(self.name), name_key(surname))))
 
     def measure_typed_start(self, text: str) -> int:
         """Return the length of the start of this name that ends ``text``, such as « Anne » or « Mme Le »."""
@@ -46,7 +50,7 @@ class Speaker:
     def get_mode_at(self, at: datetime | None) -> ParticipationMode | None:
         """Return how the person attended at an instant (any time for None), or None if absent."""
         for stay in self.stays:
-            if at is None or ((stay.start is None or stay.start <= at) and (stay.end is None or at < stay.end)):
+            if at is None or stay.covers(at):
                 return stay.mode
         return None
 
@@ -64,8 +68,10 @@ class SpeakerIndex:
     def search(self, letters: str, at: datetime | None) -> tuple[Speaker, ...]:
         """Find up to five speakers by prefix: those present at ``at``, then other attendees, then the rest."""
         prefix = name_key(letters)
-        candidates = self._by_start.get(prefix[:MIN_PREFIX_LENGTH], ()) if len(prefix) >= MIN_PREFIX_LENGTH else ()
+        if len(prefix) < MIN_PREFIX_LENGTH:
+            return ()
+
+        candidates = self._by_start.get(prefix[:MIN_PREFIX_LENGTH], ())
         matches = dict.fromkeys(speaker for word, speaker in candidates if word.startswith(prefix))
-        return tuple(
-            sorted(matches, key=lambda speaker: (speaker.get_mode_at(at) is None, not speaker.stays))[:_MAX_SUGGESTIONS]
-        )
+        ranked = sorted(matches, key=lambda speaker: (speaker.get_mode_at(at) is None, not speaker.stays))
+        return tuple(ranked[:_MAX_SUGGESTIONS])

@@ -136,21 +136,24 @@ class MinutesTextActions(MeetingsServiceBase):
             unit.touch(meeting)
 
     def add_annex(self, command: AddAnnex) -> int:
-        """Attach a file to the minutes as their last annex and return its id."""
+        """Attach a file to the minutes as their last annex and return its id.
+
+        Raises ``DuplicateAnnexError`` if the same file is already attached.
+        """
         with self._store.write(N_("Annex “{title}” added"), title=collapse_spaces(command.title)) as unit:
             meeting = lock_unsigned_meeting(unit, command.meeting_id)
             media_type = guess_media_type(command.file_name)
             digest = store_attachment(unit.session, command.content, file_name=command.file_name, media_type=media_type)
-            if duplicates := [
-                existing for existing in load_annexes(unit.session, meeting.id) if existing.digest == digest
-            ]:
-                raise DuplicateAnnexError(N_("This file is already annex {number}."), number=duplicates[0].number)
+
+            for existing in load_annexes(unit.session, meeting.id):
+                if existing.digest == digest:
+                    raise DuplicateAnnexError(N_("This file is already annex {number}."), number=existing.number)
+
             annex = Annex(
                 meeting_id=meeting.id, title=collapse_spaces(command.title), file_name=command.file_name, digest=digest
             )
-            self._touch_minutes(
-                unit, meeting, build_entry_key(MinutesEntryKind.ANNEX, unit.add(annex).id), command.spot
-            )
+            unit.add(annex)
+            self._touch_minutes(unit, meeting, build_entry_key(MinutesEntryKind.ANNEX, annex.id), command.spot)
             return annex.id
 
     def rename_annex(self, annex_id: int, title: str) -> None:
@@ -221,7 +224,7 @@ def place_fact(unit: WriteUnit, meeting: Meeting, key: str, spot: MinutesPositio
 
 
 def lock_unsigned_meeting(unit: WriteUnit, meeting_id: int) -> Meeting:
-    """Lock a meeting against other workstations. Raises ``UserError`` if its minutes are signed."""
+    """Lock a meeting against other workstations. Raises ``MinutesLockedError`` if its minutes are finished."""
     meeting = lock_meeting(unit, meeting_id)
     check_minutes_not_signed(meeting)
     return meeting
@@ -231,10 +234,11 @@ def get_or_create_minutes(unit: WriteUnit, meeting: Meeting) -> MeetingMinutes:
     """Return a meeting's minutes record, creating an empty draft if there is none."""
     if meeting.minutes_state is MinutesState.NONE:
         meeting.minutes_state = MinutesState.DRAFT
+
     minutes = load_minutes_record(unit.session, meeting.id)
-    return minutes or unit.add(
-        MeetingMinutes(meeting_id=meeting.id, body="", chaired_by="", secretary="", saved_at=unit.now)
-    )
+    if minutes is not None:
+        return minutes
+    return unit.add(MeetingMinutes(meeting_id=meeting.id, body="", chaired_by="", secretary="", saved_at=unit.now))
 
 
 def replace_awaited_reference(unit: WriteUnit, meeting: Meeting, item_id: int | None, key: str) -> None:

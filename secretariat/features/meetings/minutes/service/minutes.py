@@ -111,11 +111,15 @@ class MinutesService(ProceedingsCorrectionActions, VoteCorrectionActions, Recoun
     def print_resolution_ballots(
         self, meeting_id: int, target: Target, numbers: Sequence[int] = (), progress: Progress | None = None
     ) -> int:
-        """Print one ballot per voter for the given resolutions, or all undecided ones; return the page count."""
+        """Print one ballot per voter for the given resolutions, or all undecided ones; return the page count.
+
+        Raises ``NoSuchResolutionError`` for an unknown number.
+        """
         draft, facts = self._load_draft_and_facts(meeting_id)
-        resolutions = select_resolutions(facts, numbers) or [
-            resolution for resolution in facts.resolutions if resolution.state in _TO_VOTE
-        ]
+        resolutions = select_resolutions(facts, numbers)
+        if not resolutions:
+            resolutions = [resolution for resolution in facts.resolutions if resolution.state in _TO_VOTE]
+
         documents = build_resolution_ballots(draft, resolutions, self._load_voter_weights(meeting_id))
         return write_ballots_pdf(
             target, documents, title=_("Voting papers"), author=draft.association.name, progress=progress
@@ -132,8 +136,10 @@ class MinutesService(ProceedingsCorrectionActions, VoteCorrectionActions, Recoun
             kind = election.kind
             vote = find_slate_resolution(unit.session, election_id)
             numbers = () if vote is None else (vote.number,)
-        if numbers:
+
+        if numbers:  # A slate is voted on as a resolution.
             return self.print_resolution_ballots(meeting_id, target, numbers, progress)
+
         draft, _facts = self._load_draft_and_facts(meeting_id)
         documents = build_election_ballots(
             draft, title, names, seats, self._load_voter_weights(meeting_id), name_limit=name_limit, kind=kind
@@ -147,11 +153,11 @@ class MinutesService(ProceedingsCorrectionActions, VoteCorrectionActions, Recoun
             if meeting.state is MeetingState.OPEN:
                 now = self._store.clock.now()
                 today = self._today(unit)
-                moment = live_meeting_queries.load_live_meeting_detail(
-                    unit.session, meeting, now=now, today=today
-                ).snapshot()
-                if voters := moment.voters():
-                    return sorted(moment.electors[party_id].votes for party_id in voters)
+                detail = live_meeting_queries.load_live_meeting_detail(unit.session, meeting, now=now, today=today)
+                snapshot = detail.snapshot()
+                if voters := snapshot.voters():
+                    return sorted(snapshot.electors[party_id].votes for party_id in voters)
+
             roll = self._load_roll(unit, meeting)
             return sorted(entry.votes for entry in roll.entries if entry.may_vote)
 
@@ -166,7 +172,10 @@ class MinutesService(ProceedingsCorrectionActions, VoteCorrectionActions, Recoun
 
 
 def select_resolutions(facts: MeetingFacts, numbers: Sequence[int]) -> list[ResolutionFact]:
-    """Return the resolutions with the given numbers, in order. Raises ``NoSuchResolutionError``."""
+    """Return the resolutions with the given numbers, in order.
+
+    Raises ``NoSuchResolutionError`` for an unknown number.
+    """
     by_number = {resolution.number: resolution for resolution in facts.resolutions}
     for number in numbers:
         if number not in by_number:

@@ -38,7 +38,7 @@ from secretariat.features.meetings.proxies.mutations import changing_attendance
 from secretariat.features.meetings.queries import live_meeting as live_meeting_queries
 from secretariat.features.meetings.rows import LiveMeetingDetail
 from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKind, build_entry_key
-from secretariat.features.meetings.rules.presence import MovementKind, ParticipationMode
+from secretariat.features.meetings.rules.presence import Elector, MovementKind, ParticipationMode
 from secretariat.features.meetings.service.date_change import format_default_meeting_title
 from secretariat.features.meetings.service.date_correction import changing_date
 from secretariat.features.meetings.voting.vote_times import load_vote_decision_times
@@ -49,12 +49,17 @@ class NoClosedLiveMeetingError(UserError):
 
 
 class ProceedingsCorrectionActions(MinutesTextActions):
-    """Correct the proceedings. Methods raise ``UserError`` for signed minutes or an impossible time."""
+    """Correct the proceedings.
+
+    Methods raise ``MinutesLockedError`` for finished minutes and ``InvalidMeetingTimeError`` for an impossible time.
+    Those on movements and suspensions raise ``NoClosedLiveMeetingError`` unless the meeting was run live and closed.
+    """
 
     def correct_movement(self, command: CorrectMovement) -> int:
         """Add or correct an arrival or departure after the meeting and return its id.
 
-        The voters and quorum of later votes are recomputed.
+        The voters and quorum of later votes are recomputed. Raises ``NotOnRollError`` for somebody who is not on the
+        roll, and ``RemoteAttendanceForbiddenError`` for an arrival by video that the statutes do not allow.
         """
         with self._store.write() as unit:
             meeting, live_meeting = self._lock_closed_meeting(unit, command.meeting_id)
@@ -62,9 +67,11 @@ class ProceedingsCorrectionActions(MinutesTextActions):
             elector = next((other for other in before.electors if other.party_id == command.party_id), None)
             if elector is None:
                 raise NotOnRollError(N_("This person is not on the meeting’s roll. Add them as an observer."))
+
             is_arrival = command.kind is MovementKind.ARRIVED
             label = N_("Arrival of {name} recorded") if is_arrival else N_("Departure of {name} recorded")
             unit.label(label, name=elector.name)
+
             may_connect = before.statutes.allows_remote
             if is_arrival and command.mode is ParticipationMode.REMOTE and not may_connect:
                 raise RemoteAttendanceForbiddenError(
@@ -72,31 +79,42 @@ class ProceedingsCorrectionActions(MinutesTextActions):
                     name=elector.name,
                 )
             _check_within_meeting(meeting, live_meeting, command.at, is_check_in=True)
-            party_movements = _load_movements(unit, meeting.id, command.party_id)
-            movement = next((other for other in party_movements if other.id == command.movement_id), None)
-            since = command.at
-            if command.movement_id is not None:
-                former = unit.get(AttendeeMovement, command.movement_id)
-                since = min(since, former.at)
-                if movement is None or former.kind is not command.kind:
-                    self._delete_movement(unit, meeting, former, before)
-                    movement = None
-            if movement is None:
-                person = next(
-                    (other.person for other in reversed(party_movements) if other.person), elector.representative
-                )
-                rank = max((other.rank for other in party_movements), default=0) + 1
-                movement = AttendeeMovement(meeting_id=meeting.id, party_id=elector.party_id, rank=rank, person=person)
-            elif (proxy := _find_departure_proxy(unit, movement)) is not None:
-                proxy.received_at = command.at
-            movement.kind = command.kind
-            movement.mode = command.mode
-            movement.at = command.at
-            unit.add(movement)
+
+            movement, since = self._store_movement(unit, meeting, command, elector, before)
+
             _check_movement_order(unit, meeting, elector.party_id, elector.name)
             propagate_correction(unit, meeting, before, since)
             self._touch_minutes(unit, meeting, build_entry_key(MinutesEntryKind.MOVEMENT, movement.id), command.spot)
             return movement.id
+
+    def _store_movement(
+        self, unit: WriteUnit, meeting: Meeting, command: CorrectMovement, elector: Elector, detail: LiveMeetingDetail
+    ) -> tuple[AttendeeMovement, datetime]:
+        """Store an arrival or departure, and return it with the instant from which the attendance changes."""
+        party_movements = _load_movements(unit, meeting.id, command.party_id)
+        movement = next((other for other in party_movements if other.id == command.movement_id), None)
+
+        since = command.at
+        if command.movement_id is not None:
+            former = unit.get(AttendeeMovement, command.movement_id)
+            since = min(since, former.at)
+            # A movement that changes its party or its kind is replaced by a new one.
+            if movement is None or former.kind is not command.kind:
+                self._delete_movement(unit, meeting, former, detail)
+                movement = None
+
+        if movement is None:
+            person = next((other.person for other in reversed(party_movements) if other.person), elector.representative)
+            rank = max((other.rank for other in party_movements), default=0) + 1
+            movement = AttendeeMovement(meeting_id=meeting.id, party_id=elector.party_id, rank=rank, person=person)
+        elif (proxy := _find_departure_proxy(unit, movement)) is not None:
+            proxy.received_at = command.at
+
+        movement.kind = command.kind
+        movement.mode = command.mode
+        movement.at = command.at
+        unit.add(movement)
+        return movement, since
 
     def remove_movement(self, movement_id: int) -> None:
         """Delete a wrongly recorded arrival or departure, with any proxy given on leaving."""
@@ -104,10 +122,8 @@ class ProceedingsCorrectionActions(MinutesTextActions):
             movement = unit.get(AttendeeMovement, movement_id)
             meeting, _live_meeting = self._lock_closed_meeting(unit, movement.meeting_id)
             before = self._load_live_detail(unit, meeting)
-            unit.label(
-                N_("Arrival or departure of {name} removed"),
-                name=self._delete_movement(unit, meeting, movement, before),
-            )
+            name = self._delete_movement(unit, meeting, movement, before)
+            unit.label(N_("Arrival or departure of {name} removed"), name=name)
             propagate_correction(unit, meeting, before, movement.at)
             self._touch_minutes(unit, meeting)
 
@@ -118,30 +134,27 @@ class ProceedingsCorrectionActions(MinutesTextActions):
             unit.label(N_("Suspension of “{title}” recorded"), title=meeting.title)
             for at in (command.from_at, command.to_at):
                 _check_within_meeting(meeting, live_meeting, at)
-            conflicts = [
-                at for at in load_vote_decision_times(unit.session, meeting.id) if command.from_at < at < command.to_at
-            ]
-            conflicts += [
-                other.from_at
-                for other in self._load_live_detail(unit, meeting).pauses
-                if other.id != command.pause_id
-                and other.from_at < command.to_at
-                and command.from_at < (other.to_at or unit.now)
-            ]
+
+            vote_times = load_vote_decision_times(unit.session, meeting.id)
+            conflicts = [at for at in vote_times if command.from_at < at < command.to_at]
+            for other in self._load_live_detail(unit, meeting).pauses:
+                overlaps = other.from_at < command.to_at and command.from_at < (other.to_at or unit.now)
+                if overlaps and other.id != command.pause_id:
+                    conflicts.append(other.from_at)
             if conflicts:
                 raise InvalidMeetingTimeError(
                     N_("A vote or another suspension is recorded at {time}. Check both times."),
                     time=format_meeting_local_time(min(conflicts), meeting),
                 )
+
             if command.pause_id:
                 pause = unit.get(LiveMeetingPause, command.pause_id)
             else:
                 pause = LiveMeetingPause(meeting_id=meeting.id)
             pause.from_at = command.from_at
             pause.to_at = command.to_at
-            self._touch_minutes(
-                unit, meeting, build_entry_key(MinutesEntryKind.PAUSE, unit.add(pause).id), command.spot
-            )
+            unit.add(pause)
+            self._touch_minutes(unit, meeting, build_entry_key(MinutesEntryKind.PAUSE, pause.id), command.spot)
             return pause.id
 
     def remove_pause(self, pause_id: int) -> None:
@@ -157,7 +170,8 @@ class ProceedingsCorrectionActions(MinutesTextActions):
         assert command.note_id is not None
         with self._store.write(N_("Note corrected")) as unit:
             meeting = lock_unsigned_meeting(unit, command.meeting_id)
-            unit.edit(LiveMeetingNote, command.note_id, command.version).text = command.text.strip()
+            note = unit.edit(LiveMeetingNote, command.note_id, command.version)
+            note.text = command.text.strip()
             self._touch_minutes(unit, meeting)
 
     def delete_note(self, note_id: int) -> None:
@@ -169,35 +183,25 @@ class ProceedingsCorrectionActions(MinutesTextActions):
             self._touch_minutes(unit, meeting)
 
     def correct_opening(self, command: CorrectOpening) -> None:
-        """Correct a meeting's chair, secretary, tellers, date, title, place, and opening and closing times."""
+        """Correct a meeting's chair, secretary, tellers, date, title, place, and opening and closing times.
+
+        Raises ``StaleRecordError`` if a colleague changed the values in ``command.over``, and ``ValidationError`` if
+        the date may not change or is in the future.
+        """
         with self._store.write() as unit:
             meeting = lock_unsigned_meeting(unit, command.meeting_id)
             unit.label(N_("Officers of meeting “{title}” recorded"), title=meeting.title)
             if command.over is not None:
                 facts = load_meeting_facts(unit.session, meeting, now=unit.now, today=self._today(unit))
                 check_value_unchanged(command.over, get_opening_values(facts, self._load_live_detail(unit, meeting)))
-            chair = collapse_spaces(command.chaired_by)
-            secretary = collapse_spaces(command.secretary)
-            live_meeting = live_meeting_queries.load_live_meeting_record(unit.session, meeting.id)
-            minutes = get_or_create_minutes(unit, meeting)
-            # Otherwise the successors sign.
-            if live_meeting is None or not live_meeting_queries.load_officer_handovers(unit.session, meeting.id):
-                minutes.secretary = secretary
-                if meeting.quorum_counts_list_only:
-                    minutes.chaired_by = chair
-                else:
-                    with changing_attendance(unit, meeting, self._today(unit)):  # The chair may hold blank proxies.
-                        minutes.chaired_by = chair
-            if live_meeting is None and command.tellers.strip():
-                live_meeting = unit.add(LiveMeeting(meeting_id=meeting.id))
-            if live_meeting is not None:
-                live_meeting.chaired_by = chair
-                live_meeting.secretary = secretary
-                live_meeting.tellers = collapse_spaces(command.tellers)
+
+            live_meeting = self._correct_officers(unit, meeting, command)
+
             for name in TITLE_AND_PLACE_FIELDS:
                 if (value := getattr(command, name)) is not None:
                     setattr(meeting, name, collapse_spaces(value))
             meeting.title = meeting.title or format_default_meeting_title(meeting.kind, meeting.held_on)
+
             if live_meeting is not None and live_meeting.opened_at is not None and live_meeting.closed_at is not None:
                 self._correct_times(
                     unit,
@@ -213,6 +217,30 @@ class ProceedingsCorrectionActions(MinutesTextActions):
             if command.held_on is not None and command.held_on != meeting.held_on:
                 self._correct_date(unit, meeting, command.held_on)
             self._touch_minutes(unit, meeting)
+
+    def _correct_officers(self, unit: WriteUnit, meeting: Meeting, command: CorrectOpening) -> LiveMeeting | None:
+        """Store the chair, secretary and tellers, and return the meeting's live record, which tellers need."""
+        chair = collapse_spaces(command.chaired_by)
+        secretary = collapse_spaces(command.secretary)
+        live_meeting = live_meeting_queries.load_live_meeting_record(unit.session, meeting.id)
+        minutes = get_or_create_minutes(unit, meeting)
+
+        # After a handover, the successors sign the minutes.
+        if live_meeting is None or not live_meeting_queries.load_officer_handovers(unit.session, meeting.id):
+            minutes.secretary = secretary
+            if meeting.quorum_counts_list_only:
+                minutes.chaired_by = chair
+            else:
+                with changing_attendance(unit, meeting, self._today(unit)):  # The chair may hold blank proxies.
+                    minutes.chaired_by = chair
+
+        if live_meeting is None and command.tellers.strip():
+            live_meeting = unit.add(LiveMeeting(meeting_id=meeting.id))
+        if live_meeting is not None:
+            live_meeting.chaired_by = chair
+            live_meeting.secretary = secretary
+            live_meeting.tellers = collapse_spaces(command.tellers)
+        return live_meeting
 
     def _correct_date(self, unit: WriteUnit, meeting: Meeting, held_on: date) -> None:
         today = self._today(unit)
@@ -232,6 +260,7 @@ class ProceedingsCorrectionActions(MinutesTextActions):
     ) -> None:
         if (opened_at, closed_at) == (live_meeting.opened_at, live_meeting.closed_at):
             return
+
         before = self._load_live_detail(unit, meeting)
         votes = load_vote_decision_times(unit.session, meeting.id)
         event_times = [at for at in votes if at <= (live_meeting.closed_at or at)]
@@ -240,6 +269,7 @@ class ProceedingsCorrectionActions(MinutesTextActions):
                 N_("A vote was recorded after the meeting, at {time}. Enter an earlier closing time."),
                 time=format_meeting_local_time(min(late), meeting),
             )
+
         event_times += [at for pause in before.pauses for at in (pause.from_at, pause.to_at) if at is not None]
         outside = [at for at in event_times if not opened_at <= at <= closed_at]
         outside += [movement.at for movement in before.movements if movement.at > closed_at]
@@ -250,6 +280,7 @@ class ProceedingsCorrectionActions(MinutesTextActions):
                 N_("An event recorded at {time} would fall outside the meeting. Check the opening and closing times."),
                 time=format_meeting_local_time(outside[0], meeting),
             )
+
         live_meeting.opened_at = opened_at
         live_meeting.closed_at = closed_at
         propagate_correction(unit, meeting, before, opened_at)
@@ -332,6 +363,7 @@ def _check_movement_order(unit: WriteUnit, meeting: Meeting, party_id: int, name
                 ),
                 **values,
             )
+
         if movement.kind is MovementKind.ARRIVED and mode is movement.mode:
             raise InvalidMeetingTimeError(
                 N_(

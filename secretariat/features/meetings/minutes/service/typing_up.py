@@ -43,19 +43,23 @@ class TypedUpActions(MinutesTextActions):
     election_statements = query_method(load_election_statements)
 
     def type_up_election(self, command: TypeUpElection) -> int:
-        """Record or correct the result of an election, with the mandates from that day, and return its id."""
+        """Record or correct the result of an election, with the mandates from that day, and return its id.
+
+        Raises ``VoteStateError`` if the meeting is still to come, was cancelled or had no quorum.
+        """
         with self._store.write() as unit:
             meeting = lock_unsigned_meeting(unit, command.meeting_id)
-            is_to_come = meeting.held_on > self._today(unit) and meeting.state in (
-                MeetingState.DRAFT,
-                MeetingState.CONVENED,
-            )
+            is_planned = meeting.state in (MeetingState.DRAFT, MeetingState.CONVENED)
+            is_to_come = meeting.held_on > self._today(unit) and is_planned
             if is_to_come or meeting.state in (MeetingState.QUORUM_FAILED, MeetingState.CANCELLED):
                 raise VoteStateError(
                     N_("Cannot add a vote: the meeting has not taken place, was cancelled or had no quorum.")
                 )
+
             election = record_election(unit, meeting, command)
             unit.label(N_("Result of “{title}” recorded"), title=election.title)
+
+            # An election made by version 1.0 has a key of its own, which it loses here.
             former_key = build_election_key(election)
             election.former_ids = None
             if minutes := load_minutes_record(unit.session, meeting.id):
@@ -69,17 +73,22 @@ class TypedUpActions(MinutesTextActions):
     def drop_result(
         self, meeting_id: int, item_id: int | None, *, resolution_id: int | None = None, election_id: int | None = None
     ) -> None:
-        """Remove a vote or an election that was not recorded live, or stop awaiting one on an agenda item."""
+        """Remove a vote or an election that was not recorded live, or stop awaiting one on an agenda item.
+
+        Raises ``VoteStateError`` for a vote that was recorded live or has imported ballots.
+        """
         with self._store.write(N_("Vote removed from the minutes")) as unit:
             meeting = lock_unsigned_meeting(unit, meeting_id)
             if resolution_id is not None:
                 _delete_resolution(unit, unit.get(Resolution, resolution_id))
             if election_id is not None:
                 _delete_election(unit, meeting, unit.get(Election, election_id))
+
             if item_id is not None and not any(_load_item_votes(unit, item_id)):
                 item = unit.get(MeetingAgendaItem, item_id)
                 item.is_dropped = item.is_dropped or item.ballot is not Ballot.NONE
                 item.ballot = Ballot.NONE
+
             if meeting.state is not MeetingState.OPEN:
                 self._touch_minutes(unit, meeting)
 
@@ -105,7 +114,10 @@ class TypedUpActions(MinutesTextActions):
             self._touch_minutes(unit, meeting)
 
     def skip_topic(self, item_id: int) -> None:
-        """Note that an agenda item was not dealt with, and drop the votes that it awaited."""
+        """Note that an agenda item was not dealt with, and drop the votes that it awaited.
+
+        Raises ``VoteStateError`` if one of its votes was recorded live or has imported ballots.
+        """
         with self._store.write() as unit:
             meeting, item = _clear_item(unit, item_id, N_("Agenda item “{title}” changed"))
             item.ballot = Ballot.NONE
@@ -115,14 +127,20 @@ class TypedUpActions(MinutesTextActions):
             self._touch_minutes(unit, meeting)
 
     def remove_topic(self, item_id: int) -> None:
-        """Delete an agenda item with the votes typed up under it. Its notes and typed text stay in the minutes."""
+        """Delete an agenda item with the votes typed up under it. Its notes and typed text stay in the minutes.
+
+        Raises ``VoteStateError`` if one of its votes was recorded live or has imported ballots, and ``UserError`` if
+        the agenda can no longer change.
+        """
         with self._store.write() as unit:
             meeting, item = _clear_item(unit, item_id, N_("Agenda item “{title}” removed"))
             check_agenda_not_fixed(meeting)
+
             for note in load_records_by(unit.session, LiveMeetingNote.agenda_item_id, item_id):
                 note.agenda_item_id = None
             for later in load_records_by(unit.session, MeetingAgendaItem.carried_from_id, item_id):
                 later.carried_from_id = None
+
             unit.delete(item)
             renumber_agenda_items(load_agenda_records(unit.session, meeting.id))
             self._touch_minutes(unit, meeting)
@@ -140,6 +158,7 @@ def _clear_item(unit: WriteUnit, item_id: int, label: str) -> tuple[Meeting, Mee
     item = unit.get(MeetingAgendaItem, item_id)
     meeting = lock_unsigned_meeting(unit, item.meeting_id)
     unit.label(label, title=item.title)
+
     resolutions, elections = _load_item_votes(unit, item_id)
     for resolution in resolutions:
         if resolution.election_id is None:
