@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from collections.abc import Mapping as Dictionary
 from dataclasses import replace
 from datetime import date, timedelta
 from decimal import Decimal
 from functools import cache, cached_property, partial
 from itertools import product
-from typing import Any
+from typing import Any, NamedTuple
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -130,7 +130,7 @@ from secretariat.features.member_import.wrong_file_detection import (
 )
 from secretariat.features.members.fields.cell_parsers import format_consent_cells
 from secretariat.features.members.fields.enum_parsing import is_unpaid_section
-from secretariat.features.members.fields.existing_member_values import load_existing_members
+from secretariat.features.members.fields.existing_member_values import ExistingMember, load_existing_members
 from secretariat.features.members.fields.importable_fields import (
     BY_KEY,
     KEPT_AS_EXTRA,
@@ -162,161 +162,225 @@ _IDENTIFYING_KEYS = list_fields_tagged(REGISTRY_ID, CONTACT_DETAIL, LOCATION)
 _MAX_NAMED_MINORS = 3
 
 
+class _DuesValues(NamedTuple):
+    """Hold the rate on a member's record, and the values of her line that affect her due."""
+
+    former_rate: str
+    values: dict[str, Any]
+
+
 class MemberImporter:
-    """Parse and match a file's lines on construction, then report or write the changes."""
+    """Parse and match a file's lines on construction, then report or write the changes.
+
+    An ``index`` designates a draft, of which a couple's line has two. A ``position`` designates a column.
+    """
 
     def __init__(self, unit: ReadUnit, today: date, command: ImportMembers, progress: Progress | None) -> None:
-        source = command.source
-        mapping = command.mapping
-        choices = command.choices
         self._today = today
-        self._takes_doubtful = command.takes_doubtful
-        self._undecided = load_undecided_lines(unit.session, source.digest) if source.was_imported else set()
-        self._source = source
-        self._mapping = mapping
-        self._choices = choices
+        self._source = command.source
+        self._mapping = command.mapping
+        self._choices = command.choices
         self._answers = command.answers
-        self._has_only_persons = source.member_kind is MemberKind.PERSONS
+        self._takes_doubtful = command.takes_doubtful
+        self._may_set_amounts = command.may_set_amounts
+        self._has_only_persons = command.source.member_kind is MemberKind.PERSONS
         self._progress = progress or Progress()
-        self._territory = _load_territory(unit.session)
-        wanted = {line for line, choice in choices.items() if choice is MemberImportAction.CREATE}
-        self._former = load_former_identities(unit.session)
-        existing = load_member_identities(unit.session, self._former, self._today)
-        self.deciding = DecidingColumns(source.table, mapping.keys, self._answers.values, today, source.file_name)
-        self._is_opt_out = bool(existing) and self.deciding.is_opt_out_list()
-        self._consents = StoredNewsletterConsents(unit.session)
-        self._image_consents = StoredImageConsents(unit.session, was_imported=source.was_imported)
-        names = {row.folded_name for row in existing}
-        self._member_names = Counter(row.folded_name for row in existing)
+
+        # Filled while the list is read.
         self._split_proposals: list[ImportProposal] = []
         self._whole_names: dict[int, str] = {}  # by line, for a couple that is split after being imported as one member
+        self._line_activities: dict[int, list[tuple[int, str]]] = defaultdict(list)  # (column, name) by draft
+        self._earlier_joining: dict[int, date] = {}  # by party id
+        self._rate_lines: dict[int, int] = {}  # by reference, the line of an order that gives the rate
+        self._dues_previews: dict[int, LinePaymentsPreview] = {}  # by draft
+        self._payment_cells: dict[int, dict[str, str]] = {}  # the cells that became payments, by their titles
+        self._updates: dict[int, MemberImportUpdate] = {}  # by draft, for members with a difference or a warning
+        self._changed_values: dict[int, dict[str, Any]] = {}  # by draft, the new values of the members that differ
+
+        # Filled by ``write``.
+        self.notes: tuple[str, ...] = ()
+        self.payments = 0
+        self.debts: tuple[ListedDebt, ...] = ()
+        self.imported_hashes: dict[str, str] = {}
+        self._settled_keys: set[int] = set()
+        self._namesake_ids: dict[str, int] = {}
+
+        # Each step uses the attributes that the earlier ones have set.
+        session = unit.session
+        existing = self._load_existing(session)
+        self._parse_lines(session, existing)
+        unknown_groups = resolve_parent_groups(session, self._drafts) if "parent" in self._mapping.keys else set()
+        self._match_lines(session, existing)
+        self._assign_refs(session)
+        self._read_rates_and_options(session)
+        self._links = self._plan_links(session, self._default_rate)
+        self._compare_dues(unit)
+        self._plan_changes(unit)
+        self._announce_new_groups(unknown_groups)
+
+    def _load_existing(self, session: Session) -> list[MemberIdentity]:
+        """Load what the lines are compared with, and return the identities of the existing members."""
+        source = self._source
+        self._undecided = load_undecided_lines(session, source.digest) if source.was_imported else set()
+        self._territory = _load_territory(session)
+        self._former = load_former_identities(session)
+        existing = load_member_identities(session, self._former, self._today)
+        self._member_names = Counter(row.folded_name for row in existing)
+
+        self.deciding = DecidingColumns(
+            source.table, self._mapping.keys, self._answers.values, self._today, source.file_name
+        )
+        self._is_opt_out = bool(existing) and self.deciding.is_opt_out_list()
+        self._consents = StoredNewsletterConsents(session)
+        self._image_consents = StoredImageConsents(session, was_imported=source.was_imported)
+        return existing
+
+    def _list_lines_to_create(self) -> set[int]:
+        """Return the keys of the lines from which the user chose to create a member."""
+        return {key for key, choice in self._choices.items() if choice is MemberImportAction.CREATE}
+
+    def _parse_lines(self, session: Session, existing: Sequence[MemberIdentity]) -> None:
+        """Turn the lines into drafts. Raises ``NoNameColumnError`` if none of them has a name."""
+        source = self._source
         reader = MemberRowParser(
             source.table,
-            mapping,
-            today=today,
+            self._mapping,
+            today=self._today,
             territory=self._territory,
-            members=wanted,
-            names=names,
+            members=self._list_lines_to_create(),
+            names={row.folded_name for row in existing},
             member_kind=source.member_kind,
             splits=self._decide_split if source.member_kind.has_persons and not self._is_opt_out else None,
         )
-        listed_on = date(self._answers.year, 12, 31) if self._answers.year else today
-        self._fields = load_extra_fields(unit.session, listed_on)
+
+        listed_on = date(self._answers.year, 12, 31) if self._answers.year else self._today
+        self._fields = load_extra_fields(session, listed_on)
         self._orders = OrderColumns(source.table.headers)
-        self._dues = self._open_payments(unit.session, may_set_amounts=command.may_set_amounts)
+        self._dues = self._open_payments(session)
+
         self._drafts = list(self._iter_drafts(reader, self._fields))
         self._file_warnings = reader.column_warnings
         if self._drafts and not self._is_opt_out and not any(draft.name for draft in self._drafts):
             raise build_no_name_error(source.table)
-        unknown_groups = resolve_parent_groups(unit.session, self._drafts) if "parent" in mapping.keys else set()
-        ranks = drop_line_numbers(self._drafts, existing)
-        redirect_merged_numbers(unit.session, self._drafts)
-        self._manual_edits = load_manual_edits(unit.session)
+
+    def _match_lines(self, session: Session, existing: Sequence[MemberIdentity]) -> None:
+        """Find the member or the possible duplicate of each draft, and drop the numbers that cannot be used."""
+        source = self._source
+        line_numbers_warning = drop_line_numbers(self._drafts, existing)
+        redirect_merged_numbers(session, self._drafts)
+        self._manual_edits = load_manual_edits(session)
+
         self._matches: MemberImportMatches
         if self._is_opt_out:
             self._matches = match_opt_out_lines(
-                unit.session, source.table, self._drafts, existing, self._former, wanted
+                session, source.table, self._drafts, existing, self._former, self._list_lines_to_create()
             )
         else:
-            self._matches = self._match_drafts(unit.session, existing)
+            self._matches = self._match_drafts(session, existing)
+
         candidate_ids = {doubt.candidate.party_id for doubt in self._matches.doubts.values()}
         self._candidates = {row.id: row for row in existing if row.id in candidate_ids}
-        flag_deleted_members(unit.session, self._drafts, self._matches, was_imported=source.was_imported)
+        flag_deleted_members(session, self._drafts, self._matches, was_imported=source.was_imported)
         self._clear_doubts(lambda draft, _doubt: draft.is_second and draft.line in self._whole_names)
-        warn_about_existing_contacts(unit.session, self._drafts, self._matches)
-        foreign = drop_foreign_numbers(self._drafts, self._matches, {row.id: row.number for row in existing})
-        self._file_warnings += filter(None, [format_side_list_warning(source.table), ranks, foreign])
+        warn_about_existing_contacts(session, self._drafts, self._matches)
+
+        numbers = {row.id: row.number for row in existing}
+        foreign_numbers_warning = drop_foreign_numbers(self._drafts, self._matches, numbers)
+        warnings = [format_side_list_warning(source.table), line_numbers_warning, foreign_numbers_warning]
         if self._is_opt_out:
-            self._file_warnings.append(_("This file lists people who unsubscribed. Only their refusal is imported."))
+            warnings.append(_("This file lists people who unsubscribed. Only their refusal is imported."))
         else:
-            self._file_warnings += filter(None, [format_absent_members_note(unit.session, existing, self._matches)])
-        self._only_fills = source.was_imported or bool(foreign)
+            warnings.append(format_absent_members_note(session, existing, self._matches))
+        self._file_warnings += [warning for warning in warnings if warning]
+
+        self._only_fills = source.was_imported or bool(foreign_numbers_warning)
         self._drop_taken_numbers({strip_leading_zeros(row.number): row.id for row in existing if row.number})
-        self._members = {
-            index: party_id
-            for index in sorted(self._matches.party_ids.keys() | self._matches.doubts.keys())
-            if (party_id := self._get_target_party_id(index, self._matches.doubts.get(index))) is not None
-        }
-        self._created = self._list_new_indexes()
-        self._date_departures(unit.session)
+
+    def _assign_refs(self, session: Session) -> None:
+        """Sort the drafts into known members, new members and repeats, and give each member a reference."""
+        self._members: dict[int, int] = {}  # party ids by draft
+        for index in sorted(self._matches.party_ids.keys() | self._matches.doubts.keys()):
+            party_id = self._get_target_party_id(index, self._matches.doubts.get(index))
+            if party_id is not None:
+                self._members[index] = party_id
+        self._party_ids = set(self._members.values())
+
+        self._new_indexes = self._list_new_indexes()
+        self._date_departures(session)
+
         self._repeats = {
             index: first
             for index, first in self._matches.repeated.items()
             if self._resolve_action(index, self._matches.doubts[index]) is not MemberImportAction.CREATE
         }
-        self._payment_cells: dict[int, dict[str, str]] = {}  # the cells that became payments, by their titles
-        # Each person is referred to by party id or, if new, by a negative number.
-        self._refs = self._members | {index: -1 - index for index in self._created}
+        self._refs = self._members | {index: -1 - index for index in self._new_indexes}
+
+    def _read_rates_and_options(self, session: Session) -> None:
+        """Read the rate, the activities and the discount of each member."""
         known_lines = {party_id: self._get_cells(index) for index, party_id in self._members.items()}
-        self._exported = load_exported_cells(unit.session, source.table.headers, known_lines, self._answers.year)
+        self._exported = load_exported_cells(session, self._source.table.headers, known_lines, self._answers.year)
         for index, party_id in self._members.items():
             values = self._drafts[index].values
             if party_id in self._exported and values.get("category") == self._exported[party_id].rate:
                 del values["category"]
-        rate_names = list(load_rate_names(unit.session).values())
-        self.rates = RateMatcher(unit.session, rate_names, self._answers.rates, RATE_NAMES_KEY)
+
+        rate_names = list(load_rate_names(session).values())
+        self.rates = RateMatcher(session, rate_names, self._answers.rates, RATE_NAMES_KEY)
         activity_names = tuple(self._dues.activity_amounts) if self._dues else ()
-        self.activities = RateMatcher(unit.session, activity_names, self._answers.activities, ACTIVITY_NAMES_KEY)
-        self._last_hashes = load_imported_hashes(unit.session) if self._members else {}
-        self._options = ListedOptions(unit.session, self._last_hashes)
-        self._line_activities: dict[int, list[tuple[int, str]]] = defaultdict(list)  # (column, name) by draft
+        self.activities = RateMatcher(session, activity_names, self._answers.activities, ACTIVITY_NAMES_KEY)
+
+        self._last_hashes = load_imported_hashes(session) if self._members else {}
+        self._options = ListedOptions(session, self._last_hashes)
         self._read_activities()
         self._read_discounts()
-        self._earlier_joining: dict[int, date] = {}  # by party id
-        self._rate_lines: dict[int, int] = {}  # by reference, the line of an order that gives the rate
         if self._dues and self._dues.orders:
             self._read_orders(self._dues.orders)
+
         for index, first in self._repeats.items():
             self._fill_rate(self._drafts[first], self._drafts[index])
-        default_rate = build_category_finder(unit.session)("")[1]
-        self._default_rate = default_rate
-        self._read_section_rates(may_create_rate=command.may_set_amounts)
-        self._read_fee_columns(may_create_rate=command.may_set_amounts)
-        self._resolve_rates(default_rate)
-        self._links = self._plan_links(unit.session, default_rate)
-        self._settled: dict[int, LinePaymentsPreview] = {}
-        self._compare_dues(unit)
+        find_category = build_category_finder(session)
+        _default_id, self._default_rate = find_category("")
+        self._read_section_rates()
+        self._read_fee_columns()
+        self._resolve_rates(self._default_rate)
+
+    def _plan_changes(self, unit: ReadUnit) -> None:
+        """Compute the changes to the known members, and the custom fields and categories to create."""
         for index, first in self._repeats.items():
             merge_repeated_draft(self._drafts[first], self._drafts[index])
         self._new_fields = self._plan_custom_fields()
-        self._changes: dict[int, MemberImportUpdate] = {}
-        # new values of changed members
-        self._changed: dict[int, dict[str, Any]] = {}
+
         for index, change in self._iter_updates(unit, self._members):
             if change.differences or change.warnings:
-                self._changes[index] = change
+                self._updates[index] = change
             if change.differences:
-                self._changed[index] = change.values
-        self._values_to_write = [*(self._drafts[index].values for index in self._created), *self._changed.values()]
+                self._changed_values[index] = change.values
+
+        self._values_to_write = [
+            *(self._drafts[index].values for index in self._new_indexes),
+            *self._changed_values.values(),
+        ]
         self._categories = [] if self._has_only_persons else find_new_categories(unit.session, self._values_to_write)
-        self._announce_new_groups(unknown_groups)
-        self.notes: tuple[str, ...] = ()
-        self.payments = 0
-        self.debts: tuple[ListedDebt, ...] = ()
-        self._settled_keys: set[int] = set()
-        self._party_ids = set(self._members.values())
-        self._namesake_ids: dict[str, int] = {}
-        self.imported_hashes: dict[str, str] = {}
 
     @property
     def merged(self) -> dict[str, int]:
         """Return the party id that the user chose for each possible duplicate, by line hash; 0 for skipped lines."""
         decisions: dict[int, int] = {}
         if self._choices:
-            decisions = {position: 0 for position in range(len(self._drafts)) if self._is_skipped(position)}
-        decisions |= {
-            position: party_id for position, party_id in self._members.items() if position in self._matches.doubts
-        }
+            decisions = {index: 0 for index in range(len(self._drafts)) if self._is_skipped(index)}
+        decisions |= {index: party_id for index, party_id in self._members.items() if index in self._matches.doubts}
+
         return self._namesake_ids | {
-            hash_draft(self._drafts[position]): party_id
-            for position, party_id in decisions.items()
-            if position not in self._matches.party_ids
+            hash_draft(self._drafts[index]): party_id
+            for index, party_id in decisions.items()
+            if index not in self._matches.party_ids
         }
 
     def _iter_drafts(self, reader: MemberRowParser, fields: Sequence[ExtraField]) -> Iterator[MemberImportDraft]:
         """Yield the drafts, parsing columns named like a custom field as that field's type."""
         titles = {normalize(field.title) for field in fields} if KEPT_AS_EXTRA in self._mapping.keys else ()
         is_custom = cache(lambda title: normalize(title) in titles)
+
         for draft in reader.iter_drafts(self._progress):
             if titles and any(map(is_custom, draft.values.get(KEPT_AS_EXTRA, ()))):
                 draft.values[KEPT_AS_EXTRA], warnings = parse_extra_values(
@@ -349,11 +413,13 @@ class MemberImporter:
         is_one_member = draft.match_key in self._member_names and draft.match_key not in keys
         if not is_one_member and all(self._member_names[key] >= keys.count(key) for key in keys):
             return True
+
         first, second = (f"{name.first_name or name.civility} {name.last_name}".strip() for name in draft.couple.names)
         key = f"split:{draft.line}"
         is_accepted = self._answers.accepts(key)
         text = _("Two people of one household: {first} and {second}", first=first, second=second)
         self._split_proposals.append(ImportProposal(key=key, line=draft.line, text=text, is_accepted=is_accepted))
+
         if is_accepted and draft.match_key in self._member_names:
             self._whole_names[draft.line] = draft.match_key
         return is_accepted
@@ -363,6 +429,7 @@ class MemberImporter:
         heirs = [draft for draft in self._drafts if draft.line in self._whole_names and not draft.is_second]
         for draft in heirs:
             draft.match_key = self._whole_names[draft.line]
+
         self._matches = match_drafts(
             self._drafts, existing, self._manual_edits, load_previous_matches(session), self._progress
         )
@@ -393,9 +460,12 @@ class MemberImporter:
         if rate := repeat.values.pop("category", ""):
             first.values.setdefault("category", rate)
 
+    def _list_positions(self, role: ColumnRole) -> list[int]:
+        return [position for position, other in self._mapping.roles.items() if other is role]
+
     def _take_cells(self, role: ColumnRole) -> Iterator[tuple[int, int, str]]:
         """Yield (index of the member's first draft, column, cell) for a role's filled cells, and use them up."""
-        for position in [position for position, other in self._mapping.roles.items() if other is role]:
+        for position in self._list_positions(role):
             for index, draft in enumerate(self._drafts):
                 self._pop_extra(draft, position)
                 first = self._repeats.get(index, index)
@@ -407,10 +477,11 @@ class MemberImporter:
         roles = self._mapping.roles
         positions = [position for position in roles if roles[position] in (ColumnRole.ACTIVITIES, ColumnRole.ACTIVITY)]
         titles = {position: split_priced_name(self._source.table.headers[position])[0] for position in positions}
-        listed: dict[int, set[str]] = defaultdict(set)
-        complete_refs = set()
         cells = (row.cells[position] for row in self._source.table.rows for position in positions)
         compound_names = find_compound_names(filter(None, cells), self.activities.find_name)
+
+        listed: dict[int, set[str]] = defaultdict(set)
+        complete_refs = set()
         for position, (index, draft) in product(sorted(positions), enumerate(self._drafts)):
             self._pop_extra(draft, position)
             ref = self._refs.get(self._repeats.get(index, index))
@@ -446,6 +517,7 @@ class MemberImporter:
         for index, position, cell in self._take_cells(ColumnRole.DISCOUNT):
             if cell == self._exported.get(self._refs[index], ExportedCells()).discount:
                 continue
+
             title = get_column_title(self._source.table, position)
             try:
                 self._options.read_discount(self._refs[index], cell, title)
@@ -460,7 +532,8 @@ class MemberImporter:
         """Keep the rate only on the lines that set it, and give the members the activities that they ordered."""
         lines = []
         for index, draft in enumerate(self._drafts):
-            if ref := self._refs.get(self._repeats.get(index, index)):
+            ref = self._refs.get(self._repeats.get(index, index))
+            if ref is not None:
                 couple = frozenset(self._get_couple(index) or ())
                 lines.append(ListedMember(index, self._get_cells(index), ref, draft.values, frozenset(), couple))
         activities = self.activities if self._source.member_kind.has_persons else None
@@ -477,8 +550,8 @@ class MemberImporter:
             if line.position in self._repeats and not choice.is_duplicate:
                 self._fold_purchase(line.position)
 
-        for ref, own in by_ref.items():
-            self._options.read_ordered_choices(ref, own)
+        for ref, member_choices in by_ref.items():
+            self._options.read_ordered_choices(ref, member_choices)
             if joined_on := orders.find_earlier_joining(ref):
                 self._earlier_joining[ref] = joined_on
         for line in lines:
@@ -511,6 +584,7 @@ class MemberImporter:
             if self._drafts[index].kind is PartyKind.PERSON and not is_blank(cell):
                 households[normalize(cell)].append(self._refs[index])
                 links.read_housemates(self._refs[index], cell)
+
         for name, refs in households.items():
             are_new = [self._options.remember(ref, "household", name) for ref in refs]
             if any(are_new) and not all(map(self._keeps_family, refs)):
@@ -524,8 +598,9 @@ class MemberImporter:
         if self._orders.is_order_list:
             position = self._rate_lines.get(ref)
             return None if position is None else self._orders.read_amount(self._get_cells(position), "price")
-        for position, role in self._mapping.roles.items():
-            if role is ColumnRole.FEE and (fee := sum_cell(self._get_cells(index)[position])):
+
+        for position in self._list_positions(ColumnRole.FEE):
+            if fee := sum_cell(self._get_cells(index)[position]):
                 return fee
         if self._options.activities.get(ref) or ref in self._options.discounted_refs:
             return None
@@ -534,37 +609,40 @@ class MemberImporter:
     def _read_full_price(self, index: int) -> Decimal | None:
         """Return a line's price before discounts and extras if one column gives it, else the amount that it asks."""
         cells = self._get_cells(index)
-        positions = [position for position, role in self._mapping.roles.items() if role is ColumnRole.PRICE]
+        positions = self._list_positions(ColumnRole.PRICE)
         if len(positions) == 1:
             return sum_cell(cells[positions[0]])
         return self._dues.read_price(cells) if self._dues else None
 
-    def _read_section_rates(self, *, may_create_rate: bool) -> None:
+    def _read_section_rates(self) -> None:
         """Give new members the title above their line as a rate, if it is one or if only it explains the prices."""
         if not (self._dues and self._has_only_persons) or "category" in self._mapping.keys:
             return
+
         sections = {index: self._drafts[index].section for index in self._refs if self._drafts[index].section}
         prices = {}
-        if may_create_rate and ColumnRole.ACTIVITIES not in self._mapping.roles.values():
+        if self._may_set_amounts and ColumnRole.ACTIVITIES not in self._mapping.roles.values():
             prices = find_section_prices((name, self._read_full_price(index)) for index, name in sections.items())
         needs_rates = not set(prices.values()) <= set(self._dues.rate_amounts.values())
 
         for index, section in sections.items():
-            if self._refs[index] < 0 and (
-                self.rates.find_name(section) in self.rates.names or (needs_rates and section in prices)
-            ):
+            if self._refs[index] >= 0:
+                continue
+            is_known_rate = self.rates.find_name(section) in self.rates.names
+            if is_known_rate or (needs_rates and section in prices):
                 self._drafts[index].values.setdefault("category", section)
 
-    def _read_fee_columns(self, *, may_create_rate: bool) -> None:
+    def _read_fee_columns(self) -> None:
         """Give the lines that name no rate the one above their tick or price, or a first one if the club has none."""
         if not (self._dues and self._has_only_persons) or self._orders.is_order_list:
             return
+
         headers = self._source.table.headers
-        fees = [position for position, role in self._mapping.roles.items() if role is ColumnRole.FEE]
-        needs_rate = may_create_rate and not self._dues.rate_amounts and "category" not in self._mapping.keys
-        needs_rate = needs_rate and (
-            bool(self._line_activities) or any(self._dues.read_price(self._get_cells(index)) for index in self._refs)
-        )
+        fees = self._list_positions(ColumnRole.FEE)
+        needs_rate = False
+        if self._may_set_amounts and not self._dues.rate_amounts and "category" not in self._mapping.keys:
+            prices = (self._dues.read_price(self._get_cells(index)) for index in self._refs)
+            needs_rate = bool(self._line_activities) or any(prices)
 
         for index in self._refs:
             values = self._drafts[index].values
@@ -613,6 +691,7 @@ class MemberImporter:
         """Give each line the name of its rate, and note how many new members get the first rate for want of one."""
         if not self._has_only_persons and "category" not in self._mapping.keys:
             return
+
         defaulted_count = 0
         for index, ref in sorted(self._refs.items()):
             values = self._drafts[index].values
@@ -620,9 +699,11 @@ class MemberImporter:
             if not values.get("category") and ref < 0 and self._has_only_persons and self._dues:
                 values["category"] = find_rate_by_price(self._dues.rate_amounts, price)
             if not values.get("category"):
-                defaulted_count += ref < 0
+                if ref < 0:
+                    defaulted_count += 1
             elif self._drafts[index].kind is PartyKind.PERSON:
                 values["category"] = self.rates.resolve(values["category"], asks=self._has_only_persons, price=price)
+
         if defaulted_count and self._has_only_persons and len(self.rates.names) > 1:
             self._file_warnings.append(
                 ngettext(
@@ -638,39 +719,49 @@ class MemberImporter:
         indexes = {ref: index for index, ref in self._refs.items() if self._drafts[index].kind is PartyKind.PERSON}
         if not indexes or not self._source.member_kind.has_persons:
             return None
+
         drafts = {ref: self._drafts[index] for ref, index in indexes.items()}
         links = FamilyLinks(session, drafts, default_rate, self._answers, self._today)
-        roles = {position: role for position, role in self._mapping.roles.items() if role in GUARDIAN_ROLES}
-        if roles:
-            for index, draft in enumerate(self._drafts):
-                cells = self._get_cells(index)
-                filled = {position: cells[position] for position in roles if cells[position]}
-                by_role: dict[ColumnRole, str] = {roles[position]: cell for position, cell in filled.items()}
-                ref = self._refs.get(index, 0)
-                if self._keeps_family(ref) or (ref in self._exported_refs and ColumnRole.GUARDIAN not in by_role):
-                    is_used = True
-                else:
-                    is_used = bool(filled) and ref in drafts and links.read_guardian(ref, by_role)
-                for position, cell in filled.items():
-                    self._pop_extra(draft, position)
-                    if not is_used and any(map(str.isalnum, cell)):
-                        draft.add_note(get_column_title(self._source.table, position), cell)
+        if not GUARDIAN_ROLES.isdisjoint(self._mapping.roles.values()):
+            self._read_guardians(links, indexes)
             self._read_other_parents(links, indexes)
         self._read_heads(links)
         if "payer_last_name" in self._orders.positions:
             links.propose_payers({ref: self._get_cells(index) for ref, index in indexes.items()}, self._orders)
+
         # A couple that was split by an earlier import, and has parted since, is only proposed again.
         split_lines = {proposal.line for proposal in self._split_proposals}
-        couples = [
-            couple
-            for index in indexes.values()
-            if self._drafts[index].line in split_lines
-            if (couple := self._get_couple(index))
-        ]
-        fees = [position for position, role in self._mapping.roles.items() if role is ColumnRole.FEE]
-        fee_payers = {ref for ref, index in indexes.items() for fee in fees if sum_cell(self._get_cells(index)[fee])}
+        couples = []
+        for index in indexes.values():
+            if self._drafts[index].line in split_lines and (couple := self._get_couple(index)):
+                couples.append(couple)
+
+        fee_payers: set[int] = set()
+        for position in self._list_positions(ColumnRole.FEE):
+            fee_payers |= {ref for ref, index in indexes.items() if sum_cell(self._get_cells(index)[position])}
         links.propose_households([*couples, *self._read_households(links)], self._exported_refs, fee_payers)
         return links
+
+    def _read_guardians(self, links: FamilyLinks, person_refs: Collection[int]) -> None:
+        """Plan the guardian that each line names, and move to the notes the cells that are not used up."""
+        roles = {position: role for position, role in self._mapping.roles.items() if role in GUARDIAN_ROLES}
+        for index, draft in enumerate(self._drafts):
+            cells = self._get_cells(index)
+            filled = {position: cells[position] for position in roles if cells[position]}
+            by_role: dict[ColumnRole, str] = {roles[position]: cell for position, cell in filled.items()}
+
+            ref = self._refs.get(index)
+            is_used = False
+            if ref is not None:
+                if self._keeps_family(ref) or (ref in self._exported_refs and ColumnRole.GUARDIAN not in by_role):
+                    is_used = True
+                elif filled and ref in person_refs:
+                    is_used = links.read_guardian(ref, by_role)
+
+            for position, cell in filled.items():
+                self._pop_extra(draft, position)
+                if not is_used and any(map(str.isalnum, cell)):
+                    draft.add_note(get_column_title(self._source.table, position), cell)
 
     def _read_heads(self, links: FamilyLinks) -> None:
         """Attach each person to the adult named under « Rattaché à », unless an earlier import did it."""
@@ -680,7 +771,10 @@ class MemberImporter:
             head_ref = links.find_head(ref, cell) if draft.kind is PartyKind.PERSON else None
             if head_ref is None:
                 draft.add_note(get_column_title(self._source.table, position), cell)
-            elif self._options.remember(ref, "head", normalize(cell)):
+                continue
+
+            is_new_value = self._options.remember(ref, "head", normalize(cell))
+            if is_new_value:
                 links.attach(ref, head_ref)
 
     def _read_other_parents(self, links: FamilyLinks, indexes: Mapping[int, int]) -> None:
@@ -698,7 +792,7 @@ class MemberImporter:
 
     def _get_couple(self, index: int) -> tuple[int, int] | None:
         """Return the references of the two people of a split line if both are imported, else None."""
-        first = index - self._drafts[index].is_second
+        first = index - 1 if self._drafts[index].is_second else index
         is_split = first + 1 < len(self._drafts) and self._drafts[first + 1].is_second
         if is_split and first in self._refs and first + 1 in self._refs:
             return self._refs[first], self._refs[first + 1]
@@ -716,15 +810,16 @@ class MemberImporter:
         drafts = [self._drafts[index] for index in sorted(self._refs)]
         if KEPT_AS_EXTRA not in self._mapping.keys:
             return {}
+
         extras = [draft.values.get(KEPT_AS_EXTRA, {}) for draft in drafts]
         names = dict.fromkeys(name for extra in extras for name in extra)
         typed = guess_custom_fields(extras, self._fields, self._today) if self._has_only_persons else []
         if typed:
-            for draft in drafts:
-                extra = draft.values.get(KEPT_AS_EXTRA, {})
+            for extra in extras:
                 extra |= {
                     field.name: field.parse(extra[field.name], self._today) for field in typed if field.name in extra
                 }
+
         table = self._source.table
         positions = range(len(self._mapping.keys))
         in_column_order = (self._mapping.get_extra_field_name(table, position) for position in positions)
@@ -793,19 +888,21 @@ class MemberImporter:
             number = draft.values.get("number", "")
             if not number or draft.reasons or index in self._matches.folded:
                 continue
+
             doubt = self._matches.doubts.get(index)
             plain = strip_leading_zeros(number)
-            if (changed := self._get_target_party_id(index, doubt)) is not None:
-                if holders.get(plain, changed) != changed or (plain in seen and plain not in holders):
+            party_id = self._get_target_party_id(index, doubt)
+            if party_id is not None:
+                if holders.get(plain, party_id) != party_id or (plain in seen and plain not in holders):
                     del draft.values["number"]
                     draft.add_warning(
                         _("The number {number} is already in use. The member keeps the current number.", number=number)
                     )
                 seen.add(plain)
                 continue
-            is_taken = plain in seen or (
-                plain in holders and self._resolve_action(index, doubt) is MemberImportAction.CREATE
-            )
+
+            is_created = self._resolve_action(index, doubt) is MemberImportAction.CREATE
+            is_taken = plain in seen or (plain in holders and is_created)
             if doubt is None or not doubt.is_repeat:
                 seen.add(plain)
             if is_taken:
@@ -814,12 +911,13 @@ class MemberImporter:
                     _("The number {number} is already in use. The member will get another number.", number=number)
                 )
 
-    def _open_payments(self, session: Session, *, may_set_amounts: bool) -> ListedPayments | None:
+    def _open_payments(self, session: Session) -> ListedPayments | None:
         """Return the reader of the dues, which are in the columns that fill no field; None for a list of refusals."""
         table = self._source.table
         roles = self._mapping.roles
         if self._is_opt_out:
             return None
+
         taken = {*self._mapping.own, *(self._mapping.asked - roles.keys())}
         source = ListedDuesSource(
             table=table,
@@ -828,38 +926,46 @@ class MemberImporter:
             answers=self._answers,
             roles=roles,
             records_payments=self._mapping.records_dues,
-            may_set_amounts=may_set_amounts,
+            may_set_amounts=self._may_set_amounts,
             was_imported=self._source.was_imported,
             order_columns=self._orders if self._orders.is_order_list else None,
         )
         return next((read(session, source) for read in LISTED_PAYMENTS.all()), None)
 
-    def _load_known_values(self, unit: ReadUnit) -> dict[int, tuple[str, dict[str, Any]]]:
+    def _load_known_values(self, unit: ReadUnit) -> dict[int, _DuesValues]:
         """Return by index the stored rate of each known member, and the values of her line that affect her due.
 
         A rate or a state is given only if it will change, which it does not over a manual edit.
         """
         if not self._members:
             return {}
+
         query = select_current_memberships(Membership.party_id, Category.name, Membership.state)
         rows = unit.session.execute(query.join(Category, Category.id == Membership.category_id))
         stored = {party_id: {"category": rate, "state": state} for party_id, rate, state in rows}
+
         known = {}
         differing = {}
         for index, party_id in self._members.items():
             values = self._drafts[index].values
             record = stored.get(party_id, {})
-            known[index] = (record.get("category", ""), {key: values[key] for key in ("headcount",) if key in values})
+            headcount = {"headcount": values["headcount"]} if "headcount" in values else {}
+            known[index] = _DuesValues(record.get("category", ""), headcount)
             if any(values.get(key, value) != value for key, value in record.items()):
                 differing[index] = party_id
+
         for index, change in self._iter_updates(unit, differing):
-            known[index][1].update({key: change.values[key] for key in ("category", "state") if key in change.values})
+            for key in ("category", "state"):
+                if key in change.values:
+                    known[index].values[key] = change.values[key]
         return known
 
-    def _iter_listed_members(self, known: Dictionary[int, tuple[str, dict[str, Any]]]) -> Iterator[ListedMember]:
+    def _iter_listed_members(self, known: Dictionary[int, _DuesValues]) -> Iterator[ListedMember]:
+        """Yield the line of each member and the lines that repeat it, in the order of the list."""
         firsts = {index: index for index in self._refs}
         firsts |= {index: first for index, first in self._repeats.items() if first in firsts}
         relatives = self._links.group_relatives() if self._links else None
+
         for index, first in sorted(firsts.items()):
             draft = self._drafts[index]
             ref = self._refs[first]
@@ -889,15 +995,19 @@ class MemberImporter:
         table = self._source.table
         if not self._dues:
             return
+
         iter_lines = partial(self._iter_listed_members, self._load_known_values(unit))
         new_prices = NewPrices(self.rates.list_new_rates(), self.activities.list_new_rates())
         results = dict(self._dues.compare(iter_lines, new_prices))
-        self._settled = results
-        for index, settled in results.items():
-            self._drafts[index].warnings = tuple(dict.fromkeys((*self._drafts[index].warnings, *settled.warnings)))
-            kept = self._drafts[index].values.get(KEPT_AS_EXTRA, {})
-            titles = (self._mapping.get_extra_field_name(table, position) for position in settled.columns)
-            self._payment_cells[index] = {title: kept.pop(title) for title in titles if title in kept}
+        self._dues_previews = results
+
+        for index, preview in results.items():
+            draft = self._drafts[index]
+            draft.warnings = tuple(dict.fromkeys((*draft.warnings, *preview.warnings)))
+            extra = draft.values.get(KEPT_AS_EXTRA, {})
+            titles = (self._mapping.get_extra_field_name(table, position) for position in preview.columns)
+            self._payment_cells[index] = {title: extra.pop(title) for title in titles if title in extra}
+
         if self._has_only_persons and self._mapping.records_dues and self._dues.columns:
             self._move_payment_remarks_to_notes(self._dues.columns, results)
 
@@ -920,54 +1030,85 @@ class MemberImporter:
         self, unit: ReadUnit, party_ids: Dictionary[int, int]
     ) -> Iterator[tuple[int, MemberImportUpdate]]:
         """Yield ``(draft index, update)`` for matched lines, given by index, loading the members in batches."""
-        common_options: dict[str, Any] = {"with_roles": "contact.1.roles" in self._mapping.keys}
-        common_options |= {"manual_edits": self._manual_edits, "former": self._former}
-        common_options["reaches_contacts"] = has_contact_detail_columns(self._mapping.keys)
-        differently_named = self._matches.doubts.keys() | self._matches.matched_by_user
+        with_roles = "contact.1.roles" in self._mapping.keys
+        reaches_contacts = has_contact_detail_columns(self._mapping.keys)
         payments: dict[int, list[Difference]] = defaultdict(list)
-        for index, settled in self._settled.items():
-            payments[self._repeats.get(index, index)] += settled.payments
+        for index, preview in self._dues_previews.items():
+            payments[self._repeats.get(index, index)] += preview.payments
+
         members = list(party_ids.items())
         family_contacts = load_family_contacts(unit.session, self._today) if members else {}
         consents = format_consent_cells(unit.session) if members and "consents" in self._mapping.keys else {}
-        for batch in (
-            dict(members[start : start + MAX_IDS_IN_QUERY]) for start in range(0, len(members), MAX_IDS_IN_QUERY)
-        ):
+        for start in range(0, len(members), MAX_IDS_IN_QUERY):
+            batch = dict(members[start : start + MAX_IDS_IN_QUERY])
             current = load_existing_members(unit.session, set(batch.values()), self._today)
             for index, party_id in batch.items():
-                draft = self._drafts[index]
                 if party_id in family_contacts:
-                    drop_relative_details(draft, family_contacts[party_id])
-                # Overwrite an old « Payé : non » on the record of a member who has now paid.
-                stored_extra = current[party_id].values.get(KEPT_AS_EXTRA) or {}
-                if stale := {
-                    title: cell for title, cell in self._payment_cells.get(index, {}).items() if title in stored_extra
-                }:
-                    draft.values[KEPT_AS_EXTRA] = draft.values.get(KEPT_AS_EXTRA, {}) | stale
-                # On a line that matches for certain, « merge » means that the file's values win.
-                is_right = index in self._matches.party_ids and self._choices.get(draft.key) is MemberImportAction.MERGE
-                only_fills = self._only_fills and not is_right and index not in self._matches.doubts
-                only_fills = only_fills and draft.line not in self._whole_names
-                options = common_options | {"only_fills": only_fills, "prefers_file": is_right}
-                options["imported_hashes"] = self._last_hashes.get(party_id, "")
-                change = compare_with_member(
-                    draft, current[party_id], self._today, keeps_name=index in differently_named, **options
+                    drop_relative_details(self._drafts[index], family_contacts[party_id])
+                self._restore_stale_payment_cells(index, current[party_id])
+
+                change = self._compare_fields(
+                    index, current[party_id], with_roles=with_roles, reaches_contacts=reaches_contacts
                 )
-                if joined_on := self._earlier_joining.get(party_id):
-                    change.set_value("joined_on", current[party_id].values.get("joined_on"), joined_on)
                 change.differences += (*self._describe_links(index), *payments.get(index, ()))
-                self._compare_newsletter(draft, change)
-                change.differences += self._image_consents.describe(party_id, draft.values.get(IMAGE_KEY))
-                change.warnings += self._image_consents.list_warnings(party_id, draft.values.get(IMAGE_KEY))
-                warn_about_ignored_history(change, draft.values, consents.get(party_id, ""))
-                change.manual_edits = {}
-                change.former = None
-                # A warning about money is repeated at each import.
-                repeated = self._settled[index].warnings if index in self._settled else ()
-                change.warnings[:0] = [
-                    text for text in draft.warnings if text in repeated or not change.was_imported(text)
-                ]
+                self._complete_update(index, change, consents.get(party_id, ""))
                 yield index, change
+
+    def _restore_stale_payment_cells(self, index: int, member: ExistingMember) -> None:
+        """Put back the payment cells that overwrite an old « Payé : non » on the record of a member who has paid."""
+        stored_extra = member.values.get(KEPT_AS_EXTRA) or {}
+        stale = {title: cell for title, cell in self._payment_cells.get(index, {}).items() if title in stored_extra}
+        if stale:
+            values = self._drafts[index].values
+            values[KEPT_AS_EXTRA] = values.get(KEPT_AS_EXTRA, {}) | stale
+
+    def _prefers_file(self, index: int) -> bool:
+        """Return whether the file's values win, which is what « merge » means on a line that matches for certain."""
+        choice = self._choices.get(self._drafts[index].key)
+        return index in self._matches.party_ids and choice is MemberImportAction.MERGE
+
+    def _compare_fields(
+        self, index: int, member: ExistingMember, *, with_roles: bool, reaches_contacts: bool
+    ) -> MemberImportUpdate:
+        """Return the changes that a line makes to the fields and contacts of its member."""
+        draft = self._drafts[index]
+        prefers_file = self._prefers_file(index)
+        is_doubtful = index in self._matches.doubts
+        may_overwrite = prefers_file or is_doubtful or draft.line in self._whole_names
+        change = compare_with_member(
+            draft,
+            member,
+            self._today,
+            with_roles=with_roles,
+            only_fills=self._only_fills and not may_overwrite,
+            keeps_name=is_doubtful or index in self._matches.matched_by_user,
+            reaches_contacts=reaches_contacts,
+            manual_edits=self._manual_edits,
+            imported_hashes=self._last_hashes.get(member.party_id, ""),
+            prefers_file=prefers_file,
+            former=self._former,
+        )
+
+        if joined_on := self._earlier_joining.get(member.party_id):
+            change.set_value("joined_on", member.values.get("joined_on"), joined_on)
+        return change
+
+    def _complete_update(self, index: int, change: MemberImportUpdate, stored_consents: str) -> None:
+        """Add a line's consents and its own warnings to the update of its member."""
+        draft = self._drafts[index]
+        party_id = change.current.party_id
+        self._compare_newsletter(draft, change)
+        change.differences += self._image_consents.describe(party_id, draft.values.get(IMAGE_KEY))
+        change.warnings += self._image_consents.list_warnings(party_id, draft.values.get(IMAGE_KEY))
+        warn_about_ignored_history(change, draft.values, stored_consents)
+
+        change.manual_edits = {}
+        change.former = None
+
+        # A warning about money is repeated at each import.
+        repeated = self._dues_previews[index].warnings if index in self._dues_previews else ()
+        line_warnings = [text for text in draft.warnings if text in repeated or not change.was_imported(text)]
+        change.warnings = line_warnings + change.warnings
 
     def _compare_newsletter(self, draft: MemberImportDraft, change: MemberImportUpdate) -> None:
         if (answer := draft.values.get(NEWSLETTER_KEY)) is None:
@@ -988,24 +1129,27 @@ class MemberImporter:
 
     def _iter_decision_notes(self) -> Iterator[str]:
         """Yield a sentence on the refusals that the import notes, and one on the deaths."""
-        refusing = [
-            index
-            for index, ref in self._refs.items()
-            if (answer := self._drafts[index].values.get(NEWSLETTER_KEY))
-            if answer.refuses and self._consents.list_changed_parties(ref, answer)
-        ]
+        refusing = []
+        for index, ref in self._refs.items():
+            answer = self._drafts[index].values.get(NEWSLETTER_KEY)
+            if answer and answer.refuses and self._consents.list_changed_parties(ref, answer):
+                refusing.append(index)
+
         yield from self.deciding.iter_tick_notes()
         if refusing:
             yield _("These members will not get the newsletter: {names}.", names=self._format_names(refusing))
-        written = self._changed | {index: self._drafts[index].values for index in self._created}
+
+        written = self._changed_values | {index: self._drafts[index].values for index in self._new_indexes}
         if deceased := [index for index, values in written.items() if values.get("state") is State.DECEASED]:
             yield _("These memberships end with a death: {names}.", names=self._format_names(deceased))
 
-    @screen_language()
-    def build_report(self, *, is_written: bool) -> ImportReport:
-        """Build the import report: the status of each line, and notes on the whole file."""
-        notes = [*self._source.table.warnings, *self._file_warnings, *(self._dues.notes if self._dues else ())]
+    def _list_report_notes(self, proposals: Sequence[ImportProposal]) -> list[str]:
+        """Return the notes on the whole file."""
+        notes = [*self._source.table.warnings, *self._file_warnings]
+        if self._dues:
+            notes += self._dues.notes
         notes += self._iter_decision_notes()
+
         if "order" in self._orders.positions and self._dues and not self._dues.columns:
             notes.append(_("The amounts of these orders are missing or not understood. No payment is imported."))
         if self._source.was_imported:
@@ -1015,22 +1159,27 @@ class MemberImporter:
         if self._categories:
             names = format_list([f"« {name} »" for name in self._categories])
             notes.append(_("New categories: {names}. Choose in Settings whether they vote and pay dues.", names=names))
-        proposals = [*self._split_proposals, *(self._links.proposals if self._links else ())]
+
         titles = list_skipped_columns(self._source.table, self._mapping)
         if any(proposal.is_guardian for proposal in proposals):
             titles = [title for title in titles if title not in self._orders.payer_headers]
         if titles:
             notes.append(_("Columns not imported: {columns}.", columns=", ".join(titles)))
-        if minors := self._links.list_minors_without_guardian() if self._links else []:
-            notes.append(
-                ngettext(
-                    "{count} minor has no legal guardian: {names}. You can add one on the record after the import.",
-                    "{count} minors have no legal guardian: {names}. You can add one on each record after the import.",
-                    len(minors),
-                    names=", ".join(minors[:_MAX_NAMED_MINORS]) + (", etc" if len(minors) > _MAX_NAMED_MINORS else ""),
-                )
-            )
-        asks_payments = self._dues is not None and self._mapping.records_dues is not False
+
+        minors = self._links.list_minors_without_guardian() if self._links else []
+        if minors:
+            notes.append(_format_minors_note(minors))
+        return notes
+
+    @screen_language()
+    def build_report(self, *, is_written: bool) -> ImportReport:
+        """Build the import report: the status of each line, and notes on the whole file."""
+        proposals = list(self._split_proposals)
+        if self._links:
+            proposals += self._links.proposals
+        notes = self._list_report_notes(proposals)
+
+        asks_payments = self._mapping.records_dues is not False
         payment_questions = self._dues.list_value_questions() if self._dues and asks_payments else ()
         rate_questions, activity_questions = self._list_price_questions()
         headers = self._source.table.headers
@@ -1038,6 +1187,7 @@ class MemberImporter:
         ambiguous = self._dues.ambiguous_columns if self._dues else ()
         currency = get_currency(self._source.currency)
         former_refs = {ref for index, ref in self._refs.items() if self._drafts[index].values.get("state") in ENDED}
+
         return ImportReport(
             file_name=self._source.file_name,
             lines=LazyLines(self._build_line, len(self._drafts)),
@@ -1057,8 +1207,8 @@ class MemberImporter:
             was_imported=self._source.was_imported,
             is_written=is_written,
             counts=self._count_statuses(),
-            to_create=len(self._created),
-            to_change=len(self._changed),
+            to_create=len(self._new_indexes),
+            to_change=len(self._changed_values),
             member_count=len(set(self._refs.values()) - former_refs),
             former_count=len(former_refs),
         )
@@ -1069,7 +1219,7 @@ class MemberImporter:
         A history of states needs a date, and today's would count them among the season's members and departures.
         """
         last_day = load_season_finder(session, self._today)(None).starts_on - timedelta(days=1)
-        for index in self._created:
+        for index in self._new_indexes:
             values = self._drafts[index].values
             is_undated = values.get("state") in ENDED and not (values.get("left_on") or values.get("state_since"))
             if is_undated and (values.get("joined_on") or date.min) <= last_day:
@@ -1085,16 +1235,14 @@ class MemberImporter:
         """Return the indexes of the drafts that create a member."""
         matched = self._matches.party_ids.keys() | self._matches.folded
         doubts = self._matches.doubts
-        return [
-            index
-            for index, draft in enumerate(self._drafts)
-            if not draft.reasons
-            and index not in matched
-            and (
-                not (self._choices or index in doubts)
-                or self._resolve_action(index, doubts.get(index)) is MemberImportAction.CREATE
-            )
-        ]
+        indexes = []
+        for index, draft in enumerate(self._drafts):
+            if draft.reasons or index in matched:
+                continue
+            is_plain = not self._choices and index not in doubts
+            if is_plain or self._resolve_action(index, doubts.get(index)) is MemberImportAction.CREATE:
+                indexes.append(index)
+        return indexes
 
     def _count_statuses(self) -> Counter[LineStatus]:
         handled = {index for index, draft in enumerate(self._drafts) if draft.reasons}
@@ -1111,16 +1259,17 @@ class MemberImporter:
             return LineStatus.DOUBTFUL
         if index not in self._matches.party_ids and index not in self._matches.folded:
             return LineStatus.NEW
-        return LineStatus.CHANGED if index in self._changed else LineStatus.UNCHANGED
+        return LineStatus.CHANGED if index in self._changed_values else LineStatus.UNCHANGED
 
     def _build_line(self, index: int) -> ImportLine:
         draft = self._drafts[index]
         doubt = self._matches.doubts.get(index)
-        change = self._changes.get(index)
-        is_right = index in self._matches.party_ids and self._choices.get(draft.key) is MemberImportAction.MERGE
+        change = self._updates.get(index)
+        prefers_file = self._prefers_file(index)
         warnings = draft.warnings
         if index in self._members:
             warnings = tuple(change.warnings) if change else ()
+
         return ImportLine(
             line=draft.line,
             name=draft.name or next((contact.name for contact in draft.values.get("contacts", ())), ""),
@@ -1130,10 +1279,10 @@ class MemberImporter:
             warnings=warnings,
             compare=partial(self._list_differences, index),
             twin=self._add_evidence(draft, doubt.candidate) if doubt else None,
-            choice=MemberImportAction.MERGE if is_right else self._resolve_action(index, doubt),
+            choice=MemberImportAction.MERGE if prefers_file else self._resolve_action(index, doubt),
             done=draft.done,
             needs_choice=doubt is not None and index not in self._matches.repeated and draft.key not in self._choices,
-            is_held=is_right or bool(change and change.is_held and doubt is None),
+            is_held=prefers_file or bool(change and change.is_held and doubt is None),
             may_be_member=draft.may_be_member,
             is_second=draft.is_second,
         )
@@ -1158,17 +1307,23 @@ class MemberImporter:
 
     def _list_field_differences(self, index: int) -> Sequence[Difference]:
         if index in self._members:
-            return self._changes[index].differences if index in self._changed else []
-        lines = (index, *(position for position, first in self._repeats.items() if first == index))
-        payments = [
-            payment for position in lines if position in self._settled for payment in self._settled[position].payments
-        ]
+            return self._updates[index].differences if index in self._changed_values else []
+
+        repeats = [other for other, first in self._repeats.items() if first == index]
+        payments: list[Difference] = []
+        for line in (index, *repeats):
+            if line in self._dues_previews:
+                payments += self._dues_previews[line].payments
+
         fields = describe_new_member(self._drafts[index], self._today)
         fields += self._image_consents.describe(None, self._drafts[index].values.get(IMAGE_KEY))
         return [*fields, *self._describe_newsletter(self._drafts[index]), *self._describe_links(index), *payments]
 
     def prepare(self, unit: WriteUnit) -> str:
-        """Write what the list's dues depend on. Return a note if the list must then be read again, else ""."""
+        """Write what the list's dues depend on. Return a note if the list must then be read again, else "".
+
+        Raises ``UnpricedSeasonError`` if the list is for a past season whose rates are not given.
+        """
         return self._dues.prepare(unit) if self._dues else ""
 
     @screen_language()
@@ -1193,52 +1348,76 @@ class MemberImporter:
         return replace(report, total_warning=f"{note} {report.total_warning}".strip())
 
     def write(self, unit: WriteUnit) -> None:
-        """Insert the new members, then apply the changes and payments. Raises if the progress is cancelled."""
+        """Insert the new members, then apply the changes and payments.
+
+        Raises ``UserError`` if the payments are dated in the future, and ``OperationCancelledError`` if the user
+        cancels.
+        """
         paid_on = self._answers.paid_on or get_default_payment_date(self._today)
         if paid_on > self._today:
             raise UserError(N_("The date of the payments is in the future. Choose today or an earlier day."))
+
         for name, kind in self._new_fields.items():
             declare_custom_fields(unit, [name], kind)
         if self._dues:
             self._dues.add_prices(unit)
-        drafts = [self._drafts[index] for index in self._created]
-        groups = ImportGroupIds.load_or_create(unit, self._values_to_write)
-        ids = insert_imported_members(unit, drafts, groups, self._today, self._progress)
-        for done, index in enumerate(self._changed):
-            self._progress.update(done, len(self._changed), _("Updating the members"))
-            apply_member_change(unit, self._changes[index], groups, self._territory, self._today)
-        written = zip((*ids, *map(self._members.__getitem__, self._changed)), self._values_to_write, strict=True)
-        set_parents_by_name(unit, ((id_, values.get("parent", "")) for id_, values in written))
-        parties = self._members | dict(zip(self._created, ids, strict=True))
-        for index, party_id in parties.items():
-            if answer := self._drafts[index].values.get(NEWSLETTER_KEY):
-                self._consents.record(unit, party_id, answer, self._source.file_name, self._today)
-            image_answer = self._drafts[index].values.get(IMAGE_KEY)
-            self._image_consents.record(unit, party_id, image_answer, self._source.file_name, self._today)
-        self.imported_hashes = {
-            str(id_): marks for position, id_ in parties.items() if (marks := self._hash_line(position))
-        }
-        # Nothing but their place on the line tells « M. et Mme DUVAL » apart at the next import.
-        for index, party_id in parties.items():
-            draft = self._drafts[index]
-            if draft.couple and self._get_couple(index) and not any(name.first_name for name in draft.couple.names):
-                self._namesake_ids[hash_draft(draft)] = party_id
-        new_ids = {self._refs[index]: party_id for index, party_id in zip(self._created, ids, strict=True)}
+
+        created_ids = self._write_records(unit)
+        parties = self._members | created_ids
+        self._write_consents(unit, parties)
+        self._remember_lines(parties)
+
+        new_ids = {self._refs[index]: party_id for index, party_id in created_ids.items()}
         if self._links:
             self._links.write(unit, new_ids)
         self._options.write(unit, new_ids)
+
         if self._dues:
-            self._party_ids.update(ids)
+            self._party_ids.update(created_ids.values())
             line_keys = {party_id: self._drafts[index].key for index, party_id in parties.items()}
-            parties |= {position: parties[first] for position, first in self._repeats.items() if first in parties}
+            parties |= {index: parties[first] for index, first in self._repeats.items() if first in parties}
             self._record_dues(unit, parties, new_ids, paid_on)
             self.debts = self._dues.settle(unit, line_keys)
             for debt in self.debts:
                 if debt.is_settled(self._answers.owing):
                     self._settled_keys |= debt.line_keys
 
+    def _write_records(self, unit: WriteUnit) -> dict[int, int]:
+        """Insert the new members and edit the known ones. Return the party ids of the new ones, by draft."""
+        drafts = [self._drafts[index] for index in self._new_indexes]
+        groups = ImportGroupIds.load_or_create(unit, self._values_to_write)
+        ids = insert_imported_members(unit, drafts, groups, self._today, self._progress)
+
+        for done, index in enumerate(self._changed_values):
+            self._progress.update(done, len(self._changed_values), _("Updating the members"))
+            apply_member_change(unit, self._updates[index], groups, self._territory, self._today)
+
+        changed_ids = [self._members[index] for index in self._changed_values]
+        written = zip(ids + changed_ids, self._values_to_write, strict=True)
+        set_parents_by_name(unit, ((id_, values.get("parent", "")) for id_, values in written))
+        return dict(zip(self._new_indexes, ids, strict=True))
+
+    def _write_consents(self, unit: WriteUnit, parties: Mapping[int, int]) -> None:
+        """Record the answers on the newsletter and on image rights. ``parties`` holds party ids by draft."""
+        for index, party_id in parties.items():
+            values = self._drafts[index].values
+            if answer := values.get(NEWSLETTER_KEY):
+                self._consents.record(unit, party_id, answer, self._source.file_name, self._today)
+            self._image_consents.record(unit, party_id, values.get(IMAGE_KEY), self._source.file_name, self._today)
+
+    def _remember_lines(self, parties: Mapping[int, int]) -> None:
+        """Compute the hashes by which the next import recognises the lines. ``parties`` holds party ids by draft."""
+        for index, party_id in parties.items():
+            if hashes := self._hash_line(index):
+                self.imported_hashes[str(party_id)] = hashes
+
+            # Nothing but their place on the line tells « M. et Mme DUVAL » apart at the next import.
+            draft = self._drafts[index]
+            if draft.couple and self._get_couple(index) and not any(name.first_name for name in draft.couple.names):
+                self._namesake_ids[hash_draft(draft)] = party_id
+
     def _hash_line(self, index: int) -> str:
-        amounts = self._settled[index].hashes if index in self._settled else ()
+        amounts = self._dues_previews[index].hashes if index in self._dues_previews else ()
         options = self._options.hashes.get(self._refs[index], ())
         return " ".join((hash_draft_values(self._drafts[index]), *options, *amounts)).strip()
 
@@ -1249,27 +1428,40 @@ class MemberImporter:
         unrecorded = self._dues.record(unit, new_ids, self._source.file_name, paid_on)
         self.payments = self._dues.recorded
         self.notes += tuple(note for note in self._dues.notes if note not in shown_notes)
+
         table = self._source.table
-        for index in self._settled.keys() & unrecorded.keys():
+        for index in self._dues_previews.keys() & unrecorded.keys():
             party = unit.get(Party, parties[index])
             cells = self._get_cells(index)
             extra = {
                 self._mapping.get_extra_field_name(table, position): cells[position]
-                for position in self._settled[index].columns
+                for position in self._dues_previews[index].columns
             }
             declare_custom_fields(unit, extra)
             party.extra = party.extra | extra
+
         if unrecorded:
-            self.notes += (
-                _(
-                    "The payment of {names} is only noted on their record. {reason}",
-                    names=self._format_names(unrecorded),
-                    reason=next(filter(None, unrecorded.values()), ""),
-                ).strip(),
+            note = _(
+                "The payment of {names} is only noted on their record. {reason}",
+                names=self._format_names(unrecorded),
+                reason=next(filter(None, unrecorded.values()), ""),
             )
+            self.notes += (note.strip(),)
 
     def _format_names(self, lines: Iterable[int]) -> str:
         return format_first_few_names(list(dict.fromkeys(self._drafts[index].name for index in lines)))
+
+
+def _format_minors_note(minors: Sequence[str]) -> str:
+    names = ", ".join(minors[:_MAX_NAMED_MINORS])
+    if len(minors) > _MAX_NAMED_MINORS:
+        names += ", etc"
+    return ngettext(
+        "{count} minor has no legal guardian: {names}. You can add one on the record after the import.",
+        "{count} minors have no legal guardian: {names}. You can add one on each record after the import.",
+        len(minors),
+        names=names,
+    )
 
 
 def _load_territory(session: Session) -> Territory:
