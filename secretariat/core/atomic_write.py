@@ -28,7 +28,7 @@ _ACCESS_ERRNOS = frozenset(
     (errno.EACCES, errno.EPERM, errno.EROFS, errno.EBUSY, errno.ETXTBSY, errno.EISDIR, errno.EEXIST)
 )
 _LONGEST_PLAIN_PATH = 248  # legacy Windows limit, leaving space for an 8.3 file name
-_TRIES = 5
+_REPLACE_ATTEMPTS = 5
 
 
 @contextmanager
@@ -38,6 +38,7 @@ def write_atomically(target: Path, *, kind: type[InfrastructureError] = Infrastr
     Raises ``kind`` on a disk error, leaving the target untouched, and ``UserError`` if the target is a database.
     """
     check_not_database(target)
+
     partial: Path | None = None
     try:
         # Not tempfile: on Windows it takes a refusal for a name in use, and may try two billion names.
@@ -45,6 +46,7 @@ def write_atomically(target: Path, *, kind: type[InfrastructureError] = Infrastr
         os.close(os.open(path, os.O_CREAT | os.O_EXCL | os.O_WRONLY, 0o600))
         partial = register_temp_path(path)
         yield partial
+
         if target.exists() and not os.access(target, os.W_OK):
             raise PermissionError(errno.EACCES, os.strerror(errno.EACCES), str(target))
         _apply_default_permissions(partial)
@@ -75,11 +77,11 @@ def replace_file(file: Path, target: Path) -> None:
 
     Retries on Windows, where a virus scanner may briefly lock a new file.
     """
-    for attempt in range(1, _TRIES + 1):
+    for attempt in range(1, _REPLACE_ATTEMPTS + 1):
         try:
             os.replace(file, target)
         except PermissionError:
-            if sys.platform != "win32" or attempt == _TRIES:
+            if sys.platform != "win32" or attempt == _REPLACE_ATTEMPTS:
                 raise
             time.sleep(0.05 * 2**attempt)
         else:
@@ -119,6 +121,7 @@ def _exists(target: Path) -> bool:
 def _apply_default_permissions(path: Path) -> None:
     """Give a temporary file the permissions of an ordinary new file (it is private while it is written)."""
     if os.name == "posix":
+        # The mask can only be read by setting it.
         mask = os.umask(0)
         os.umask(mask)
         path.chmod(0o666 & ~mask)

@@ -62,10 +62,12 @@ def update_catalogue(po: Path, messages: Catalog) -> list[str]:
 
     with po.open("rb") as file:
         catalogue = read_po(file)
+
     creation_date = catalogue.creation_date
     catalogue.update(messages, no_fuzzy_matching=True)
     catalogue.obsolete.clear()
     catalogue.creation_date = creation_date
+
     target = io.BytesIO()
     write_po(target, catalogue, width=0, sort_output=True, no_location=True)
     po.write_bytes(target.getvalue())
@@ -91,6 +93,7 @@ def _main() -> None:
     root = Path(__file__).resolve().parents[2]
     messages = extract_messages(root / "secretariat")
     folder = root / "resources" / "locale"
+
     for code in sys.argv[1:]:
         create_catalogue(folder / f"{code}.po", messages)
     for po in sorted(folder.glob("*.po")):

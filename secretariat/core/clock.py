@@ -43,7 +43,8 @@ class SystemClock:
     def now(self) -> datetime:
         """Return the current UTC time, pausing if the system clock was set back by under an hour."""
         now = read_system_time()
-        if not now < self._last < now + _MAX_CORRECTION:
+        was_set_back = now < self._last < now + _MAX_CORRECTION
+        if not was_set_back:
             self._last = now
         return self._last
 

@@ -11,21 +11,28 @@ from urllib.parse import unquote, urlsplit
 logger = logging.getLogger(__name__)
 
 
-_ADDRESS = r"(postgres(?:ql)?(?:\+\w+)?://"
-_IN_USERINFO = re.compile(_ADDRESS + r"[^:/@\s]*):([^@\s]*)@")
-_IN_QUERY = re.compile(_ADDRESS + r"[^\s\"'?]*\?(?:[^\s\"']*&)?)password=([^&\s\"']*)&?")
+_SCHEME = r"postgres(?:ql)?(?:\+\w+)?://"
+_IN_USERINFO = re.compile(rf"(?P<before>{_SCHEME}[^:/@\s]*):(?P<password>[^@\s]*)@")
+_IN_QUERY = re.compile(rf"(?P<before>{_SCHEME}[^\s\"'?]*\?(?:[^\s\"']*&)?)password=(?P<password>[^&\s\"']*)&?")
+# Each place where a URL may hold a password, and what replaces a match to leave the password out.
+_PASSWORD_PATTERNS = ((_IN_USERINFO, r"\g<before>@"), (_IN_QUERY, r"\g<before>"))
 _PASSWORDS_VARIABLE = "SECRETARIAT_PASSWORDS"
 _session_passwords: dict[tuple[str, str], str] = {}
 
 
 def extract_passwords(text: str) -> str:
     """Return the text without the passwords of its PostgreSQL URLs, and save them for :func:`get_password`."""
-    for pattern in (_IN_USERINFO, _IN_QUERY):
+    for pattern, replacement in _PASSWORD_PATTERNS:
         for match in pattern.finditer(text):
-            prefix = match[1] + "@" if pattern is _IN_USERINFO else match[1]
-            rest = re.match(r"[^\s\"']*", text[match.end() :])
-            save_password(prefix + (rest[0] if rest else ""), unquote(match[2]))
-        text = pattern.sub(r"\1@" if pattern is _IN_USERINFO else r"\1", text)
+            rest_of_url = re.split(r"[\s\"']", text[match.end() :], maxsplit=1)[0]
+            save_password(match.expand(replacement) + rest_of_url, unquote(match["password"]))
+        text = pattern.sub(replacement, text)
+    return text
+
+
+def _remove_passwords(text: str) -> str:
+    for pattern, replacement in _PASSWORD_PATTERNS:
+        text = pattern.sub(replacement, text)
     return text
 
 
@@ -36,8 +43,10 @@ def save_password(address: str, password: str) -> bool:
     """
     if not password:
         return False
+
     key = _build_keyring_key(address)
     _session_passwords[key] = password
+
     try:
         import keyring
 
@@ -63,10 +72,12 @@ def forget_password(address: str) -> None:
 def get_password(address: str) -> str | None:
     """Return the password for a server URL from memory, ``PGPASSWORD`` or the keyring; None if unknown."""
     key = _build_keyring_key(address)
-    if password := _session_passwords.get(key) or (
-        os.environ.get("PGPASSWORD") if address.startswith("postgres") else ""
-    ):
+    password = _session_passwords.get(key)
+    if not password and address.startswith("postgres"):
+        password = os.environ.get("PGPASSWORD")
+    if password:
         return password
+
     try:
         import keyring
 
@@ -82,10 +93,12 @@ def hide_command_line_passwords() -> None:
     Not done on Windows, where command lines are private and a process cannot be replaced.
     """
     arguments = sys.orig_argv
-    stripped = [_IN_QUERY.sub(r"\1", _IN_USERINFO.sub(r"\1@", argument)) for argument in arguments]
+    stripped = [_remove_passwords(argument) for argument in arguments]
     if stripped != arguments and os.name == "posix" and _PASSWORDS_VARIABLE not in os.environ:
         secret = "\n".join(argument for argument, public in zip(arguments, stripped, strict=True) if argument != public)
         os.execve(sys.executable, [sys.executable, *stripped[1:]], {**os.environ, _PASSWORDS_VARIABLE: secret})
+
+    # The new process receives the removed arguments through its environment.
     extract_passwords(os.environ.pop(_PASSWORDS_VARIABLE, ""))
 
 

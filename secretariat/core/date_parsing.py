@@ -39,6 +39,11 @@ class DateTense(enum.Enum):
     ENTRY = (182, 5 * 365, 400)
     """For joining dates and rule adoptions: like ``EITHER``, but centuries back are allowed."""
 
+    def __init__(self, days_ahead_without_year: int, days_ahead_with_short_year: int, max_years_back: int) -> None:
+        self.days_ahead_without_year = days_ahead_without_year
+        self.days_ahead_with_short_year = days_ahead_with_short_year
+        self.max_years_back = max_years_back
+
     @property
     def is_past(self) -> bool:
         """Return whether future dates are rejected."""
@@ -89,17 +94,21 @@ _WEEKDAY_NAMES = (
 )
 
 _USUAL = re.compile(r"(\d\d)/(\d\d)/(\d{4})", re.ASCII)
-_ISO = re.compile(r"(\d{4})[-/.](\d{1,2})[-/.](\d{1,2})", re.ASCII)
+_ISO = re.compile(r"(?P<year>\d{4})[-/.](?P<month>\d{1,2})[-/.](?P<day>\d{1,2})", re.ASCII)
 # Read day first, these eight digits would give a year before 1300.
-_COMPACT_ISO = re.compile(r"((?:19|20)\d\d)(0[1-9]|1[0-2])(\d\d)", re.ASCII)
-_NUMERIC = re.compile(r"(\d{1,2})[-/. ](\d{1,2})(?:[-/. ](\d{4}|\d{2}))?", re.ASCII)
-_COMPACT = re.compile(r"(\d{2})(\d{2})(\d{4}|\d{2})?", re.ASCII)
-_WEEKDAY_BEFORE = re.compile(r"(?:le )?([a-z]{2,})\.?[ ,]+(?=\d)", re.ASCII)
-_WEEKDAY_ALONE = re.compile(r"(?:ce )?([a-z]{5,})(?: (prochain|dernier))?", re.ASCII)
+_COMPACT_ISO = re.compile(r"(?P<year>(?:19|20)\d\d)(?P<month>0[1-9]|1[0-2])(?P<day>\d\d)", re.ASCII)
+_NUMERIC = re.compile(r"(?P<day>\d{1,2})[-/. ](?P<month>\d{1,2})(?:[-/. ](?P<year>\d{4}|\d{2}))?", re.ASCII)
+_COMPACT = re.compile(r"(?P<day>\d{2})(?P<month>\d{2})(?P<year>\d{4}|\d{2})?", re.ASCII)
+_WEEKDAY_BEFORE = re.compile(r"(?:le )?(?P<weekday>[a-z]{2,})\.?[ ,]+(?=\d)", re.ASCII)
+_WEEKDAY_ALONE = re.compile(r"(?:ce )?(?P<weekday>[a-z]{5,})(?: (?P<qualifier>prochain|dernier))?", re.ASCII)
 _WORDED = re.compile(
-    r"(?:[a-z]+\.?[ ,]+)?(\d{1,2})(?: ?er|st|nd|rd|th)?[ /-]*([a-z]{3,})\.?,?(?:[ /-]*(\d{4}|\d{2}))?", re.ASCII
+    r"(?:[a-z]+\.?[ ,]+)?(?P<day>\d{1,2})(?: ?er|st|nd|rd|th)?"
+    r"[ /-]*(?P<month>[a-z]{3,})\.?,?(?:[ /-]*(?P<year>\d{4}|\d{2}))?",
+    re.ASCII,
 )
 _TRAILING_TIME = re.compile(r"(?:[ t]+| a )\d{1,2}[:h]\d{2}(?::\d{2}(?:\.\d+)?)?(?:z|[+-]\d\d:?\d\d)?$", re.ASCII)
+_SEPARATED_TIME = re.compile(r"(?P<hour>\d{1,2})(?:(?:h|:|\.|heures?)(?P<minute>\d{2})?(?:min|mn|:00)?)?", re.ASCII)
+_COMPACT_TIME = re.compile(r"(?P<hour>\d{1,2})(?P<minute>\d{2})", re.ASCII)
 
 
 def parse_date(text: str, tense: DateTense, today: date, *, require_year: bool = False) -> date:
@@ -110,10 +119,12 @@ def parse_date(text: str, tense: DateTense, today: date, *, require_year: bool =
     today, such as ``0511`` or ``lundi``. Raises ``InvalidDateError``.
     """
     day = _parse_date_text(text, tense, today, require_year=require_year)
+
     if tense.is_past and day > today:
         raise InvalidDateError(N_("{day} is in the future. Enter a past date."), day=_format_date(day))
-    if day < add_months(today, -12 * tense.value[2]):
+    if day < add_months(today, -12 * tense.max_years_back):
         raise InvalidDateError(N_("{day} is more than 90 years ago: check the year."), day=_format_date(day))
+
     if tense is not DateTense.COMING:
         check_not_far_future(day, today)
     elif day > add_months(today, 12 * _YEARS_AHEAD):
@@ -124,37 +135,53 @@ def parse_date(text: str, tense: DateTense, today: date, *, require_year: bool =
 def _parse_date_text(text: str, tense: DateTense, today: date, *, require_year: bool) -> date:
     if _USUAL.fullmatch(text):
         return _parse_dd_mm_yyyy(text)
+
     typed = normalize(text)
     if not typed:
         raise InvalidDateError(N_("Type a date, for example 05/11/2026."))
-    if typed in _NAMED_DAYS and not require_year:
-        return today + timedelta(days=_NAMED_DAYS[typed])
-    alone = _WEEKDAY_ALONE.fullmatch(typed) if not require_year else None
-    if alone and (named := _find_name_index(alone[1], _WEEKDAY_NAMES)) is not None:
-        return _resolve_weekday(named, alone[2], tense, today)
+
+    if not require_year and (relative_day := _parse_relative_day(typed, tense, today)):
+        return relative_day
+
     typed = _TRAILING_TIME.sub("", typed)
-    before = _WEEKDAY_BEFORE.match(typed)
-    weekday = _find_name_index(before[1], _WEEKDAY_NAMES) if before else None
-    if before and weekday is not None:
-        day = _parse_date_text(typed[before.end() :], tense, today, require_year=require_year)
+    prefix = _WEEKDAY_BEFORE.match(typed)
+    weekday = _find_name_index(prefix["weekday"], _WEEKDAY_NAMES) if prefix else None
+    if prefix and weekday is not None:
+        day = _parse_date_text(typed[prefix.end() :], tense, today, require_year=require_year)
         if day.weekday() != weekday:
             raise _build_weekday_error(day, weekday)
         return day
-    match = _ISO.fullmatch(typed) or _COMPACT_ISO.fullmatch(typed)
-    if match:
-        return _build_date(int(match[1]), int(match[2]), int(match[3]), text)
-    match = _NUMERIC.fullmatch(typed) or _COMPACT.fullmatch(typed)
-    if match:
-        _check_year(match[3], require_year, text)
-        return _build_date(
-            _infer_year(match[3], int(match[2]), int(match[1]), tense, today), int(match[2]), int(match[1]), text
-        )
+
+    match, month = _match_calendar_date(typed, text)
+    _check_year(match["year"], require_year, text)
+    day_of_month = int(match["day"])
+    year = _infer_year(match["year"], month, day_of_month, tense, today)
+    return _build_date(year, month, day_of_month, text)
+
+
+def _parse_relative_day(typed: str, tense: DateTense, today: date) -> date | None:
+    """Parse a day such as « hier » or « lundi prochain »; return None for any other text."""
+    if typed in _NAMED_DAYS:
+        return today + timedelta(days=_NAMED_DAYS[typed])
+
+    match = _WEEKDAY_ALONE.fullmatch(typed)
+    weekday = _find_name_index(match["weekday"], _WEEKDAY_NAMES) if match else None
+    if match is None or weekday is None:
+        return None
+    return _resolve_weekday(weekday, match["qualifier"], tense, today)
+
+
+def _match_calendar_date(typed: str, original_text: str) -> tuple[re.Match[str], int]:
+    """Return a match with the groups ``day`` and ``year``, and the number of the month."""
+    for pattern in (_ISO, _COMPACT_ISO, _NUMERIC, _COMPACT):
+        if match := pattern.fullmatch(typed):
+            return match, int(match["month"])
+
     match = _WORDED.fullmatch(typed)
-    month = _find_name_index(match[2], _MONTH_NAMES) if match else None
-    if match is None or month is None:
-        raise InvalidDateError(N_("“{text}” is not a date: type for example 05/11/2026."), text=text)
-    _check_year(match[3], require_year, text)
-    return _build_date(_infer_year(match[3], month + 1, int(match[1]), tense, today), month + 1, int(match[1]), text)
+    month_index = _find_name_index(match["month"], _MONTH_NAMES) if match else None
+    if match is None or month_index is None:
+        raise InvalidDateError(N_("“{text}” is not a date: type for example 05/11/2026."), text=original_text)
+    return match, month_index + 1
 
 
 def _resolve_weekday(weekday: int, qualifier: str | None, tense: DateTense, today: date) -> date:
@@ -164,8 +191,11 @@ def _resolve_weekday(weekday: int, qualifier: str | None, tense: DateTense, toda
     """
     ahead = (weekday - today.weekday()) % 7
     back = (today.weekday() - weekday) % 7
-    if qualifier:
-        return today + timedelta(days=(ahead or 7) if qualifier == "prochain" else -(back or 7))
+    if qualifier == "prochain":
+        return today + timedelta(days=ahead or 7)
+    if qualifier == "dernier":
+        return today - timedelta(days=back or 7)
+
     is_ahead = tense is DateTense.COMING or (not tense.is_past and ahead < back)
     return today + timedelta(days=ahead if is_ahead else -back)
 
@@ -187,12 +217,14 @@ def parse_time(text: str) -> time:
         return time(12)
     if typed in {"minuit", "midnight"}:
         return time(0)
-    match = re.fullmatch(r"(\d{1,2})(?:(?:h|:|\.|heures?)(\d{2})?(?:min|mn|:00)?)?", typed, re.ASCII) or re.fullmatch(
-        r"(\d{1,2})(\d{2})", typed, re.ASCII
-    )
-    if not match or int(match[1]) > 23 or int(match[2] or 0) > 59:
-        raise InvalidTimeError(N_("“{text}” is not a time: type for example 18:30."), text=text)
-    return time(int(match[1]), int(match[2] or 0))
+
+    match = _SEPARATED_TIME.fullmatch(typed) or _COMPACT_TIME.fullmatch(typed)
+    if match:
+        hour = int(match["hour"])
+        minute = int(match["minute"] or 0)
+        if hour <= 23 and minute <= 59:
+            return time(hour, minute)
+    raise InvalidTimeError(N_("“{text}” is not a time: type for example 18:30."), text=text)
 
 
 def check_not_far_future(day: date, today: date) -> None:
@@ -234,8 +266,9 @@ def _infer_year(digits: str | None, month: int, day: int, tense: DateTense, toda
     """Return the latest year that ends with ``digits`` and is not too far ahead for the tense."""
     if digits is not None and len(digits) == 4:
         return int(digits)
-    without_year, two_digits, _years_back = tense.value
-    last = today + timedelta(days=without_year if digits is None else two_digits)
+
+    days_ahead = tense.days_ahead_without_year if digits is None else tense.days_ahead_with_short_year
+    last = today + timedelta(days=days_ahead)
     year = last.year if (month, day) <= (last.month, last.day) else last.year - 1
     return year if digits is None else year - (year - int(digits)) % 100
 
@@ -258,10 +291,11 @@ def _build_weekday_error(day: date, typed: int) -> InvalidDateError:
 
 
 def _parse_dd_mm_yyyy(typed: str) -> date:
+    day_digits, month_digits, year_digits = typed.split("/")
     try:
-        day = date.fromisoformat(f"{typed[6:]}-{typed[3:5]}-{typed[:2]}")
+        day = date.fromisoformat(f"{year_digits}-{month_digits}-{day_digits}")
     except ValueError:
-        return _build_date(int(typed[6:]), int(typed[3:5]), int(typed[:2]), typed)
+        return _build_date(int(year_digits), int(month_digits), int(day_digits), typed)
     return _check_range(day)
 
 

@@ -40,11 +40,13 @@ def read_drafts(file: Path) -> dict[str, Draft]:
 
 
 def write_drafts(file: Path, drafts: dict[str, Draft], key: EncryptionKey | None) -> None:
+    """Replace the stored drafts, encrypted if there is a key; without any draft, delete the file."""
     # Ignore failures: the input is still on the screen.
     with suppress_and_log("the drafts of forms were not saved", OSError, InfrastructureError):
         if not drafts:
             file.unlink(missing_ok=True)
             return
+
         ensure_folder(file.parent)
         partial = file.with_suffix(".new")
         partial.touch(mode=0o600)

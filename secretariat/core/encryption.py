@@ -25,6 +25,7 @@ _SECRET_SIZE = 16
 _NONCE_SIZE = 12
 _CHECK_BITS = 12
 _KEY_LENGTH = 28
+_SYMBOL_BITS = 5
 _ALPHABET = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"  # Crockford's base 32, without the letters that look like digits
 _LOOKALIKES = str.maketrans("OIL", "011")
 
@@ -80,7 +81,9 @@ class EncryptionKey:
         """Read a key as printed, whatever its case and separators. Raises ``UserError`` for a typing mistake."""
         symbols = normalize_key_text(text)
         if len(symbols) == _KEY_LENGTH and set(symbols) <= set(_ALPHABET):
-            number = sum(_ALPHABET.index(symbol) << 5 * place for place, symbol in enumerate(reversed(symbols)))
+            number = 0
+            for symbol in symbols:
+                number = (number << _SYMBOL_BITS) | _ALPHABET.index(symbol)
             key = cls((number >> _CHECK_BITS).to_bytes(_SECRET_SIZE))
             if key.text.replace("-", "") == symbols:
                 return key
@@ -90,8 +93,9 @@ class EncryptionKey:
     def text(self) -> str:
         """Return the key as printed: 7 groups of 4 characters, whose last 12 bits detect typing mistakes."""
         check = int.from_bytes(self._derive(b"check")) % (1 << _CHECK_BITS)
-        number = int.from_bytes(self.secret) << _CHECK_BITS | check
-        symbols = "".join(_ALPHABET[number >> 5 * place & 31] for place in reversed(range(_KEY_LENGTH)))
+        number = (int.from_bytes(self.secret) << _CHECK_BITS) | check
+        shifts = [_SYMBOL_BITS * place for place in reversed(range(_KEY_LENGTH))]
+        symbols = "".join(_ALPHABET[(number >> shift) % len(_ALPHABET)] for shift in shifts)
         return "-".join(re.findall("....", symbols))
 
     @property
@@ -151,9 +155,8 @@ def is_encrypted_header(header: bytes) -> bool:
 
 def matches_identifier(header: bytes, expected: bytes) -> bool:
     """Return whether ``header`` starts with ``expected``, but for two damaged bytes at most."""
-    return (
-        sum(byte == other for byte, other in zip(header, expected, strict=False)) >= len(expected) - _MAX_DAMAGED_BYTES
-    )
+    equal_count = sum(byte == other for byte, other in zip(header, expected, strict=False))
+    return equal_count >= len(expected) - _MAX_DAMAGED_BYTES
 
 
 def encrypt_bytes(content: bytes, key: EncryptionKey | None) -> bytes:

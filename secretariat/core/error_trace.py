@@ -21,7 +21,7 @@ ACTIVITY_LOG = "activity.log"
 CRASH_LOG = "crash.log"
 _MAX_LINES = 500
 _CRASH_TITLE = re.compile(r"(Fatal Python error|Windows fatal exception): [\w -]+")
-_CRASH_FRAME = re.compile(r'  File "(?:.*[/\\])?(\w+\.py)", line (\d+) in ([\w<>]+)')
+_CRASH_FRAME = re.compile(r'  File "(?:.*[/\\])?(?P<file>\w+\.py)", line (?P<line>\d+) in (?P<function>[\w<>]+)')
 
 
 class PrivateFormatter(logging.Formatter):
@@ -84,7 +84,7 @@ def format_trace(error: BaseException | None) -> str:
 
 def read_recent_log() -> str:
     """Return the last lines of this computer's log, oldest first."""
-    lines = [line for name in (f"{ACTIVITY_LOG}.1", ACTIVITY_LOG) for line in _read_lines(logs_folder() / name)]
+    lines = _read_lines(logs_folder() / f"{ACTIVITY_LOG}.1") + _read_lines(logs_folder() / ACTIVITY_LOG)
     return "\n".join(lines[-_MAX_LINES:])
 
 
@@ -95,7 +95,7 @@ def read_recent_crashes() -> str:
         if _CRASH_TITLE.fullmatch(line):
             lines.append(line)
         elif frame := _CRASH_FRAME.fullmatch(line):
-            lines.append(frame.expand(r"  \1:\2 \3"))
+            lines.append(f"  {frame['file']}:{frame['line']} {frame['function']}")
     return "\n".join(lines[-_MAX_LINES:])
 
 

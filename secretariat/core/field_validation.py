@@ -35,13 +35,9 @@ class FieldValidator:
     def collapse_all_spaces(self, *excluded: str) -> None:
         """Collapse whitespace in every text field except the ``excluded`` multi-line ones."""
         request: Any = self.request
-        self.collapse_spaces(
-            *(
-                spec.name
-                for spec in fields(request)
-                if type(getattr(request, spec.name)) is str and spec.name not in excluded
-            )
-        )
+        for spec in fields(request):
+            if type(getattr(request, spec.name)) is str and spec.name not in excluded:
+                self.collapse_spaces(spec.name)
 
     def require(self, field: str, message: str = N_("This field is required.")) -> None:
         """Add an error if a field is None or blank."""
@@ -57,6 +53,7 @@ class FieldValidator:
         if not value.strip():
             object.__setattr__(self.request, field, "")
             return
+
         try:
             object.__setattr__(self.request, field, check(value))
         except UserError as error:
@@ -82,9 +79,8 @@ class FieldValidator:
         """Add an error for each date field outside the supported years."""
         request: Any = self.request
         values = {spec.name: getattr(request, spec.name) for spec in fields(request)}
-        for field, error in find_year_errors(
-            **{name: day for name, day in values.items() if type(day) is date}
-        ).items():
+        days = {name: value for name, value in values.items() if type(value) is date}
+        for field, error in find_year_errors(**days).items():
             self._errors.setdefault(field, error)
 
     def add_error(self, field: str, message: str, **values: object) -> None:

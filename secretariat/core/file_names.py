@@ -30,10 +30,12 @@ def safe_file_name(text: str) -> str:
     name = collapse_spaces("".join(char for char in name if unicodedata.category(char) not in _INVISIBLE_CATEGORIES))
     # Avoid hidden files and « .. ».
     name = name.strip(" .-")
+
     match = re.fullmatch(r"(.+?)(\.\w{1,12})", name)
-    stem, extension = (match[1], match[2]) if match else (name, "")
+    stem, extension = match.groups() if match else (name, "")
     max_bytes = _MAX_NAME_BYTES - len(extension.encode())
     stem = _truncate(stem, max_bytes)
+
     # Windows opens the device whatever follows the first dot.
     if stem.split(".")[0].strip().casefold() in _RESERVED:
         stem = _truncate(f"_{stem}", max_bytes)

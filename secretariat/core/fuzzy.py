@@ -25,26 +25,28 @@ def find_similar_names(query: str, names: Iterable[str], limit: int = 4) -> tupl
     words = parse_search_terms(query)
     if max(map(len, words), default=0) < _MIN_WORD_LENGTH or any(map(str.isdecimal, words)):
         return ()
+
     unique_names = tuple(dict.fromkeys(names))
     lines, vocabulary = _build_index(unique_names)
     scores = dict.fromkeys(range(len(unique_names)), 0.0)
     for word in sorted(words, key=len, reverse=True):
-        similar_words = _find_similar_words(word, vocabulary)
-        scores = {
-            index: score + max(similarities)
-            for index, score in scores.items()
-            if (
-                similarities := [
-                    similarity for similar_word, similarity in similar_words if similar_word in lines[index]
-                ]
-            )
-        }
+        scores = _add_word_scores(scores, lines, _find_similar_words(word, vocabulary))
+
     min_score = max(scores.values(), default=0) - _MAX_SCORE_GAP
-    return tuple(
-        unique_names[index]
-        for index in sorted(scores, key=lambda index: (-scores[index], index))
-        if scores[index] >= min_score
-    )[:limit]
+    ranked = sorted(scores, key=lambda index: (-scores[index], index))
+    return tuple(unique_names[index] for index in ranked if scores[index] >= min_score)[:limit]
+
+
+def _add_word_scores(
+    scores: dict[int, float], lines: list[str], similar_words: list[tuple[str, float]]
+) -> dict[int, float]:
+    """Add its best similarity to the score of each line, by index; drop the lines that contain none of the words."""
+    new_scores = {}
+    for index, score in scores.items():
+        similarities = [similarity for word, similarity in similar_words if word in lines[index]]
+        if similarities:
+            new_scores[index] = score + max(similarities)
+    return new_scores
 
 
 @lru_cache(maxsize=2)
@@ -52,7 +54,8 @@ def _build_index(names: tuple[str, ...]) -> tuple[list[str], dict[str, str]]:
     """Return the normalised names and their vocabulary; cached because it is needed at every keystroke."""
     text = normalize(_SEPARATOR.join(names)).translate(_PUNCTUATION_TABLE)
     joined = {first + after: f"{first} {after}" for first, after in _JOINED.findall(text)}
-    return text.split(_SEPARATOR), {word: word for word in text.replace(_SEPARATOR, " ").split()} | joined
+    words = {word: word for word in text.replace(_SEPARATOR, " ").split()}
+    return text.split(_SEPARATOR), words | joined
 
 
 def _find_similar_words(typed: str, vocabulary: dict[str, str]) -> list[tuple[str, float]]:

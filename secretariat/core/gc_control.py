@@ -12,8 +12,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from functools import cache
 
-_pauses = 0
-_modules = 0
+_pause_count = 0
+_module_count = 0
 
 
 @contextmanager
@@ -22,15 +22,17 @@ def pause_gc() -> Iterator[None]:
 
     The new objects then join the oldest generation, which only a full collection scans.
     """
-    global _pauses
+    global _pause_count
     was_enabled = gc.isenabled()
     gc.disable()
-    _pauses += 1
+    _pause_count += 1
+
     try:
         yield
     finally:
-        _pauses -= 1
+        _pause_count -= 1
         if was_enabled:
+            # Unfreezing puts every frozen object in the oldest generation.
             gc.freeze()
             gc.unfreeze()
             gc.enable()
@@ -38,9 +40,9 @@ def pause_gc() -> Iterator[None]:
 
 def disable_automatic_gc() -> None:
     """Disable automatic collection; the caller must then call :func:`collect_garbage_if_due` when safe."""
-    global _modules
+    global _module_count
     gc.disable()
-    _modules = len(sys.modules)
+    _module_count = len(sys.modules)
 
 
 @cache
@@ -54,11 +56,12 @@ def collect_garbage_if_due() -> int:
 
     Does nothing during a pause or while modules are being imported, which would only delay startup.
     """
-    global _modules
-    before = _modules
-    _modules = len(sys.modules)
-    if _pauses or _modules > before:
+    global _module_count
+    before = _module_count
+    _module_count = len(sys.modules)
+    if _pause_count or _module_count > before:
         return 0
+
     freed = 0
     for generation, (count, threshold) in enumerate(zip(gc.get_count(), gc.get_threshold(), strict=True)):
         if count > (threshold or 10):

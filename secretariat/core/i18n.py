@@ -150,7 +150,7 @@ def _retranslate(value: Any) -> Any:
 @retranslatable
 def _(message: str, **values: object) -> str:
     """Translate a message into the current language and fill in its named values."""
-    text = message and _get_catalogue().gettext(message)  # gettext("") would return the catalogue's header
+    text = _get_catalogue().gettext(message) if message else message  # gettext("") would return the header
     return _fill_in(text, values) if values else text
 
 
@@ -186,11 +186,12 @@ def _prepare_elisions(text: str) -> tuple[str, tuple[tuple[str, str], ...]]:
 
 def _fill_in(text: str, values: Mapping[str, object]) -> str:
     """Fill in a message's values, eliding French « de », « le » and « que » as in « d’Écume »."""
-    text, before = _prepare_elisions(text)
-    if before:
+    text, elisions = _prepare_elisions(text)
+    if elisions:
         from secretariat.core.text_normalization import prefix_with_elision
 
-        values = {**values, **{f"{word}_{name}": prefix_with_elision(word, values[name]) for word, name in before}}
+        elided = {f"{word}_{name}": prefix_with_elision(word, values[name]) for word, name in elisions}
+        values = {**values, **elided}
     return text.format(**values)
 
 
@@ -248,6 +249,7 @@ def load_reworded_messages() -> dict[str, str]:
 
 
 def _load(code: str) -> _gettext.NullTranslations:
+    """Load a compiled catalogue from the resources or the cache; failing that, compile it and cache it."""
     if code == SOURCE_LANGUAGE:
         return _gettext.NullTranslations()
     from secretariat.core.catalogues import compile_catalogue, compiled_name
@@ -259,6 +261,7 @@ def _load(code: str) -> _gettext.NullTranslations:
     for folder in (po.parent, cache_folder()):
         with suppress(OSError, ValueError, struct.error), (folder / name).open("rb") as file:
             return _gettext.GNUTranslations(file)
+
     content = compile_catalogue(source)
     with suppress(OSError):  # without a writable cache, compile again at the next start
         cache_folder().mkdir(parents=True, exist_ok=True)

@@ -36,10 +36,12 @@ def are_sirets(texts: Sequence[str]) -> bool:
         return False
     if _LA_POSTE in data or "0" * 14 in texts:
         return False
+
+    # Luhn's formula doubles every second digit from the right, in the 9 digits of the SIREN as in all 14.
     digits = data.encode().translate(_DIGITS)
     doubled = data.encode().translate(_DOUBLED)
-    company = ((doubled if index % 2 else digits)[index::14] for index in range(9))
-    whole = ((digits if index % 2 else doubled)[index::14] for index in range(14))
+    company = (doubled[index::14] if index % 2 else digits[index::14] for index in range(9))
+    whole = (digits[index::14] if index % 2 else doubled[index::14] for index in range(14))
     return _are_luhn_sums_valid(company, len(texts)) and _are_luhn_sums_valid(whole, len(texts))
 
 
@@ -66,7 +68,7 @@ def check_siret(text: str) -> str:
 
 
 def check_siret_fully(digits: str) -> str:
-    """Validate a SIRET without separators; this is the slow path of ``check_siret``."""
+    """Validate a SIRET without separators, as the slow path of ``check_siret``. Raises ``InvalidIdentifierError``."""
     from stdnum.exceptions import ValidationError
     from stdnum.fr import siret
 
@@ -91,6 +93,7 @@ def check_vat(text: str) -> str:
         raise InvalidIdentifierError(
             N_("A French VAT number has 13 characters. You entered {count}."), count=len(number)
         )
+
     try:
         vat.validate(number)
     except ValidationError:
@@ -127,10 +130,10 @@ def check_ridet(text: str) -> str:
 
     Raises ``InvalidIdentifierError``.
     """
-    match = re.fullmatch(r"(\d{6,7})(\d{3})", text.translate(_SEPARATORS), re.ASCII)
+    match = re.fullmatch(r"(?P<rid>\d{6,7})(?P<establishment>\d{3})", text.translate(_SEPARATORS), re.ASCII)
     if not match:
         raise InvalidIdentifierError(N_("A RIDET has six or seven digits, then three, for example 0 123 456.001."))
-    return match[1].zfill(7) + match[2]
+    return match["rid"].zfill(7) + match["establishment"]
 
 
 # French and Monegasque accounts written in digits. Their national key (RIB) makes the account a multiple of 97,
@@ -159,12 +162,13 @@ def check_iban(text: str) -> str:
 
 
 def check_iban_fully(number: str) -> str:
-    """Validate an IBAN without separators; this is the slow path of ``check_iban``."""
+    """Validate an IBAN without separators, as the slow path of ``check_iban``. Raises ``InvalidIdentifierError``."""
     from schwifty import IBAN
     from schwifty.exceptions import InvalidCountryCode, InvalidLength, SchwiftyException
 
     if not re.match(r"[A-Z]{2}\d{2}", number, re.ASCII):
         raise InvalidIdentifierError(N_("An IBAN begins with the country and two digits, for example FR76."))
+
     try:
         return str(IBAN(number, validate_bban=True))
     except InvalidCountryCode:
@@ -189,6 +193,7 @@ def check_bic(text: str) -> str:
 
 
 _PLAIN_LOCAL_PART = re.compile(r"[a-z0-9]+(?:[._+-][a-z0-9]+)*", re.ASCII | re.IGNORECASE)
+_MAX_PLAIN_ADDRESS_LENGTH = 64
 
 
 def check_email(text: str) -> str:
@@ -197,20 +202,18 @@ def check_email(text: str) -> str:
     Raises ``InvalidIdentifierError``.
     """
     address = text.strip()
+    local, at_sign, domain = address.partition("@")
     if not has_ascii_local_part(address):
-        local, _at, domain = address.partition("@")
         raise InvalidIdentifierError(
             N_("An e-mail address has no accent before the @. Did you mean “{offer}”?"),
             offer=f"{normalize(local)}@{domain}",
         )
-    local, at, domain = address.partition("@")
-    if (
-        at
-        and len(address) <= 64
-        and _PLAIN_LOCAL_PART.fullmatch(local)
-        and (normalized_domain := _normalize_domain(domain))
-    ):
-        return f"{local}@{normalized_domain}"
+
+    # A plain address needs only its domain checked, and domains are cached.
+    if at_sign and len(address) <= _MAX_PLAIN_ADDRESS_LENGTH and _PLAIN_LOCAL_PART.fullmatch(local):
+        normalized_domain = _normalize_domain(domain)
+        if normalized_domain:
+            return f"{local}@{normalized_domain}"
     return check_email_fully(address)
 
 
@@ -229,7 +232,7 @@ def _normalize_domain(domain: str) -> str:
 
 
 def check_email_fully(address: str) -> str:
-    """Validate and normalise an e-mail address; this is the slow path of ``check_email``."""
+    """Validate and normalise an e-mail address, as the slow path of ``check_email``. Raises ``InvalidIdentifierError``."""
     from email_validator import EmailNotValidError, validate_email
 
     if "@" not in address:
@@ -281,11 +284,13 @@ def check_phone(text: str, territory: Territory = "metropole", postcode: str = "
     digits = text.translate(_SEPARATORS)
     if _PLAIN_PHONE.fullmatch(digits) and "(" not in text:
         return "+33" + digits[1:]
+
     # Keep the trunk prefix in « (0)5 49… », but drop it in « +33 (0)5 49… ».
     spelled = digits if text.lstrip().startswith("(0)") else text.replace("(0)", "").translate(_SEPARATORS)
     number = re.sub(r"^(\+33|0033)0", r"\1", spelled)
     if number.startswith("00"):
         number = "+" + number[2:]
+
     national = "0" + number[3:] if number.startswith("+33") else number
     if _PLAIN_PHONE.fullmatch(national) or _FICTION.fullmatch(national):
         return "+33" + national[1:]
@@ -293,49 +298,59 @@ def check_phone(text: str, territory: Territory = "metropole", postcode: str = "
 
 
 def check_phone_fully(number: str, territory: Territory = "metropole", postcode: str = "") -> str:
-    """Validate a phone number without separators; this is the slow path of ``check_phone``."""
+    """Validate a phone number without separators, as the slow path of ``check_phone``.
+
+    Raises ``InvalidIdentifierError``.
+    """
     import phonenumbers
 
-    region = "FR"
-    if len(number) == 10 and number.startswith("0"):
-        region = _OVERSEAS.get(number[:4], "FR")
-    elif not number.startswith("+"):
-        home = "NC" if territory == "caledonie" else "FR"
-        region = _OVERSEAS_OF_POSTCODE.get(postcode[:3], home)
+    region = _guess_phone_region(number, territory, postcode)
     if region == "PM" and number.startswith("0508"):
         number = number[4:]
+
     try:
         parsed = phonenumbers.parse(number, region)
     except phonenumbers.NumberParseException:
         parsed = None
+
     # Reject extensions, which E.164 would drop silently.
     if parsed is None or parsed.extension or not phonenumbers.is_valid_number(parsed):
-        digits = sum(character.isdigit() for character in number)
-        if region == "NC":
-            raise InvalidIdentifierError(
-                N_(
-                    "This telephone number is not valid ({count} digits entered). Enter six digits, for example "
-                    "26.12.34."
-                ),
-                count=digits,
-            )
-        if digits > 9 and any(map(str.isalpha, number)):
-            raise InvalidIdentifierError(N_("Enter only the ten digits. Put any details in the notes."))
-        raise InvalidIdentifierError(
-            N_(
-                "This telephone number is not valid ({count} digits entered). Enter ten digits, or + and the "
-                "country code."
-            ),
-            count=digits,
-        )
+        raise _build_phone_error(number, region)
     return str(phonenumbers.format_number(parsed, phonenumbers.PhoneNumberFormat.E164))
+
+
+def _guess_phone_region(number: str, territory: Territory, postcode: str) -> str:
+    if len(number) == 10 and number.startswith("0"):
+        return _OVERSEAS.get(number[:4], "FR")
+    if number.startswith("+"):
+        return "FR"
+    home = "NC" if territory == "caledonie" else "FR"
+    return _OVERSEAS_OF_POSTCODE.get(postcode[:3], home)
+
+
+def _build_phone_error(number: str, region: str) -> InvalidIdentifierError:
+    digit_count = sum(character.isdigit() for character in number)
+    if region == "NC":
+        return InvalidIdentifierError(
+            N_("This telephone number is not valid ({count} digits entered). Enter six digits, for example 26.12.34."),
+            count=digit_count,
+        )
+    if digit_count > 9 and any(map(str.isalpha, number)):
+        return InvalidIdentifierError(N_("Enter only the ten digits. Put any details in the notes."))
+    return InvalidIdentifierError(
+        N_("This telephone number is not valid ({count} digits entered). Enter ten digits, or + and the country code."),
+        count=digit_count,
+    )
 
 
 def _parse_digits(text: str, length: int, wrong_length: str) -> str:
     digits = text.translate(_SEPARATORS)
     if re.fullmatch(r"\d([.,]\d+)?E\+?\d+", text.strip(), re.IGNORECASE):
-        cut = N_("The spreadsheet shortened this number to “{text}”. Format its column as “Text”, then enter it again.")
-        raise InvalidIdentifierError(cut, text=collapse_spaces(text))
+        message = N_(
+            "The spreadsheet shortened this number to “{text}”. Format its column as “Text”, then enter it again."
+        )
+        raise InvalidIdentifierError(message, text=collapse_spaces(text))
+
     if digits and not (digits.isascii() and digits.isdecimal()):
         raise InvalidIdentifierError(
             N_("“{text}” must contain only digits. Remove the other characters."), text=collapse_spaces(text)
