@@ -38,10 +38,12 @@ class NewsletterAnswer:
         if other is not None and other.is_implied != self.is_implied:
             return other if self.is_implied else self
 
-        answers = (self, other or self)
-        return max(
-            answers, key=lambda answer: (answer.on or (date.max if answer.refuses else date.min), answer.refuses)
-        )
+        return max(self, other or self, key=NewsletterAnswer._rank)
+
+    def _rank(self) -> tuple[date, bool]:
+        """Return a sort key in which an undated refusal comes last, and an undated consent first."""
+        default = date.max if self.refuses else date.min
+        return self.on or default, self.refuses
 
     @property
     def label(self) -> str:
@@ -76,6 +78,7 @@ class StoredNewsletterConsents:
     def _is_new(periods: Sequence[tuple[date, date | None]], answer: NewsletterAnswer) -> bool:
         agreed_on = max((start for start, end in periods if end is None), default=None)
         refused_on = max((end for _start, end in periods if end is not None), default=None)
+
         if not answer.refuses:
             return agreed_on is None and (answer.on or date.min) > (refused_on or date.min)
         if agreed_on is None:

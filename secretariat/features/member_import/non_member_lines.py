@@ -70,23 +70,20 @@ class ImportLineClassifier:
         self._keys = mapping.keys
         self._members = members
         self._vocabulary = get_vocabulary(MATCHED_FIELDS)
+
         lines = [row.cells for row in table.rows[:SAMPLE_ROW_COUNT]]
-        data_rows = [cells for cells in lines if sum(map(bool, cells)) > 1]
+        data_rows = [cells for cells in lines if _count_filled(cells) > 1]
         self._has_multi_cell_rows = len(data_rows) * 3 > len(lines)
-        self._has_titles = False
-        if "name" in mapping.keys:
-            # Lone names in capitals are titles if most lines have several cells and names in mixed case.
-            index = mapping.keys.index("name")
-            body = lines[: max((rank for rank, cells in enumerate(lines) if sum(map(bool, cells)) > 1), default=0)]
-            alone = [cells[index] for cells in body if cells[index] and sum(map(bool, cells)) == 1]
-            self._has_titles = sum(not cells[index].isupper() for cells in data_rows) * 2 > len(lines) - len(data_rows)
-            self._has_titles &= sum(map(str.isupper, alone)) * 3 > len(alone) * 2
-        first = mapping.keys.index("first_name") if {"first_name", "last_name"} <= set(mapping.keys) else None
-        is_first = first is not None and sum(bool(cells[first]) for cells in data_rows) * 2 > len(data_rows)
-        self._gives_first_names = self._has_multi_cell_rows and is_first
+        self._has_titles = "name" in self._keys and _has_titles_in_capitals(lines, self._keys.index("name"))
+        self._gives_first_names = False
+        if self._has_multi_cell_rows and {"first_name", "last_name"} <= set(self._keys):
+            index = self._keys.index("first_name")
+            self._gives_first_names = sum(bool(cells[index]) for cells in data_rows) * 2 > len(data_rows)
+
         self._above: MemberImportDraft | None = None  # the organisation that a line without a name may belong to
         self._lone: MemberImportDraft | None = None  # the previous line, if it had a single filled cell
         self._is_below_total = False  # a lone cell under a total is a remark
+
         # A worksheet titled « Anciens membres » acts as a section title.
         titles = (title for title in (table.sheet, table.title) if _FORMER_MEMBERS_TITLE.fullmatch(normalize(title)))
         self._title = next(titles, "")
@@ -106,11 +103,13 @@ class ImportLineClassifier:
             self._above = draft if draft.kind is PartyKind.ORGANISATION else None
             self._lone = None
             return
+
         # A full name is rebuilt in another order: « Nouveaux inscrits » is named « inscrits Nouveaux ».
         written = cells[self._keys.index("listed_name")] if "listed_name" in self._keys else ""
         is_sum = _is_sum(draft.folded_name) or _is_sum(normalize(written))
         before = self._lone
-        self._lone = draft if sum(map(bool, cells)) == 1 else None
+        self._lone = draft if _count_filled(cells) == 1 else None
+
         if self._is_header_line(draft, cells):
             self._begin_list(draft, cells)
             if before is not None and before.name and not before.reasons and before.line not in self._members:
@@ -125,6 +124,7 @@ class ImportLineClassifier:
             )
         elif draft.line not in self._members:
             self._classify_by_content(draft, cells, written, is_sum=is_sum)
+
         if self._title and not draft.reasons:
             self.put_under_title(draft)
         self._is_below_total = self._has_multi_cell_rows and bool(draft.reasons) and (self._is_below_total or is_sum)
@@ -158,32 +158,34 @@ class ImportLineClassifier:
         is_all_caps = self._has_titles and draft.name.isupper() and not draft.name[-1].isdecimal()
         is_person = self._gives_first_names and draft.kind is PartyKind.PERSON
         is_short = is_all_caps or (is_person and not draft.values.get("first_name"))
+
         if self._has_only_persons and self._has_multi_cell_rows and self._lone is draft:
             # In one column of names, « Nouveaux 2026 » reads as a first name and a family name.
             is_short = is_short or not any(map(is_first_name, draft.name.split())) or draft.name[-1].isdecimal()
             return (is_short or self._is_below_total) and draft.match_key not in self._names
+
         stands_out = (is_short or self._is_below_total) and draft.match_key not in self._names
         return stands_out and sum(map(bool, draft.values.values())) == 1
 
     def _get_lone_text(self, cells: Sequence[str]) -> str:
         """Return the text of a line's only filled cell if it is in a number, civility or unmapped column."""
         filled = [(key, cell) for key, cell in zip(self._keys, cells, strict=True) if cell]
-        if (
-            not self._has_multi_cell_rows
-            or len(filled) != 1
-            or filled[0][0] not in ("", "number", "civility", KEPT_AS_EXTRA)
-        ):
+        if not self._has_multi_cell_rows or len(filled) != 1:
             return ""
-        return filled[0][1] if any(map(str.isalpha, filled[0][1])) else ""
+
+        key, cell = filled[0]
+        return cell if key in ("", "number", "civility", KEPT_AS_EXTRA) and any(map(str.isalpha, cell)) else ""
 
     def _reject_title_or_total(self, draft: MemberImportDraft, text: str, *, is_title: bool) -> None:
         """Reject a total or a section title, unless the line has an address, identifier or contact."""
         if (draft.name and draft.reasons) or any(draft.values.get(key) for key in _IDENTIFYING_KEYS):
             return
+
         draft.reasons = (_("“{name}” is a title or a total, not a member.", name=text),)
         draft.warnings = ()
         draft.done = _("Title or total")
         draft.may_be_member = is_title and bool(draft.name)
+
         is_surname = draft.kind is PartyKind.PERSON and text.istitle() and text.isalpha() and text[-1] not in "sx"
         if is_title and not is_surname and len(text) <= _LONGEST_TITLE and text[0].isalnum():
             self._title = text.rstrip(" :")
@@ -196,7 +198,8 @@ class ImportLineClassifier:
         """Give a line the section of the last title read."""
         draft.section = self._title
         draft.values.setdefault(KEPT_AS_EXTRA, {}).setdefault(_("Section"), self._title)
-        if state_label := draft.set_inferred_state(infer_state_from_remark(self._title)):
+        state_label = draft.set_inferred_state(infer_state_from_remark(self._title))
+        if state_label:
             draft.add_warning(
                 _(
                     "This line is under “{title}”, so a new member gets the status “{state}”.",
@@ -213,14 +216,33 @@ class ImportLineClassifier:
 
     def _begin_list(self, draft: MemberImportDraft, cells: Sequence[str]) -> None:
         """Reject a further header line, and start a second list if its columns differ."""
-        fields = [field.key if (field := self._vocabulary.find_field(cell)) else "" for cell in cells]
-        pairs = [(key, field) for key, field, cell in zip(self._keys, fields, cells, strict=True) if cell]
-        is_same = all(_is_same_column(key, field) for key, field in pairs)
+        is_same = True
+        for key, cell in zip(self._keys, cells, strict=True):
+            field = self._vocabulary.find_field(cell)
+            if cell and not _is_same_column(key, field.key if field else ""):
+                is_same = False
+
         self._second_list_line = 0 if is_same else draft.line
         self._title = ""
         draft.reasons = (_("This line holds headers, not a member."),)
         draft.warnings = ()
         draft.done = _("Title or total")
+
+
+def _count_filled(cells: Sequence[str]) -> int:
+    return sum(map(bool, cells))
+
+
+def _has_titles_in_capitals(lines: Sequence[Sequence[str]], name_index: int) -> bool:
+    """Return whether lone names are mostly in capitals, among enough lines of several cells and mixed-case names."""
+    data_ranks = [rank for rank, cells in enumerate(lines) if _count_filled(cells) > 1]
+    mixed_case_count = sum(not lines[rank][name_index].isupper() for rank in data_ranks)
+    if mixed_case_count * 2 <= len(lines) - len(data_ranks):
+        return False
+
+    body = lines[: max(data_ranks)]
+    lone_names = [cells[name_index] for cells in body if cells[name_index] and _count_filled(cells) == 1]
+    return sum(name.isupper() for name in lone_names) * 3 > len(lone_names) * 2
 
 
 def _is_sum(folded_name: str) -> bool:
@@ -231,6 +253,7 @@ def _is_remark(draft: MemberImportDraft, cells: Sequence[str]) -> bool:
     """Return whether a line is a footer (« Fait à Lyon le… ») or a total, with no contact details."""
     if not cells or any(map(draft.values.get, _REACHABLE_KEYS)):
         return False
+
     first, *others = cells
     has_figures = bool(others) and not any(char.isalpha() for cell in others for char in cell)
     return bool(

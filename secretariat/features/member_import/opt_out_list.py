@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
 from sqlalchemy import select
@@ -32,49 +32,80 @@ def match_opt_out_lines(
     Other readers of the newsletter are not members, so their lines are rejected unless they are in ``wanted_lines``.
     """
     members = {member.id: member for member in existing}
-    matches = MemberImportMatches()
-    ids_by_text: defaultdict[str, dict[int, None]] = defaultdict(dict)
+    ids_by_email = _load_ids_by_email(session, members, former)
+    ids_by_name: defaultdict[str, list[int]] = defaultdict(list)
     for member in existing:
+        ids_by_name[member.folded_name].append(member.id)
+
+    matches = MemberImportMatches()
+    first_lines: dict[int, MemberImportDraft] = {}
+    for index, draft in enumerate(drafts):
+        address = next((cell.strip().lower() for cell in table.rows[draft.row].cells if "@" in cell), "")
+        ids = list(ids_by_email.get(address, ())) if address else []
+        namesakes = ids_by_name.get(draft.match_key, [])
+        if not ids and len(namesakes) == 1:
+            ids = namesakes
+        if not ids:
+            if draft.line not in wanted_lines:
+                draft.may_be_member = bool(draft.name)
+                draft.name = draft.name or address
+                draft.reasons = (_("No member has this address."),)
+            continue
+
+        member_id, *other_ids = ids
+        _reduce_to_answer(draft, members[member_id], other_ids)
+        first = first_lines.setdefault(member_id, draft)
+        if first is draft:
+            matches.party_ids[index] = member_id
+        else:
+            _combine_answers(first, draft)
+            matches.folded.add(index)
+    return matches
+
+
+def _load_ids_by_email(
+    session: Session, members: Mapping[int, MemberIdentity], former: FormerIdentities
+) -> dict[str, dict[int, None]]:
+    """Return by lower-case address, as an ordered set, the members and contacts who have or had it.
+
+    The first id is always a member's: a contact comes after its organisation.
+    """
+    ids_by_email: defaultdict[str, dict[int, None]] = defaultdict(dict)
+    for member in members.values():
         for email in (member.email, *member.former_emails):
-            ids_by_text[email.lower()][member.id] = None
+            ids_by_email[email.lower()][member.id] = None
+
     contacts = select(Contact.organisation_id, Contact.person_id, Contact.email, Party.email)
     contacts = contacts.join(Party, Party.id == Contact.person_id).where(Contact.until.is_(None))
     for organisation_id, person_id, *emails in session.execute(contacts):
         if organisation_id not in members:
             continue
         for email in (*emails, *former.emails.get(person_id, ())):
-            ids_by_text[email.lower()] |= dict.fromkeys((organisation_id, person_id))
-    ids_by_name: defaultdict[str, list[int]] = defaultdict(list)
-    for member in existing:
-        ids_by_name[member.folded_name].append(member.id)
-    first_lines: dict[int, MemberImportDraft] = {}
-    for index, draft in enumerate(drafts):
-        address = next((cell.strip().lower() for cell in table.rows[draft.row].cells if "@" in cell), None)
-        namesakes = ids_by_name.get(draft.match_key, [])
-        ids = list(ids_by_text.get(address or "@") or (namesakes if len(namesakes) == 1 else ()))
-        if not ids:
-            if draft.line not in wanted_lines:
-                draft.may_be_member = bool(draft.name)
-                draft.name = draft.name or address or ""
-                draft.reasons = (_("No member has this address."),)
-            continue
-        member = members[ids[0]]
-        answer = draft.values.get(NEWSLETTER_KEY) or NewsletterAnswer(refuses=False)
-        draft.values.clear()
-        draft.values[NEWSLETTER_KEY] = replace(answer, other_party_ids=tuple(ids[1:]))
-        draft.kind = member.kind
-        draft.reasons = ()
-        draft.warnings = ()
-        draft.has_left = False
-        draft.done = ""
-        draft.set_name(member.name)
-        if (first := first_lines.setdefault(member.id, draft)) is draft:
-            matches.party_ids[index] = member.id
-        else:
-            earlier = first.values[NEWSLETTER_KEY]
-            if answer.refuses and earlier.refuses:
-                earlier = replace(earlier, other_party_ids=(*{*earlier.other_party_ids, *ids[1:]},))
-            first.values[NEWSLETTER_KEY] = earlier if earlier.refuses else draft.values[NEWSLETTER_KEY]
-            draft.done = _("Combined with line {line}", line=first.line)
-            matches.folded.add(index)
-    return matches
+            ids_by_email[email.lower()] |= dict.fromkeys((organisation_id, person_id))
+    return ids_by_email
+
+
+def _reduce_to_answer(draft: MemberImportDraft, member: MemberIdentity, other_ids: Sequence[int]) -> None:
+    """Make a line that of a member, with no other value than its answer about the newsletter."""
+    answer = draft.values.get(NEWSLETTER_KEY) or NewsletterAnswer(refuses=False)
+    draft.values.clear()
+    draft.values[NEWSLETTER_KEY] = replace(answer, other_party_ids=tuple(other_ids))
+
+    draft.kind = member.kind
+    draft.reasons = ()
+    draft.warnings = ()
+    draft.has_left = False
+    draft.done = ""
+    draft.set_name(member.name)
+
+
+def _combine_answers(first: MemberImportDraft, draft: MemberImportDraft) -> None:
+    """Merge the answer of a member's later line into her first line. A refusal wins."""
+    earlier = first.values[NEWSLETTER_KEY]
+    later = draft.values[NEWSLETTER_KEY]
+    if not earlier.refuses:
+        first.values[NEWSLETTER_KEY] = later
+    elif later.refuses:
+        other_ids = {*earlier.other_party_ids, *later.other_party_ids}
+        first.values[NEWSLETTER_KEY] = replace(earlier, other_party_ids=tuple(other_ids))
+    draft.done = _("Combined with line {line}", line=first.line)

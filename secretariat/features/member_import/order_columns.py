@@ -31,20 +31,23 @@ class OrderColumns:
 
     def __init__(self, headers: Sequence[str]) -> None:
         titles = [" ".join(split_header_words(header)) for header in headers]
-        self.positions = {
-            key: position
-            for position, title in enumerate(titles)
-            for key, pattern in _HEADERS.items()
-            if pattern.fullmatch(title)
-        }
-        self.payer_headers = [headers[position] for key, position in self.positions.items() if key.startswith("payer")]
-        self._options: dict[str, tuple[int, int]] = {}
+        self.positions: dict[str, int] = {}
         for position, title in enumerate(titles):
-            if f"montant {title}" in titles and titles.index(f"montant {title}") not in self.positions.values():
-                self._options[collapse_spaces(headers[position])] = (position, titles.index(f"montant {title}"))
-        self.money_positions = frozenset(self.positions[key] for key in _MONEY_KEYS if key in self.positions).union(
-            *self._options.values()
-        )
+            for key, pattern in _HEADERS.items():
+                if pattern.fullmatch(title):
+                    self.positions[key] = position
+        self.payer_headers = [headers[position] for key, position in self.positions.items() if key.startswith("payer")]
+
+        self._options: dict[str, tuple[int, int]] = {}  # by name, the positions of the answer and of the price
+        for position, title in enumerate(titles):
+            if f"montant {title}" not in titles:
+                continue
+            price_position = titles.index(f"montant {title}")
+            if price_position not in self.positions.values():
+                self._options[collapse_spaces(headers[position])] = (position, price_position)
+
+        money_positions = frozenset(self.positions[key] for key in _MONEY_KEYS if key in self.positions)
+        self.money_positions = money_positions.union(*self._options.values())
         self.unknown_amount_headers = [
             headers[position]
             for position, title in enumerate(titles)
@@ -86,6 +89,7 @@ class OrderColumns:
             return None
         if self.get_cell(cells, "promo_name") and not self.get_cell(cells, "promo"):
             return None
+
         total = -abs(promo)
         for amount in (self.read_amount(cells, "price"), *self.read_options(cells).values()):
             if amount is None:

@@ -30,6 +30,7 @@ _TITLES = {
 _DUES_SUBJECT = re.compile(r"coti|adhesion|inscription|licence|acompte|solde|echeance|trimestre|versement")
 _NOT_RECEIVED = re.compile(r"\b(?:rejet|rembours|annul|refus|impaye|sans provision|attente|prevu|promis|caution|non\b)")
 _NOT_A_MEANS = re.compile(r"\b(?:offert|gratuit|exoner|remise|reduc|doit|reste|relanc|a (?:venir|payer|regler))|\?")
+_ISO_DATE = re.compile(r"(?P<year>\d{4})-(?P<month>\d\d)-(?P<day>\d\d).*")
 _MAX_NAMED_LINES = 5
 
 
@@ -91,7 +92,7 @@ def _format_payment(cells: Mapping[str, str], remarks: str) -> str:
     if not is_for_dues or _NOT_RECEIVED.search(normalize(remarks)) or _NOT_A_MEANS.search(normalize(cells["means"])):
         return ""
 
-    day = re.sub(r"(\d{4})-(\d\d)-(\d\d).*", r"\3/\2/\1", cells["date"]).replace(".", "/")
+    day = _ISO_DATE.sub(r"\g<day>/\g<month>/\g<year>", cells["date"]).replace(".", "/")
     cheque = f"n°{cells['cheque']}" if cells["cheque"].isdecimal() else ""
     text = " ".join(filter(None, (cells["amount"], cheque, day, mark_means(cells["means"]))))
     amounts = parse_written_amounts(text)

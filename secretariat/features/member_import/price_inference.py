@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 _MAX_DISTINCT_LINES = 80
 _ATTEMPTS = 8
-_CONSTANT = ""
+_CONSTANT = ""  # the key of the amount in an equation; no item has it
 _MAX_DISCOUNTED_SHARE = 1 / 3
 _MAX_DEARER_SHARE = 0.1
 
@@ -55,10 +55,10 @@ def find_unproven_items(lines: Sequence[PricedLine], prices: Mapping[str, Decima
                 explained.add(line.items)
 
     unproven = {item for item, price in prices.items() if price < 0}
-    for item, own in gaps.items():
+    for item, item_gaps in gaps.items():
         # One odd line is a favour or a slip.
-        often_differs = sum(map(bool, own)) > max(len(own) * _MAX_DISCOUNTED_SHARE, 1)
-        is_often_dearer = sum(gap > 0 for gap in own) > max(len(own) * _MAX_DEARER_SHARE, 1)
+        often_differs = sum(map(bool, item_gaps)) > max(len(item_gaps) * _MAX_DISCOUNTED_SHARE, 1)
+        is_often_dearer = sum(gap > 0 for gap in item_gaps) > max(len(item_gaps) * _MAX_DEARER_SHARE, 1)
         if often_differs or is_often_dearer:
             unproven.add(item)
 
@@ -73,7 +73,9 @@ def _solve(lines: Sequence[PricedLine]) -> dict[str, Decimal]:
         equation = dict.fromkeys(sorted(line.items), Fraction(1)) | {_CONSTANT: Fraction(line.amount * 100)}
         for item, other in equations.items():
             equation = _eliminate(equation, item, other)
-        if pivot := next(filter(None, equation), None):
+
+        pivot = next((item for item in equation if item != _CONSTANT), None)
+        if pivot is not None:
             equation = {item: factor / equation[pivot] for item, factor in equation.items()}
             equations = {item: _eliminate(other, pivot, equation) for item, other in equations.items()}
             equations[pivot] = equation

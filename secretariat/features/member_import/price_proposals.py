@@ -11,8 +11,6 @@ from secretariat.features.member_import.money_columns import is_fee_title
 from secretariat.features.member_import.price_inference import PricedLine, find_unproven_items, infer_prices
 from secretariat.features.member_import.rows import RateQuestion
 
-_RATE = "rate "
-_ACTIVITY = "activity "
 _MIN_SECTION_SHARE = 0.7  # of the lines that must have the usual price of their section
 
 
@@ -23,10 +21,23 @@ def find_section_prices(lines: Iterable[tuple[str, Decimal | None]]) -> dict[str
         if section and amount:
             amounts[section][amount] += 1
 
-    prices = {section: counts.most_common(1)[0][0] for section, counts in amounts.items()}
-    explained = sum(amounts[section][price] for section, price in prices.items())
+    prices = {}
+    explained = 0
+    for section, counts in amounts.items():
+        prices[section], count = counts.most_common(1)[0]
+        explained += count
+
     is_regular = explained >= sum(counts.total() for counts in amounts.values()) * _MIN_SECTION_SHARE
     return prices if is_regular and len(set(prices.values())) > 1 else {}
+
+
+def _build_rate_item(name: str) -> str:
+    """Return the key under which price inference knows a rate, apart from an activity of the same name."""
+    return f"rate {build_rate_key(name)}"
+
+
+def _build_activity_item(name: str) -> str:
+    return f"activity {build_rate_key(name)}"
 
 
 class PriceProposals:
@@ -43,8 +54,10 @@ class PriceProposals:
         self._column_prices = column_prices  # from the list's row of prices, by position
         self._headers = headers
         self._roles = roles
-        self._known = {_RATE + build_rate_key(name): price for name, price in rates.items()}
-        self._known |= {_ACTIVITY + build_rate_key(name): price for name, price in activities.items()}
+        self._known = {_build_rate_item(name): price for name, price in rates.items()}
+        self._known |= {_build_activity_item(name): price for name, price in activities.items()}
+
+        self._rate_items: set[str] = set()
         self._lines: list[PricedLine] = []
         self._discounted_lines: list[PricedLine] = []
         self._has_fee: dict[tuple[str, frozenset[int]], list[bool]] = defaultdict(list)  # by rate and family
@@ -61,22 +74,25 @@ class PriceProposals:
 
         ``activities`` are (column, name) pairs. ``family`` holds her reference and those of her relatives.
         """
-        rate_key = _RATE + build_rate_key(rate)
+        rate_key = _build_rate_item(rate)
+        self._rate_items.add(rate_key)
         items = set() if ColumnRole.FEE in self._roles.values() else {rate_key}
         amounts: dict[ColumnRole, Decimal] = dict.fromkeys(ColumnRole, Decimal(0))
         lines = self._lines
+
         for position, role in self._roles.items():
-            if is_blank(cell := cells[position]):
+            cell = cells[position]
+            if is_blank(cell):
                 continue
             if role is ColumnRole.PRICE and is_fee_title(self._headers[position]):
                 continue  # an entry fee is paid once, and is no part of the rate
 
             amount = sum_cell(cell)
             if role is ColumnRole.ACTIVITIES:
-                items.update(_ACTIVITY + build_rate_key(name) for column, name in activities if column == position)
+                items.update(_build_activity_item(name) for column, name in activities if column == position)
             elif role in (ColumnRole.ACTIVITY, ColumnRole.FEE):
                 name, price = split_priced_name(self._headers[position])
-                key = rate_key if role is ColumnRole.FEE else _ACTIVITY + build_rate_key(name)
+                key = rate_key if role is ColumnRole.FEE else _build_activity_item(name)
                 amount = amount or price or self._column_prices.get(position)
                 if amount is not None:
                     self._lines.append(PricedLine(frozenset((key,)), amount))
@@ -88,6 +104,7 @@ class PriceProposals:
 
         self._has_fee[rate_key, family].append(bool(amounts[ColumnRole.FEE]))
 
+        # What has no column of its own is the price of the remaining items.
         rest = amounts[ColumnRole.PRICE]
         if total and not rest:
             rest = total - amounts[ColumnRole.ACTIVITY] - amounts[ColumnRole.FEE]
@@ -102,30 +119,31 @@ class PriceProposals:
         """Return the questions on rates and on activities, with the prices that the list proves."""
         # If everybody takes one class, nothing tells the rate from the class: the cheapest rate is then free.
         cheapest_first = sorted(self._lines, key=lambda line: line.amount)
-        free = list(dict.fromkeys(item for line in cheapest_first for item in line.items if item.startswith(_RATE)))
-        free += [_RATE + build_rate_key(question.name) for question in rates if self._has_only_activity_amounts()]
+        free = []
+        for line in cheapest_first:
+            free += [item for item in line.items & self._rate_items if item not in free]
+        if not free:  # the list only has amounts for activities
+            free = [_build_rate_item(question.name) for question in rates]
+
         prices = infer_prices([*self._lines, *self._discounted_lines], free) | infer_prices(self._lines, free)
         unproven = find_unproven_items(self._lines, prices)
 
-        def propose(question: RateQuestion, prefix: str) -> RateQuestion:
-            item = prefix + build_rate_key(question.name)
+        def propose(question: RateQuestion, item: str) -> RateQuestion:
+            _name, written_price = split_priced_name(question.name)
             inferred = None if item in unproven else prices.get(item, question.proposed_amount)
             return replace(
                 question,
-                proposed_amount=split_priced_name(question.name)[1] or inferred,
+                proposed_amount=written_price or inferred,
                 has_varying_price=item in unproven,
                 is_per_household=self._is_per_household(item),
             )
 
         return (
-            tuple(propose(question, _RATE) for question in rates),
-            tuple(propose(question, _ACTIVITY) for question in activities),
+            tuple(propose(question, _build_rate_item(question.name)) for question in rates),
+            tuple(propose(question, _build_activity_item(question.name)) for question in activities),
         )
 
     def _is_per_household(self, rate_key: str) -> bool:
         """Return whether several families, and most of them, have the fee on only one of their lines."""
         counts = [sum(fees) for (key, _family), fees in self._has_fee.items() if key == rate_key and len(fees) > 1]
         return counts.count(1) > max(len(counts) / 2, 1)
-
-    def _has_only_activity_amounts(self) -> bool:
-        return all(item.startswith(_ACTIVITY) for line in self._lines for item in line.items)

@@ -20,6 +20,7 @@ RATE_NAMES_KEY = "rates"
 """Key under which a saved layout stores the rate that the user chose for each unknown name."""
 
 ACTIVITY_NAMES_KEY = "activities"
+"""Key under which a saved layout stores the same choices for activities."""
 
 
 class UnknownRatesError(UserError):
@@ -46,6 +47,7 @@ class RateMatcher:
             for key, name in fields.get(saved_key, {}).items():
                 if name in self.names:
                     self._by_key.setdefault(key, name)
+
         self._answers = {build_rate_key(name): answer for name, answer in answers.items()}
         self._unknown: dict[str, str] = {}
         self._counts: Counter[str] = Counter()
@@ -54,10 +56,11 @@ class RateMatcher:
     def _find(self, text: str) -> str | None:
         if name := self._by_exact_key.get(group_key(text)) or self._by_key.get(build_rate_key(text)):
             return name
+
         # « étud. » stands for the only rate that begins so.
-        names = [
-            name for key, name in self._by_exact_key.items() if text[-1:] == "." and key.startswith(group_key(text))
-        ]
+        if not text.endswith("."):
+            return None
+        names = [name for key, name in self._by_exact_key.items() if key.startswith(group_key(text))]
         return names[0] if len(names) == 1 else None
 
     def find_name(self, cell: str) -> str | None:
@@ -76,13 +79,16 @@ class RateMatcher:
 
         ``price`` is the amount that the line gives for that rate alone.
         """
-        if (name := self._find(cell)) is not None or not asks:
+        name = self._find(cell)
+        if name is not None or not asks:
             return name or cell
+
         key = build_rate_key(cell)
         written = self._unknown.setdefault(key, cell)
         self._counts[key] += 1
         if price:
             self._prices[key][price] += 1
+
         answer = self._answers.get(key)
         return written if answer is None else self._find(answer.name) or answer.name
 
@@ -92,9 +98,10 @@ class RateMatcher:
         for key, written in self._unknown.items():
             answer = self._answers.get(key)
             is_valid = answer is not None and (answer.amount is not None or self._find(answer.name) is not None)
+
             # Of two amounts that are as common, the lower one is a discount.
             prices = self._prices[key]
-            proposed = max(sorted(prices, reverse=True), key=prices.__getitem__, default=None)
+            proposed = max(prices, key=lambda price: (prices[price], -price), default=None)
             questions.append(
                 RateQuestion(
                     name=written, count=self._counts[key], answer=answer if is_valid else None, proposed_amount=proposed

@@ -6,6 +6,7 @@ from collections import Counter, defaultdict
 from collections.abc import Mapping as Dictionary
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
+from datetime import date
 from itertools import zip_longest
 from typing import Any
 
@@ -71,10 +72,12 @@ def flag_repeated_lines(drafts: Sequence[MemberImportDraft], matches: MemberImpo
     times = Counter(names)
     if len(times) == len(drafts):
         return
+
     by_name: dict[str, list[int]] = defaultdict(list)
     for index, draft in enumerate(drafts):
         if draft.reasons or times[names[index]] == 1:
             continue
+
         same = by_name[names[index]]
         for other in same:
             first = drafts[other]
@@ -84,9 +87,9 @@ def flag_repeated_lines(drafts: Sequence[MemberImportDraft], matches: MemberImpo
                 _merge_contact_line(first, draft)
                 matches.folded.add(index)
                 break
-            if not has_conflicting_values(
-                draft.values, first.values, ALL_DISTINGUISHING_KEYS
-            ) and not _have_different_streets(draft, first):
+
+            has_conflict = has_conflicting_values(draft.values, first.values, ALL_DISTINGUISHING_KEYS)
+            if not has_conflict and not _have_different_streets(draft, first):
                 reason = _("This line repeats line {line}.", line=first.line)
                 matches.doubts[index] = SuspectedDuplicate(
                     candidate=build_line_candidate(first, 100), reason=reason, is_repeat=True
@@ -118,14 +121,19 @@ def _has_location_or_registry_id(draft: MemberImportDraft) -> bool:
 def _build_comparison_names(drafts: Sequence[MemberImportDraft]) -> list[str]:
     """Return each line's name key, without the legal form if another line uses that shorter name."""
     names = [draft.match_key for draft in drafts]
-    shorter = {
-        index: name_key_from_normalized("".join(word for word in name.split(" ") if word not in LEGAL_FORMS))
-        for index, name in enumerate([draft.folded_name for draft in drafts])
-        if name.partition(" ")[0] in LEGAL_FORMS or name.rpartition(" ")[2] in LEGAL_FORMS
-    }
-    used_names = set(shorter.values()).intersection(names) if shorter else ()
+    shorter = {}
+    for index, draft in enumerate(drafts):
+        name = draft.folded_name
+        if name.partition(" ")[0] in LEGAL_FORMS or name.rpartition(" ")[2] in LEGAL_FORMS:
+            words = [word for word in name.split(" ") if word not in LEGAL_FORMS]
+            shorter[index] = name_key_from_normalized("".join(words))
+    if not shorter:
+        return names
+
+    used_names = set(shorter.values()).intersection(names)
     for index, short in shorter.items():
-        names[index] = short if short in used_names else names[index]
+        if short in used_names:
+            names[index] = short
     return names
 
 
@@ -139,10 +147,12 @@ def merge_repeated_draft(first: MemberImportDraft, draft: MemberImportDraft) -> 
         first_values[NEWSLETTER_KEY] = answer.combine(first_values.get(NEWSLETTER_KEY))
     if image_answer := draft.values.get(IMAGE_KEY):
         first_values[IMAGE_KEY] = image_answer.combine(first_values.get(IMAGE_KEY))
+
     if _has_later_state(draft, first):
         for key in ("state", *_STATE_DATE_KEYS):
             first_values.pop(key, None)
         first.has_left = False
+
     new_extra = draft.values.get(KEPT_AS_EXTRA, {})
     first_extra = first_values.get(KEPT_AS_EXTRA, {})
     notes = draft.values.get("notes", "").splitlines()
@@ -154,6 +164,7 @@ def merge_repeated_draft(first: MemberImportDraft, draft: MemberImportDraft) -> 
     if new_extra:
         first_values[KEPT_AS_EXTRA] = {**new_extra, **first_extra}
     _append_notes(first_values, notes)
+
     if not first_values.get("joined_on"):
         first.is_ordered = draft.is_ordered
     for key, value in draft.values.items():
@@ -167,8 +178,14 @@ def _has_later_state(draft: MemberImportDraft, first: MemberImportDraft) -> bool
     first_state = first.values.get("state")
     if not state or draft.has_left or first_state in (None, state, State.DECEASED):
         return False
-    day, first_day = (next(filter(None, map(line.values.get, _STATE_DATE_KEYS)), None) for line in (draft, first))
+
+    day = _get_state_date(draft)
+    first_day = _get_state_date(first)
     return state is State.DECEASED or not (day and first_day) or day >= first_day
+
+
+def _get_state_date(draft: MemberImportDraft) -> date | None:
+    return next((draft.values[key] for key in _STATE_DATE_KEYS if draft.values.get(key)), None)
 
 
 def _append_notes(values: dict[str, Any], notes: Sequence[str]) -> None:
@@ -197,10 +214,13 @@ def has_conflicting_values(
     other_siren = _get_siren(other)
     if by_register and siren and other_siren and siren != other_siren:
         return True
-    return any(
-        (value := values.get(key)) and (other_value := other.get(key)) and not is_same_value(key, value, other_value)
-        for key in keys
-    )
+
+    for key in keys:
+        value = values.get(key)
+        other_value = other.get(key)
+        if value and other_value and not is_same_value(key, value, other_value):
+            return True
+    return False
 
 
 def is_same_value(key: str, value: Any, other_value: Any) -> bool:
@@ -255,16 +275,21 @@ def _adds_another_contact(draft: MemberImportDraft, first: MemberImportDraft) ->
         return False
     if not _find_new_contacts(draft, first) or has_conflicting_values(values, others, ()):
         return False
+
     if not any(values.get(key) and values.get(key) == others.get(key) for key in ("siret", "ridet")):
         is_here = values.get("postcode") in (None, "", others.get("postcode"))
         if not is_here and has_conflicting_values(values, others, ALL_DISTINGUISHING_KEYS):
             return False
-    return all(
-        is_same_value(key, value, other_value)
-        or (isinstance(value, str) and normalize(value) == normalize(other_value))
-        for key, value in values.items()
-        if key not in _PER_CONTACT_KEYS and key != "name" and (other_value := others.get(key)) and value
-    )
+
+    for key, value in values.items():
+        other_value = others.get(key)
+        if key in _PER_CONTACT_KEYS or key == "name" or not (value and other_value):
+            continue
+        if is_same_value(key, value, other_value):
+            continue
+        if not isinstance(value, str) or normalize(value) != normalize(other_value):
+            return False
+    return True
 
 
 def _find_new_contacts(draft: MemberImportDraft, first: MemberImportDraft) -> list[NewContact]:
@@ -284,12 +309,14 @@ def _merge_contact_line(first: MemberImportDraft, draft: MemberImportDraft) -> N
     for key, value in contact_details.items():
         if not getattr(contacts[0], key):
             contacts[0] = replace(contacts[0], **{key: value})
+
     if any(ContactRoleKind.REPRESENTATIVE in contact.roles for contact in first_values["contacts"]):
         contacts = [
             replace(contact, roles=tuple(role for role in contact.roles if role is not ContactRoleKind.REPRESENTATIVE))
             for contact in contacts
         ]
     first_values["contacts"] += tuple(contacts)
+
     new_extra = values.get(KEPT_AS_EXTRA, {})
     first_extra = first_values.get(KEPT_AS_EXTRA, {})
     first_values[KEPT_AS_EXTRA] = {**new_extra, **first_extra}
@@ -298,6 +325,7 @@ def _merge_contact_line(first: MemberImportDraft, draft: MemberImportDraft) -> N
         if first_extra.get(title, text) != text:
             notes.append(_("{field}: {value}", field=f"{contacts[0].name} – {title}", value=text))
     _append_notes(first_values, notes)
+
     for key, value in values.items():
         if key not in _PER_CONTACT_KEYS:
             first_values.setdefault(key, value)

@@ -7,7 +7,7 @@ from collections.abc import Callable, Collection, Container, Iterator, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 from itertools import chain, repeat, starmap
-from typing import Any, Literal
+from typing import Any, Literal, NamedTuple
 
 from secretariat.core.date_parsing import DateTense, InvalidDateError, add_months, parse_date
 from secretariat.core.errors import UserError
@@ -68,7 +68,7 @@ from secretariat.importing.cells import (
 from secretariat.importing.header_words import ORGANISATION_WORDS
 from secretariat.importing.headers import find_header_year, find_label_columns, get_vocabulary, normalize_header
 
-REPORT_EVERY = 500
+_ROWS_PER_BLOCK = 500
 _NO_DATES = frozenset(
     (
         "0001-01-01",
@@ -88,10 +88,13 @@ _NO_DATES = frozenset(
     )
 )
 _YEAR = re.compile(r"(?:19|20)\d\d", re.ASCII)
-_MONTH = re.compile(r"([^\W\d_]{3,})\.?(?: ((?:19|20)\d\d)|-(\d\d))")  # « mars 2013 »; Excel shows « janv-15 »
-_NUMBERED_MONTH = re.compile(r"(0?[1-9]|1[0-2])[/.-]((?:19|20)\d\d)", re.ASCII)
+# « mars 2013 »; Excel shows « janv-15 »
+_MONTH = re.compile(r"(?P<month>[^\W\d_]{3,})\.?(?: (?P<year>(?:19|20)\d\d)|-(?P<short_year>\d\d))")
+_NUMBERED_MONTH = re.compile(r"(?P<month>0?[1-9]|1[0-2])[/.-](?P<year>(?:19|20)\d\d)", re.ASCII)
 _SEVERAL = re.compile(r"\s*(?::::|[;,\n|]|\s(?:/|-|ou|et)\s|(?<=\.\w\w)\s(?=\S+@)|(?<=\.\w{3})\s(?=\S+@))\s*")
 _SERIAL_DATE_YEAR = 1905  # a spreadsheet reads « 2013 » in a date column as a day of 1905
+_SERIAL_DATE_ORIGIN = date(1899, 12, 30)
+_UNKNOWN_HEADER_RANK = 999
 _NOTHING = (
     "-",
     "--",
@@ -117,6 +120,16 @@ _PLACEHOLDERS = frozenset(
 )
 
 
+class _ColumnSpec(NamedTuple):
+    """Hold how to parse one column. ``cache`` has the parsed values by cell, or is None if they are not cached."""
+
+    position: int
+    key: str
+    read: CellParser
+    several: MultiColumnMode
+    cache: dict[str, Any] | None
+
+
 class MemberRowParser:
     """Parse the lines of a table with a column mapping, caching repeated cells for speed."""
 
@@ -138,33 +151,28 @@ class MemberRowParser:
         like. ``splits`` tells whether a line that names two people is split; without it, none is looked for.
         """
         self._table = table
+        self._mapping = mapping
+        self._members = members
         self._splits = splits
-        has_only_persons = member_kind is MemberKind.PERSONS
         self._today = today
+        self._is_caledonian = territory is Territory.CALEDONIE
+        self._territory: Literal["metropole", "caledonie"] = territory.value
         self.column_warnings: list[str] = []
         """Warnings that concern whole columns."""
         self._partial_date_keys: set[str] = set()
-        self._is_caledonian = territory is Territory.CALEDONIE
-        self._territory: Literal["metropole", "caledonie"] = territory.value
+
         self._columns = [self._build_column_spec(index, key) for index, key in _order_columns(table, mapping)]
-        keys = [key for _index, key, *_rest in self._columns]
+        keys = [column.key for column in self._columns]
         self._label_columns = find_label_columns(table.headers)
         self._sorts_phones = keys.count("phone") > 1 or ("phone" in keys and bool(self._label_columns))
         self._is_one_to_one = len(set(keys)) == len(keys) and KEPT_AS_EXTRA not in keys and not self._sorts_phones
         self._titles = [mapping.get_extra_field_name(table, index) for index in range(len(mapping.keys))]
         self._address_groups = _group_address_columns(mapping.keys)
-        self._mapping = mapping
-        self._members = members
+
+        has_only_persons = member_kind is MemberKind.PERSONS
         self._sections = ImportLineClassifier(table, mapping, members, names, has_only_persons=has_only_persons)
-        self._summary = ImportColumnSummary.from_keys(
-            mapping.keys, _detect_name_orders(table, mapping), _infer_departure_state(table, mapping)
-        )
-        self._summary = replace(self._summary, has_only_persons=has_only_persons)
-        if "name" in keys and not (self._summary.has_people or self._summary.has_kind or has_only_persons):
-            index = mapping.keys.index("name")
-            name_cells = [row.cells[index] for row in table.rows[:SAMPLE_ROW_COUNT] if row.cells[index]]
-            is_neutral = ORGANISATION_WORDS.isdisjoint(split_header_words(table.headers[index]))
-            self._summary = replace(self._summary, is_mixed=is_neutral and are_mixed_names(name_cells))
+        self._summary = _summarize_columns(table, mapping, has_only_persons=has_only_persons)
+
         is_of_firms = "name" in keys and "function" in keys and not _OWN_RECORD_KEYS.isdisjoint(keys)
         self._firm_column = mapping.keys.index("name") if is_of_firms else None
         year = find_header_year(table.headers[mapping.keys.index("headcount")]) if "headcount" in keys else 0
@@ -177,66 +185,64 @@ class MemberRowParser:
                     column=get_column_title(table, mapping.keys.index("name")),
                 )
             )
-        # A « Statut » column that mixes categories and states is not mapped to the state; check it cell by cell.
-        titles = [
-            (index, table.headers[index])
-            for index, key in enumerate(mapping.keys)
-            if key in ("category", KEPT_AS_EXTRA)
-        ]
-        self._status_columns = [index for index, title in titles if infer_state_from_cell(title, "oui")]
-        self._status_columns += [index for index, title in titles if normalize_header(title) in STATUS_HEADERS]
-        if any("retrait" in normalize_header(title) for title in table.headers):  # then « Actif » means employed
-            self._status_columns = [
-                index for index in self._status_columns if normalize_header(table.headers[index]) != "actif"
-            ]
 
-        self._former_categories: dict[int, dict[str, State]] = {}
-        if "state" not in keys:
-            for index, title in titles:
-                if states := find_former_categories(title, (row.cells[index] for row in table.rows)):
-                    self._former_categories[index] = states
-        self._status_columns += self._former_categories
+        # A « Statut » column that mixes categories and states is not mapped to the state; check it cell by cell.
+        indexes = [index for index, key in enumerate(mapping.keys) if key in ("category", KEPT_AS_EXTRA)]
+        self._former_categories = {} if "state" in keys else _find_former_category_columns(table, indexes)
+        self._status_columns = [*_find_status_columns(table.headers, indexes), *self._former_categories]
 
     def iter_drafts(self, progress: Progress | None = None) -> Iterator[MemberImportDraft]:
-        """Yield a member draft for each line of the table. Raises if ``progress`` is cancelled."""
+        """Yield a member draft for each line. Raises ``OperationCancelledError`` if ``progress`` is cancelled."""
         rows = self._table.rows
-        assign_section = self._sections.classify
         above: tuple[str, ...] = ()
-        for start in range(0, len(rows), REPORT_EVERY):
+        for start in range(0, len(rows), _ROWS_PER_BLOCK):
             if progress is not None:
                 progress.update(start, len(rows), _("Reading the lines"))
-            written = rows[start : start + REPORT_EVERY]
-            block = list(written)
-            if self._firm_column is not None:
-                block = list(self._fill_down_organisation(block, above))
-            if not _PLACEHOLDERS.isdisjoint(chain.from_iterable(row.cells for row in block)):
-                for index, row in enumerate(block):
-                    block[index] = Row(
-                        row.line, self._resolve_placeholders(row.cells, block[index - 1].cells if index else above)
-                    )
+
+            written = rows[start : start + _ROWS_PER_BLOCK]
+            block = self._complete_block(written, above)
             above = block[-1].cells
             drafts = list(self._parse_block(block) if self._is_one_to_one else starmap(self._parse_row, block))
             assign_name_keys(drafts)
-            for offset, (draft, (line, cells)) in enumerate(zip(drafts, block, strict=True)):
+
+            for offset, (draft, (_line, cells)) in enumerate(zip(drafts, block, strict=True)):
                 draft.row = start + offset
                 if cells != written[offset].cells:
                     draft.cells = cells
-                if not draft.name and line in self._members:
-                    draft.convert_contact_to_member()
-                elif draft.may_be_member and _is_individual_member(draft.values):
-                    draft.convert_contact_to_member()
-                    draft.add_warning(_("No organisation is given. This person is an individual member."))
-                if self._counted_on and "headcount" in draft.values:
-                    draft.values.setdefault("headcount_on", self._counted_on)
-                for index in self._status_columns:
-                    self._apply_status_cell(draft, index, cells[index])
-                assign_section(draft, cells)
+                self._complete_draft(draft, cells)
+
                 if self._splits is not None and draft.kind is PartyKind.PERSON and not draft.reasons:
                     draft.couple = split_couple_line(self._mapping.keys, cells, self._summary.name_orders)
                     if draft.couple is not None and self._splits(draft):
                         yield from self._iter_couple_drafts(draft)
                         continue
                 yield draft
+
+    def _complete_block(self, rows: Sequence[Row], above: tuple[str, ...]) -> list[Row]:
+        """Return rows with what they leave to the line above filled in. ``above`` precedes the first one."""
+        block = list(rows)
+        if self._firm_column is not None:
+            block = list(self._fill_down_organisation(block, self._firm_column, above))
+
+        if not _PLACEHOLDERS.isdisjoint(chain.from_iterable(row.cells for row in block)):
+            for index, row in enumerate(block):
+                above = self._resolve_placeholders(row.cells, above)
+                block[index] = Row(row.line, above)
+        return block
+
+    def _complete_draft(self, draft: MemberImportDraft, cells: Sequence[str]) -> None:
+        """Make a lone contact a member where it is one, then apply the status columns and classify the line."""
+        if not draft.name and draft.line in self._members:
+            draft.convert_contact_to_member()
+        elif draft.may_be_member and _is_individual_member(draft.values):
+            draft.convert_contact_to_member()
+            draft.add_warning(_("No organisation is given. This person is an individual member."))
+
+        if self._counted_on and "headcount" in draft.values:
+            draft.values.setdefault("headcount_on", self._counted_on)
+        for index in self._status_columns:
+            self._apply_status_cell(draft, index, cells[index])
+        self._sections.classify(draft, cells)
 
     def _iter_couple_drafts(self, whole: MemberImportDraft) -> Iterator[MemberImportDraft]:
         """Yield a draft for each of the two people that a line names."""
@@ -250,42 +256,47 @@ class MemberRowParser:
             draft.is_second = position == 1
             draft.values |= {"civility": name.civility, "first_name": name.first_name, "last_name": name.last_name}
             draft.set_name(f"{name.first_name} {name.last_name}".strip())
+
             for key, cell in couple.unassigned:
                 draft.add_note(BY_KEY[key].label, cell)
                 draft.add_warning(
                     _("{field}: the list gives one for two people. It is kept in the notes.", field=BY_KEY[key].label)
                 )
+
             for index in self._status_columns:
                 self._apply_status_cell(draft, index, cells[index])
             if whole.section:
                 self._sections.put_under_title(draft)
             yield draft
 
-    def _fill_down_organisation(self, rows: Sequence[Row], above: tuple[str, ...]) -> Iterator[Row]:
-        """Copy an organisation's name to the lines of its employees below it.
+    def _fill_down_organisation(self, rows: Sequence[Row], index: int, above: tuple[str, ...]) -> Iterator[Row]:
+        """Copy an organisation's name, in the column ``index``, to the lines of its employees below it.
 
         Such a line has a function but no number, no address and no e-mail at another domain.
         """
-        index = self._firm_column or 0
         keys = self._mapping.keys
         for line, cells in rows:
             filled_keys = {key for key, cell in zip(keys, cells, strict=True) if cell}
             is_employed = {"last_name", "function"} <= filled_keys and not filled_keys & _OWN_RECORD_KEYS
-            is_below = is_employed and above and above[index] not in ("", *_PLACEHOLDERS) and not cells[index]
-            is_below = is_below and _extract_email_domains(cells) <= _extract_email_domains(above) | {
-                name_key(above[index])
-            }
-            above = (*cells[:index], above[index], *cells[index + 1 :]) if is_below else cells
-            yield Row(line, above)
+            has_name_above = bool(above) and above[index] != "" and above[index] not in _PLACEHOLDERS
+            if is_employed and has_name_above and not cells[index]:
+                known_domains = _extract_email_domains(above) | {name_key(above[index])}
+                if _extract_email_domains(cells) <= known_domains:
+                    cells = (*cells[:index], above[index], *cells[index + 1 :])
+
+            above = cells
+            yield Row(line, cells)
 
     def _apply_status_cell(self, draft: MemberImportDraft, index: int, cell: str) -> None:
         title = self._table.headers[index]
         state = infer_state_from_cell(title, cell) or self._former_categories.get(index, {}).get(cell)
         if state is None:
             return
+
         if self._mapping.keys[index] == "category":
             draft.values.pop("category", None)
-        if state_label := draft.set_inferred_state(state):
+        state_label = draft.set_inferred_state(state)
+        if state_label:
             draft.add_warning(
                 _(
                     "The list says “{remark}”, so a new member gets the status “{state}”.",
@@ -303,6 +314,7 @@ class MemberRowParser:
                 for index, key in enumerate(self._mapping.keys)
                 if key and BY_KEY[key].group is ADDRESS and not cells[index]
             }
+
         parsed_flags = (key in BY_KEY and key not in LARGE_VALUE_KEYS for key in self._mapping.keys)
         resolved = list(cells)
         for index, (cell, is_parsed) in enumerate(zip(cells, parsed_flags, strict=True)):
@@ -326,18 +338,20 @@ class MemberRowParser:
         if not keys:
             yield from (self._parse_row(line, cells) for line, cells in rows)
             return
+
         is_full = all(all(values) or ("" not in values and None not in values) for values in columns)
         territory = self._territory
         today = self._today
         summary = self._summary
+        # One dict of values by field key for each row.
         lines = map(dict, map(zip, repeat(keys), zip(*columns, strict=True)))
         for index, ((line, cells), values) in enumerate(zip(rows, lines, strict=True)):
             if index in invalid_indexes:
                 yield self._parse_row(line, cells)
                 continue
-            draft = MemberImportDraft(
-                line, values if is_full else {k: v for k, v in values.items() if v is not None and v != ""}
-            )
+            if not is_full:
+                values = {key: value for key, value in values.items() if value is not None and value != ""}
+            draft = MemberImportDraft(line, values)
             assemble_member_draft(draft, territory, today, summary)
             yield draft
 
@@ -346,26 +360,25 @@ class MemberRowParser:
         draft = MemberImportDraft(line, values)
         skipped_columns = self._note_additional_addresses(draft, cells) if self._address_groups else ()
         phones: list[tuple[str, str]] = []
+
         for index, key, read, several, cache in self._columns:
             cell = cells[index]
             if not cell or index in skipped_columns:
                 continue
+
             if cache is not None and cell in cache:
                 value = cache[cell]
             else:
                 try:
                     value = read(cell)
                 except UserError as error:
-                    several_value = self._extract_valid_part(draft, key, cell)
-                    if several_value is None:
-                        self._handle_invalid_cell(draft, key, cell, error)
-                    elif values.setdefault(key, several_value) != several_value and key == "email":
-                        _keep_other_email(draft, values[key], several_value)
+                    self._read_invalid_cell(draft, key, cell, error)
                     continue
                 if cache is not None:
                     cache[cell] = value
             if value is None or value == "":
                 continue
+
             if several is MultiColumnMode.JOINED:
                 self._join(draft, index, key, value)
             elif key == "phone" and self._sorts_phones:
@@ -376,6 +389,7 @@ class MemberRowParser:
                 _keep_other_email(draft, values[key], value)
             elif values[key] != value:
                 draft.keep_in_notes(key, cell)
+
         _sort_phones(draft, phones)
         assemble_member_draft(draft, self._territory, self._today, self._summary)
         return draft
@@ -400,20 +414,35 @@ class MemberRowParser:
         else:
             values[key] = f"{values[key]} {value}" if key in values else value
 
+    def _read_invalid_cell(self, draft: MemberImportDraft, key: str, cell: str, error: UserError) -> None:
+        """Use the valid part of a cell that its field refuses, or else report the cell."""
+        value = self._extract_valid_part(draft, key, cell)
+        if value is None:
+            self._handle_invalid_cell(draft, key, cell, error)
+            return
+
+        first = draft.values.setdefault(key, value)
+        if first != value and key == "email":
+            _keep_other_email(draft, first, value)
+
     def _extract_valid_part(self, draft: MemberImportDraft, key: str, cell: str) -> Any:
         """Return the valid part of a cell, or the first of several e-mails, keeping the rest in the notes."""
-        parts = [part for part in _SEVERAL.split(cell) if part]
         field = get_base_field(key)
-        if field.key != "email" or cell.count("@") < 2:
-            try:
-                value = field.read(part) if (part := field.extract_usable_part(cell)) else None
-            except UserError:
-                return None
-            if value is not None:
-                draft.keep_in_notes(key, cell)
-            return value
+        if field.key == "email" and cell.count("@") > 1:
+            return self._extract_first_email(draft, key, cell)
+
+        try:
+            part = field.extract_usable_part(cell)
+            value = field.read(part) if part else None
+        except UserError:
+            return None
+        if value is not None:
+            draft.keep_in_notes(key, cell)
+        return value
+
+    def _extract_first_email(self, draft: MemberImportDraft, key: str, cell: str) -> str | None:
         first_email = None
-        for part in parts:
+        for part in filter(None, _SEVERAL.split(cell)):
             try:
                 address = parse_email_cell(part)
             except UserError as error:
@@ -446,27 +475,26 @@ class MemberRowParser:
             return None
         if _YEAR.fullmatch(cell):
             return date(int(cell), *field.day)
-        if not (month := _MONTH.fullmatch(cell) or _NUMBERED_MONTH.fullmatch(cell)):
+
+        match = _MONTH.fullmatch(cell) or _NUMBERED_MONTH.fullmatch(cell)
+        if match is None:
             return None
-        year = int(month[2] or 0) or self._today.year - (self._today.year - int(month[3])) % 100
+        if match["year"]:
+            year = int(match["year"])
+        else:  # the latest year with these two digits that is not in the future
+            year = self._today.year - (self._today.year - int(match["short_year"])) % 100
+
         try:
-            first = parse_date(f"1 {month[1]} {year}", field.tense, self._today, require_year=True)
+            first = parse_date(f"1 {match['month']} {year}", field.tense, self._today, require_year=True)
         except InvalidDateError:
             return None
         return first if field.day == (1, 1) else add_months(first, 1) - timedelta(days=1)
 
-    def _build_column_spec(
-        self, index: int, key: str
-    ) -> tuple[int, str, CellParser, MultiColumnMode, dict[str, Any] | None]:
+    def _build_column_spec(self, index: int, key: str) -> _ColumnSpec:
         read = self._get_parser(get_base_field(key), index)
         # No cache for fields whose cells are mostly clean: parsing is as fast as a lookup.
-        return (
-            index,
-            key,
-            read,
-            BY_KEY[key].several,
-            None if read in CLEAN_COLUMN_CHECKS or key in LARGE_VALUE_KEYS else {},
-        )
+        is_cached = read not in CLEAN_COLUMN_CHECKS and key not in LARGE_VALUE_KEYS
+        return _ColumnSpec(index, key, read, BY_KEY[key].several, cache={} if is_cached else None)
 
     def _get_parser(self, field: MemberImportField, index: int) -> CellParser:
         if (tense := field.tense) is not None:
@@ -486,16 +514,53 @@ class MemberRowParser:
             raise InvalidDateError(N_("“{text}” is a year. Enter a full date, for example 05/11/2026."), text=cell)
         day = parse_date(cell, tense, self._today, require_year=True)
         if day.year == _SERIAL_DATE_YEAR and tense is DateTense.ENTRY:
-            year = str((day - date(1899, 12, 30)).days)
+            year = str((day - _SERIAL_DATE_ORIGIN).days)
             raise InvalidDateError(N_("“{text}” is a year. Enter a full date, for example 05/11/2026."), text=year)
         return day
+
+
+def _summarize_columns(
+    table: ParsedTable, mapping: MemberColumnMapping, *, has_only_persons: bool
+) -> ImportColumnSummary:
+    summary = ImportColumnSummary.from_keys(
+        mapping.keys, _detect_name_orders(table, mapping), _infer_departure_state(table, mapping)
+    )
+    summary = replace(summary, has_only_persons=has_only_persons)
+    if "name" not in mapping.keys or summary.has_people or summary.has_kind or has_only_persons:
+        return summary
+
+    index = mapping.keys.index("name")
+    name_cells = [row.cells[index] for row in table.rows[:SAMPLE_ROW_COUNT] if row.cells[index]]
+    is_neutral = ORGANISATION_WORDS.isdisjoint(split_header_words(table.headers[index]))
+    return replace(summary, is_mixed=is_neutral and are_mixed_names(name_cells))
+
+
+def _find_status_columns(headers: Sequence[str], indexes: Sequence[int]) -> list[int]:
+    """Return the columns, among ``indexes``, whose header says that a cell may give a state."""
+    columns = [index for index in indexes if infer_state_from_cell(headers[index], "oui")]
+    columns += [index for index in indexes if normalize_header(headers[index]) in STATUS_HEADERS]
+    if any("retrait" in normalize_header(header) for header in headers):  # then « Actif » means employed
+        return [index for index in columns if normalize_header(headers[index]) != "actif"]
+    return columns
+
+
+def _find_former_category_columns(table: ParsedTable, indexes: Sequence[int]) -> dict[int, dict[str, State]]:
+    """Return, for the columns among ``indexes`` that have categories of former members, the state of each cell."""
+    columns = {}
+    for index in indexes:
+        if states := find_former_categories(table.headers[index], (row.cells[index] for row in table.rows)):
+            columns[index] = states
+    return columns
 
 
 def _keep_other_email(draft: MemberImportDraft, first: str, address: str) -> None:
     """Keep a line's second e-mail address in its field, and any further one in the notes."""
     if address.lower() == first.lower():
         return
-    if draft.values.setdefault(KEPT_AS_EXTRA, {}).setdefault(SECOND_EMAIL.name, address) != address:
+
+    extra = draft.values.setdefault(KEPT_AS_EXTRA, {})
+    extra.setdefault(SECOND_EMAIL.name, address)
+    if extra[SECOND_EMAIL.name] != address:
         draft.keep_in_notes("email", address)
 
 
@@ -507,10 +572,15 @@ def _sort_phones(draft: MemberImportDraft, phones: Sequence[tuple[str, str]]) ->
         key = choose_phone_key(number, label)
         if key == "fax":
             draft.add_note(label, number)
-        elif values.setdefault(key, number) != number:
+            continue
+        values.setdefault(key, number)
+        if values[key] != number:
             others.append(number)
+
     for number in others:
-        if values.setdefault("mobile" if "phone" in values else "phone", number) != number:
+        key = "mobile" if "phone" in values else "phone"
+        values.setdefault(key, number)
+        if values[key] != number:
             draft.keep_in_notes("phone", number)
 
 
@@ -566,7 +636,8 @@ def _order_columns(table: ParsedTable, mapping: MemberColumnMapping) -> list[tup
         if BY_KEY[key].several is not MultiColumnMode.FILLED:
             return 0, index
         known = readings.get(normalize_header(table.headers[index]), ())
-        return next((reading.position for reading in known if reading.field.key == key), 999), index
+        positions = (reading.position for reading in known if reading.field.key == key)
+        return next(positions, _UNKNOWN_HEADER_RANK), index
 
     pairs = [(index, key) for index, key in enumerate(mapping.keys) if key in BY_KEY]
     return sorted(pairs, key=lambda pair: rank(*pair))
