@@ -56,67 +56,90 @@ if TYPE_CHECKING:
 
 _PREPARE_DAYS = 45
 _MAX_NAMES = 3
+_CHEQUE_URGENT_DAYS = 7  # a cheque that has waited this long is to be deposited today
+_HELD_CHEQUE_NOTICE_DAYS = 7  # a held cheque is announced this long before its date
 
 
 def iter_debt_todos(debts: DebtsDetail) -> Iterator[TodoItem]:
     """Yield to-do items for today's reminders and formal notices, or else one that counts late members."""
-    to_remind, to_warn = (debts.list_debtors_to_remind(is_notice=is_notice) for is_notice in (False, True))
+    to_remind = debts.list_debtors_to_remind(is_notice=False)
+    to_warn = debts.list_debtors_to_remind(is_notice=True)
     newcomers = [row for row in to_remind if row.is_newcomer]
-    if others := [row for row in to_remind if not row.is_newcomer]:
+    others = [row for row in to_remind if not row.is_newcomer]
+
+    if others:
         title = ngettext("{count} late member to remind", "{count} late members to remind", count_owing_members(others))
         route = SendRemindersRoute(tuple(row.id for row in others) if newcomers else ())
         yield _build_letters_todo("late", title, others, debts, pgettext("dues", "Remind"), route)
     if newcomers:
-        yield TodoItem(
-            key="newcomers",
-            urgency=Urgency.WEEK,
-            icon="euro",
-            tone="info",
-            title=ngettext(
-                "{count} new member has not paid yet",
-                "{count} new members have not paid yet",
-                count_owing_members(newcomers),
-            ),
-            detail=_(
-                "{amount} left to pay", amount=format_money(sum((row.late for row in newcomers), ZERO), debts.currency)
-            ),
-            verb=pgettext("dues", "Remind"),
-            route=SendRemindersRoute(tuple(row.id for row in newcomers)),
-        )
+        yield _build_newcomers_todo(newcomers, debts)
     if to_warn:
         title = ngettext("{count} formal notice to send", "{count} formal notices to send", len(to_warn))
         yield _build_letters_todo("notice", title, to_warn, debts, _("Write"), SendFormalNoticeRoute())
-    if not (to_remind or to_warn) and (late := [row for row in debts.rows if row.late]):
-        coming = (
-            _("Next reminder from {day}", day=format_short_day_month(debts.next_on, debts.on)) if debts.next_on else ""
-        )
-        yield TodoItem(
-            key="late",
-            urgency=Urgency.WEEK,
-            icon="clock",
-            tone="neutral",
-            title=ngettext(
-                "{count} late member, no reminder today",
-                "{count} late members, no reminder today",
-                count_owing_members(late),
-            ),
-            detail=join_details(_format_overdue_total(late, debts), coming),
-            verb=_("See"),
-            route=LateDuesRoute(),
-        )
+
+    if not to_remind and not to_warn:
+        late = [row for row in debts.rows if row.late]
+        if late:
+            yield _build_no_reminder_todo(late, debts)
+
+
+def _build_newcomers_todo(newcomers: Sequence[DebtRow], debts: DebtsDetail) -> TodoItem:
+    overdue = sum((row.late for row in newcomers), ZERO)
+    return TodoItem(
+        key="newcomers",
+        urgency=Urgency.WEEK,
+        icon="euro",
+        tone="info",
+        title=ngettext(
+            "{count} new member has not paid yet",
+            "{count} new members have not paid yet",
+            count_owing_members(newcomers),
+        ),
+        detail=_("{amount} left to pay", amount=format_money(overdue, debts.currency)),
+        verb=pgettext("dues", "Remind"),
+        route=SendRemindersRoute(tuple(row.id for row in newcomers)),
+    )
+
+
+def _build_no_reminder_todo(late: Sequence[DebtRow], debts: DebtsDetail) -> TodoItem:
+    next_reminder = ""
+    if debts.next_on:
+        next_reminder = _("Next reminder from {day}", day=format_short_day_month(debts.next_on, debts.on))
+
+    return TodoItem(
+        key="late",
+        urgency=Urgency.WEEK,
+        icon="clock",
+        tone="neutral",
+        title=ngettext(
+            "{count} late member, no reminder today",
+            "{count} late members, no reminder today",
+            count_owing_members(late),
+        ),
+        detail=join_details(_format_overdue_total(late, debts), next_reminder),
+        verb=_("See"),
+        route=LateDuesRoute(),
+    )
 
 
 def iter_other_debt_todos(debts: DebtsDetail, *, has_list: bool) -> Iterator[TodoItem]:
     """Yield a to-do item for the places and sales that are late; ``has_list`` is whether « À encaisser » exists."""
-    if not (late := [debt for row in debts.others for debt in row.dues if debt.overdue]):
+    late = [debt for row in debts.others for debt in row.dues if debt.overdue]
+    if not late:
         return
+
     route: Route
-    verb = pgettext("dues", "Remind")
-    route = SendReceivableRemindersRoute()
-    if not (to_remind := debts.list_others_to_remind()):
-        verb, route = (
-            (_("See"), LateDuesRoute()) if has_list else (_("Record a payment"), CollectReceivableRoute(late[0].id))
-        )
+    to_remind = debts.list_others_to_remind()
+    if to_remind:
+        verb = pgettext("dues", "Remind")
+        route = SendReceivableRemindersRoute()
+    elif has_list:
+        verb = _("See")
+        route = LateDuesRoute()
+    else:
+        verb = _("Record a payment")
+        route = CollectReceivableRoute(late[0].id)
+
     names = list(dict.fromkeys(debt.name or debt.label for debt in late))
     yield TodoItem(
         key="other-debts",
@@ -153,7 +176,10 @@ def _build_letters_todo(
 
 
 def _format_overdue_total(rows: Iterable[DebtRow], debts: DebtsDetail) -> str:
-    """Format what is late as the list of dues does: a club's earlier debts are apart, and count every debtor."""
+    """Format the overdue total as the list of dues does.
+
+    A club's debts of earlier seasons are given apart. They are summed over all debtors, not only over ``rows``.
+    """
     earlier_dues = debts.earlier_balances
     earlier = sum(earlier_dues.values(), ZERO)
     running = sum((due.overdue for row in rows for due in row.dues if due.id not in earlier_dues), ZERO)
@@ -179,26 +205,29 @@ def _iter_season_todos(app: Application, detail: CampaignDetail, today: date) ->
     """Yield a to-do item in the months around a change of season, until the new season has its own rates."""
     season = app.dues.season_draft()
     is_time = is_ending(season.previous.ends_on, today) and (today - season.period.starts_on).days <= _PREPARE_DAYS
-    if detail.has_members and season.rates and is_time:
+    if not (detail.has_members and season.rates and is_time):
+        return
+    if any(scale.effective_on >= season.period.starts_on for scale in app.dues.scale_detail().scales):
+        return
+
+    if season.has_begun:
+        title = _("Check the rates of {year}", year=season.period.label)
+    else:
         title = _("Open the {year} season", year=season.period.label)
-        if season.has_begun:
-            title = _("Check the rates of {year}", year=season.period.label)
-        scales = app.dues.scale_detail().scales
-        if all(scale.effective_on < season.period.starts_on for scale in scales):
-            yield TodoItem(
-                key="season",
-                urgency=Urgency.WEEK,
-                icon="euro",
-                tone="info",
-                title=title,
-                detail=_("The rates of {year} apply until you change them", year=season.previous.label),
-                verb=_("See"),
-                route=NewCampaignRoute(),
-            )
+    yield TodoItem(
+        key="season",
+        urgency=Urgency.WEEK,
+        icon="euro",
+        tone="info",
+        title=title,
+        detail=_("The rates of {year} apply until you change them", year=season.previous.label),
+        verb=_("See"),
+        route=NewCampaignRoute(),
+    )
 
 
 def _iter_renewal_todos(app: Application) -> Iterator[TodoItem]:
-    """Yield a to-do item for the members to renew, who owe nothing; once the next season is open, for that one."""
+    """Yield a to-do item for the members to renew: for the next season once it is open, else for the current one."""
     next_season = app.dues.next_season()
     totals = app.dues.season_totals(next_season.year if next_season else None)
     if totals.expected.count:
@@ -223,34 +252,48 @@ def iter_call_todos(
     detail: CampaignDetail, period: MembershipPeriod, mailings: Iterable[MailingRow], today: date
 ) -> Iterator[TodoItem]:
     """Yield to-do items for the campaign to open, the call letters to write and the members not called yet."""
-    latest = max((campaign.year for campaign in detail.campaigns), default=0)
+    if detail.campaign is not None:
+        yield from _iter_current_campaign_todos(detail, detail.campaign, mailings, today)
+    if detail.has_members:
+        yield from _iter_new_campaign_todos(detail, period, today)
+
+
+def _iter_current_campaign_todos(
+    detail: CampaignDetail, campaign: CampaignRow, mailings: Iterable[MailingRow], today: date
+) -> Iterator[TodoItem]:
     unsent = _describe_unsent_calls(detail)
-    if (campaign := detail.campaign) is not None and unsent and _needs_call_letters(campaign, mailings, today):
-        title = _("Send the {year} dues requests", year=campaign.label)
+    if unsent and _needs_call_letters(campaign, mailings, today):
         yield TodoItem(
             key="calls",
             urgency=Urgency.TODAY,
             icon="send",
             tone="warn",
-            title=title,
+            title=_("Send the {year} dues requests", year=campaign.label),
             detail=unsent,
             verb=_("Write"),
             route=SendDuesCallRoute(campaign.year),
         )
-    if detail.campaign is not None and detail.uncalled_count and detail.campaign.is_open:
+
+    if detail.uncalled_count and campaign.is_open:
         yield TodoItem(
             key="uncalled",
             urgency=Urgency.WEEK,
             icon="user",
             tone="info",
             title=ngettext("{count} due not requested yet", "{count} dues not requested yet", detail.uncalled_count),
-            detail=detail.campaign.label,
+            detail=campaign.label,
             verb=_("Request dues"),
             route=CallMissingDuesRoute(),
         )
-    if not detail.has_members or latest > period.year:
+
+
+def _iter_new_campaign_todos(detail: CampaignDetail, period: MembershipPeriod, today: date) -> Iterator[TodoItem]:
+    """Yield a to-do item to call this season's dues or, near its end, to prepare the next season's."""
+    latest_year = max((campaign.year for campaign in detail.campaigns), default=0)
+    if latest_year > period.year:
         return
-    if latest < period.year and not is_ending(period.ends_on, today):
+
+    if latest_year < period.year and not is_ending(period.ends_on, today):
         yield TodoItem(
             key="call",
             urgency=Urgency.TODAY,
@@ -264,7 +307,7 @@ def iter_call_todos(
             verb=_("Prepare"),
             route=NewCampaignRoute(),
         )
-    elif latest < period.year or (period.ends_on - today).days <= _PREPARE_DAYS:
+    elif latest_year < period.year or (period.ends_on - today).days <= _PREPARE_DAYS:
         yield TodoItem(
             key="call-next",
             urgency=Urgency.WEEK,
@@ -304,21 +347,24 @@ def _iter_headcount_todos(
     """
     if (campaign := campaign_detail.campaign) is None:
         return
+
     to_correct = headcounts.to_correct
     missing_count = headcounts.silent_count
     is_request_sent = any(mailing.kind == REQUEST and mailing.about_id == campaign.id for mailing in mailings)
+
     if to_correct.count:
         title = ngettext(
             "{count} due to correct: the headcount changed",
             "{count} dues to correct: the headcounts changed",
             to_correct.count,
         )
-        detail = f"{format_signed_money(to_correct.amount, campaign_detail.currency)} · {campaign.label}"
+        detail = join_details(format_signed_money(to_correct.amount, campaign_detail.currency), campaign.label)
     elif missing_count and campaign.is_open and campaign.due_on < today <= campaign.ends_on and not is_request_sent:
         title = ngettext("{count} headcount was not confirmed", "{count} headcounts were not confirmed", missing_count)
         detail = _("The {year} dues use the previous headcounts", year=campaign.label)
     else:
         return
+
     yield TodoItem(
         key="headcounts",
         urgency=Urgency.TODAY if to_correct.count else Urgency.WEEK,
@@ -332,7 +378,7 @@ def _iter_headcount_todos(
 
 
 def iter_newcomer_call_todos(app: Application) -> Iterator[TodoItem]:
-    """Yield a to-do item for each year whose calls left before some members were added."""
+    """Yield a to-do item for each season whose calls were sent before some members were added."""
     if not app.member_kind.has_organisations:
         return
     dues = app.dues_letters.newcomers_to_call()
@@ -355,7 +401,7 @@ def iter_cheque_todos(waiting: UndepositedCheques, today: date) -> Iterator[Todo
     if waiting.since is not None:
         yield TodoItem(
             key="cheques",
-            urgency=Urgency.TODAY if (today - waiting.since).days >= 7 else Urgency.WEEK,
+            urgency=Urgency.TODAY if (today - waiting.since).days >= _CHEQUE_URGENT_DAYS else Urgency.WEEK,
             icon="cheque",
             tone="warn",
             title=ngettext("{count} cheque to deposit", "{count} cheques to deposit", len(waiting.ids)),
@@ -364,8 +410,10 @@ def iter_cheque_todos(waiting: UndepositedCheques, today: date) -> Iterator[Todo
             verb=_("Make the slip"),
             route=NewDepositSlipRoute(),
         )
+
     for cheque in waiting.kept:
-        if cheque.spare or (cheque.id not in waiting.ids and (cheque.until - today).days <= 7):
+        is_coming = cheque.id not in waiting.ids and (cheque.until - today).days <= _HELD_CHEQUE_NOTICE_DAYS
+        if cheque.spare or is_coming:
             yield TodoItem(
                 key=f"kept:{cheque.id}",
                 urgency=Urgency.TODAY if cheque.until <= today else Urgency.WEEK,
@@ -383,12 +431,14 @@ def build_dues_figure(totals: SeasonTotals, *, has_calls: bool) -> KeyFigure:
     """Build the card that shows how much of a season's dues is collected."""
     figures = totals.figures
     currency = totals.currency
+
     if not figures.called.count:
         sentence = _("No dues have been requested yet")
         if totals.expected.count and not has_calls:
             sentence = _format_renewal_count(totals)
         chart = ShareChart(total=1, description=sentence)
         return KeyFigure(title=_("Dues"), figure=NOTHING, sentence=sentence, chart=chart, route=DuesRoute())
+
     sentence = _(
         "{collected} of {called}",
         collected=format_money(totals.received, currency),
@@ -398,21 +448,25 @@ def build_dues_figure(totals: SeasonTotals, *, has_calls: bool) -> KeyFigure:
         sentence = _("{text} (+ {amount} in advance)", text=sentence, amount=format_money(totals.advances, currency))
     elif totals.credit and not has_calls:
         sentence = _("{text} (+ {amount} of credit)", text=sentence, amount=format_money(totals.credit, currency))
-    left = _("{amount} left to pay", amount=format_money(totals.owed, currency)) if totals.owed else ""
+
+    remainder = _("{amount} left to pay", amount=format_money(totals.owed, currency)) if totals.owed else ""
     if has_calls and figures.late.amount:
-        left = _("{amount} late", amount=format_money(figures.late.amount, currency))
+        remainder = _("{amount} late", amount=format_money(figures.late.amount, currency))
     elif has_calls:
-        left = _("{amount} to come", amount=format_money(totals.owed, currency))
+        remainder = _("{amount} to come", amount=format_money(totals.owed, currency))
+
     shares = (
         ChartShare(value=float(totals.received), token="ok_fill"),
-        ChartShare(value=float(figures.to_come.amount), token="info_fill", text="" if figures.late.amount else left),
-        ChartShare(value=float(figures.late.amount), token="bad_fill", text=left if figures.late.amount else ""),
+        ChartShare(
+            value=float(figures.to_come.amount), token="info_fill", text="" if figures.late.amount else remainder
+        ),
+        ChartShare(value=float(figures.late.amount), token="bad_fill", text=remainder if figures.late.amount else ""),
     )
     return KeyFigure(
         title=_("Dues {year}", year=totals.label),
         figure=format_percent(figures.share),
         sentence=sentence,
-        chart=ShareChart(shares=shares, description=join_details(sentence, left)),
+        chart=ShareChart(shares=shares, description=join_details(sentence, remainder)),
         route=DuesRoute(),
     )
 

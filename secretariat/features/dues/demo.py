@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import date, timedelta
 from decimal import Decimal
 from random import Random
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from secretariat.application import Application
 from secretariat.core.i18n import N_
@@ -16,6 +16,7 @@ from secretariat.demo.context import DemoContext
 from secretariat.features.dues import FEATURE
 from secretariat.features.dues.commands import CallDues, CallMissingDues, RecordPayment, SaveScale
 from secretariat.features.dues.models import Enrolment
+from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.dues.rules.settlement import Prorata
 from secretariat.features.dues.service.enrolment_upkeep import end_enrolments
@@ -28,12 +29,18 @@ if TYPE_CHECKING:
 
 YEARS = 3
 BANKS = ("Banque du Val", "Crédit de l’Estuaire", "Caisse des Deux-Rives")
-_METHOD_WEIGHTS = (
-    (PaymentMethod.TRANSFER, 62),
-    (PaymentMethod.CHEQUE, 24),
-    (PaymentMethod.CARD, 9),
-    (PaymentMethod.DEBIT, 5),
-)
+_METHOD_WEIGHTS = {
+    PaymentMethod.TRANSFER: 62,
+    PaymentMethod.CHEQUE: 24,
+    PaymentMethod.CARD: 9,
+    PaymentMethod.DEBIT: 5,
+}
+
+# Each due draws one number from 0 to 1, which is compared with all of these limits.
+_UNPAID_PAST_YEAR_BELOW = 0.012
+_UNPAID_THIS_YEAR_BELOW = 0.10
+_HALF_PAID_THIS_YEAR_BELOW = 0.13
+_NOT_PAID_YET_BELOW = 0.6  # for a payment whose random date is in the future
 
 
 def create_demo_scale(app: Application, profile: DemoProfile, categories: Mapping[str, int], today: date) -> int:
@@ -47,6 +54,7 @@ def create_demo_scale(app: Application, profile: DemoProfile, categories: Mappin
     ]
     for kind, amount in (("public", profile.flat_dues), ("honorary", Decimal(0))):
         lines.append(ScaleLineRow(category_id=categories[kind], from_headcount=0, to_headcount=None, amount=amount))
+
     command = SaveScale(
         name=f"Tarifs {today.year - YEARS + 1}",
         effective_on=date(today.year - YEARS + 1, 1, 1),
@@ -75,6 +83,7 @@ def create_demo_dues(
             ),
             progress,
         )
+
         detail = app.dues.campaign_detail(year, today)
         if year == today.year and detail.campaign and detail.uncalled_count:
             app.dues.call_missing_dues(
@@ -82,54 +91,60 @@ def create_demo_dues(
                 progress,
             )
             detail = app.dues.campaign_detail(year, today)
-        payments = [
-            replace(payment, paid_on=max(payment.paid_on, joined[row.party_id]), bank=profile.localize(payment.bank))
-            for row in detail.rows
-            if row.balance > 0
-            for payment in _generate_payments(random, row, year, today, called_on)
-        ]
+
+        payments = []
+        for row in detail.rows:
+            payment = _generate_payment(random, row, year, today, called_on) if row.balance > 0 else None
+            if payment is not None:
+                paid_on = max(payment.paid_on, joined[row.party_id])
+                payments.append(replace(payment, paid_on=paid_on, bank=profile.localize(payment.bank)))
         payments.sort(key=lambda payment: payment.paid_on)
         app.dues.record_payments(payments, progress)
 
 
-def _generate_payments(random: Random, row: Any, year: int, today: date, called_on: date) -> list[RecordPayment]:
+def _generate_payment(random: Random, row: DueRow, year: int, today: date, called_on: date) -> RecordPayment | None:
+    """Return a random payment of a due, or None if it stays unpaid."""
+    is_past_year = year < today.year
     chance = random.random()
-    if year < today.year:
-        if chance < 0.012:
-            return []
-    elif chance < 0.10:
-        return []
-    paid_fraction = Decimal(1)
-    if year == today.year and 0.10 <= chance < 0.13:
-        paid_fraction = Decimal("0.5")
-    paid_on = called_on + timedelta(days=int(random.triangular(2, 120 if year < today.year else 100, 30)))
+    if chance < (_UNPAID_PAST_YEAR_BELOW if is_past_year else _UNPAID_THIS_YEAR_BELOW):
+        return None
+
+    delay_days = int(random.triangular(low=2, high=120 if is_past_year else 100, mode=30))
+    paid_on = called_on + timedelta(days=delay_days)
     if paid_on > today:
-        if chance < 0.6:
-            return []
+        if chance < _NOT_PAID_YET_BELOW:
+            return None
         paid_on = today
-    amount = (row.balance * paid_fraction).quantize(Decimal(1)) if paid_fraction != 1 else row.balance
-    method = random.choices(
-        [choice for choice, _ in _METHOD_WEIGHTS], weights=[weight for _, weight in _METHOD_WEIGHTS]
-    )[0]
+
+    amount = row.balance
+    if not is_past_year and chance < _HALF_PAID_THIS_YEAR_BELOW:
+        amount = (row.balance * Decimal("0.5")).quantize(Decimal(1))
+
+    (method,) = random.choices(list(_METHOD_WEIGHTS), weights=list(_METHOD_WEIGHTS.values()))
     cheque_number = ""
-    if method is PaymentMethod.CHEQUE:  # it ends with the year, because a cheque of an earlier year would be refused
+    bank = ""
+    if method is PaymentMethod.CHEQUE:
+        # The number ends with the year, because a cheque of an earlier year would be refused as a duplicate.
         cheque_number = str(random.randint(1_000_000, 9_999_999) // 100 * 100 + year % 100)
-    return [
-        RecordPayment(
-            party_id=row.party_id,
-            paid_on=paid_on,
-            amount=amount,
-            method=method,
-            cheque_number=cheque_number,
-            bank=random.choice(BANKS) if method is PaymentMethod.CHEQUE else "",
-            reference=row.reference,
-            allocation={row.id: amount},
-        )
-    ]
+        bank = random.choice(BANKS)
+
+    return RecordPayment(
+        party_id=row.party_id,
+        paid_on=paid_on,
+        amount=amount,
+        method=method,
+        cheque_number=cheque_number,
+        bank=bank,
+        reference=row.reference,
+        allocation={row.id: amount},
+    )
 
 
 def leave_to_renew(app: Application, party_ids: Collection[int], year: int) -> None:
-    """Take back the unpaid enrolments that members got only because their records were created in this season."""
+    """Take back the unpaid enrolments that members got only because their records were created in this season.
+
+    ``year`` is the season's starting year.
+    """
     with app.store.write(N_("Sample members left to renew")) as unit:
         enrolments = load_records_by(unit.session, Enrolment.year, year)
         end_enrolments(unit, [enrolment for enrolment in enrolments if enrolment.party_id in party_ids])

@@ -28,11 +28,11 @@ class DuesCertificateLetters(LetterCorrespondence):
     certificates: Mapping[int, DuesCertificate]
 
     def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
-        """Build the table of her lines or that of the payments, unless a sentence says it all."""
+        """Build the table of the person's lines or that of the payments; return None where a sentence is enough."""
         certificate = self.certificates[addressee.party_id]
-        own, _common = self._split_shares(addressee.party_id)
-        if placeholder == SHARES_TABLE and own and len(certificate.shares) > 1:
-            return build_shares_table(own, self.stationery.association.currency)
+        own_shares, _household_shares = self._split_shares(addressee.party_id)
+        if placeholder == SHARES_TABLE and own_shares and len(certificate.shares) > 1:
+            return build_shares_table(own_shares, self.stationery.association.currency)
         if placeholder == PAYMENTS and certificate.payments and not _is_paid_at_once(certificate):
             return self._build_payments_table(certificate)
         return None
@@ -45,10 +45,11 @@ class DuesCertificateLetters(LetterCorrespondence):
         today = self.stationery.on
         has_left = certificate.is_archived or (left_on is not None and left_on <= today)
 
-        own, common = self._split_shares(addressee.party_id)
+        own_shares, household_shares = self._split_shares(addressee.party_id)
         amount = self._format_money(sum_shares(certificate.shares))
         common_lines = [
-            _("{amount} for “{line}”", amount=self._format_money(line.amount), line=line.label) for line in common
+            _("{amount} for “{line}”", amount=self._format_money(line.amount), line=line.label)
+            for line in household_shares
         ]
         return {
             "year": due.label,
@@ -57,7 +58,7 @@ class DuesCertificateLetters(LetterCorrespondence):
             "member_until": format_date(left_on) if left_on else "",
             "called": _("{amount} for the household", amount=amount) if certificate.is_shared else amount,
             "household_lines": format_list(common_lines),
-            "activities": format_activity_names([share.label for share in own if share.activity_id]),
+            "activities": format_activity_names([share.label for share in own_shares if share.activity_id]),
             "is_paid_at_once": _is_paid_at_once(certificate),
             "paid": format_list([self._describe_payment(part) for part in certificate.payments]),
             "owed": self._format_money(certificate.unpaid) if certificate.unpaid else "",
@@ -67,17 +68,19 @@ class DuesCertificateLetters(LetterCorrespondence):
         """Return a person's own lines, and those of her household."""
         shares = self.certificates[party_id].shares
         personal = [share for share in shares if share.person]
-        own = [share for share in personal if share.party_id == party_id]
-        common = [share for share in shares if share.amount and not share.person]
-        if sum_shares(common) >= 0:
-            return own, common
+        own_shares = [share for share in personal if share.party_id == party_id]
+        household_shares = [share for share in shares if share.amount and not share.person]
+        if sum_shares(household_shares) >= 0:
+            return own_shares, household_shares
 
         # More than the household's rate was taken off. Each person bears a part of the rest, or else the family's
         # certificates would add up to more than it paid.
-        if sum_shares(own):
-            part = self._spread(sum_shares(common), personal)[ShareKey(party_id)]
-            own.append(replace(own[0], kind=ShareKind.ADJUSTMENT, activity_id=None, label=_("Adjustment"), amount=part))
-        return own, []
+        if sum_shares(own_shares):
+            part = self._spread(sum_shares(household_shares), personal)[ShareKey(party_id)]
+            own_shares.append(
+                replace(own_shares[0], kind=ShareKind.ADJUSTMENT, activity_id=None, label=_("Adjustment"), amount=part)
+            )
+        return own_shares, []
 
     def _spread(self, amount: Decimal, shares: Sequence[NamedShare]) -> dict[ShareKey, Decimal]:
         """Spread an amount among persons, in proportion to their lines."""
@@ -110,10 +113,10 @@ class DuesCertificateLetters(LetterCorrespondence):
 
     def _format_payment_cell(self, part: CertifiedPayment) -> str:
         """Name the method, with the whole amount if some of it was refunded or paid for something else."""
-        how = _format_method(part) or _("Unknown method")
+        method_text = _format_method(part) or _("Unknown method")
         if part.amount == part.payment.amount:
-            return how
-        return _("{how} (out of {amount})", how=how, amount=self._format_money(part.payment.amount))
+            return method_text
+        return _("{how} (out of {amount})", how=method_text, amount=self._format_money(part.payment.amount))
 
     def _describe_payment(self, part: CertifiedPayment) -> str:
         """Format a phrase such as « le 3 mars 2027 par chèque n° 0042 »."""
@@ -126,7 +129,7 @@ class DuesCertificateLetters(LetterCorrespondence):
 
 
 def _is_paid_at_once(certificate: DuesCertificate) -> bool:
-    """Return whether one ordinary payment settled a due that is hers alone."""
+    """Return whether one ordinary payment settled a due that no household shares."""
     if certificate.is_shared or certificate.unpaid or len(certificate.payments) != 1:
         return False
     (part,) = certificate.payments
@@ -135,7 +138,7 @@ def _is_paid_at_once(certificate: DuesCertificate) -> bool:
 
 def _format_method(part: CertifiedPayment) -> str:
     payment = part.payment
-    how = format_payment_method(payment.method, payment.cheque_number, payment.means_name)
+    method_text = format_payment_method(payment.method, payment.cheque_number, payment.means_name)
     if payment.kept_until is None:
-        return how
-    return _("{how}, to be banked from {day}", how=how, day=format_short_date(payment.kept_until))
+        return method_text
+    return _("{how}, to be banked from {day}", how=method_text, day=format_short_date(payment.kept_until))

@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from itertools import accumulate
 
 from secretariat.core.amount_in_words import spell_amount
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_iban, format_money, join_details
-from secretariat.core.money import get_currency
+from secretariat.core.money import Currency, get_currency
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.dues.rows.deposits import DepositSlipRow, PaymentBatchLine
@@ -23,7 +22,9 @@ from secretariat.pdf.multipage_document import build_heading_strips, write_block
 from secretariat.pdf.signature_blocks import DocumentSignatory, build_signature_strips
 from secretariat.pdf.styles import MARGIN, PANEL, TEXT_WIDTH
 from secretariat.pdf.table_layout import Align, PdfColumn, PdfTableLayout, add_background, fit_column_widths
-from secretariat.pdf.writer import create_pdf
+from secretariat.pdf.writer import PdfWriter, create_pdf
+
+_BLANK_LINE = "…" * 30
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -55,28 +56,32 @@ def write_deposit_slip(target: Target, deposit_slip: DepositSlipContent, *, inva
     pages = 0
     with create_pdf(target, title=deposit_slip.title, author=head.name, invariant=invariant) as pdf:
         for copy in deposit_slip.copies:
-            top = build_heading_strips(deposit_slip.title, (copy.name,), wide=TEXT_WIDTH)
-            for fact in deposit_slip.facts:
-                top += paragraph(fact, size=10.5, pitch=5.8, keeps_with_next=True)
-            columns = fit_column_widths(copy.columns, copy.rows, wide=TEXT_WIDTH)
-            shape = PdfTableLayout(columns, wide=TEXT_WIDTH)
-            rows = [strip for cells in copy.rows for strip in shape.build_row(cells)]
-            rows[-1] = rows[-1]._replace(keeps_with_next=True)  # keep the total with the last cheque
-            ending = (
-                gap(4.0),
-                *paragraph(deposit_slip.total, size=12.0, pitch=6.2, face=Face.BOLD, keeps_with_next=True),
-                *paragraph(deposit_slip.in_words, size=10.5, keeps_with_next=True),
-                gap(2.0),
-                *paragraph(deposit_slip.advice, size=8.5, keeps_with_next=True),
-                *build_signature_strips(pdf, (deposit_slip.signatory,), signing_height=16.0),
-            )
-            header = add_background(shape.build_header(columns), left=MARGIN, wide=TEXT_WIDTH, fill=PANEL)
-            blocks = (Block((*top, gap(4.0))), Block(tuple(rows), header=header), Block(ending))
+            blocks = _lay_out_copy(pdf, deposit_slip, copy)
             pages += write_block_pages(pdf, head, f"{deposit_slip.title} · {copy.name}", blocks)
         return pages
 
 
-_BLANK_LINE = "…" * 30
+def _lay_out_copy(pdf: PdfWriter, deposit_slip: DepositSlipContent, copy: DepositSlipCopy) -> tuple[Block, ...]:
+    """Return the three blocks of a copy: the heading, the cheques, and the total with the signature."""
+    top = build_heading_strips(deposit_slip.title, (copy.name,), wide=TEXT_WIDTH)
+    for fact in deposit_slip.facts:
+        top += paragraph(fact, size=10.5, pitch=5.8, keeps_with_next=True)
+
+    columns = fit_column_widths(copy.columns, copy.rows, wide=TEXT_WIDTH)
+    layout = PdfTableLayout(columns, wide=TEXT_WIDTH)
+    rows = [strip for cells in copy.rows for strip in layout.build_row(cells)]
+    rows[-1] = rows[-1]._replace(keeps_with_next=True)  # keep the total with the last cheque
+
+    ending = (
+        gap(4.0),
+        *paragraph(deposit_slip.total, size=12.0, pitch=6.2, face=Face.BOLD, keeps_with_next=True),
+        *paragraph(deposit_slip.in_words, size=10.5, keeps_with_next=True),
+        gap(2.0),
+        *paragraph(deposit_slip.advice, size=8.5, keeps_with_next=True),
+        *build_signature_strips(pdf, (deposit_slip.signatory,), signing_height=16.0),
+    )
+    header = add_background(layout.build_header(columns), left=MARGIN, wide=TEXT_WIDTH, fill=PANEL)
+    return Block((*top, gap(4.0))), Block(tuple(rows), header=header), Block(ending)
 
 
 def build_deposit_slip_document(
@@ -93,39 +98,13 @@ def build_deposit_slip_document(
     """
     unit = get_currency(association.currency)
     account = deposit_slip.account or association.iban
-    rows = [
-        (
-            str(rank),
-            line.name,
-            line.bank,
-            line.cheque_number,
-            format_money(line.amount, unit),
-            format_money(running_total, unit),
-        )
-        for rank, (line, running_total) in enumerate(
-            zip(lines, accumulate(line.amount for line in lines), strict=True), 1
-        )
-    ]
-    columns = (
-        PdfColumn(title=_("No."), width=9, align=Align.RIGHT),
-        PdfColumn(title=_("Drawer"), width=48),
-        PdfColumn(title=_("Bank"), width=40),
-        PdfColumn(title=_("Cheque no."), width=23),
-        PdfColumn(title=pgettext("payment", "Amount"), width=24, align=Align.RIGHT),
-        PdfColumn(title=_("Running total"), width=26, align=Align.RIGHT),
-    )
-    dues = ("\n".join(describe_payment_parts(line, unit.code, with_references=True)) for line in lines)
     number = format_iban(account) if account else _BLANK_LINE
+
     total = sum((line.amount for line in lines), ZERO)
     corrections = []
     if total != deposit_slip.total:
         corrections.append(_("Total before correction: {total}", total=format_money(deposit_slip.total, unit)))
 
-    own_copy = DepositSlipCopy(
-        name=_("Copy to keep"),
-        columns=(*columns[:4], PdfColumn(title=_("Allocated to"), width=30), *columns[4:]),
-        rows=[(*row[:4], paid, *row[4:]) for row, paid in zip(rows, dues, strict=True)],
-    )
     return DepositSlipContent(
         letterhead=build_letterhead(association, logo),
         title=_("Cheque deposit slip {number}", number=deposit_slip.number),
@@ -135,7 +114,7 @@ def build_deposit_slip_document(
             _("Deposit date: {day}", day=format_date(deposit_slip.deposited_on)),
             *corrections,
         ),
-        copies=(DepositSlipCopy(name=_("Copy for the bank"), columns=columns, rows=rows), own_copy),
+        copies=_build_copies(lines, unit),
         total=ngettext(
             "{count} cheque, in all {total}",
             "{count} cheques, in all {total}",
@@ -145,4 +124,37 @@ def build_deposit_slip_document(
         in_words=spell_amount(total, unit),
         advice=_("Sign each cheque on its back, and write the number of the account there."),
         signatory=DocumentSignatory(role=_("Signature of the depositor"), name=""),
+    )
+
+
+def _build_copies(lines: Sequence[PaymentBatchLine], unit: Currency) -> tuple[DepositSlipCopy, DepositSlipCopy]:
+    """Build the bank's copy and the association's, which has one more column, before the amounts."""
+    cheque_columns = (
+        PdfColumn(title=_("No."), width=9, align=Align.RIGHT),
+        PdfColumn(title=_("Drawer"), width=48),
+        PdfColumn(title=_("Bank"), width=40),
+        PdfColumn(title=_("Cheque no."), width=23),
+    )
+    allocation_column = PdfColumn(title=_("Allocated to"), width=30)
+    amount_columns = (
+        PdfColumn(title=pgettext("payment", "Amount"), width=24, align=Align.RIGHT),
+        PdfColumn(title=_("Running total"), width=26, align=Align.RIGHT),
+    )
+
+    bank_rows = []
+    association_rows = []
+    running_total = ZERO
+    for rank, line in enumerate(lines, 1):
+        running_total += line.amount
+        cheque = (str(rank), line.name, line.bank, line.cheque_number)
+        allocation = "\n".join(describe_payment_parts(line, unit.code, with_references=True))
+        amounts = (format_money(line.amount, unit), format_money(running_total, unit))
+        bank_rows.append((*cheque, *amounts))
+        association_rows.append((*cheque, allocation, *amounts))
+
+    return (
+        DepositSlipCopy(name=_("Copy for the bank"), columns=(*cheque_columns, *amount_columns), rows=bank_rows),
+        DepositSlipCopy(
+            name=_("Copy to keep"), columns=(*cheque_columns, allocation_column, *amount_columns), rows=association_rows
+        ),
     )

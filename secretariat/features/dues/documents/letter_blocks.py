@@ -36,6 +36,7 @@ def build_dues_table(dues: Sequence[DueRow], currency: str, on: date, *, is_remi
         date_title = _("Due date")
     elif all(due.is_automatic for due in dues):
         date_title = _("Owed since") if all(due.called_on <= on for due in dues) else _("Owed from")
+
     total_row: tuple[str, ...] = ()
     if len(dues) > 1:
         total_row = (
@@ -46,6 +47,7 @@ def build_dues_table(dues: Sequence[DueRow], currency: str, on: date, *, is_remi
             format_sum(due.paid for due in dues),
             format_sum(due.balance for due in dues),
         )
+
     return LetterTable(
         titles=(
             pgettext("one year", "Dues") if dues[0].is_due else _("For"),
@@ -121,11 +123,7 @@ def build_payments_table(payments: Sequence[PaymentRow], currency: str) -> Lette
     total = sum((payment.received for payment in payments), ZERO)
     rows: list[tuple[str, ...]] = []
     for payment in payments:
-        parts = [(payment.allocated_to or NOTHING, payment.amount)]
-        if not all(part.is_due for part in payment.parts):
-            parts = [(part.reference if part.is_due else part.label, part.amount) for part in payment.parts]
-            if rest := payment.amount - sum(amount for _text, amount in parts):
-                parts.append((pgettext("payment", "Credit"), rest))
+        parts = _list_receipt_parts(payment)
         day = format_short_date(payment.paid_on)
         method = format_payment_method(payment.method, payment.cheque_number, payment.means_name)
         rows += [(payment.number, day, method, text, format_money(amount, currency)) for text, amount in parts]
@@ -139,12 +137,24 @@ def build_payments_table(payments: Sequence[PaymentRow], currency: str) -> Lette
             )
             for refund in payment.refunds
         ]
+
     return LetterTable(
         titles=(_("Receipt no."), _("Date"), _("Method"), _("For"), _("Amount")),
         rows=tuple(rows),
         total=(_("Total"), "", "", "", format_money(total, currency)) if len(rows) > 1 else (),
         figures=frozenset({4}),
     )
+
+
+def _list_receipt_parts(payment: PaymentRow) -> list[tuple[str, Decimal]]:
+    """List the (label, amount) lines of a payment: one if it pays only dues, else one per part and one for the rest."""
+    if all(part.is_due for part in payment.parts):
+        return [(payment.allocated_to or NOTHING, payment.amount)]
+
+    parts = [(part.reference if part.is_due else part.label, part.amount) for part in payment.parts]
+    if rest := payment.amount - sum(part.amount for part in payment.parts):
+        parts.append((pgettext("payment", "Credit"), rest))
+    return parts
 
 
 def build_enrolment_link(association: AssociationDetail) -> LetterLink | None:
@@ -163,6 +173,7 @@ def build_payment_instructions(
     """
     amount = format_money(owed, association.currency)
     holder = association.account_holder or association.name
+
     transfer = []
     if association.iban:
         transfer = [(_("Transfer to"), holder), (_("IBAN"), format_iban(association.iban)), (_("BIC"), association.bic)]
@@ -172,6 +183,7 @@ def build_payment_instructions(
         (_("Amount"), amount),
         (_("Cheque payable to"), holder),
     )
+
     qr_payload = ""
     if association.currency == "EUR":
         qr_payload = build_sepa_qr_payload(holder=holder, iban=association.iban, amount=owed, text=reference)
@@ -185,7 +197,7 @@ def build_payment_instructions(
     return PaymentInstructions(
         title=title,
         link=link,
-        lines=tuple(line for line in lines if line[1]),
+        lines=tuple((label, value) for label, value in lines if value),
         code=qr_payload,
     )
 

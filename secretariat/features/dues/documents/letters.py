@@ -87,13 +87,17 @@ class DebtLetters(LetterCorrespondence):
         return {**self._build_dues_values(debtor, debtor.dues), "owed": self._format_money(debtor.owed)}
 
     def _get_debtor(self, addressee: Addressee) -> Debtor:
-        """Return who owes. A family's joint letter has all its dues, and the history of whoever was reminded most."""
+        """Return an addressee's debtor.
+
+        For a family's joint letter, it has all the family's dues, and the history of the member who was reminded most.
+        """
         if not addressee.joint_ids:
             return self.debtors[addressee.party_id]
 
         family = [self.debtors[party_id] for party_id in addressee.joint_ids]
-        histories = [list_reminder_dates(debtor.reminder_history, debtor.late_after) for debtor in family]
-        most_reminded = family[histories.index(max(histories, key=len))]
+        most_reminded = max(
+            family, key=lambda debtor: len(list_reminder_dates(debtor.reminder_history, debtor.late_after))
+        )
         dues = sorted((due for debtor in family for due in debtor.dues), key=lambda due: due.year)
         bounces = tuple(bounce for debtor in family for bounce in debtor.bounces)
         return replace(most_reminded, dues=tuple(dues), bounces=bounces)
@@ -115,7 +119,7 @@ class DebtLetters(LetterCorrespondence):
 
 @dataclass(frozen=True, kw_only=True)
 class DuesCallLetters(DebtLetters):
-    """Render the call for one year's dues, including unpaid dues of earlier years."""
+    """Render the call for the dues of the season that starts in ``year``, with unpaid dues of earlier seasons."""
 
     year: int
     enrollees: Mapping[int, tuple[Enrollee, ...]] = field(default_factory=dict)  # by due id
@@ -134,10 +138,12 @@ class DuesCallLetters(DebtLetters):
         due = self._get_due(addressee)
         count = due.headcount if due.bracket else 0
         enrollees = self.enrollees.get(due.id, ())
+
         due_on = due.due_on
         if due.is_automatic or (due.awaits_call and due.overdue):
             # Such a due became payable without a call, but a call gives time to pay.
             due_on = max(due_on, self.stationery.on + MIN_PAYMENT_TERM)
+
         return {
             **super().build_extra_values(addressee),
             **self._build_dues_values(debtor, [due]),
@@ -230,7 +236,7 @@ class RenewalLetters(LetterCorrespondence):
         return [self.renewals[party_id] for party_id in addressee.joint_ids or (addressee.party_id,)]
 
     def _sum_credit(self, dues: Sequence[PlannedDue]) -> Decimal:
-        """Return the credit that enrolling would use: a member's pays only her own due."""
+        """Return the credit that enrolling would use. A member's credit pays only her own due."""
         return sum((min(self.credits[due.party_id], due.owed) for due in dues), ZERO)
 
 

@@ -24,10 +24,15 @@ _AMOUNT_DUE_HEADER = re.compile(
 def find_amount_due_column(table: ParsedTable, keys: Sequence[str], columns: DuesColumns, year: int) -> int | None:
     """Return the position of the column of the amounts due for a season, or None.
 
-    A column that may hold money received or a balance is never taken, since a debt would become a discount.
+    ``year`` is the season's starting year. A column that may hold money received or a balance is never taken, since a
+    debt would become a discount.
     """
     lines = [row.cells for row in table.rows[:SAMPLE_ROW_COUNT]]
-    group = [column for text, group in columns.groups.items() if columns.find_year(text) == year for column in group]
+    group: list[DuesColumn] = []
+    for text, group_columns in columns.groups.items():
+        if columns.find_year(text) == year:
+            group += group_columns
+
     for index, header in enumerate(map(expand_short_years, table.headers)):
         words = " ".join(split_header_words(YEAR_PATTERN.sub("", header)))
         if keys[index] != KEPT_AS_EXTRA or not _AMOUNT_DUE_HEADER.fullmatch(words):
@@ -35,13 +40,15 @@ def find_amount_due_column(table: ParsedTable, keys: Sequence[str], columns: Due
         has_amounts = any(columns.read_amount(cells[index]) for cells in lines)
         if has_amounts and columns.find_year(header) == year and not _is_balance(index, columns, lines, year):
             return index
+
     if "ordered_on" in keys:
         return None
+
     # In « Tarif, Réduction, Montant », the last amount is the one that is asked.
     for column in reversed(group):
         if not (column.is_proof or column.is_balance or column.is_discount):
             priced = [cells for cells in lines if columns.read_amount(cells[column.index])]
-            if any(_tells_payment_apart(group, cells) for cells in priced):
+            if any(_has_separate_payment_cell(group, cells) for cells in priced):
                 return column.index
     return None
 
@@ -54,10 +61,10 @@ def _is_balance(index: int, columns: DuesColumns, lines: Sequence[Sequence[str]]
         for entry in columns.parse_line(cells, {}):
             if entry.is_paid and entry.year == year:
                 are_lower.append(not amount or amount < (entry.amount or 0))
-    return sum(are_lower) * 2 >= len(are_lower) > 0
+    return bool(are_lower) and sum(are_lower) * 2 >= len(are_lower)  # true for at least half of the payments
 
 
-def _tells_payment_apart(group: Sequence[DuesColumn], cells: Sequence[str]) -> bool:
+def _has_separate_payment_cell(group: Sequence[DuesColumn], cells: Sequence[str]) -> bool:
     """Return whether a line with an amount says in another cell how much was paid, or shows that nothing was."""
     others = [column for column in group if column.is_proof or column.is_balance]
     values = [column.read(cells[column.index]) for column in others if cells[column.index]]

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from itertools import islice
+from typing import NamedTuple
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
@@ -41,12 +42,54 @@ class NoHeadcountsError(UserError):
     """Raised when the file has no line with a headcount."""
 
 
+class _Answer(NamedTuple):
+    """Hold a line that gives a headcount. ``headcount`` is None if it is not a whole number."""
+
+    line: int
+    label: str
+    headcount: int | None
+
+
+class _MemberIndex:
+    """Find the ids of current members by their present or former names and numbers."""
+
+    def __init__(self, members: Iterable[PayerRow], former: FormerIdentities) -> None:
+        self._by_name: defaultdict[str, set[int]] = defaultdict(set)
+        self._by_former_name: defaultdict[str, set[int]] = defaultdict(set)
+        self._by_firm: defaultdict[str, set[int]] = defaultdict(set)
+        self._by_number: defaultdict[str, set[int]] = defaultdict(set)
+
+        for member in members:
+            if member.has_left:
+                continue
+            self._by_name[name_key(member.name)].add(member.party_id)
+            self._by_firm[build_firm_key(member.name)].add(member.party_id)
+            for name in former.names.get(member.party_id, ()):
+                self._by_firm[build_firm_key(name)].add(member.party_id)
+                self._by_former_name[name_key(name)].add(member.party_id)
+            for number in (member.number, *former.numbers.get(member.party_id, ())):
+                self._by_number[number.lstrip("0")].add(member.party_id)
+
+    def find_by_name(self, name: str) -> set[int]:
+        """Return the members with this name, else those who had it, else those with the same firm key."""
+        party_ids = self._by_name.get(name_key(name)) or self._by_former_name.get(name_key(name))
+        return party_ids or self._by_firm.get(build_firm_key(name), set())
+
+    def find_by_number(self, number: str) -> set[int]:
+        return self._by_number.get(number.lstrip("0"), set())
+
+
 def propose_headcount_columns(table: ParsedTable) -> ColumnProposal:
     """Match the columns of a table. Of two columns, one is the headcount (by default the last) and one the member."""
     headers = table.headers if table.has_header else ("",) * len(table.headers)
     proposal = propose_columns(headers, [row.cells for row in islice(table.rows, SAMPLE_ROW_COUNT)], HEADCOUNT_FIELDS)
     keys = [match.key for match in proposal.matches]
-    if len(keys) == 2 and (set(keys) == {"", "headcount"} or not (table.has_header or any(keys))):
+    if len(keys) != 2:
+        return proposal
+
+    has_only_headcount = set(keys) == {"", "headcount"}
+    has_no_hint = not table.has_header and not any(keys)
+    if has_only_headcount or has_no_hint:
         keys = ["headcount", "name"] if keys[0] else ["name", "headcount"]
         return proposal._replace(matches=[ColumnMatch(key) for key in keys])
     return proposal
@@ -65,64 +108,77 @@ def parse_headcount_answers(
         .point_at(pointed)
         .require(["headcount"], ["name", "number"], sure=["headcount"])
     )
-    by_name: defaultdict[str, set[int]] = defaultdict(set)
-    by_former_name: defaultdict[str, set[int]] = defaultdict(set)
-    by_firm: defaultdict[str, set[int]] = defaultdict(set)
-    by_number: defaultdict[str, set[int]] = defaultdict(set)
-    for member in members:
-        if not member.has_left:
-            by_name[name_key(member.name)].add(member.party_id)
-            by_firm[build_firm_key(member.name)].add(member.party_id)
-            for name in former.names.get(member.party_id, ()):
-                by_firm[build_firm_key(name)].add(member.party_id)
-                by_former_name[name_key(name)].add(member.party_id)
-            for number in (member.number, *former.numbers.get(member.party_id, ())):
-                by_number[number.lstrip("0")].add(member.party_id)
-    by_party: defaultdict[int, list[DueHeadcountRow]] = defaultdict(list)
-    unknown = []
-    left_out: defaultdict[str, list[str]] = defaultdict(list)
+    index = _MemberIndex(members, former)
+
+    answers_by_party: defaultdict[int, list[_Answer]] = defaultdict(list)
+    to_review: list[_Answer] = []
+    left_out: defaultdict[str, list[str]] = defaultdict(list)  # labels by reason
     for line, texts in table.rows:
         cells = dict(zip(keys, texts, strict=True))
-        name, number, text = (cells.get(field.key, "") for field in HEADCOUNT_FIELDS)
+        name = cells.get("name", "")
+        number = cells.get("number", "")
+        text = cells.get("headcount", "")
         if not text:
             if name or number:
                 left_out[N_("No headcount given: {names}.")].append(name or number)
             continue
-        count = _parse_count(text)
+
         if name.isdecimal() and not number:
             number = name
             name = ""
+        count = _parse_count(text)
         label = join_details(name or number or _("line {line}", line=line), text if count is None else "")
-        row = DueHeadcountRow(
-            id=-line, name=label, search_key=search_key(label), declared=count, outcome=HeadcountOutcome.UNKNOWN
-        )
-        named = by_name.get(name_key(name)) or by_former_name.get(name_key(name))
-        party_ids = named = named or by_firm.get(build_firm_key(name), set())
+
+        named_ids = index.find_by_name(name)
+        party_ids = named_ids
         if number:
-            numbered = by_number.get(number.lstrip("0"), set())
-            party_ids = party_ids & numbered if name else numbered
+            numbered_ids = index.find_by_number(number)
+            party_ids = named_ids & numbered_ids if name else numbered_ids
         if len(party_ids) == 1 and count is not None:
-            by_party[next(iter(party_ids))].append(row)
+            answers_by_party[next(iter(party_ids))].append(_Answer(line, label, count))
         else:
-            unknown.append(row)
-            left_out[_explain_refusal(count, named, party_ids)].append(label)
-    if not by_party and not unknown:
+            to_review.append(_Answer(line, label, count))
+            left_out[_explain_refusal(count, named_ids, party_ids)].append(label)
+
+    if not answers_by_party and not to_review:
         raise NoHeadcountsError(N_("This file contains no headcount. Check that it is the right file."))
+
     counts = {}
-    for party_id, rows in by_party.items():
-        if len({row.declared for row in rows}) == 1:
-            counts[party_id] = rows[0].declared or 0
+    for party_id, answers in answers_by_party.items():
+        if len({answer.headcount for answer in answers}) == 1:
+            counts[party_id] = answers[0].headcount or 0
         else:
-            unknown += rows
-            left_out[N_("Two different headcounts are given for: {names}.")].append(rows[0].name)
-    warnings = [*table.warnings]
-    if left_out:
-        total = sum(map(len, left_out.values()))
-        warnings.append(ngettext("{count} line is not imported.", "{count} lines are not imported.", total))
-        warnings += [_(reason, names=format_list(names)) for reason, names in left_out.items()]
+            to_review += answers
+            left_out[N_("Two different headcounts are given for: {names}.")].append(answers[0].label)
+
+    to_review.sort(key=lambda answer: answer.line)
     return HeadcountAnswers(
-        counts=counts, unknown=tuple(sorted(unknown, key=lambda row: -row.id)), warnings=tuple(warnings)
+        counts=counts,
+        unknown=tuple(_build_unmatched_row(answer) for answer in to_review),
+        warnings=(*table.warnings, *_describe_left_out(left_out)),
     )
+
+
+def _build_unmatched_row(answer: _Answer) -> DueHeadcountRow:
+    return DueHeadcountRow(
+        id=-answer.line,  # the row is listed among the members' rows, so its id must differ from every party id
+        name=answer.label,
+        search_key=search_key(answer.label),
+        declared=answer.headcount,
+        outcome=HeadcountOutcome.UNKNOWN,
+    )
+
+
+def _describe_left_out(labels_by_reason: Mapping[str, list[str]]) -> list[str]:
+    """Return a sentence that counts the lines left out, then one for each reason; nothing if there is no such line."""
+    if not labels_by_reason:
+        return []
+
+    total = sum(len(labels) for labels in labels_by_reason.values())
+    return [
+        ngettext("{count} line is not imported.", "{count} lines are not imported.", total),
+        *(_(reason, names=format_list(labels)) for reason, labels in labels_by_reason.items()),
+    ]
 
 
 def _explain_refusal(count: int | None, named: set[int], matching: set[int]) -> str:
