@@ -26,6 +26,7 @@ _NONCE_SIZE = 12
 _CHECK_BITS = 12
 _KEY_LENGTH = 28
 _SYMBOL_BITS = 5
+_SYMBOL_MASK = 31
 _ALPHABET = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"  # Crockford's base 32, without the letters that look like digits
 _LOOKALIKES = str.maketrans("OIL", "011")
 
@@ -81,9 +82,8 @@ class EncryptionKey:
         """Read a key as printed, whatever its case and separators. Raises ``UserError`` for a typing mistake."""
         symbols = normalize_key_text(text)
         if len(symbols) == _KEY_LENGTH and set(symbols) <= set(_ALPHABET):
-            number = 0
-            for symbol in symbols:
-                number = (number << _SYMBOL_BITS) | _ALPHABET.index(symbol)
+            values = [_ALPHABET.index(symbol) for symbol in reversed(symbols)]
+            number = sum(value << (_SYMBOL_BITS * place) for place, value in enumerate(values))
             key = cls((number >> _CHECK_BITS).to_bytes(_SECRET_SIZE))
             if key.text.replace("-", "") == symbols:
                 return key
@@ -95,7 +95,7 @@ class EncryptionKey:
         check = int.from_bytes(self._derive(b"check")) % (1 << _CHECK_BITS)
         number = (int.from_bytes(self.secret) << _CHECK_BITS) | check
         shifts = [_SYMBOL_BITS * place for place in reversed(range(_KEY_LENGTH))]
-        symbols = "".join(_ALPHABET[(number >> shift) % len(_ALPHABET)] for shift in shifts)
+        symbols = "".join(_ALPHABET[(number >> shift) & _SYMBOL_MASK] for shift in shifts)
         return "-".join(re.findall("....", symbols))
 
     @property

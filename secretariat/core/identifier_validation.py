@@ -232,7 +232,7 @@ def _normalize_domain(domain: str) -> str:
 
 
 def check_email_fully(address: str) -> str:
-    """Validate and normalise an e-mail address, as the slow path of ``check_email``. Raises ``InvalidIdentifierError``."""
+    """Validate an e-mail address, as the slow path of ``check_email``. Raises ``InvalidIdentifierError``."""
     from email_validator import EmailNotValidError, validate_email
 
     if "@" not in address:

@@ -11,7 +11,7 @@ import logging
 import os
 import unicodedata
 from contextlib import suppress
-from typing import Any
+from typing import Any, NamedTuple
 
 from secretariat.core.atomic_write import write_atomically
 from secretariat.core.encryption import (
@@ -43,9 +43,16 @@ _NO_KEYRING = N_("This computer has no safe place to remember a password. Untick
 _Entry = dict[str, Any]
 
 
+class _Holder(NamedTuple):
+    """Name a key that is stored under a password, with its entry."""
+
+    identifier: bytes
+    entry: _Entry
+
+
 def has_password(identifier: bytes) -> bool:
     """Return whether a password of this computer opens a key, directly or through a newer key."""
-    return bool(_find_holder(identifier)[1])
+    return bool(_find_holder(identifier).entry)
 
 
 def save_key(key: EncryptionKey, password: str, *, replaces: EncryptionKey | None = None) -> None:
@@ -61,8 +68,10 @@ def save_key(key: EncryptionKey, password: str, *, replaces: EncryptionKey | Non
     cipher = AESGCM(_derive(password, salt))
     wrapped = nonce + cipher.encrypt(nonce, key.secret, key.identifier)
     _update_entry(key.identifier, salt=salt, wrapped=wrapped.hex())
+
     if replaces is not None:
         _update_entry(replaces.identifier, under_newer_key=encrypt_bytes(replaces.secret, key).hex())
+
     for known in _unwrap_keys(cipher).values():  # the local file may still be under a former key
         unlock_with_key(known)
 
@@ -71,10 +80,11 @@ def unlock_with_password(identifier: bytes, password: str) -> None:
     """Register every key that a password opens. Slow. Raises ``UserError`` if ``identifier`` is not among them."""
     from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
-    holder, holder_entry = _find_holder(identifier)
-    keys = _unwrap_keys(AESGCM(_derive(password, holder_entry["salt"]))) if holder_entry else {}
-    if holder not in keys:
+    holder = _find_holder(identifier)
+    keys = _unwrap_keys(AESGCM(_derive(password, holder.entry["salt"]))) if holder.entry else {}
+    if holder.identifier not in keys:
         raise UserError(N_("Incorrect password. Check the Caps Lock key, then try again."))
+
     for key in keys.values():
         unlock_with_key(key)
     try:
@@ -88,6 +98,7 @@ def unlock_with_keyring(identifier: bytes) -> bool:
     holder, entry = _find_holder(identifier)
     if not entry.get("is_remembered"):
         return False
+
     try:
         import keyring
 
@@ -119,23 +130,26 @@ def list_foreign_identifiers(association: str) -> list[bytes]:
 def _list_with_older_keys(key: EncryptionKey) -> list[EncryptionKey]:
     entries = _read_entries()
     keys = [key]
-    for newer in keys:
-        for older in [older for older, entry in entries.items() if _get_newer_identifier(entry) == newer.identifier]:
+    for newer in keys:  # the list grows, so that the whole chain is followed
+        replaced = [older for older, entry in entries.items() if _get_newer_identifier(entry) == newer.identifier]
+        for older in replaced:
             with suppress(ValueError):
-                keys.append(EncryptionKey(decrypt_bytes(bytes.fromhex(entries.pop(older)["under_newer_key"]), newer)))
+                encrypted = bytes.fromhex(entries.pop(older)["under_newer_key"])
+                keys.append(EncryptionKey(decrypt_bytes(encrypted, newer)))
     return keys
 
 
 def is_key_remembered(identifier: bytes) -> bool:
     """Return whether the user asked this computer to open a key without her password."""
-    return bool(_find_holder(identifier)[1].get("is_remembered"))
+    return bool(_find_holder(identifier).entry.get("is_remembered"))
 
 
 def set_key_remembered(key: EncryptionKey, is_remembered: bool) -> None:
     """Put a stored key in the system keyring, or take it out. Raises ``UserError`` if there is no keyring to use."""
-    holder = _find_holder(key.identifier)[0]
+    holder = _find_holder(key.identifier).identifier
     if is_remembered == is_key_remembered(holder):
         return
+
     import keyring
 
     if not is_remembered:
@@ -143,6 +157,7 @@ def set_key_remembered(key: EncryptionKey, is_remembered: bool) -> None:
         with suppress(Exception):  # it was not there, or there is no keyring any more
             keyring.delete_password(_KEYRING_SERVICE, holder.hex())
         return
+
     try:
         find_keyring().set_password(_KEYRING_SERVICE, holder.hex(), find_key(holder).text)
     except Exception as error:  # each backend has its own errors
@@ -170,10 +185,12 @@ def retire_older_keys(key: EncryptionKey, association: str) -> None:
     current = entries.pop(key.identifier, {})
     if "wrapped" not in current:
         return
+
     if current.get("association") != association:
         _update_entry(key.identifier, association=association)
     if "under_newer_key" in current:  # an old copy, or a change of key that was interrupted
         return
+
     for identifier, entry in entries.items():
         if entry.get("association") == association and "wrapped" in entry:
             with suppress(KeyRequiredError):
@@ -211,15 +228,15 @@ def _derive(password: str, salt: str) -> bytes:
     return Scrypt(salt=salt.encode(), length=32, n=_SCRYPT_COST, r=8, p=1).derive(typed)
 
 
-def _find_holder(identifier: bytes) -> tuple[bytes, _Entry]:
+def _find_holder(identifier: bytes) -> _Holder:
     """Return the key, itself or a newer one, whose password opens a key; the entry is empty if there is none."""
     entries = _read_entries()
     holder = identifier
     while entry := entries.pop(holder, None):
         if "wrapped" in entry and "salt" in entry:
-            return holder, entry
+            return _Holder(holder, entry)
         holder = _get_newer_identifier(entry)
-    return identifier, {}
+    return _Holder(identifier, {})
 
 
 def _get_newer_identifier(entry: _Entry) -> bytes:
@@ -243,6 +260,7 @@ def _update_entry(identifier: bytes, **values: object) -> None:
     folder = ensure_folder(keys_folder())
     with suppress(OSError):
         folder.chmod(0o700)
+
     with write_atomically(folder / f"{identifier.hex()}.json") as partial, partial.open("w", encoding="ascii") as file:
         json.dump({name: value for name, value in entry.items() if value is not None}, file)
         file.flush()

@@ -69,6 +69,7 @@ def format_licences(distributions: Iterable[Distribution]) -> str:
     lines = [f"Secrétariat {__version__} — MIT"]
     lines += [f"{_(asset.title)} — {asset.licence} — {_(asset.owner)}" for asset in ASSETS]
     lines += [f"{name} {version} — {licence}" for name, version, licence in list_runtime_components()]
+
     libraries = set()
     for distribution in distributions:
         package = distribution.metadata
@@ -76,6 +77,7 @@ def format_licences(distributions: Iterable[Distribution]) -> str:
         if "Name" in package and package["Name"] != "secretariat":
             licence = get_licence_name(package) or _("see the component’s files")
             libraries.add(f"{package['Name']} {package['Version']} — {licence}")
+
     return "\n".join([*lines, *sorted(libraries, key=str.lower)])
 
 

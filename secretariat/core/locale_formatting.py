@@ -42,9 +42,11 @@ def format_money(amount: Decimal | None, currency: Currency | str) -> str:
     rounded = round_half_up(amount, unit)
     digits = _localize_separators(f"{abs(rounded):,.{unit.decimals}f}")
     sign = MINUS if rounded < 0 else ""
+
     if get_language() == "en" and unit.code == "EUR":
         return f"{sign}{unit.symbol}{digits}"
-    return f"{sign}{digits}{NO_BREAK}{unit.symbol if get_language() == 'fr' else unit.code}"
+    suffix = unit.symbol if get_language() == "fr" else unit.code
+    return f"{sign}{digits}{NO_BREAK}{suffix}"
 
 
 @retranslatable
@@ -52,19 +54,18 @@ def format_short_money(amount: Decimal | None, currency: Currency | str) -> str:
     """Format an amount for a narrow column, abbreviating CFP francs as in « 12 500 F »."""
     text = format_money(amount, currency)
     code = currency if isinstance(currency, str) else currency.code
-    return text if amount is None or code != "XPF" else f"{text.rpartition(NO_BREAK)[0]}{NO_BREAK}F"
+    if amount is None or code != "XPF":
+        return text
+    number, _space, _symbol = text.rpartition(NO_BREAK)
+    return f"{number}{NO_BREAK}F"
 
 
 @retranslatable
 def format_number(value: int | Decimal) -> str:
     """Format a number with thousands separators and up to three decimals, e.g. « 1 234,5 »."""
-    if isinstance(value, int):
-        digits = f"{abs(value):,}"
-        is_negative = value < 0
-    else:
-        digits = _format_decimal(abs(value), 3)
-        is_negative = value < 0
-    return (MINUS if is_negative and digits != "0" else "") + _localize_separators(digits)
+    digits = f"{abs(value):,}" if isinstance(value, int) else _format_decimal(abs(value), 3)
+    sign = MINUS if value < 0 and digits != "0" else ""
+    return sign + _localize_separators(digits)
 
 
 def format_file_size(size: int) -> str:
@@ -81,7 +82,8 @@ def format_percent(fraction: Fraction | Decimal) -> str:
     value = Decimal(hundred.numerator) / hundred.denominator if isinstance(hundred, Fraction) else hundred
     digits = _format_decimal(abs(value), 1)
     sign = MINUS if value < 0 and digits != "0" else ""
-    return f"{sign}{_localize_separators(digits)}{'' if get_language() == 'en' else NO_BREAK}%"
+    space = "" if get_language() == "en" else NO_BREAK
+    return f"{sign}{_localize_separators(digits)}{space}%"
 
 
 def format_short_date(date: date) -> str:
@@ -119,7 +121,7 @@ def format_short_day_month(date: date, today: date | None = None) -> str:
 
 def format_year_containing(day: date, start_month: int) -> str:
     """Name the year that contains a day and begins in ``start_month``: « 2026 » or « 2026-2027 »."""
-    first = day.year - (day.month < start_month)
+    first = day.year - 1 if day.month < start_month else day.year
     return str(first) if start_month == 1 else f"{first}-{first + 1}"
 
 
@@ -179,15 +181,15 @@ def format_list(items: Sequence[str]) -> str:
 
 def format_phone(e164: str) -> str:
     """Format an E.164 number in its French, overseas or Caledonian form, otherwise internationally."""
-    if e164.startswith("+33") and len(e164) == 12:
+    if e164.startswith("+33") and len(e164) == 12:  # mainland France
         return _group_digits("0" + e164[3:], 2, 2, 2, 2, 2)
-    if e164.startswith("+687") and len(e164) == 10:
-        return ".".join((e164[4:6], e164[6:8], e164[8:]))
-    if e164[:4] in {"+262", "+590", "+594", "+596"} and len(e164) == 13:
+    if e164.startswith("+687") and len(e164) == 10:  # New Caledonia
+        return _group_digits(e164[4:], 2, 2, 2, space=".")
+    if e164[:4] in {"+262", "+590", "+594", "+596"} and len(e164) == 13:  # overseas départements
         return _group_digits("0" + e164[4:], 4, 2, 2, 2)
-    if e164[:4] in {"+508", "+681"} and len(e164) == 10:
+    if e164[:4] in {"+508", "+681"} and len(e164) == 10:  # Saint-Pierre-et-Miquelon, Wallis-et-Futuna
         return _group_digits(e164, 4, 2, 2, 2)
-    if e164.startswith("+689") and len(e164) == 12:
+    if e164.startswith("+689") and len(e164) == 12:  # French Polynesia
         return _group_digits(e164, 4, 2, 2, 2, 2)
     return _format_foreign_phone(e164)
 
@@ -261,7 +263,8 @@ def _format_foreign_phone(e164: str) -> str:
 def format_duration(minutes: int) -> str:
     """Format minutes as hours and minutes, e.g. « 2 h 30 »."""
     hours, rest = divmod(minutes, 60)
-    return f"{format_number(hours)}{NO_BREAK}h" + (f"{NO_BREAK}{rest:02d}" if rest else "")
+    text = f"{format_number(hours)}{NO_BREAK}h"
+    return f"{text}{NO_BREAK}{rest:02d}" if rest else text
 
 
 @retranslatable

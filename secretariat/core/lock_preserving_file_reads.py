@@ -57,10 +57,12 @@ def read_encrypted_header(file: Path) -> bytes | None:
     with PROBE_LOCK, suppress(OSError):
         if not file.is_file():
             return None
+
         identity = _get_identity(file)
         for open_identity, header in list(_open_encrypted_files.values()):
             if open_identity == identity:
                 return header
+
         try:
             with closing(sqlite3.connect(build_sqlite_uri(file.resolve(), "ro&immutable=1"), uri=True)) as connection:
                 connection.execute("PRAGMA application_id")
@@ -99,8 +101,10 @@ def is_database(file: Path) -> bool:
         pass
     except OSError:
         return False
+
     if file.name.endswith(_SIDECAR_SUFFIXES) or read_encrypted_header(file) is not None:
         return True
+
     try:
         # Immutable mode takes no lock and creates no journal.
         connection = sqlite3.connect(build_sqlite_uri(file.resolve(), "ro&immutable=1"), uri=True)

@@ -71,6 +71,7 @@ def start_logging() -> None:
     if root.handlers:
         return
     root.setLevel(logging.INFO)
+
     try:
         folder = ensure_folder(logs_folder())
         faulthandler.enable(open(folder / CRASH_LOG, "a", encoding="utf-8"))  # noqa: SIM115 (kept open for the crash)

@@ -13,4 +13,6 @@ _PUBLIC_DOMAINS = frozenset(
 def get_private_domain(email: str) -> str:
     """Return the domain of an e-mail address, or an empty string for a public mail provider."""
     domain = email.casefold().partition("@")[2].strip()
-    return "" if domain in _PUBLIC_DOMAINS or domain.partition(".")[0] in _PUBLIC_PROVIDERS else domain
+    provider = domain.partition(".")[0]
+    is_public = domain in _PUBLIC_DOMAINS or provider in _PUBLIC_PROVIDERS
+    return "" if is_public else domain

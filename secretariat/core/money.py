@@ -62,6 +62,7 @@ def check_amount(amount: Decimal, currency: Currency) -> Decimal:
     """Return the amount with two decimals. Raises ``InvalidAmountError`` if too large or too precise."""
     if not amount.is_finite() or abs(amount) > LARGEST_AMOUNT:
         raise InvalidAmountError(N_("This amount is too large: check the number of digits."))
+
     rounded = round_half_up(amount, currency)
     if rounded != amount:
         if currency.decimals == 0:
@@ -91,15 +92,20 @@ def parse_amount(text: str, currency: Currency) -> Decimal:
     """
     if _PLAIN.fullmatch(text):
         return check_amount(Decimal(text.replace(",", ".")), currency)
+
     cleaned = " ".join(_SYMBOLS[currency.code].sub(" ", _normalize_signs(text)).split())
     if not cleaned:
         raise InvalidAmountError(N_("Type an amount, for example {example}."), example=currency.example)
     cleaned = re.sub(r"(?<=\d)[,.] ?-+$", "", cleaned)  # « 12,- », as it is written by hand
-    is_negative = cleaned[0] == "-" or cleaned[-1] == "-"
-    if is_negative:
-        cleaned = (cleaned[1:] if cleaned[0] == "-" else cleaned[:-1]).strip()
-    elif cleaned[0] == "+":
+
+    is_negative = cleaned.startswith("-") or cleaned.endswith("-")
+    if cleaned.startswith("-"):
         cleaned = cleaned[1:].strip()
+    elif cleaned.endswith("-"):
+        cleaned = cleaned[:-1].strip()
+    elif cleaned.startswith("+"):
+        cleaned = cleaned[1:].strip()
+
     amount = check_amount(_parse_unsigned(cleaned, text, currency), currency)
     return -amount if is_negative and amount else amount
 
@@ -111,20 +117,32 @@ def _normalize_signs(text: str) -> str:
 
 
 def _parse_unsigned(cleaned: str, typed: str, currency: Currency) -> Decimal:
-    mark = max(cleaned.rfind(","), cleaned.rfind("."))
-    whole, fraction = (cleaned[:mark], cleaned[mark + 1 :]) if mark >= 0 else (cleaned, "")
-    if mark >= 0 and re.fullmatch(r"\d{3}", fraction, re.ASCII) and re.fullmatch(r"[\d.,]+", whole, re.ASCII):
+    # The last comma or point is the decimal mark.
+    whole = cleaned
+    decimal_mark = ""
+    fraction = ""
+    position = max(cleaned.rfind(","), cleaned.rfind("."))
+    if position >= 0:
+        whole, decimal_mark, fraction = cleaned.rpartition(cleaned[position])
+
+    # Before exactly three digits, that mark could as well separate thousands.
+    if re.fullmatch(r"\d{3}", fraction, re.ASCII) and re.fullmatch(r"[\d.,]+", whole, re.ASCII):
         raise InvalidAmountError(
             N_("The amount “{text}” is ambiguous. Enter it without thousands separators, for example {example}."),
             text=typed,
             example=currency.example,
         )
+
     separator = next((sign for sign in " .," if sign in whole), "")
     whole = whole or "0"
     is_number = _GROUPED[separator].fullmatch(whole) and re.fullmatch(r"\d*", fraction, re.ASCII)
-    if not is_number or cleaned in {",", "."} or (mark >= 0 and separator == cleaned[mark]):
+    is_mark_repeated = bool(decimal_mark) and separator == decimal_mark
+    if not is_number or cleaned in {",", "."} or is_mark_repeated:
         message = N_("“{text}” is not an amount: type for example {example}.")
         raise InvalidAmountError(message, text=typed, example=currency.example)
     if len(fraction) > 2 and currency.decimals:
         raise InvalidAmountError(N_("An amount has two decimals at most: type for example 1250,50."))
-    return Decimal(f"{whole.replace(separator, '') if separator else whole}.{fraction or '0'}")
+
+    if separator:
+        whole = whole.replace(separator, "")
+    return Decimal(f"{whole}.{fraction or '0'}")

@@ -46,9 +46,11 @@ def match_names(text: str, choices: Collection[NameChoice[T]]) -> NameMatches[T]
     terms = parse_search_terms(text)
     if not terms:
         return NameMatches()
+
     number = text.strip().lstrip("0")
     if numbered := [choice for choice in choices if number and choice.number.lstrip("0") == number]:
         return NameMatches(numbered)  # the same digits may occur in other members' SIRET
+
     by_key = []
     by_details = []
     for choice in choices:
@@ -58,6 +60,7 @@ def match_names(text: str, choices: Collection[NameChoice[T]]) -> NameMatches[T]
             by_key.append(choice)
         elif all(term in choice.details for term in missing):
             by_details.append(choice)
+
     exact = []
     by_name = []
     by_alias = []

@@ -91,7 +91,10 @@ def is_particle(word: str) -> bool:
 
 def is_first_name(text: str) -> bool:
     """Return whether a text is a common first name, e.g. « Claire », « Jean-Luc » or « Anne Marie »."""
-    return len(text.split()) < 3 and re.split(r"[\s-]", normalize(text), maxsplit=1)[0] in _FIRST_NAMES
+    if len(text.split()) > 2:
+        return False
+    first_word = re.split(r"[\s-]", normalize(text), maxsplit=1)[0]
+    return first_word in _FIRST_NAMES
 
 
 def is_sure_first_name(word: str) -> bool:
@@ -103,9 +106,9 @@ def is_person_name(text: str) -> bool:
     """Return whether a name is probably a person's: a first name and one family name, in either order."""
     parts = [part for part in text.split() if not is_particle(part)]
     is_plain = len(parts) == 2 and all(part.replace("-", "").isalpha() for part in parts)
-    return (
-        is_plain and any(map(is_first_name, parts)) and not is_organisation_name(text) and normalize(parts[0]) != "chez"
-    )
+    if not is_plain or not any(map(is_first_name, parts)):
+        return False
+    return not is_organisation_name(text) and normalize(parts[0]) != "chez"
 
 
 def is_organisation_name(text: str) -> bool:

@@ -15,9 +15,12 @@ def is_trivial_password(password: str) -> bool:
     """Return whether a password is one word with digits, a repetition, or mostly runs of keys and common words."""
     plain = "".join(char for char in unicodedata.normalize("NFKD", password) if not unicodedata.combining(char))
     folded = re.sub(r"[\s_-]", "", plain.casefold())
+
+    # A text occurs inside its own double, ends excluded, only if it repeats a shorter text.
     is_repeated = folded in (folded + folded)[1:-1]
     if _ONE_WORD_OR_NUMBER.fullmatch(plain) or is_repeated or len(set(folded)) < _MIN_DISTINCT_CHARACTERS:
         return True
+
     rest = _COMMON_WORDS.sub("", folded)
     predictable: set[int] = set()
     for start in range(len(rest) - _RUN_LENGTH + 1):

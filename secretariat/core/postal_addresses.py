@@ -72,9 +72,14 @@ def normalize_address_line(text: str) -> str:
     spelled = collapse_spaces(text.translate(_LIGATURES))
     # A range or a pair of numbers is delivered at the first one.
     spelled = re.sub(r"^(\d+)\s*(?:[/–-]|à|a|et)\s*\d+(?=\D|$)", r"\1", spelled, flags=re.IGNORECASE)
+
     plain = _strip_accents(spelled).upper()
     plain = " ".join(re.sub(r"[^A-Z0-9]+", " ", plain).split())
-    return re.sub(r"^(\d+) ?(BIS|TER|QUATER)\b", lambda match: f"{match[1]} {match[2][0]}", plain)
+    return re.sub(r"^(?P<number>\d+) ?(?P<suffix>BIS|TER|QUATER)\b", _shorten_number_suffix, plain)
+
+
+def _shorten_number_suffix(match: re.Match[str]) -> str:
+    return f"{match['number']} {match['suffix'][0]}"
 
 
 def parse_country_code(text: str) -> str:
@@ -108,6 +113,7 @@ def format_address_lines(address: PostalAddress, sender_country: str = "FR") -> 
     above = [collapse_spaces(text) for text in (address.name, address.attention, address.building)]
     city_line = collapse_spaces(f"{address.postcode} {address.city}")
     below = [_abbreviate(normalize_address_line(text)) for text in (address.street, address.locality, city_line)]
+
     lines = [line for line in (*above, *below) if line]
     if country != sender_country:
         lines.append(_format_country_line(country))
@@ -122,6 +128,8 @@ def find_address_error(address: PostalAddress) -> UserError | None:
         return UnusableAddressError(N_("The postal address is missing. Add it to the record."))
     if not address.city.strip():
         return UnusableAddressError(N_("The address has no city: add it."))
+
+    # Only France, its territories and Monaco have French postcodes to check.
     if get_address_country(address) not in _COUNTRIES:
         return None
     if not address.postcode.strip():
@@ -164,11 +172,10 @@ def _load_country_names(language: str) -> dict[str, str]:
 
 @cache
 def _codes_by_name() -> dict[str, str]:
-    codes = {
-        _country_key(name): code
-        for language_code in ("en", "fr")
-        for code, name in _load_country_names(language_code).items()
-    }
+    codes = {}
+    for language in ("en", "fr"):
+        for code, name in _load_country_names(language).items():
+            codes[_country_key(name)] = code
     codes.update((code.casefold(), code) for code in _load_country_names("fr"))
     return codes
 

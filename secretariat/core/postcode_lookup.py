@@ -223,7 +223,10 @@ def check_postcode(text: str, territory: Territory = "metropole") -> str:
             text=text,
             example=example,
         )
-    if (find_departement(digits) is None and not digits.startswith(("00", "980"))) or digits == "00000":
+
+    # The armed forces (00…) and Monaco (980…) have postcodes but no département.
+    is_known = find_departement(digits) is not None or digits.startswith(("00", "980"))
+    if not is_known or digits == "00000":
         raise InvalidPostcodeError(N_("The postcode {text} does not exist. Check its first digits."), text=digits)
     return digits
 
@@ -240,6 +243,8 @@ def find_departement(postcode: str, city: str = "") -> str | None:
         code = "0" + code
     if len(code) != 5 or not (code.isascii() and code.isdigit()):
         return None
+
+    # The exceptions come before the rule of prefixes.
     if city:
         mixed = _MIXED_POSTCODES.get((code, _commune_key(city)))
         if mixed is not None:
@@ -247,6 +252,7 @@ def find_departement(postcode: str, city: str = "") -> str | None:
     whole = _WHOLE_POSTCODES.get(code)
     if whole is not None:
         return whole
+
     if code.startswith("20"):
         return "2A" if code < "20200" else "2B"
     prefix = code[:3] if code.startswith(("97", "98")) else code[:2]
@@ -277,17 +283,24 @@ def find_province(postcode: str, city: str = "") -> str | None:
     code = postcode.strip()
     if not code.startswith("988"):
         return None
-    named = _PROVINCE_OF.get(_commune_key(city))
-    if named is not None:
-        return named
-    for commune in find_communes(code):
-        return _PROVINCE_OF.get(_commune_key(commune))
+
+    province = _PROVINCE_OF.get(_commune_key(city))
+    if province is not None:
+        return province
+    communes = find_communes(code)
+    if communes:
+        return _PROVINCE_OF.get(_commune_key(communes[0]))
     return "Sud" if code.isdigit() and int(code) in _NOUMEA_BOXES else None
 
 
 def find_communes(postcode: str) -> tuple[str, ...]:
     """Return the communes of a postcode, most populated first; empty for a CEDEX or unknown postcode."""
-    return tuple(_load_commune_lines().get(postcode.strip(), "").split("\t")[1:])
+    return tuple(_split_communes(_load_commune_lines().get(postcode.strip(), "")))
+
+
+def _split_communes(line: str) -> list[str]:
+    _postcode, *communes = line.split("\t")
+    return communes
 
 
 def is_commune(city: str) -> bool:
@@ -297,7 +310,7 @@ def is_commune(city: str) -> bool:
 
 @cache
 def _commune_keys() -> frozenset[str]:
-    return frozenset(_commune_key(name) for line in _load_commune_lines().values() for name in line.split("\t")[1:])
+    return frozenset(_commune_key(name) for line in _load_commune_lines().values() for name in _split_communes(line))
 
 
 def matches_any_town(city: str, towns: Iterable[str]) -> bool:

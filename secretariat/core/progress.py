@@ -1,5 +1,7 @@
 """Report the progress of long actions and let the user cancel them, independently of Qt."""
 
+_REPORT_INTERVAL_S = 0.1
+
 from __future__ import annotations
 
 import threading
@@ -16,44 +18,44 @@ class Progress:
 
     def __init__(self, listener: Callable[[int, int, str], None] | None = None) -> None:
         self._listener = listener
-        self._stop = threading.Event()
-        self._last = 0.0
-        self._stops: list[Callable[[], None]] = []
+        self._cancelled = threading.Event()
+        self._last_report_time = 0.0
+        self._cancel_callbacks: list[Callable[[], None]] = []
 
     def cancel(self) -> None:
         """Ask the running action to stop at its next ``update``. May be called from any thread."""
-        self._stop.set()
-        for stop in tuple(self._stops):
+        self._cancelled.set()
+        for stop in tuple(self._cancel_callbacks):
             stop()
 
     @contextmanager
     def on_cancel(self, stop: Callable[[], None]) -> Iterator[None]:
         """Call ``stop`` on cancellation within this context, for work that cannot poll."""
-        self._stops.append(stop)
+        self._cancel_callbacks.append(stop)
         try:
             if self.is_cancelled:
                 stop()
             yield
         finally:
-            self._stops.remove(stop)
+            self._cancel_callbacks.remove(stop)
 
     @property
     def is_cancelled(self) -> bool:
-        return self._stop.is_set()
+        return self._cancelled.is_set()
 
     def sleep(self, seconds: float) -> bool:
         """Wait for ``seconds`` or until cancelled, and return whether the action was cancelled."""
-        return self._stop.wait(seconds)
+        return self._cancelled.wait(seconds)
 
     def update(self, done: int, total: int, text: str = "") -> None:
         """Report ``done`` of ``total`` steps (0 if unknown); ``text`` is already translated.
 
         Raises ``OperationCancelledError`` if cancellation was requested.
         """
-        if self._stop.is_set():
+        if self._cancelled.is_set():
             raise OperationCancelledError
         if self._listener is not None:
             now = time.monotonic()
-            if now - self._last >= 0.1 or done == total:
-                self._last = now
+            if now - self._last_report_time >= _REPORT_INTERVAL_S or done == total:
+                self._last_report_time = now
                 self._listener(done, total, for_screen(text))

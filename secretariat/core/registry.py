@@ -12,7 +12,7 @@ from functools import cache, partial
 from importlib import import_module
 from importlib.util import find_spec
 from pkgutil import iter_modules
-from typing import Generic, TypeVar
+from typing import Generic, NamedTuple, TypeVar
 
 from secretariat.core.roles import Permission
 
@@ -89,12 +89,19 @@ def _import_feature_module(feature: Feature, name: str) -> None:
     path = f"{feature.package}.{name}"
     if find_spec(path) is None:
         return
+
     module = import_module(path)
     for child in iter_modules(getattr(module, "__path__", [])):
         import_module(f"{path}.{child.name}")
     if name == "models":
         for extra in feature.extra_models:
             import_module(f"{feature.package}.{extra}")
+
+
+class _Contribution(NamedTuple, Generic[T]):
+    order: int
+    feature_name: str
+    value: T
 
 
 class Hook(Generic[T]):
@@ -108,11 +115,11 @@ class Hook(Generic[T]):
 
     def __init__(self, *modules: str) -> None:
         self._modules = ("hooks", *modules)
-        self._contributions: list[tuple[int, str, T]] = []
+        self._contributions: list[_Contribution[T]] = []
 
     def add(self, feature: Feature, contribution: T, *, order: int = 100) -> T:
         """Register a contribution and return it. A lower ``order`` comes first; ties go by feature name."""
-        self._contributions.append((order, feature.name, contribution))
+        self._contributions.append(_Contribution(order, feature.name, contribution))
         return contribution
 
     def implement(self, feature: Feature, *, order: int = 100) -> Callable[[T], T]:
@@ -129,5 +136,6 @@ class Hook(Generic[T]):
             if name in features:
                 for module in self._modules:
                     _import_feature_module(feature, module)
-        ordered = sorted(self._contributions, key=lambda entry: entry[:2])
-        return [contribution for _order, name, contribution in ordered if name in features]
+
+        ordered = sorted(self._contributions, key=lambda entry: (entry.order, entry.feature_name))
+        return [entry.value for entry in ordered if entry.feature_name in features]

@@ -18,6 +18,10 @@ if TYPE_CHECKING:
 BULLET = 0
 MAX_LIST_DEPTH = 5
 LINE_BREAK = "\u2028"
+_MAX_HEADING_LEVEL = 3
+_BREAK_TEXTS = {"softbreak": " ", "hardbreak": LINE_BREAK}
+_LEADING_SPACES = re.compile(rf"^[^\S{LINE_BREAK}]+")
+_SPACES_AFTER_BREAK = re.compile(rf"(?<={LINE_BREAK})[^\S{LINE_BREAK}]+")
 _MARKS = re.compile(r"([\\`*_\[\]<>#|]|&(?=#?\w+;)|\{(?=\{))")
 _NUMBER = re.compile(r"^(\d+)([.)])(?=\s|$)")
 _RULE = re.compile(r"^([-=+]|:(?=-))(?=[-=+:\s]*$|\s)")
@@ -67,10 +71,12 @@ MarkdownPart = MarkdownLine | MarkdownTable
 
 def normalize_runs(runs: Iterable[MarkdownRun]) -> Runs:
     """Merge adjacent runs of the same style and strip leading and trailing whitespace."""
+    visible_runs = (run for run in runs if run.text or run.image)
     merged = [
-        MarkdownRun("".join(run.text for run in group), *style)
-        for style, group in groupby((run for run in runs if run.text or run.image), key=lambda run: run[1:])
+        style._replace(text="".join(run.text for run in group))
+        for style, group in groupby(visible_runs, key=lambda run: run._replace(text=""))
     ]
+
     for edge in (0, -1):
         while merged and not merged[edge].text.strip() and not merged[edge].image:
             del merged[edge]
@@ -94,12 +100,14 @@ def clean_link(address: str) -> str:
 def format_printed_address(text: str, link: str) -> str:
     """Return « (address) » to print after the text of a link, or nothing if that text is the address."""
     address = unquote(link).removeprefix("mailto:")
-    bare_text, bare_address = (
-        re.sub(r"^(https?://)?(www\.)?|/$", "", unquote(value).strip().lower()) for value in (text, address)
-    )
-    if bare_text == bare_address:
+    if _simplify_address(text) == _simplify_address(address):
         return ""
-    return f" ({link if ' ' in address else address})"
+    printed = link if " " in address else address
+    return f" ({printed})"
+
+
+def _simplify_address(address: str) -> str:
+    return re.sub(r"^(https?://)?(www\.)?|/$", "", unquote(address).strip().lower())
 
 
 @cache
@@ -118,38 +126,48 @@ def get_markdown_parser() -> MarkdownIt:
 def parse_markdown(text: str) -> tuple[MarkdownPart, ...]:
     """Parse Markdown into lines and tables. Links that ``clean_link`` refuses are reduced to their text."""
     parts: list[MarkdownPart] = []
-    rows: list[list[Runs]] = []
-    right: list[bool] = []
+    # The heading level and the item number wait for the text that follows their opening token.
     heading = 0
     number = None
     open_items = 0
-    for token in get_markdown_parser().parse(text):
+
+    tokens = iter(get_markdown_parser().parse(text))
+    for token in tokens:
         if token.type == "heading_open":
-            heading = min(3, int(token.tag[1]))
+            heading = min(_MAX_HEADING_LEVEL, int(token.tag.removeprefix("h")))
         elif token.type == "list_item_open":
             number = int(token.info) if token.info else BULLET
-            open_items = open_items + 1
+            open_items += 1
         elif token.type == "list_item_close":
             number = None
-            open_items = open_items - 1
-        elif token.type == "tr_open":
+            open_items -= 1
+        elif token.type == "table_open":
+            parts.append(_parse_table(tokens))
+        elif token.type == "inline":
+            runs = normalize_runs(run._replace(is_bold=False) if heading else run for run in iter_inline_runs(token))
+            depth = 0 if number is None else open_items - 1
+            parts.append(MarkdownLine(runs, heading, number, depth))
+            heading = 0
+            number = None
+        elif token.content.strip():  # a code block
+            parts.append(MarkdownLine((MarkdownRun(token.content.strip().replace("\n", LINE_BREAK)),)))
+    return tuple(parts)
+
+
+def _parse_table(tokens: Iterator[Token]) -> MarkdownTable:
+    """Consume the tokens up to the end of the table that was just opened."""
+    rows: list[list[Runs]] = []
+    right: list[bool] = []
+    for token in tokens:
+        if token.type == "table_close":
+            break
+        if token.type == "tr_open":
             rows.append([])
         elif token.type == "th_open":
             right.append("right" in str(token.attrs.get("style", "")))
-        elif token.type == "table_close":
-            parts.append(MarkdownTable(tuple(map(tuple, rows)), tuple(right)))
-            rows = []
-            right = []
-        elif token.type == "inline" and rows:
-            rows[-1].append(normalize_runs(iter_inline_runs(token)))
         elif token.type == "inline":
-            runs = normalize_runs(run._replace(is_bold=False) if heading else run for run in iter_inline_runs(token))
-            parts.append(MarkdownLine(runs, heading, number, 0 if number is None else open_items - 1))
-            heading = 0
-            number = None
-        elif token.content.strip():
-            parts.append(MarkdownLine((MarkdownRun(token.content.strip().replace("\n", LINE_BREAK)),)))
-    return tuple(parts)
+            rows[-1].append(normalize_runs(iter_inline_runs(token)))
+    return MarkdownTable(tuple(map(tuple, rows)), tuple(right))
 
 
 def iter_inline_runs(inline_token: Token) -> Iterator[MarkdownRun]:
@@ -158,13 +176,17 @@ def iter_inline_runs(inline_token: Token) -> Iterator[MarkdownRun]:
     italic = 0
     link = ""
     for token in inline_token.children or ():
-        bold += token.nesting if token.tag == "strong" else 0
-        italic += token.nesting if token.tag == "em" else 0
-        if token.tag == "a":
+        # ``nesting`` is 1 for an opening tag and -1 for a closing one.
+        if token.tag == "strong":
+            bold += token.nesting
+        elif token.tag == "em":
+            italic += token.nesting
+        elif token.tag == "a":
             link = clean_link(str(token.attrs.get("href", "")))
+
         if token.type == "image":
             yield MarkdownRun(join_run_texts(tuple(iter_inline_runs(token))), image=str(token.attrs["src"]))
-        elif text := {"softbreak": " ", "hardbreak": LINE_BREAK}.get(token.type, token.content):
+        elif text := _BREAK_TEXTS.get(token.type, token.content):
             yield MarkdownRun(text.replace("\n", LINE_BREAK), bool(bold), bool(italic), link=link)
 
 
@@ -188,13 +210,23 @@ def format_markdown(parts: Iterable[MarkdownPart]) -> str:
             markers = []
         else:
             depth = min(part.depth, len(markers), MAX_LIST_DEPTH)
-            number = part.number
-            if depth and number and (depth == len(markers) or markers[depth] == "- "):
-                number = 1  # Markdown starts a nested list at no other number
-            markers[depth:] = [f"{number}. " if number else "- "]
-            line = " " * len("".join(markers[:depth])) + markers[depth] + _format_runs(part.runs)
-            paragraphs.append(f"{paragraphs.pop()}\n{line}" if depth else line)
+            markers[depth:] = [_choose_marker(part.number, depth, markers)]
+            indent = " " * len("".join(markers[:depth]))
+            line = indent + markers[depth] + _format_runs(part.runs)
+            if depth:
+                paragraphs[-1] += f"\n{line}"
+            else:
+                paragraphs.append(line)
     return "\n\n".join(paragraphs)
+
+
+def _choose_marker(number: int, depth: int, previous_markers: Sequence[str]) -> str:
+    """Return the bullet or the number that starts a list item."""
+    if number == BULLET:
+        return "- "
+    if depth and (depth == len(previous_markers) or previous_markers[depth] == "- "):
+        return "1. "  # Markdown starts a nested list at no other number
+    return f"{number}. "
 
 
 def compute_column_weights(rows: Sequence[Sequence[Runs]]) -> list[float]:
@@ -211,9 +243,13 @@ def escape_markdown_inline(text: str) -> str:
 
 
 def _format_table(table: MarkdownTable) -> str:
-    rows = [f"| {' | '.join(_format_runs(cell, is_one_line=True) for cell in row)} |" for row in table.rows]
-    rule = f"|{'|'.join('---:' if is_right else '---' for is_right in table.right)}|"
-    return "\n".join((rows[0], rule, *rows[1:]))
+    rows = []
+    for row in table.rows:
+        cells = " | ".join(_format_runs(cell, is_one_line=True) for cell in row)
+        rows.append(f"| {cells} |")
+
+    alignments = "|".join("---:" if is_right else "---" for is_right in table.right)
+    return "\n".join((rows[0], f"|{alignments}|", *rows[1:]))
 
 
 def _format_runs(runs: Runs, *, is_one_line: bool = False) -> str:
@@ -222,30 +258,41 @@ def _format_runs(runs: Runs, *, is_one_line: bool = False) -> str:
     for link, group in groupby(normalize_runs(_split_edges(runs)), key=lambda run: run.link):
         address = re.sub(r"&(?=#?\w+;)", r"\\&", link)
         separator = f"]({address})[" if link else _SEPARATOR  # links cannot be nested
-        inner = ""
-        had_stars = False
-        for run in group:
-            stars = "**" if run.is_bold else ""
-            if run.is_italic:
-                stars += "*"
-            escaped = _escape(run.text)
-            if stars and inner and (had_stars or _is_ambiguous(escaped[0], inner[-1])):
-                inner = _append_bracket(inner, separator)
-            elif had_stars and _is_ambiguous(inner.rstrip("*")[-1], escaped[0]):
-                inner += separator
-            inner = f"{inner}{stars}{escaped}{stars}"
-            had_stars = bool(stars)
+        inner = _format_emphasis(group, separator)
         text = _append_bracket(text, f"[{inner}]({address})") if link else text + inner
     return text.replace("\\\n", "&#10;") if is_one_line else text
+
+
+def _format_emphasis(runs: Iterable[MarkdownRun], separator: str) -> str:
+    """Put stars around bold and italic runs, and ``separator`` where Markdown would not read them as markers."""
+    text = ""
+    had_stars = False
+    for run in runs:
+        stars = "**" if run.is_bold else ""
+        if run.is_italic:
+            stars += "*"
+        escaped = _escape(run.text)
+
+        if stars and text and (had_stars or _is_ambiguous(escaped[0], text[-1])):
+            text = _append_bracket(text, separator)
+        elif had_stars and _is_ambiguous(text.rstrip("*")[-1], escaped[0]):
+            text += separator
+
+        text = f"{text}{stars}{escaped}{stars}"
+        had_stars = bool(stars)
+    return text
 
 
 def _split_edges(runs: Runs) -> Iterator[MarkdownRun]:
     """Yield the runs with the spaces at their edges unstyled, and without spaces after a line break."""
     is_after_break = False
     for run in runs:
-        text = re.sub(f"(?<={LINE_BREAK})[^\\S{LINE_BREAK}]+", "", LINE_BREAK * is_after_break + run.text)
-        text = text[is_after_break:]
-        is_after_break = text.endswith(LINE_BREAK) if text else is_after_break
+        text = _SPACES_AFTER_BREAK.sub("", run.text)
+        if is_after_break:
+            text = _LEADING_SPACES.sub("", text)
+        if text:
+            is_after_break = text.endswith(LINE_BREAK)
+
         core = text.strip()
         before, _core, after = text.partition(core) if core else (text, "", "")
         yield MarkdownRun(before, link=run.link)
