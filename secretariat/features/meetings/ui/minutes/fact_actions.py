@@ -39,7 +39,6 @@ from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.ui.minutes import fact_dialogs as facts
 from secretariat.features.meetings.ui.minutes import typed_up_dialogs as typed_up
-from secretariat.features.meetings.ui.minutes import vote_dialogs as counts
 from secretariat.features.meetings.ui.minutes import vote_dialogs as votes
 from secretariat.features.meetings.ui.minutes.autocomplete_popups import MinutesCompleter, MinutesSuggestion
 from secretariat.features.meetings.ui.minutes.editor_fact_cards import is_result_missing
@@ -69,10 +68,9 @@ _FIELD_BY_MISSING_ITEM = {  # by the untranslated message of the check
 
 
 _CursorAction = Callable[[facts.MinutesLocation], object]
-_Correction = tuple[str, _CursorAction]  # its label, and what opens it
 
 
-def _offer_only(action: _CursorAction) -> list[_Correction]:
+def _offer_only(action: _CursorAction) -> list[votes.Correction]:
     """Return a single correction. It needs no label, since it opens without a choice."""
     return [("", action)]
 
@@ -81,13 +79,13 @@ def _list_all_resolutions(page: MinutesEditorData) -> list[ResolutionFact]:
     return [resolution for item in page.facts.all_items for resolution in item.resolutions]
 
 
-def _list_resolution_corrections(fact: ResolutionFact, *, is_meeting_open: bool) -> list[_Correction]:
+def _list_resolution_corrections(fact: ResolutionFact, *, is_meeting_open: bool) -> list[votes.Correction]:
     open_text = partial(votes.open_resolution_text_dialog, fact=fact)
-    corrections: list[_Correction] = [(_("Text of the resolution"), open_text)]
+    corrections: list[votes.Correction] = [(_("Text of the resolution"), open_text)]
     if fact.text and not fact.presented_text:
         corrections.append((_("Text changed in the meeting"), partial(open_text, is_changed=True)))
     if not is_meeting_open:
-        corrections += counts.iter_resolution_corrections(fact)
+        corrections += votes.iter_resolution_corrections(fact)
     return corrections
 
 
@@ -383,7 +381,7 @@ class MinutesFactActions(QObject):
             for text, call in self._list_corrections(entry, page)
         ]
 
-    def _list_corrections(self, entry: MinutesEntry, page: MinutesEditorData) -> list[_Correction]:
+    def _list_corrections(self, entry: MinutesEntry, page: MinutesEditorData) -> list[votes.Correction]:
         fact = entry.fact
         is_open = page.live_meeting.meeting.state is MeetingState.OPEN
 
@@ -403,7 +401,7 @@ class MinutesFactActions(QObject):
         if isinstance(fact, ResolutionFact):
             return _list_resolution_corrections(fact, is_meeting_open=is_open)
         if isinstance(fact, ElectionFact):
-            return list(counts.iter_election_corrections(fact))
+            return list(votes.iter_election_corrections(fact))
 
         # Notes and annexes.
         if isinstance(fact, NoteFact):
@@ -415,7 +413,7 @@ class MinutesFactActions(QObject):
 
         return self._list_proceedings_corrections(entry, is_meeting_open=is_open)
 
-    def _list_proceedings_corrections(self, entry: MinutesEntry, *, is_meeting_open: bool) -> list[_Correction]:
+    def _list_proceedings_corrections(self, entry: MinutesEntry, *, is_meeting_open: bool) -> list[votes.Correction]:
         """List the corrections of the convocation, opening, closing, suspensions, arrivals and departures."""
         if entry.kind is MinutesEntryKind.CONVOCATION:
             return _offer_only(facts.correct_convocation)
@@ -433,14 +431,14 @@ class MinutesFactActions(QObject):
             return _offer_only(partial(facts.open_movement_dialog, movement_id=int(movement_id)))
         return []
 
-    def _list_attendance_corrections(self, page: MinutesEditorData) -> list[_Correction]:
+    def _list_attendance_corrections(self, page: MinutesEditorData) -> list[votes.Correction]:
         show_list = partial(self._go_to_step, MeetingStep.ATTEND)
         if page.live_meeting.opened_at is None:
             return _offer_only(lambda location: self.correct_attendance(partial(show_list, location)))
         if page.live_meeting.closed_at is None:
             return []
 
-        corrections: list[_Correction] = [
+        corrections: list[votes.Correction] = [
             (_("Arrival or departure"), facts.open_missed_checkin_dialog),
             (_("Observer"), facts.open_observer_dialog),
             (_("Proxies"), partial(self._go_to_step, MeetingStep.PROXIES)),

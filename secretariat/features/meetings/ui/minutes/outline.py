@@ -45,22 +45,26 @@ class _MinutesOutlineDelegate(QStyledItemDelegate):
         section = self._outline.sections[index.row()]
         box = QRectF(option.rect).adjusted(1, 1, -1, -1)
         is_current = bool(option.state & QStyle.StateFlag.State_Selected)
+
         painter.save()
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         if is_current:
             painter.setPen(QPen(look.color("focus"), 2) if self._outline.lines.hasFocus() else QPen(Qt.PenStyle.NoPen))
             painter.setBrush(look.color("selected"))
             painter.drawRoundedRect(box, 6, 6)
-        number = min((badge for key in section.keys for badge in self._outline.numbers.get(key, ())), default=0)
-        if number:
-            paint_badge(painter, QPointF(box.right() - look.px(16), box.center().y()), number)
+
+        badges = [badge for key in section.keys for badge in self._outline.numbers.get(key, ())]
+        first_badge = min(badges, default=0)
+        if first_badge:
+            paint_badge(painter, QPointF(box.right() - look.px(16), box.center().y()), first_badge)
+
         middle = int(Qt.AlignmentFlag.AlignVCenter)
         painter.setPen(look.color("accent_text" if is_current else "text2"))
         painter.setFont(look.font("small", 600))
         painter.drawText(box.adjusted(7, 0, 0, 0), middle, section.number)
         painter.setPen(look.color("accent_text" if is_current else "text"))
         painter.setFont(look.font("bodyb" if is_current else "body"))
-        text_rect = box.adjusted(look.px(29), 0, -look.px(30 if number else 4), 0)
+        text_rect = box.adjusted(look.px(29), 0, -look.px(30 if first_badge else 4), 0)
         elided = painter.fontMetrics().elidedText(section.title, Qt.TextElideMode.ElideRight, int(text_rect.width()))
         painter.drawText(text_rect, middle, elided)
         painter.restore()
@@ -80,10 +84,12 @@ class MinutesOutline(Panel):
         self._text = text
         self.sections: list[MinutesOutlineSection] = []
         self.numbers: Mapping[str, tuple[int, ...]] = {}
+
         self.lines = TextList()
         self.lines.setAccessibleName(_("Plan"))
         self.lines.setItemDelegate(_MinutesOutlineDelegate(self))
         self.lines.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+
         self.sign = ThemedIcon("clock", "text2", 14)
         self.saved = ElidedLabel("", "small")
         self.move_up = icon_button("up", _("Move up"), on=lambda: self._move_item(-1), compact=True)
@@ -92,6 +98,7 @@ class MinutesOutline(Panel):
         self.lines.selectionModel().currentRowChanged.connect(self._update_move_buttons)
         title = row(8, label(_("Plan"), "strong"), None, self.move_up, self.move_down, spacing=2)
         self.add(title, (self.lines, 1), row(self.sign, (self.saved, 1), spacing=6))
+
         self._is_syncing = False
         self.lines.selectionModel().currentRowChanged.connect(self._scroll_to_section)
         self.lines.clicked.connect(self._activate_section)
@@ -138,7 +145,7 @@ class MinutesOutline(Panel):
         self.numbers = numbers
         self.lines.viewport().update()
 
-    def _rebuild(self) -> None:
+    def _list_sections(self) -> list[MinutesOutlineSection]:
         page = self._text.page
         document = self._text.document()
         names = {
@@ -147,6 +154,7 @@ class MinutesOutline(Panel):
             MinutesEntryKind.ANNEXES: _("Annexes"),
         }
         sections = [MinutesOutlineSection("", _("Opening, attendance"), QTextCursor(document), [])]
+
         for _source, span in page.read_paragraphs():
             entry = page.entries.get(span.key)
             number = ""
@@ -158,11 +166,18 @@ class MinutesOutline(Panel):
                 title = names.get(entry.kind, "")
             elif isinstance(span.part, MarkdownLine) and span.part.heading in (1, 2):
                 title = join_run_texts(span.part.runs)
-                first, dot, rest = title.partition(". ")
-                number, title = (first, rest) if dot and first.isdigit() else ("", title)
+                prefix, dot, rest = title.partition(". ")
+                if dot and prefix.isdigit():
+                    number = prefix
+                    title = rest
             if title:
                 sections.append(MinutesOutlineSection(number, title, QTextCursor(document.findBlock(span.start)), []))
             sections[-1].keys.append(span.key)
+
+        return sections
+
+    def _rebuild(self) -> None:
+        sections = self._list_sections()
         self._is_syncing = True
         self.sections = sections
         self.lines.set_texts([f"{section.number} {section.title}".strip() for section in sections])
@@ -181,7 +196,8 @@ class MinutesOutline(Panel):
         if (self.sections and not self.lines.hasFocus()) or self._is_syncing:
             top = self._text.get_reading_position()
             self._is_syncing = True
-            self.lines.setCurrentRow(max(0, sum(section.cursor.position() <= top for section in self.sections) - 1))
+            passed_count = sum(section.cursor.position() <= top for section in self.sections)
+            self.lines.setCurrentRow(max(0, passed_count - 1))
         self._is_syncing = False
 
     def _scroll_to_section(self, index: QModelIndex) -> None:

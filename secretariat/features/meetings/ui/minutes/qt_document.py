@@ -61,11 +61,33 @@ def _is_nested(part: MarkdownLine | MarkdownTable | None) -> bool:
     return isinstance(part, MarkdownLine) and part.depth > 0
 
 
+def _is_blank_table(part: MarkdownLine | MarkdownTable) -> bool:
+    return isinstance(part, MarkdownTable) and not any(any(cells) for cells in part.rows)
+
+
+def _is_in_table(block: QTextBlock) -> bool:
+    return block.isValid() and QTextCursor(block).currentTable() is not None
+
+
+def _follow_paragraph(index: int, old: Sequence[str], new: Sequence[str]) -> int:
+    """Return the index in ``new`` of a paragraph of ``old``, or of the nearest one if it was changed or removed."""
+    paragraph = old[index]
+    if parse_fact_reference(paragraph) and paragraph in new:  # The cursor follows a fact that was moved.
+        return new.index(paragraph)
+
+    for kind, old_start, old_stop, new_start, new_stop in SequenceMatcher(None, old, new, autojunk=False).get_opcodes():
+        if old_start <= index < old_stop:
+            shifted = new_start + index - old_start
+            return shifted if kind == "equal" else max(0, min(shifted, new_stop - 1))
+    return index
+
+
 class MinutesDocument:
     """Wrap the ``QTextDocument`` of minutes. Unedited paragraphs are read back exactly as they were stored."""
 
     def __init__(self, document: QTextDocument) -> None:
         self._document = document
+        # By its first line, all the lines of each paragraph of free text, and the Markdown that they came from.
         self._sources: dict[MarkdownLine | MarkdownTable, tuple[tuple[MarkdownLine | MarkdownTable, ...], str]] = {}
         self.entries: Mapping[str, MinutesEntry] = {}
         self.painted: dict[str, PaintedFact] = {}
@@ -76,52 +98,68 @@ class MinutesDocument:
     def render(self, body: str, entries: Sequence[MinutesEntry], titles: tuple[str, str], *, is_locked: bool) -> None:
         """Fill the document with a title, a subtitle and the Markdown ``body``, whose references name ``entries``."""
         document = self._document
-        look = theme.current()
         self.entries = {entry.key: entry for entry in apply_rewordings(body, entries)}
         self.painted = {}
         self._sources = {}
         self._fact_sources = {}
+
         document.setUndoRedoEnabled(False)
         document.clear()
-        document.setIndentWidth(look.px(22))
+        document.setIndentWidth(theme.current().px(22))
         cursor = QTextCursor(document)
         cursor.beginEditBlock()
-        margins = document.rootFrame().frameFormat()
+        self._set_margins()
+
+        title, subtitle = titles
+        writer = RichTextWriter(cursor)
+        writer.write(MarkdownLine((MarkdownRun(title),)), RichLineStyle(TITLE, step="title", bottom=0))
+        writer.write(MarkdownLine((MarkdownRun(subtitle),)), RichLineStyle(TITLE, step="small", colour="text2"))
+        self._write_body(writer, body, is_locked=is_locked)
+
+        cursor.endEditBlock()
+        document.setUndoRedoEnabled(True)
+        self._shown_lines = {span.key: span.lines for span in iter_spans(document)}
+
+    def _set_margins(self) -> None:
+        look = theme.current()
+        margins = self._document.rootFrame().frameFormat()
         margins.setLeftMargin(look.px(LEFT_MARGIN))
         margins.setRightMargin(look.px(RIGHT_MARGIN))
         margins.setTopMargin(look.px(28))
         margins.setBottomMargin(look.px(160))  # space for the suggestion list under the last line
-        document.rootFrame().setFrameFormat(margins)
-        writer = RichTextWriter(cursor)
-        writer.write(MarkdownLine((MarkdownRun(titles[0]),)), RichLineStyle(TITLE, step="title", bottom=0))
-        writer.write(MarkdownLine((MarkdownRun(titles[1]),)), RichLineStyle(TITLE, step="small", colour="text2"))
-        hour = ""
+        self._document.rootFrame().setFrameFormat(margins)
+
+    def _write_body(self, writer: RichTextWriter, body: str, *, is_locked: bool) -> None:
+        hour = ""  # In a locked text, a paragraph may hold only the time to paint in the margin of the next one.
         for rank, paragraph in enumerate(split_paragraphs(body)):
-            if (entry := self.entries.get(parse_fact_reference(paragraph))) is not None:
+            entry = self.entries.get(parse_fact_reference(paragraph))
+            if entry is not None:
                 fact = build_fact_layout(entry)
                 self._fact_sources[entry.key] = paragraph
                 self.painted[entry.key] = PaintedFact(fact, format_time(entry.at) if entry.at is not None else "")
                 lines = fact.lines
             elif is_locked and (match := MARGIN_TIME_PATTERN.fullmatch(paragraph)):
-                hour = match[1]
+                (hour,) = match.groups()
                 continue
             else:
                 parts = parse_markdown(paragraph)
-                self._sources |= {parts[0]: (parts, paragraph)} if parts else {}
-                lines = [(part, RichLineStyle(f"hour {rank}") if hour else FREE_TEXT_STYLE) for part in parts]
-                self.painted |= {f"hour {rank}": PaintedFact(FactLayout(lines), hour)} if hour else {}
+                if parts:
+                    self._sources[parts[0]] = (parts, paragraph)
+                key = f"hour {rank}"
+                lines = [(part, RichLineStyle(key) if hour else FREE_TEXT_STYLE) for part in parts]
+                if hour:
+                    self.painted[key] = PaintedFact(FactLayout(lines), hour)
+
             hour = ""
             for part, style in lines:
                 writer.write(part, style)
-        cursor.endEditBlock()
-        document.setUndoRedoEnabled(True)
-        self._shown_lines = {span.key: span.lines for span in iter_spans(document)}
 
     def read_paragraphs(self) -> list[tuple[str, RichTextSpan]]:
         """Return ``(Markdown, span)`` for each paragraph. The Markdown is empty for the title and blank lines."""
         spans = list(iter_spans(self._document))
         result: list[tuple[str, RichTextSpan]] = []
         index = 0
+
         while index < len(spans):
             span = spans[index]
             count = 1
@@ -132,10 +170,11 @@ class MinutesDocument:
                 is_unedited = parts and parts == tuple(other.part for other in spans[index : index + len(parts)])
                 count = len(parts) if is_unedited else 1
                 while index + count < len(spans) and _is_nested(spans[index + count].part):
-                    count = count + 1
+                    count += 1
                     is_unedited = False
                 if not is_unedited:
                     source = format_markdown(other.part for other in spans[index : index + count] if other.part)
+
             result.append((source, span._replace(end=spans[index + count - 1].end)))
             index += count
         return result
@@ -148,10 +187,9 @@ class MinutesDocument:
         """Return the stored paragraph of a fact: its reference, with the user's wording if the text differs."""
         if span.lines == self._shown_lines[span.key] or not self.can_reword(span.key):
             return self._fact_sources[span.key]
+
         entry = self.entries[span.key]
-        typed = format_markdown(
-            part for part in span.lines if isinstance(part, MarkdownLine) or any(map(any, part.rows))
-        )
+        typed = format_markdown(part for part in span.lines if not _is_blank_table(part))
         if typed == format_markdown(parse_markdown(join_paragraphs(entry.proposed or entry.blocks))):
             return format_fact_reference(span.key)
         return format_rewording(entry, split_paragraphs(typed))
@@ -165,49 +203,52 @@ class MinutesDocument:
         parts = self.read_paragraphs()
         position = cursor.position()
         index = max(rank for rank, (_source, span) in enumerate(parts) if span.start <= position)
+        _source, span = parts[index]
+
         line = cursor.block().text()
         ending = line[len(line.rstrip()) :] if cursor.atBlockEnd() or not get_fact_key(cursor.block()) else ""
-        return CursorPosition(tuple(source for source, _span in parts), index, position - parts[index][1].start, ending)
+        return CursorPosition(tuple(source for source, _span in parts), index, position - span.start, ending)
 
     def restore_cursor(self, position: CursorPosition) -> QTextCursor:
         """Return a cursor at a captured position, recreating its paragraph if that was still empty."""
         parts = self.read_paragraphs()
         old = position.paragraphs
         new = [source for source, _span in parts]
+
+        # An empty paragraph is not stored, so start from the last one before it that is.
         was_empty = bool(position.rank) and not old[position.rank]
         index = max((rank for rank in range(position.rank) if old[rank]), default=0) if was_empty else position.rank
-        paragraph = old[index]
-        for kind, start, stop, first, last in SequenceMatcher(None, old, new, autojunk=False).get_opcodes():
-            if start <= index < stop:
-                index = first + index - start if kind == "equal" else max(0, min(first + index - start, last - 1))
-                break
-        if parse_fact_reference(paragraph) and paragraph in new:  # The cursor follows a fact that was moved.
-            index = new.index(paragraph)
+        index = _follow_paragraph(index, old, new)
 
         source, span = parts[index]
         cursor = QTextCursor(self._document)
         cursor.setPosition(span.end)
+
         if was_empty:
-            following = cursor.block().next()
-            has_empty_paragraph = following.isValid() and not get_fact_key(following) and not following.text()
-            return QTextCursor(following) if has_empty_paragraph else self.insert_paragraph_after(cursor.block())
+            return self.open_paragraph_after(cursor.block(), cursor.block().next())
+
+        restores_spaces = bool(position.trailing_spaces) and source == old[position.rank]
         if span.key:  # a fact may have several lines
             cursor.setPosition(min(span.start + position.offset - len(position.trailing_spaces), span.end))
-            if source == old[position.rank] and cursor.atBlockEnd() and position.trailing_spaces:
+            if restores_spaces and cursor.atBlockEnd():
                 cursor.insertText(position.trailing_spaces)
             return cursor
-        if (
-            position.trailing_spaces
-            and source == old[position.rank]
-            and not cursor.block().text().endswith(position.trailing_spaces)
-        ):
+
+        if restores_spaces and not cursor.block().text().endswith(position.trailing_spaces):
             cursor.insertText(position.trailing_spaces)
         cursor.setPosition(min(span.start + position.offset, cursor.position()))
         return cursor
 
+    def open_paragraph_after(self, block: QTextBlock, following: QTextBlock) -> QTextCursor:
+        """Return a cursor in ``following`` if it is empty free text, or else in a new paragraph after ``block``."""
+        if following.isValid() and not get_fact_key(following) and not following.text():
+            return QTextCursor(following)
+        return self.insert_paragraph_after(block)
+
     def insert_paragraph_after(self, block: QTextBlock) -> QTextCursor:
         """Insert an empty paragraph after the fact or table that holds ``block``, and return a cursor in it."""
-        cursor = QTextCursor(find_fact_bounds(block)[1])
+        _first, last = find_fact_bounds(block)
+        cursor = QTextCursor(last)
         cursor.beginEditBlock()
         table = cursor.currentTable()
         if table is None:
@@ -233,8 +274,10 @@ class MinutesDocument:
         ranges = []
         keys = set()
         has_cells = False
+
         while block.isValid() and block.position() <= end:
-            keys.add(key := get_fact_key(block))
+            key = get_fact_key(block)
+            keys.add(key)
             if not key or self.can_reword(key):
                 part = QTextCursor(self._document)
                 part.setPosition(max(start, block.position()))
@@ -242,22 +285,21 @@ class MinutesDocument:
                 ranges.append(part)
                 has_cells = has_cells or part.currentTable() is not None
             block = block.next()
-        is_one_fact = len(keys) == 1 and all(map(self.can_reword, keys)) and (len(ranges) == 1 or not has_cells)
-        return None if keys == {""} or is_one_fact else ranges[::-1]
+
+        is_free_text = keys == {""}
+        is_one_fact = len(keys) == 1 and all(self.can_reword(key) for key in keys)
+        crosses_cells = has_cells and len(ranges) > 1
+        if is_free_text or (is_one_fact and not crosses_cells):
+            return None
+        return ranges[::-1]
 
     def remove_empty_paragraph(self, block: QTextBlock) -> None:
         """Remove a paragraph if it is empty and not the first of a fact, preserving the format of its neighbours."""
         before = block.previous()
-        tables = {
-            QTextCursor(neighbour).currentTable() is not None for neighbour in (before, block) if neighbour.isValid()
-        }
-        if (
-            block.text()
-            or get_fact_key(block) not in ("", get_fact_key(before))
-            or not before.isValid()
-            or True in tables
-        ):
+        starts_fact = get_fact_key(block) not in ("", get_fact_key(before))
+        if block.text() or starts_fact or not before.isValid() or _is_in_table(before) or _is_in_table(block):
             return
+
         cursor = QTextCursor(block)
         previous_format = before.blockFormat()
         cursor.beginEditBlock()

@@ -51,13 +51,12 @@ class MinutesSearchHighlighter(QObject):
     def _highlight(self) -> None:
         text = self._view.text
         detail = self._view.detail
-        if (
-            detail is None
-            or detail.id != self._meeting_id
-            or not text.isVisible()
-            or (block := self._find_block()) is None
-        ):
+        if detail is None or detail.id != self._meeting_id or not text.isVisible():
             return
+        block = self._find_block()
+        if block is None:
+            return
+
         block_text = block.text()
         marks = [
             _to_utf16_offsets(block_text, start, end)
@@ -72,16 +71,23 @@ class MinutesSearchHighlighter(QObject):
         """Return the first block that holds the sentence, searching from its heading and wrapping around."""
         document = self._view.text.document()
         blocks = [document.findBlockByNumber(index) for index in range(document.blockCount())]
-        block_texts = [" ".join(tokenize(block.text())) for block in blocks]
-        heading, sentence = (" ".join(tokenize(text)) for text in (self._quoted.heading, self._quoted.sentence))
+        block_texts = [_normalise(block.text()) for block in blocks]
+        heading = _normalise(self._quoted.heading)
         first = block_texts.index(heading) if heading and heading in block_texts else 0
+        search_order = [*range(first, len(blocks)), *range(first)]
+
         # List numbers are not part of a block's text, and each table cell is a separate block.
-        cell = " ".join(tokenize(max(self._quoted.sentence.split(" · "), key=len)))
-        for needle in filter(None, (sentence, sentence.lstrip("0123456789 "), cell)):
-            for index in (*range(first, len(block_texts)), *range(first)):
-                if needle in block_texts[index]:
+        sentence = _normalise(self._quoted.sentence)
+        longest_cell = _normalise(max(self._quoted.sentence.split(" · "), key=len))
+        for needle in (sentence, sentence.lstrip("0123456789 "), longest_cell):
+            for index in search_order:
+                if needle and needle in block_texts[index]:
                     return blocks[index]
         return None
+
+
+def _normalise(text: str) -> str:
+    return " ".join(tokenize(text))
 
 
 def _to_utf16_offsets(text: str, *offsets: int) -> list[int]:

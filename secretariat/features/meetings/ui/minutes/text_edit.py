@@ -37,6 +37,7 @@ from secretariat.ui.widgets.rich_text_edit import ENTER, RichTextEdit
 
 _KEY = QKeySequence.StandardKey
 _MOVE = QTextCursor.MoveOperation
+_DELETE_CHARACTER = "\x7f"
 _DELETION_KEYS = (
     (_KEY.DeleteStartOfWord, _MOVE.PreviousWord),
     (_KEY.DeleteEndOfWord, _MOVE.NextWord),
@@ -66,6 +67,7 @@ class MinutesTextEdit(RichTextEdit):
         self.setAcceptDrops(False)
         self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOn)
         self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+
         self.page = MinutesDocument(self.document())
         self.key_filter: Callable[[QKeyEvent], bool] = lambda _event: False
         self.can_correct_fact: Callable[[], bool] = lambda: False
@@ -123,11 +125,14 @@ class MinutesTextEdit(RichTextEdit):
         scrolled = bar.value()
         was_typing = not get_fact_key(self.textCursor().block())
         key = get_fact_key(self.textCursor().block())
+
         self._is_loading = True
         self.page.render(body, entries, titles, is_locked=is_locked)
         cursor = self.page.restore_cursor(position) if position is not None else QTextCursor(self.document())
         self.document().clearUndoRedoStacks()
         self.setTextCursor(cursor)
+
+        # Keep the cursor's line at the same height on the screen, if it was in view.
         if position is not None:
             self.document().documentLayout().documentSize()  # force a full layout for the scroll range
             is_removed = bool(key) and key not in self.page.entries
@@ -135,6 +140,7 @@ class MinutesTextEdit(RichTextEdit):
             bar.setValue(bar.value() + self.cursorRect().top() - height if is_visible else scrolled)
             if was_typing and not get_fact_key(cursor.block()):
                 self.setCurrentCharFormat(text_format)
+
         self._body = body
         self._is_loading = False
         self.laid_out.emit()
@@ -193,7 +199,8 @@ class MinutesTextEdit(RichTextEdit):
     def is_in_reworded_fact(self) -> bool:
         """Return whether the cursor is in a fact whose proposed text the user changed or removed."""
         entry = self.current_fact()
-        return entry is not None and f"{format_fact_reference(entry.key)}\n{{{{" in self.body()
+        # A rewording follows the reference on the next line, and opens with two braces.
+        return entry is not None and format_fact_reference(entry.key) + "\n{{" in self.body()
 
     def restore_current_fact(self) -> None:
         """Ask to bring back the proposed text of the fact under the cursor."""
@@ -209,7 +216,8 @@ class MinutesTextEdit(RichTextEdit):
                 entries.append(entry)
                 if entry.instant is not None:
                     break
-            block = find_fact_bounds(block)[0].previous()
+            first, _last = find_fact_bounds(block)
+            block = first.previous()
         return entries
 
     # Typing
@@ -221,12 +229,10 @@ class MinutesTextEdit(RichTextEdit):
             cursor.clearSelection()
             self.setTextCursor(cursor)
         block = self.textCursor().block()
+
         if get_fact_key(block):
-            following = find_fact_bounds(block)[1].next()
-            has_empty_paragraph = following.isValid() and not get_fact_key(following) and not following.text()
-            self.setTextCursor(
-                QTextCursor(following) if has_empty_paragraph else self.page.insert_paragraph_after(block)
-            )
+            _first, last = find_fact_bounds(block)
+            self.setTextCursor(self.page.open_paragraph_after(block, last.next()))
 
     def _prepare_typing(self) -> None:
         """Make sure that typed text replaces no paragraph break at the edge of a fact, and stays out of the title."""
@@ -239,6 +245,7 @@ class MinutesTextEdit(RichTextEdit):
         parts = self.page.find_editable_ranges(cursor)
         if parts is None:
             return False
+
         edit_cursor = self.textCursor()
         edit_cursor.setPosition(edit_cursor.selectionStart())
         if parts:
@@ -252,8 +259,12 @@ class MinutesTextEdit(RichTextEdit):
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Pass the key to the key filter first, and keep it from merging or splitting facts."""
-        if self.isReadOnly() or (not self.key_filter(event) and not self._protect_facts(event)):
-            super().keyPressEvent(event)
+        if not self.isReadOnly():
+            if self.key_filter(event):
+                return
+            if self._protect_facts(event):
+                return
+        super().keyPressEvent(event)
 
     def _protect_facts(self, event: QKeyEvent) -> bool:
         """Prevent a key from merging or splitting facts. Return True if the key was fully handled."""
@@ -263,25 +274,30 @@ class MinutesTextEdit(RichTextEdit):
             if not get_fact_key(cursor.block()) and self.remove_paragraph_style():
                 return True
             move = _MOVE.PreviousCharacter
+
         if move is not None:
             if not cursor.hasSelection():
                 cursor.movePosition(move, QTextCursor.MoveMode.KeepAnchor)
             if event.matches(_KEY.Cut):
                 self.copy()
             return self._refuse_result_edit(cursor, "") or self._remove_across_facts(cursor)
-        if event.key() in ENTER or (event.text() >= " " and event.text() != "\x7f"):
-            is_command = event.modifiers() == Qt.KeyboardModifier.ControlModifier
+
+        if event.key() in ENTER:
             was_fact = bool(get_fact_key(cursor.block()))
-            if event.key() in ENTER:
-                self.prepare_insertion()
-                return was_fact
-            if not is_command:
-                if self._refuse_result_edit(cursor, event.text()):
-                    return True
-                self._prepare_typing()
-            if event.text() == " " and self.current_fact() is not None:  # « 1. » starts no list here
-                self.insertPlainText(" ")
+            self.prepare_insertion()
+            return was_fact
+
+        is_character = event.text() >= " " and event.text() != _DELETE_CHARACTER
+        if not is_character:
+            return False
+        is_command = event.modifiers() == Qt.KeyboardModifier.ControlModifier
+        if not is_command:
+            if self._refuse_result_edit(cursor, event.text()):
                 return True
+            self._prepare_typing()
+        if event.text() == " " and self.current_fact() is not None:  # « 1. » starts no list here
+            self.insertPlainText(" ")
+            return True
         return False
 
     def _refuse_result_edit(self, cursor: QTextCursor, typed: str) -> bool:
@@ -289,11 +305,13 @@ class MinutesTextEdit(RichTextEdit):
         entry = self.current_fact()
         if entry is None:
             return False
+
         first, last = find_fact_bounds(self.textCursor().block())
         start = first.position()
         end = last.position() + last.length() - 1
         if cursor.selectionStart() < start or cursor.selectionEnd() > end:
             return False
+
         text = self.toPlainText()
         span = (cursor.selectionStart() - start, cursor.selectionEnd() - start)
         edit = find_field_edit(entry, text[start:end], *span, typed)
@@ -331,10 +349,13 @@ class MinutesTextEdit(RichTextEdit):
 
     def insertFromMimeData(self, source: QMimeData) -> None:
         """Paste one line of text into a fact, and anything longer below it."""
-        if len(source.text().splitlines()) == 1 and self._refuse_result_edit(self.textCursor(), source.text()):
+        lines = source.text().splitlines()
+        is_one_line = len(lines) == 1
+        if is_one_line and self._refuse_result_edit(self.textCursor(), source.text()):
             return
+
         self._prepare_typing()
-        if self.current_fact() is not None and len(lines := source.text().splitlines()) == 1:
+        if is_one_line and self.current_fact() is not None:
             self.insertPlainText(lines[0])
             return
         self.prepare_insertion()
@@ -345,15 +366,16 @@ class MinutesTextEdit(RichTextEdit):
         parts = self.page.find_editable_ranges(self.textCursor())
         if parts is None:
             super().apply_format(text_format)
-        for part in parts or ():
-            part.mergeCharFormat(text_format)
+        else:
+            for part in parts:
+                part.mergeCharFormat(text_format)
 
     def is_in_free_text(self) -> bool:
         """Return whether the cursor and the whole selection are outside the facts, in a text that is not locked."""
         cursor = self.textCursor()
-        return (
-            not (self.isReadOnly() or get_fact_key(cursor.block())) and self.page.find_editable_ranges(cursor) is None
-        )
+        if self.isReadOnly() or get_fact_key(cursor.block()):
+            return False
+        return self.page.find_editable_ranges(cursor) is None
 
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
         """Start a paragraph when the user clicks between two facts, or report a click on a fact."""
@@ -363,8 +385,8 @@ class MinutesTextEdit(RichTextEdit):
             above = self._find_block_above_gap(cursor.block(), event.position().y())
             if above is not None:
                 following = above.next()
-                is_typed = following.isValid() and not get_fact_key(following)
-                self.setTextCursor(QTextCursor(following) if is_typed else self.page.insert_paragraph_after(above))
+                is_free_text = following.isValid() and not get_fact_key(following)
+                self.setTextCursor(QTextCursor(following) if is_free_text else self.page.insert_paragraph_after(above))
             elif self.current_fact() is not None:
                 self.fact_clicked.emit()
 
@@ -379,19 +401,20 @@ class MinutesTextEdit(RichTextEdit):
     def contextMenuEvent(self, event: QContextMenuEvent) -> None:
         """Show the clipboard and formatting menu; lists and tables need free text."""
         menu = PlainMenu(self)
-        is_typed = self.is_in_free_text()
+        is_free_text = self.is_in_free_text()
         is_selected = self.textCursor().hasSelection()
         is_editable = not self.isReadOnly() and self.page.find_editable_ranges(self.textCursor()) is None
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+
         for text, call, applies in (
             (_("Cut"), self.cut, is_editable and is_selected),
             (_("Copy"), self.copy, is_selected),
             (_("Paste"), self.paste, not self.isReadOnly()),
             (_("Bold"), self.toggle_bold, is_editable),
             (_("Italic"), self.toggle_italic, is_editable),
-            (_("Bullets"), self.toggle_list, is_typed),
-            (_("Numbering"), lambda: self.toggle_list(1), is_typed),
-            (_("Table"), self.insert_table, is_typed),
+            (_("Bullets"), self.toggle_list, is_free_text),
+            (_("Numbering"), lambda: self.toggle_list(1), is_free_text),
+            (_("Table"), self.insert_table, is_free_text),
             (_("Restore the proposed text"), self.restore_current_fact, is_editable and self.is_in_reworded_fact()),
         ):
             action = menu.addAction(text)

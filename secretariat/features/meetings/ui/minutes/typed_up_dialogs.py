@@ -19,26 +19,36 @@ from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDia
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 
+_MOVEMENTS = (  # the label of each choice, and its sentence
+    (N_("Arrives"), N_("{name} arrives during the meeting.")),
+    (N_("Leaves the meeting"), N_("{name} leaves the meeting.")),
+    (N_("Takes the chair"), N_("{name} takes the chair.")),
+    (N_("Takes over the minutes"), N_("{name} takes over the minutes.")),
+    (N_("Takes no part in the vote"), N_("{name} takes no part in the vote.")),
+)
+
 
 def open_topic_dialog(location: MinutesLocation, item_id: int | None = None) -> FactDialog:
     """Open a dialog to change or remove the agenda item ``item_id``, or to add one.
 
     A new item follows that of the cursor. Outside any item, it goes last, but before other business.
     """
-    writing = location.context.opened.minutes
+    minutes = location.context.opened.minutes
     meeting = location.page.live_meeting.meeting
     items = {row.id: row for row in meeting.agenda}
     item = None if item_id is None else items.get(item_id)
     previous = None if location.item_id is None else items.get(location.item_id)
+
     dialog = location.build_dialog(_("Agenda item") if item else _("New item"), height=660)
     fields = AgendaItemFields(location.context, dialog.form, location.build_person_field())
     part = previous.part if previous else AssemblyPart.ORDINARY
     values = fields.prepare(meeting, item, part=part, ballot=Ballot.NONE)
+
     if item is not None:
         if not any(fact.presenter for fact in location.page.facts.items if fact.id == item.id):
             values["presenter"] = ""
-        dialog.add_secondary_action(_("Delete the item"), partial(writing.remove_topic, item.id))
-        dialog.add_secondary_action(_("Not dealt with"), partial(writing.skip_topic, item.id), "minus")
+        dialog.add_secondary_action(_("Delete the item"), partial(minutes.remove_topic, item.id))
+        dialog.add_secondary_action(_("Not dealt with"), partial(minutes.skip_topic, item.id), "minus")
 
     def build_command(typed: dict[str, Any]) -> SaveAgendaItem:
         if typed["presenter"] != values["presenter"]:
@@ -46,7 +56,7 @@ def open_topic_dialog(location: MinutesLocation, item_id: int | None = None) -> 
         return fields.build_command(typed | {"position": previous.position + 1 if previous else None})
 
     draft_name = location.build_draft_name("topic", item_id)
-    return dialog.open_with(draft_name, values, build_command, writing.write_topic, "title")
+    return dialog.open_with(draft_name, values, build_command, minutes.write_topic, "title")
 
 
 def open_decision_dialog(location: MinutesLocation) -> FactDialog:
@@ -56,23 +66,14 @@ def open_decision_dialog(location: MinutesLocation) -> FactDialog:
     )
     dialog.form.add_paragraphs("text", _("Decision"), required=True)
     dialog.form.add("responsible", _("In charge"), location.build_person_field(), 7)
-    dialog.form.add("due_on", pgettext("decision", "Due"), DateEdit(DateTense.COMING, today=lambda: held_on), 5)
     held_on = location.page.facts.held_on
+    dialog.form.add("due_on", pgettext("decision", "Due"), DateEdit(DateTense.COMING, today=lambda: held_on), 5)
     return dialog.open_with(
         location.build_draft_name("decision"),
         {},
         lambda typed: SaveDecision(meeting_id=location.meeting_id, **typed),
         location.context.opened.decisions.save_decision,
     )
-
-
-_MOVEMENTS = (
-    (N_("Arrives"), N_("{name} arrives during the meeting.")),
-    (N_("Leaves the meeting"), N_("{name} leaves the meeting.")),
-    (N_("Takes the chair"), N_("{name} takes the chair.")),
-    (N_("Takes over the minutes"), N_("{name} takes over the minutes.")),
-    (N_("Takes no part in the vote"), N_("{name} takes no part in the vote.")),
-)
 
 
 def open_movement_sentence_dialog(location: MinutesLocation, insert: Callable[[str], None]) -> FactDialog:
@@ -121,6 +122,7 @@ def open_pause_sentence_dialog(location: MinutesLocation, insert: Callable[[str]
 def _open_sentence_dialog(
     dialog: FactDialog, draft_name: str, build_sentence: Callable[[dict[str, Any]], str], insert: Callable[[str], None]
 ) -> FactDialog:
+    # Saving only keeps the sentence, since it runs in the background; the text is edited once the dialog is accepted.
     sentences: list[str] = []
     dialog.accepted.connect(lambda: insert(sentences[-1]))
     return dialog.open_with(draft_name, {}, build_sentence, sentences.append)

@@ -42,7 +42,22 @@ from secretariat.ui.actions import act
 from secretariat.ui.widgets.basic_controls import button, label, row, wrap_layout
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 from secretariat.ui.widgets.value_edits import CountEdit
+
+Correction = tuple[str, Callable[[MinutesLocation], object]]
+"""The label of a correction and the function that opens its dialog."""
+
+_OUTCOMES = (ResolutionState.ADOPTED, ResolutionState.REJECTED, ResolutionState.WITHDRAWN, ResolutionState.NOT_PUT)
+_CASTING_BY_VERDICT = {Verdict.CASTING_FOR: BallotChoice.FOR.value, Verdict.CASTING_AGAINST: BallotChoice.AGAINST.value}
+_CASTING_CHOICES = (BallotChoice.FOR, BallotChoice.AGAINST)
+_MAIN_CHOICES = (BallotChoice.FOR, BallotChoice.AGAINST, BallotChoice.ABSTENTION)
+_BLANK_AND_NULL = (BallotChoice.BLANK, BallotChoice.NULL)
+_MAX_HEIGHT = 620
+
+
+def _name_count_field(choice: BallotChoice, college_rank: int) -> str:
+    return f"{choice.value}_{college_rank}"
 
 
 def format_resolution_label(fact: ResolutionFact) -> str:
@@ -52,28 +67,24 @@ def format_resolution_label(fact: ResolutionFact) -> str:
 
 def _read_result(resolution_id: int, page: MinutesEditorData) -> object:
     """Pick from the page all that a correction of a resolution's vote overwrites."""
-    return [
-        (
-            fact.state,
-            fact.tally,
-            fact.roll_call,
-            fact.colleges,
-            fact.instant if fact.tally else None,
-        )
-        for item in page.facts.all_items
-        for fact in item.resolutions
-        if fact.id == resolution_id
-    ]
+    results = []
+    for item in page.facts.all_items:
+        for fact in item.resolutions:
+            if fact.id == resolution_id:
+                instant = fact.instant if fact.tally else None
+                results.append((fact.state, fact.tally, fact.roll_call, fact.colleges, instant))
+    return results
 
 
 def _read_election(election_id: int, page: MinutesEditorData) -> object:
     """Pick from the page the counts of an election and the end of its mandates."""
-    return [
-        (fact.mandate_ends_on, [replace(round_, movements=()) for round_ in fact.rounds])
-        for item in page.facts.all_items
-        for fact in (*item.elections, *(resolution.election for resolution in item.resolutions))
-        if fact is not None and fact.id == election_id
-    ]
+    results = []
+    for item in page.facts.all_items:
+        slates = [resolution.election for resolution in item.resolutions if resolution.election is not None]
+        for fact in (*item.elections, *slates):
+            if fact.id == election_id:
+                results.append((fact.mandate_ends_on, [replace(round_, movements=()) for round_ in fact.rounds]))
+    return results
 
 
 def open_resolution_text_dialog(
@@ -107,9 +118,6 @@ def open_resolution_text_dialog(
     return dialog.open_with(name, values, build_command, location.context.opened.minutes.write_resolution, "text")
 
 
-_OUTCOMES = (ResolutionState.ADOPTED, ResolutionState.REJECTED, ResolutionState.WITHDRAWN, ResolutionState.NOT_PUT)
-
-
 def add_procedure_field(dialog: FactDialog, span: int) -> None:
     """Add the optional way of voting to a dialog, under the key ``method``."""
     options = [(None, _("Not specified")), *((method.value, _(method.label)) for method in VoteProcedure)]
@@ -128,8 +136,10 @@ def read_stated_result(typed: Mapping[str, Any], empty_boxes: Sequence[BallotCho
 
 def open_result_dialog(location: MinutesLocation, fact: AwaitedFact | ResolutionFact | ElectionFact) -> None:
     """Open the boxes of a vote or an election that has no result yet."""
-    if isinstance(fact, AwaitedFact):
-        (open_minutes_election_dialog if fact.is_election else open_vote_count_dialog)(location)
+    if isinstance(fact, AwaitedFact) and fact.is_election:
+        open_minutes_election_dialog(location)
+    elif isinstance(fact, AwaitedFact):
+        open_vote_count_dialog(location)
     elif isinstance(fact, ElectionFact):
         open_minutes_election_dialog(location, fact.id)
     elif fact.election is not None:
@@ -161,13 +171,14 @@ def open_vote_count_dialog(location: MinutesLocation, fact: ResolutionFact | Non
 
     Everything is optional, except when correcting the counts of a vote that was recorded live.
     """
-    writing = location.context.opened.minutes
+    minutes = location.context.opened.minutes
     meeting = location.page.live_meeting
     is_live = fact is not None and fact.tally is not None and not fact.is_typed_up
     item = _find_unvoted_item(location) if fact is None else None
     tallies = _get_tallies_by_college(location, fact)
     dialog = _create_vote_dialog(location, fact, item, len(tallies), is_live=is_live)
     form = dialog.form
+
     values: dict[str, Any] = {}
     if item is not None:
         values["text"] = item.details or get_standard_resolution_text(item.subject, meeting.meeting.kind, item.title)
@@ -180,27 +191,23 @@ def open_vote_count_dialog(location: MinutesLocation, fact: ResolutionFact | Non
         if fact.instant and fact.tally:
             near = fact.instant
             values["at"] = location.to_local_time(near)
+
     if not is_live:
         # An item's own vote is renamed with the item, where its type is checked.
-        if item is None and all(row.title != values.get("title") for row in meeting.meeting.agenda):
-            form.add_text("title", _("Title"), required=True)
-        form.add_paragraphs("text", _("Text voted"))
-        form.add_checkbox("is_unanimous", _("Without figures"), text=_("Unanimously"), span=4)
-        # Qt ignores clicks beyond the text of a check box, so the box must not stretch further.
-        form.fields["is_unanimous"].control.setSizePolicy(QSizePolicy.Policy.Maximum, QSizePolicy.Policy.Fixed)
-        outcomes = [(state.value, capitalise_first(_(state.label))) for state in _OUTCOMES]
-        form.add("outcome", _("Result"), ComboField([(None, _("Calculated from the votes")), *outcomes]), 8)
+        asks_title = item is None and all(row.title != values.get("title") for row in meeting.meeting.agenda)
+        _add_statement_fields(form, asks_title=asks_title)
     values |= _add_count_fields(dialog, tallies, fact)
     _add_majority_hint(dialog, location, fact)
     if not is_live:
-        majorities = [option for option in list_majority_options() if option[0] != AS_STATUTES]
+        majorities = [(key, text) for key, text in list_majority_options() if key != AS_STATUTES]
         form.add("majority", _("Majority"), ComboField([(None, _("Keep the majority applied")), *majorities]))
         add_procedure_field(dialog, 8)
     form.add_time("at", _("Time"), span=4, required=is_live)
     if meeting.statutes.casting_vote:
-        options = [(None, "—"), *((choice.value, _(choice.label).capitalize()) for choice in tuple(BallotChoice)[:2])]
+        options = [(None, "—"), *((choice.value, _(choice.label).capitalize()) for choice in _CASTING_CHOICES)]
         form.add("casting", _("Chair’s vote in a tie"), ComboField(options), 8)
         values["casting"] = _CASTING_BY_VERDICT.get(fact.verdict) if fact is not None and fact.verdict else None
+
     if not is_live and (fact or item):
         add_removal_actions(dialog, location, resolution_id=fact.id if fact else None)
         _offer_next_vote(dialog, location, resolution_id=fact.id if fact else None)
@@ -208,12 +215,25 @@ def open_vote_count_dialog(location: MinutesLocation, fact: ResolutionFact | Non
     _hide_rare_fields(dialog, tallies)
 
     build_command = partial(_build_vote_correction, location, fact, list(tallies), near, is_live=is_live)
-    draft_name = (
-        location.build_draft_name("vote", fact.id) if fact else location.build_draft_name("new", location.item_id)
-    )
-    return dialog.open_with(
-        draft_name, values, build_command, writing.correct_vote, "for_0" if fact or item else "title"
-    )
+    if fact is not None:
+        draft_name = location.build_draft_name("vote", fact.id)
+    else:
+        draft_name = location.build_draft_name("new", location.item_id)
+    focus_key = _name_count_field(BallotChoice.FOR, 0) if fact or item else "title"
+    return dialog.open_with(draft_name, values, build_command, minutes.correct_vote, focus_key)
+
+
+def _add_statement_fields(form: FormWidget, *, asks_title: bool) -> None:
+    """Add the fields of a vote that is typed up afterwards: its text, and its result if no figures were kept."""
+    if asks_title:
+        form.add_text("title", _("Title"), required=True)
+    form.add_paragraphs("text", _("Text voted"))
+
+    form.add_checkbox("is_unanimous", _("Without figures"), text=_("Unanimously"), span=4)
+    # Qt ignores clicks beyond the text of a check box, so the box must not stretch further.
+    form.fields["is_unanimous"].control.setSizePolicy(QSizePolicy.Policy.Maximum, QSizePolicy.Policy.Fixed)
+    outcomes = [(state.value, capitalise_first(_(state.label))) for state in _OUTCOMES]
+    form.add("outcome", _("Result"), ComboField([(None, _("Calculated from the votes")), *outcomes]), 8)
 
 
 def _build_vote_correction(
@@ -226,13 +246,16 @@ def _build_vote_correction(
     is_live: bool,
 ) -> CorrectVote:
     def tally(rank: int) -> VoteTally:
-        counts: dict[str, Any] = {
-            f"{choice.value}_count": typed[f"{choice.value}_{rank}"] or 0 for choice in BallotChoice
-        }
-        return VoteTally(**counts)
+        return VoteTally(
+            for_count=typed[_name_count_field(BallotChoice.FOR, rank)] or 0,
+            against_count=typed[_name_count_field(BallotChoice.AGAINST, rank)] or 0,
+            abstention_count=typed[_name_count_field(BallotChoice.ABSTENTION, rank)] or 0,
+            blank_count=typed[_name_count_field(BallotChoice.BLANK, rank)] or 0,
+            null_count=typed[_name_count_field(BallotChoice.NULL, rank)] or 0,
+        )
 
     ranks = range(len(colleges))
-    empty = [choice for choice in BallotChoice if any(typed[f"{choice.value}_{rank}"] is None for rank in ranks)]
+    empty = [choice for choice in BallotChoice if any(typed[_name_count_field(choice, rank)] is None for rank in ranks)]
     return CorrectVote(
         meeting_id=location.meeting_id,
         resolution_id=fact.id if fact else None,
@@ -247,9 +270,6 @@ def _build_vote_correction(
         majority=parse_majority_key(typed["majority"]) if typed.get("majority") else None,
         spot=None if fact else location.spot,
     )
-
-
-_CASTING_BY_VERDICT = {Verdict.CASTING_FOR: BallotChoice.FOR.value, Verdict.CASTING_AGAINST: BallotChoice.AGAINST.value}
 
 
 def _resolve_time(location: MinutesLocation, typed: Mapping[str, Any], near: datetime) -> datetime:
@@ -276,7 +296,7 @@ def _get_stated_values(fact: ResolutionFact) -> dict[str, Any]:
 def _hide_rare_fields(dialog: FactDialog, tallies: Mapping[str, VoteTally]) -> None:
     """Put the majority and the blank and null votes behind a link, unless they are filled or the ballot is written."""
     form = dialog.form
-    keys = [f"{choice}_{rank}" for choice in ("blank", "null") for rank in range(len(tallies))]
+    keys = [_name_count_field(choice, rank) for choice in _BLANK_AND_NULL for rank in range(len(tallies))]
     link_text = _("More options")
     if "majority" in form.fields:
         keys.insert(0, "majority")
@@ -293,7 +313,7 @@ def _hide_rare_fields(dialog: FactDialog, tallies: Mapping[str, VoteTally]) -> N
 
     def update(_key: str = "") -> None:
         method = form.value("method") if "method" in form.fields else None
-        if method in (VoteProcedure.SECRET, VoteProcedure.PAPER) or any(map(form.value, keys)):
+        if method in (VoteProcedure.SECRET, VoteProcedure.PAPER) or any(form.value(key) for key in keys):
             set_shown(True)
 
     link_row = wrap_layout(row(button(link_text, "link", compact=True, on=expand), None))
@@ -307,12 +327,12 @@ def add_removal_actions(
     dialog: FactDialog, location: MinutesLocation, *, resolution_id: int | None = None, election_id: int | None = None
 ) -> None:
     """Add the buttons that say that no vote took place, or that the whole agenda item should go."""
-    writing = location.context.opened.minutes
+    minutes = location.context.opened.minutes
     item_id = location.item_id
     if item_id is not None:
-        dialog.add_secondary_action(_("Delete the item"), partial(writing.remove_topic, item_id))
+        dialog.add_secondary_action(_("Delete the item"), partial(minutes.remove_topic, item_id))
     drop = partial(
-        writing.drop_result, location.meeting_id, item_id, resolution_id=resolution_id, election_id=election_id
+        minutes.drop_result, location.meeting_id, item_id, resolution_id=resolution_id, election_id=election_id
     )
     dialog.add_secondary_action(_("No vote"), drop, "minus")
 
@@ -361,6 +381,7 @@ def _add_majority_hint(dialog: FactDialog, location: MinutesLocation, fact: Reso
             hint.setVisible(not dialog.form.value(key))
 
     dialog.form.changed.connect(hide_if_replaced)
+
     if fact is not None:
         rule = MajorityRule(fraction=fact.fraction, base=fact.base, is_strict=fact.is_strict, article=fact.article)
         hint.setText(format_majority_hint(rule))
@@ -413,13 +434,9 @@ def _add_count_fields(
         if college:
             dialog.form.add_section(college, rule=False)
         for choice in BallotChoice:
-            field_name = f"{choice.value}_{rank}"
-            dialog.form.add(
-                field_name,
-                _(choice.label).capitalize(),
-                CountEdit(minimum=0, max_digits=6),
-                6 if choice in _NEUTRAL_CHOICES[1:] else 4,
-            )
+            field_name = _name_count_field(choice, rank)
+            span = 6 if choice in _BLANK_AND_NULL else 4
+            dialog.form.add(field_name, _(choice.label).capitalize(), _build_count_field(), span)
             is_known = tally.total and fact is not None and choice not in fact.empty_boxes
             values[field_name] = tally.get_votes(choice) if is_known else None
     return values
@@ -436,13 +453,6 @@ def open_mandate_end_dialog(location: MinutesLocation, election_id: int, ends_on
     return dialog.open_with(
         location.build_draft_name("mandates", election_id), {"ends_on": ends_on}, lambda values: values["ends_on"], end
     )
-
-
-Correction = tuple[str, Callable[[MinutesLocation], object]]
-"""The label of a correction and the function that opens its dialog."""
-
-_NEUTRAL_CHOICES = (BallotChoice.ABSTENTION, BallotChoice.BLANK, BallotChoice.NULL)
-_MAX_HEIGHT = 620
 
 
 def iter_resolution_corrections(fact: ResolutionFact) -> Iterator[Correction]:
@@ -463,7 +473,7 @@ def iter_resolution_corrections(fact: ResolutionFact) -> Iterator[Correction]:
 def iter_election_corrections(fact: ElectionFact) -> Iterator[Correction]:
     """Yield the available corrections of an election's rounds and of the end date of its mandates."""
     for round_fact in fact.rounds:
-        title = _("Count of round {number}", number=round_fact.number) if fact.rounds[1:] else _("Vote count")
+        title = _("Count of round {number}", number=round_fact.number) if len(fact.rounds) > 1 else _("Vote count")
         yield title, partial(open_round_dialog, election=fact, fact=round_fact)
     if fact.elected:
         yield (
@@ -489,10 +499,12 @@ def open_round_dialog(location: MinutesLocation, election: ElectionFact, fact: R
     dialog = location.build_dialog(_("Count of round {number}", number=fact.number), election.title, height)
     location.watch(dialog, partial(_read_election, election.id))
     form = dialog.form
+
     ballot_labels = {"ballot_count": _("Ballots in the box"), "blank_count": _("Blank"), "null_count": _("Null")}
     values = {key: getattr(fact, key) for key in ballot_labels}
     for key, name in ballot_labels.items():
         form.add(key, name, _build_count_field(), 4)
+
     for candidate in sorted(fact.candidates, key=lambda candidate: -candidate.votes):
         name = candidate.person if fact.is_approved else candidate.who.text
         form.add(
@@ -521,9 +533,10 @@ def open_roll_call_dialog(location: MinutesLocation, fact: ResolutionFact) -> Fa
     """Open a dialog to correct one voter's answer in a roll-call vote."""
     dialog = location.build_dialog(_("Answer to the roll call"), format_resolution_label(fact), 280)
     location.watch(dialog, partial(_read_result, fact.id))
+
     answers = {party_id: choice.value for party_id, _who, choice in fact.roll_call}
-    who = ComboField([(party_id, f"{who.text} · {_(choice.label)}") for party_id, who, choice in fact.roll_call])
-    answer = ComboField([(choice.value, capitalise_first(_(choice.label))) for choice in tuple(BallotChoice)[:3]])
+    who = ComboField([(party_id, f"{name.text} · {_(choice.label)}") for party_id, name, choice in fact.roll_call])
+    answer = ComboField([(choice.value, capitalise_first(_(choice.label))) for choice in _MAIN_CHOICES])
     dialog.form.add("party_id", _("Who"), who, 8)
     dialog.form.add("choice", _("Answered"), answer, 4)
     who.activated.connect(lambda _index: answer.set_value(answers[who.value()]))
@@ -531,7 +544,7 @@ def open_roll_call_dialog(location: MinutesLocation, fact: ResolutionFact) -> Fa
     def build_command(typed: dict[str, Any]) -> CorrectRollCall:
         return CorrectRollCall(resolution_id=fact.id, party_id=typed["party_id"], choice=BallotChoice(typed["choice"]))
 
-    first = fact.roll_call[0][0]
-    values = {"party_id": first, "choice": answers[first]}
+    first_id, _name, _choice = fact.roll_call[0]
+    values = {"party_id": first_id, "choice": answers[first_id]}
     call = location.context.opened.minutes.correct_roll_call
     return dialog.open_with(location.build_draft_name("call", fact.id), values, build_command, call, "party_id")
