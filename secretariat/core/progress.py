@@ -1,7 +1,5 @@
 """Report the progress of long actions and let the user cancel them, independently of Qt."""
 
-_REPORT_INTERVAL_S = 0.1
-
 from __future__ import annotations
 
 import threading
@@ -11,6 +9,8 @@ from contextlib import contextmanager
 
 from secretariat.core.errors import OperationCancelledError
 from secretariat.core.i18n import for_screen
+
+_REPORT_INTERVAL_S = 0.1
 
 
 class Progress:

@@ -198,6 +198,7 @@ def format_markdown(parts: Iterable[MarkdownPart]) -> str:
     """
     paragraphs: list[str] = []
     markers: list[str] = []  # of the last item at each depth
+
     for part in parts:
         if isinstance(part, MarkdownTable):
             paragraphs.append(_format_table(part))
