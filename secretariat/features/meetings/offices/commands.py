@@ -92,10 +92,13 @@ class TypeUpElection:
     @property
     def is_scored(self) -> bool:
         """Return whether every candidate has a score."""
-        return bool(self.candidates) and all(set(candidate.votes) - {None} for candidate in self.candidates)
+        if not self.candidates:
+            return False
+        return all(any(votes is not None for votes in candidate.votes) for candidate in self.candidates)
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)
+
         people = [candidate.person for candidate in self.candidates]
         elected = [candidate for candidate in self.candidates if candidate.is_elected]
         keys = {name_key(person) if isinstance(person, str) else person for person in people}
@@ -103,10 +106,12 @@ class TypeUpElection:
             check.add_error("person_0", N_("Type the name of at least one candidate."))
         elif len(keys) < len(people) or any(candidate.person in self.leaving_ids for candidate in elected):
             check.add_error("person_0", N_("The same person is listed twice. Remove one of the two lines."))
+
         if self.seats is not None and len(elected) > self.seats and not self.is_scored:
             check.add_error("seats", N_("More people are elected than there are seats. Say who was not elected."))
         if self.ends_on and self.ends_at_next_assembly:
             check.add_error("ends_on", N_("Choose either a date or the next assembly."))
+
         scores = [votes for candidate in self.candidates for votes in candidate.votes if votes is not None]
         if min(self.for_count or 0, self.against_count or 0, self.abstention_count or 0, *scores) < 0:
             check.add_error("for_count", N_("A number of votes cannot be negative."))
@@ -116,4 +121,5 @@ class TypeUpElection:
             check.add_error("for_count", N_("Also enter the number of votes in favour."))
         elif self.has_list_counts and scores:
             check.add_error("for_count", N_("Enter either one vote for the whole list or each candidate’s votes."))
+
         check.finish()

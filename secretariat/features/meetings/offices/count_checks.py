@@ -47,14 +47,13 @@ def load_list_rules(session: Session, meeting: Meeting, election: Election, vote
 def check_against_attendance(session: Session, meeting: Meeting, count: int, at: datetime) -> Electorate:
     """Return the voters. Raises ``InconsistentCountsError`` if ``count`` exceeds the votes present."""
     voters = load_electorate_at(session, meeting, at)
+
     # The time of the vote is unknown, and some may have left since.
-    attendance = load_attendance_records(session, meeting.id)
-    left = (
-        row.votes
-        for row in attendance
-        if row.presence is AttendanceStatus.PRESENT and row.party_id not in voters.channels
-    )
-    present = voters.votes + sum(left)
+    present = voters.votes
+    for row in load_attendance_records(session, meeting.id):
+        if row.presence is AttendanceStatus.PRESENT and row.party_id not in voters.channels:
+            present += row.votes
+
     if 0 < present < count:
         raise InconsistentCountsError(
             N_(
@@ -68,9 +67,10 @@ def check_against_attendance(session: Session, meeting: Meeting, count: int, at:
 
 
 def find_count_problem(session: Session, meeting: Meeting, election: Election, at: datetime) -> str:
-    """Say why the stored figures no longer fit the attendance; empty if they do."""
+    """Return why the stored figures no longer fit the attendance; empty if they do."""
     if election.stated is None or election.is_by_board:
         return ""
+
     tally = VoteTally(
         for_count=election.for_count or 0,
         against_count=election.against_count or 0,
@@ -78,21 +78,25 @@ def find_count_problem(session: Session, meeting: Meeting, election: Election, a
     )
     vote = ListVote.from_json(election.stated)
     count = sum(vote.by_college.values(), tally).total
+
     for round_ in election_queries.load_rounds(session, election.id):
         best = max((row.votes for row in election_queries.load_candidate_votes(session, round_.id)), default=0)
         count = max(count, round_.ballot_count, best + round_.blank_count + round_.null_count)
         tally = replace(tally, blank_count=round_.blank_count, null_count=round_.null_count)
     if not count:
         return ""
+
     try:
         voters = check_against_attendance(session, meeting, count, at)
     except InconsistentCountsError as error:
         return str(error)
     if election.for_count is None:  # Scores and weighted results do not depend on the attendance.
         return ""
+
     rules = load_list_rules(session, meeting, election, voters)
     if rules.weights is not None:
         return _(NEEDS_COLLEGES_MESSAGE)
+
     is_adopted = decide_resolution((GroupTally(tally=tally),), rules, vote.casting).is_adopted
     candidates = election_queries.load_candidates(session, election.id)
     is_reversed = bool(vote.rejected_ids) if is_adopted else any(row.elected_in for row in candidates)

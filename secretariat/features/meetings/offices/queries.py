@@ -20,6 +20,7 @@ from secretariat.features.meetings.models.meetings import Meeting, MeetingAgenda
 from secretariat.features.meetings.models.voting import Candidate, Election
 from secretariat.features.meetings.offices.rows import ElectableBody, ElectionChoices
 from secretariat.features.meetings.offices.text import (
+    ListCounts,
     describe_list_vote,
     format_board,
     format_elected_to,
@@ -43,20 +44,18 @@ from secretariat.features.members.models import Party
 def load_election_choices(
     session: Session, meeting_id: int, item_id: int | None, election_id: int | None
 ) -> ElectionChoices:
+    """Load what the dialog needs to type up an election, or to correct the one with ``election_id``."""
     meeting = session.get_one(Meeting, meeting_id)
     title = session.get_one(MeetingAgendaItem, item_id).title if item_id else ""
+
     query = select(Committee).where(Committee.kind != CommitteeKind.ASSEMBLY).order_by(Committee.position, Committee.id)
     committees = list(session.scalars(query))
     has_board = any(body.kind is CommitteeKind.BOARD and has_mandates(session, body.id) for body in committees)
     for kind in GOVERNING_KINDS - {body.kind for body in committees}:
         committees.append(Committee(kind=kind, name=_(kind.label), includes_officers=True))
-    elects_board = is_board_election_title(title) or (has_board and not is_office_election_title(title))
-    board_ids = {body.id for body in committees if body.kind is CommitteeKind.BOARD}
-    earlier = load_records_by(session, Election.meeting_id, meeting_id)
-    board_item_ids = {row.agenda_item_id for row in earlier if row.is_closed and row.body_id in board_ids}
-    if item_id in board_item_ids or (board_item_ids and not is_board_election_title(title)):
-        elects_board = False  # The bureau follows the board.
-    likeliest = CommitteeKind.BOARD if elects_board and meeting.kind in ASSEMBLIES else CommitteeKind.BUREAU
+
+    # Each sort is stable and takes priority over those before it.
+    likeliest = _guess_elected_kind(session, meeting, item_id, title, committees, has_board=has_board)
     committees.sort(key=lambda body: (body.kind is not likeliest, body.kind not in GOVERNING_KINDS))
     if meeting.kind is MeetingKind.COMMISSION:
         committees.sort(key=lambda body: body.id != meeting.body_id)
@@ -64,10 +63,12 @@ def load_election_choices(
     if election_id is not None:
         election = election_queries.load_election_row(session, session.get_one(Election, election_id), meeting.held_on)
         committees.sort(key=lambda body: body.id != election.body_id)
+
     statutes = load_meeting_statutes(session, meeting)
     candidate_ids = [row.person_id for row in election.candidates if row.person_id] if election else []
     mandates = load_mandate_rows(session, meeting.held_on)
     dated_ids = {row.body_id for row in mandates if SINCE_ALWAYS < row.starts_on < meeting.held_on}
+
     return ElectionChoices(
         meeting_id=meeting_id,
         item_id=item_id,
@@ -90,6 +91,20 @@ def load_election_choices(
         colleges=tuple(sorted(load_meeting_college_weights(session, meeting))) if statutes.votes_by_college else (),
         has_casting_vote=statutes.casting_vote,
     )
+
+
+def _guess_elected_kind(
+    session: Session, meeting: Meeting, item_id: int | None, title: str, committees: list[Committee], *, has_board: bool
+) -> CommitteeKind:
+    """Guess from an agenda item's title and the meeting's other elections whether it elects the board or the bureau."""
+    board_ids = {body.id for body in committees if body.kind is CommitteeKind.BOARD}
+    earlier = load_records_by(session, Election.meeting_id, meeting.id)
+    board_item_ids = {row.agenda_item_id for row in earlier if row.is_closed and row.body_id in board_ids}
+    if item_id in board_item_ids or (board_item_ids and not is_board_election_title(title)):
+        return CommitteeKind.BUREAU  # The bureau follows the board.
+
+    elects_board = is_board_election_title(title) or (has_board and not is_office_election_title(title))
+    return CommitteeKind.BOARD if elects_board and meeting.kind in ASSEMBLIES else CommitteeKind.BUREAU
 
 
 def _were_offices_won_with_board_seats(session: Session, day: date) -> bool:
@@ -142,11 +157,11 @@ def _load_figures(session: Session, election: Election) -> Iterator[str]:
                 label=_("Votes") if round_.number == 1 else _("Second round"),
                 names=format_list(scores),
             )
-    if election.mandate_ends_on and any(map(keeps_seat, candidates)):
+
+    winner_count = sum(keeps_seat(candidate) for candidate in candidates)
+    if election.mandate_ends_on and winner_count:
         until = format_date(election.mandate_ends_on)
-        yield ngettext(
-            "The mandate ends on {date}.", "The mandates end on {date}.", sum(map(keeps_seat, candidates)), date=until
-        )
+        yield ngettext("The mandate ends on {date}.", "The mandates end on {date}.", winner_count, date=until)
 
 
 @document_language()
@@ -156,14 +171,18 @@ def load_statement(session: Session, election: Election) -> str:
     named = _load_winners(session, election, rejected_ids)
     if not named:
         return ""
+
     body = session.get_one(Committee, election.body_id)
-    kind = MeetingKind.BOARD if election.is_by_board else session.get_one(Meeting, election.meeting_id).kind
+    # Offices already imply the bureau.
     is_implied = body.kind is CommitteeKind.BUREAU and all(row.offices or row.title for row, _text in named)
+    elected_to = "" if is_implied else format_elected_to(body.kind, body.name)
+
+    kind = MeetingKind.BOARD if election.is_by_board else session.get_one(Meeting, election.meeting_id).kind
     board_query = select(Committee.name).where(Committee.kind == CommitteeKind.BOARD)
     board_name = session.scalar(board_query) if kind is MeetingKind.BOARD else None
     voters = format_board(board_name) if board_name else format_deciding_committee(kind, "")
-    elected_to = "" if is_implied else format_elected_to(body.kind, body.name)
-    counts = (election.for_count, election.against_count, election.abstention_count)
+
+    counts = ListCounts(election.for_count, election.against_count, election.abstention_count)
     if rejected_ids:
         return format_rejected_list(voters, elected_to, [text for _row, text in named], counts)
     return format_election_statement(
@@ -181,9 +200,11 @@ def load_remarks(session: Session, election: Election) -> str:
     """State what was entered beside the vote: offices after a live count, acceptance and term."""
     if election.leaving_ids is None:
         return ""
+
     winners = _load_winners(session, election)
     sentences = list(describe_list_vote(ListVote.from_json(election.stated)))
-    if election.stated is None and (officers := [text for row, text in winners if row.offices or row.title]):
+    officers = [text for row, text in winners if row.offices or row.title]
+    if officers and election.stated is None:
         sentences.append(_("The offices are given to {names}.", names=format_list(officers)))
     if winners and election.is_accepted and election.stated is not None:
         sentences.append(
@@ -215,24 +236,17 @@ def _load_winners(
     session: Session, election: Election, rejected_ids: tuple[int, ...] = ()
 ) -> list[tuple[Candidate, str]]:
     """Load the winners, or a rejected list, by rank and family name, each with the words for person and office."""
-    winners = sorted(
-        (
-            row
-            for row in election_queries.load_candidates(session, election.id)
-            if keeps_seat(row) or row.id in rejected_ids
-        ),
-        key=lambda row: PROTOCOL_ORDER[next(iter(row.offices), MandateFunction.MEMBER)],
-    )
+    candidates = election_queries.load_candidates(session, election.id)
+    winners = [row for row in candidates if keeps_seat(row) or row.id in rejected_ids]
+    winners.sort(key=lambda row: PROTOCOL_ORDER[row.offices[0] if row.offices else MandateFunction.MEMBER])
 
     # One election words all its offices the same way.
     civilities = {row.id: session.get_one(Party, row.person_id).civility for row in winners}
     is_neutral = any(needs_neutral_office(civilities[row.id], row.offices, row.title) for row in winners)
-    return [
-        (
-            row,
-            format_winner(
-                row.name, civilities[row.id], row.organisation, row.offices, row.title, is_neutral=is_neutral
-            ),
-        )
-        for row in winners
-    ]
+
+    named = []
+    for row in winners:
+        civility = civilities[row.id]
+        text = format_winner(row.name, civility, row.organisation, row.offices, row.title, is_neutral=is_neutral)
+        named.append((row, text))
+    return named

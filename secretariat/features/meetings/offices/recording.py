@@ -97,7 +97,11 @@ _PERSON_COLUMNS = (
 
 
 def record_election(unit: WriteUnit, meeting: Meeting, command: TypeUpElection) -> Election:
-    """Store an election and apply it to the mandates. The caller has locked the meeting."""
+    """Store an election and apply it to the mandates. The caller has locked the meeting.
+
+    Raises ``InconsistentCountsError`` for impossible figures, ``VoteStateError`` if the result of a live count would
+    change, and another ``UserError`` if the committee, the seats or the offices are not allowed.
+    """
     election = None if command.election_id is None else unit.load(Election, command.election_id, command.version)
     former_result = None if election is None else _load_result(unit, election)
 
@@ -150,7 +154,10 @@ def _settle_next_election(unit: WriteUnit, body_id: int, day: date) -> None:
 
 
 def delete_election(unit: WriteUnit, meeting: Meeting, election: Election) -> None:
-    """Delete an election that was not counted live, and give the seats and offices back to their former holders."""
+    """Delete an election that was not counted live, and give the seats and offices back to their former holders.
+
+    Raises ``VoteStateError`` if it was counted live or has imported ballots.
+    """
     _clear_rounds(unit, election)
     with reapply_elections(unit, meeting.held_on):
         for candidate in election_queries.load_candidates(unit.session, election.id):
@@ -165,6 +172,7 @@ def _match_counted_candidates(unit: WriteUnit, election: Election, command: Type
     winners: dict[object, Candidate] = {row.person_id: row for row in candidates if keeps_seat(row)}
     named = {typed.person for typed in command.candidates if typed.is_elected}
     wrong = [row for person, row in winners.items() if person not in named]
+
     # With two wrong names, nothing would tell whose votes are whose.
     if len(wrong) > 1 or not len(named) == len(winners) == len(command.candidates):
         raise VoteStateError(
@@ -173,6 +181,7 @@ def _match_counted_candidates(unit: WriteUnit, election: Election, command: Type
                 " a time."
             )
         )
+
     for typed in command.candidates:
         if typed.person not in winners:
             rival = next((row for row in candidates if row.person_id == typed.person), None)
@@ -208,9 +217,11 @@ def _clear_rounds(unit: WriteUnit, election: Election) -> None:
     is_live = election.stated is None and (bool(rounds) or election.is_closed)
     if is_live or has_imported_ballots(unit.session, OnlineBox.election_id, election.id):
         raise VoteStateError(RECORDED_LIVE_MESSAGE, title=election.title)
+
     for round_ in rounds:
-        for row in (*election_queries.load_candidate_votes(unit.session, round_.id), round_):
+        for row in election_queries.load_candidate_votes(unit.session, round_.id):
             unit.delete(row)
+        unit.delete(round_)
 
 
 def _check_counts(unit: WriteUnit, meeting: Meeting, command: TypeUpElection) -> None:
@@ -223,6 +234,7 @@ def _check_counts(unit: WriteUnit, meeting: Meeting, command: TypeUpElection) ->
         if ballots.ballot_count is not None and needed > ballots.ballot_count:
             raise InconsistentCountsError(N_("There are more votes than voters. Correct the figures."))
         count = max(count, needed, ballots.ballot_count or 0)
+
     if count and not command.is_by_board:
         check_against_attendance(unit.session, meeting, count, unit.now)
 
@@ -238,8 +250,10 @@ def _decide_list(unit: WriteUnit, meeting: Meeting, election: Election, command:
         rules = load_list_rules(session, meeting, election, voters)
         if voters.votes and command.college_counts:
             check_no_excess_votes(unit, meeting, voters, command.college_counts)
+
     if rules.weights is not None and command.for_count is not None:
         raise ValidationError({"for_count": UserError(NEEDS_COLLEGES_MESSAGE)})
+
     ballots = next(iter(command.rounds), StatedBallots())
     tally = replace(command.list_tally, blank_count=ballots.blank_count or 0, null_count=ballots.null_count or 0)
     decision = decide_resolution(command.college_counts or (GroupTally(tally=tally),), rules, command.casting)
@@ -268,6 +282,7 @@ def _save_election(unit: WriteUnit, meeting: Meeting, election: Election | None,
     body = resolve_committee(unit, command.body_id)
     if meeting.kind is MeetingKind.COMMISSION and body.kind in GOVERNING_KINDS:
         raise UserError(N_("Officers are elected by the assembly, the board or the executive committee."))
+
     if election is None:
         election = _build_election(unit, meeting, body, command.agenda_item_id)
     else:
@@ -277,6 +292,7 @@ def _save_election(unit: WriteUnit, meeting: Meeting, election: Election | None,
         if election.body_id != body.id:
             for candidate in election_queries.load_candidates(unit.session, election.id):
                 take_back_seat(unit, candidate)
+
     election.body_id = body.id
     election.seats = command.seats or sum(candidate.is_elected for candidate in command.candidates)
     election.kind = ElectionKind.SEVERAL
@@ -319,6 +335,7 @@ def _save_candidates(unit: WriteUnit, election: Election, command: TypeUpElectio
             take_back_seat(unit, record)
         _set_person(unit, record, person, typed)
         records.append(unit.add(record))
+
     for record in former:
         if record not in records:
             take_back_seat(unit, record)
@@ -348,11 +365,12 @@ def _save_winners(
 ) -> None:
     """Store the rounds and who won in each. Ask if the scores contradict the winners that were named."""
     counts = _save_rounds(unit, election, records, command)
-    won_in = {
-        record.id: max((number for number, count in counts.items() if record.id in count.votes), default=1)
-        for record, typed in zip(records, command.candidates, strict=True)
-        if typed.is_elected
-    }
+    won_in = {}
+    for record, typed in zip(records, command.candidates, strict=True):
+        if typed.is_elected:
+            round_numbers = [number for number, count in counts.items() if record.id in count.votes]
+            won_in[record.id] = max(round_numbers, default=1)
+
     if command.has_list_counts:
         decision = _decide_list(unit, meeting, election, command)
         _save_list_vote(election, command, decision, tuple(won_in))
@@ -361,22 +379,31 @@ def _save_winners(
             unit.notices.append(_("The list does not have the required majority: nobody is elected."))
     elif command.is_scored:
         computed = _compute_winners(unit, meeting, election, records, counts, won_in)
-        question = ActionQuestion(
-            title=_("Who was elected?"),
-            text=_(
-                "The votes entered give another result. They elect: {names}.",
-                names=format_list([record.name for record in records if record.id in computed]) or "—",
-            ),
-            proposed=_("Follow the votes"),
-            alternative=_("Keep the result entered"),
-        )
-        if len(won_in) > election.seats or computed.keys() == won_in.keys() or not chooses_alternative(question):
+        may_keep_named = len(won_in) <= election.seats and computed.keys() != won_in.keys()
+        computed_names = [record.name for record in records if record.id in computed]
+        keeps_named = may_keep_named and _ask_to_keep_named_winners(computed_names)
+        if not keeps_named:
             won_in = computed
+
     election.seats = command.seats or len(won_in)
     for record in records:
         record.elected_in = won_in.get(record.id)
         if record.elected_in is None:
             take_back_seat(unit, record)
+
+
+def _ask_to_keep_named_winners(computed_names: list[str]) -> bool:
+    """Ask whether to keep the winners that the user named, although the votes elect ``computed_names``."""
+    question = ActionQuestion(
+        title=_("Who was elected?"),
+        text=_(
+            "The votes entered give another result. They elect: {names}.",
+            names=format_list(computed_names) or "—",
+        ),
+        proposed=_("Follow the votes"),
+        alternative=_("Keep the result entered"),
+    )
+    return chooses_alternative(question)
 
 
 def _compute_winners(
@@ -395,6 +422,7 @@ def _compute_winners(
         running = [record for record in records if record.id not in won_in]
         if not count.ballot_count and number < max(counts):  # The absolute majority is unknown.
             running = [record for record in running if named.get(record.id) == number]
+
         outcome = compute_round_outcome(
             (copy_fields(Contender, record) for record in running),
             count,
@@ -406,6 +434,7 @@ def _compute_winners(
             tie_break=election.tie_break,
         )
         won_in |= dict.fromkeys(outcome.elected, number)
+
         if outcome.tie is not None:
             preferred = [id_ for id_ in outcome.tie.contender_ids if named.get(id_) == number]
             if len(preferred) > outcome.tie.seats:
@@ -421,22 +450,23 @@ def _save_rounds(
     """Store the rounds that have figures and return them by number. Their time of typing is never printed."""
     counts = {}
     for index, ballots in enumerate(command.rounds):
-        votes = {
-            record.id: count
-            for record, typed in zip(records, command.candidates, strict=True)
-            if (count := _get_votes(typed, index)) is not None
-        }
-        if votes or ballots.ballot_count or ballots.blank_count or ballots.null_count:
-            round_ = ElectionRound(
-                election_id=election.id, number=index + 1, state=RoundState.CLOSED, opened_at=unit.now
-            )
-            counts[index + 1] = RoundCount(
-                ballot_count=ballots.ballot_count or 0,
-                blank_count=ballots.blank_count or 0,
-                null_count=ballots.null_count or 0,
-                votes=votes,
-            )
-            save_round_count(unit, unit.add(round_), counts[index + 1])
+        votes = {}
+        for record, typed in zip(records, command.candidates, strict=True):
+            count = _get_votes(typed, index)
+            if count is not None:
+                votes[record.id] = count
+        if not (votes or ballots.ballot_count or ballots.blank_count or ballots.null_count):
+            continue
+
+        number = index + 1
+        round_ = ElectionRound(election_id=election.id, number=number, state=RoundState.CLOSED, opened_at=unit.now)
+        counts[number] = RoundCount(
+            ballot_count=ballots.ballot_count or 0,
+            blank_count=ballots.blank_count or 0,
+            null_count=ballots.null_count or 0,
+            votes=votes,
+        )
+        save_round_count(unit, unit.add(round_), counts[number])
     return counts
 
 
@@ -446,6 +476,7 @@ def _save_offices(
     """Store the offices won, and who is re-elected."""
     body = unit.get(Committee, election.body_id)
     sitting = {member.person_id: member for member in load_sitting_members(unit.session, body, meeting.held_on)}
+
     for record, typed in zip(records, command.candidates, strict=True):
         record.functions = [office.value for office in PROTOCOL_ORDER if office in typed.offices]
         record.title = collapse_spaces(typed.title)
@@ -454,10 +485,15 @@ def _save_offices(
             record.title = custom_title  # The civility gives a usual title its gender.
         record.replaces_offices = typed.replaces_offices
         record.is_newcomer = typed.is_newcomer
+
         member = None if record.person_id is None else sitting.get(record.person_id)
-        won = set(typed.offices) - {MandateFunction.MEMBER}
-        is_same = member is not None and won <= set(member.offices) and custom_title in ("", member.title)
-        record.is_reelected = typed.is_reelected if member is None else is_same and not typed.is_newcomer
+        if member is None:
+            record.is_reelected = typed.is_reelected
+        else:
+            won = set(typed.offices) - {MandateFunction.MEMBER}
+            has_same_offices = won <= set(member.offices) and custom_title in ("", member.title)
+            record.is_reelected = has_same_offices and not typed.is_newcomer
+
     filled = [office for record in records if keeps_seat(record) for office in record.offices]
     if MandateFunction.PRESIDENT in filled and sum(office in PRESIDENCY for office in filled) > 1:
         raise UserError(N_("Several people share the presidency. Choose “Co-president” for each of them."))

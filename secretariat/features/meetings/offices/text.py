@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
+from typing import NamedTuple
 
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list
@@ -20,6 +21,14 @@ from secretariat.features.members.rules.members import Gender, infer_gender
 _USUAL_BOARD_NAME = re.compile(r"ca|conseil( d.administration)?|board( of directors)?")
 # The article of any other name is unknown.
 _MASCULINE_NAME = re.compile(r"(comite|conseil|college|collectif|directoire|bureau)\b")
+
+
+class ListCounts(NamedTuple):
+    """Hold the figures of a vote on a whole list; None if a figure was not entered."""
+
+    for_count: int | None
+    against_count: int | None
+    abstention_count: int | None
 
 
 def format_board(name: str) -> str:
@@ -48,13 +57,12 @@ def format_election_statement(
     elected_to: str,
     reelected: Sequence[str],
     elected: Sequence[str],
-    counts: tuple[int | None, int | None, int | None],
+    counts: ListCounts,
     is_unanimous: bool,
 ) -> str:
     """State who elects whom, in plain text: sentences, or paragraphs with bulleted lists for many people.
 
-    ``is_feminine`` is the grammatical gender of ``voters``. ``counts`` are the votes for, against and the abstentions
-    on the whole list.
+    ``is_feminine`` is the grammatical gender of ``voters``.
     """
     is_listed = len(reelected) + len(elected) > MAX_NAMES_IN_SENTENCE
     clauses = []
@@ -85,9 +93,7 @@ def format_election_statement(
     return _("{result}, by {votes}.", result=sentence, votes=votes)
 
 
-def format_rejected_list(
-    voters: str, elected_to: str, names: Sequence[str], counts: tuple[int | None, int | None, int | None]
-) -> str:
+def format_rejected_list(voters: str, elected_to: str, names: Sequence[str], counts: ListCounts) -> str:
     listed = f"{elected_to} {format_list(names)}".strip()
     sentence = _("{voters} does not elect {names}", voters=capitalise_first(voters), names=listed)
     votes = _format_counts(*counts)
@@ -133,7 +139,8 @@ def format_winner(
 
     is_standard_title = bool(offices) and normalize(title) == normalize(format_offices_title(offices, "Mme"))
     if title and not (is_neutral and is_standard_title):
-        return _("{name} as {office}", name=name, office=title if title[:2].isupper() else title[0].lower() + title[1:])
+        is_acronym = title[:2].isupper()
+        return _("{name} as {office}", name=name, office=title if is_acronym else title[0].lower() + title[1:])
     if not offices:
         return name
     if offices[0] is MandateFunction.MEMBER:

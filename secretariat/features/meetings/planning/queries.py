@@ -36,18 +36,17 @@ def load_meeting_plan(session: Session, meeting: Meeting, today: date) -> Meetin
     statutes = load_meeting_statutes(session, meeting)
     agenda = load_agenda_records(session, meeting.id)
     documents = load_document_records(session, meeting.id)
+
     election_rows = session.execute(
         select(Election.id, Election.agenda_item_id).where(Election.meeting_id == meeting.id)
     ).all()
-    elections = [row.id for row in election_rows]
+    election_ids = [row.id for row in election_rows]
     items_with_election = {row.agenda_item_id for row in election_rows}
     resolutions = session.scalars(select(Resolution).where(Resolution.meeting_id == meeting.id))
     items_with_text = {resolution.agenda_item_id for resolution in resolutions if resolution.text}
-    unprepared = [
-        item
-        for item in agenda
-        if item.ballot is not Ballot.NONE and item.id not in items_with_election | items_with_text
-    ]
+    prepared_ids = items_with_election | items_with_text
+    unprepared = [item for item in agenda if item.ballot is not Ballot.NONE and item.id not in prepared_ids]
+
     deadlines = compute_deadlines(
         copy_fields(
             PlanningContext,
@@ -56,25 +55,27 @@ def load_meeting_plan(session: Session, meeting: Meeting, today: date) -> Meetin
             territory=association_queries.load_association_detail(session).territory,
             today=today,
             convened_on=None if load_unsent_convocations(session, meeting.id) else meeting.convened_on,
-            has_election=bool(elections or meeting.candidacy_text) or any(is_election(item) for item in agenda),
+            has_election=bool(election_ids or meeting.candidacy_text) or any(is_election(item) for item in agenda),
             may_have_auditor=association_queries.load_member_kind(session).has_organisations,
             agenda=tuple(item.subject for item in agenda),
             attached=tuple(document.title for document in documents if document.state is DocumentState.ATTACHED),
             expected=tuple(document.title for document in documents if document.state is DocumentState.EXPECTED),
         )
     )
-    candidates = select(func.count()).where(Candidate.election_id.in_(elections), Candidate.withdrawn_at.is_(None))
+
+    candidates = select(func.count()).where(Candidate.election_id.in_(election_ids), Candidate.withdrawn_at.is_(None))
     proxies = select(func.count()).where(Proxy.meeting_id == meeting.id, Proxy.withdrawn_at.is_(None))
     second = None
     if meeting.state is MeetingState.QUORUM_FAILED:
         second = load_second_meeting_window(session, meeting, today)
+
     return copy_fields(
         MeetingPlan,
         meeting,
         meeting_id=meeting.id,
         today=today,
         deadlines=deadlines,
-        candidate_count=session.scalar(candidates) or 0 if elections else 0,
+        candidate_count=(session.scalar(candidates) or 0) if election_ids else 0,
         proxy_count=session.scalar(proxies) or 0,
         second=second,
         to_write=tuple(item.title for item in unprepared if not is_election(item) and not item.details.strip()),
@@ -96,14 +97,17 @@ def load_second_meeting_window(session: Session, meeting: Meeting, today: date) 
     second_id = session.scalar(
         select(Meeting.id).where(Meeting.first_meeting_id == meeting.id, Meeting.state != MeetingState.CANCELLED)
     )
+
     earliest_on = compute_earliest_second_meeting(meeting.held_on, statutes)
     proposed_on = max(earliest_on, today)
     territory = association_queries.load_association_detail(session).territory
     while compute_convocation_deadline(proposed_on, statutes, territory, today).is_late:
         proposed_on += timedelta(days=1)
+
     proxies = select(func.count()).where(
         Proxy.meeting_id == meeting.id, Proxy.withdrawn_at.is_(None), Proxy.is_given_in_session.is_(False)
     )
+    within_days = statutes.second_within_days
     return SecondMeetingWindow(
         proposed_on=proposed_on,
         proxy_count=session.scalar(proxies) or 0,
@@ -115,7 +119,7 @@ def load_second_meeting_window(session: Session, meeting: Meeting, today: date) 
         is_cautious=statutes.assumes_clear_days,
         article=statutes.articles.get("second_gap_days", ""),
         meeting_id=second_id,
-        latest_on=meeting.held_on + timedelta(days=within) if (within := statutes.second_within_days) else None,
+        latest_on=meeting.held_on + timedelta(days=within_days) if within_days else None,
     )
 
 

@@ -109,57 +109,62 @@ class MeetingDeadline:
 def compute_deadlines(meeting: PlanningContext) -> tuple[MeetingDeadline, ...]:
     """Compute the deadlines of a meeting in date order, ending with the meeting itself."""
     statutes = meeting.statutes
-    deadlines = [_build_sending_deadline(meeting)] if meeting.kind in ASSEMBLIES or statutes.sets_notice else []
+    deadlines = []
+    if meeting.kind in ASSEMBLIES or statutes.sets_notice:
+        deadlines.append(_build_sending_deadline(meeting))
     if meeting.has_accounts and meeting.may_have_auditor:
-        deadlines.append(
-            _build_deadline(
-                meeting,
-                PlanningStep.AUDITORS,
-                AUDITORS_DAYS,
-                AUDITORS_ARTICLE,
-                is_clear=False,
-                is_advisory=True,
-                is_done=any(guess_subject(title) is AgendaSubject.ACCOUNTS for title in meeting.attached),
-            )
-        )
+        deadlines.append(_build_auditors_deadline(meeting))
+
     if meeting.kind in ASSEMBLIES:
         if meeting.attached or meeting.expected or meeting.has_accounts:
-            deadlines.append(
-                _build_deadline(
-                    meeting,
-                    PlanningStep.DOCUMENTS,
-                    statutes.documents_days,
-                    statutes.articles.get("documents_days", ""),
-                    is_clear=statutes.specifies_clear_days,
-                    is_cautious=statutes.assumes_clear_days,
-                    is_done=bool(meeting.attached) and not meeting.expected,
-                    is_advisory=not statutes.specifies("documents_days"),
-                )
-            )
-        candidacy_days = statutes.compute_candidacy_closing_days(meeting.held_on)
-        if meeting.has_election and (candidacy_days or meeting.candidacies_due_on):
-            deadlines.append(
-                _build_deadline(
-                    meeting,
-                    PlanningStep.CANDIDACIES,
-                    candidacy_days,
-                    statutes.articles.get("candidacies_days", ""),
-                    chosen_on=meeting.candidacies_due_on,
-                )
-            )
+            deadlines.append(_build_documents_deadline(meeting))
+        days = statutes.compute_candidacy_closing_days(meeting.held_on)
+        if meeting.has_election and (days or meeting.candidacies_due_on):
+            article = statutes.articles.get("candidacies_days", "")
+            chosen_on = meeting.candidacies_due_on
+            deadlines.append(_build_deadline(meeting, PlanningStep.CANDIDACIES, days, article, chosen_on=chosen_on))
+
     if statutes.proxies_allowed and (meeting.proxies_due_on is not None or statutes.proxies_days):
-        deadlines.append(
-            _build_deadline(
-                meeting,
-                PlanningStep.PROXIES,
-                statutes.proxies_days,
-                statutes.articles.get("proxies_days", ""),
-                chosen_on=meeting.proxies_due_on,
-            )
-        )
+        deadlines.append(_build_proxies_deadline(meeting))
     deadlines.append(_build_deadline(meeting, PlanningStep.MEETING, 0, ""))
+
     order = list(PlanningStep)
     return tuple(sorted(deadlines, key=lambda deadline: (deadline.on, order.index(deadline.step))))
+
+
+def _build_auditors_deadline(meeting: PlanningContext) -> MeetingDeadline:
+    return _build_deadline(
+        meeting,
+        PlanningStep.AUDITORS,
+        AUDITORS_DAYS,
+        AUDITORS_ARTICLE,
+        is_advisory=True,
+        is_done=any(guess_subject(title) is AgendaSubject.ACCOUNTS for title in meeting.attached),
+    )
+
+
+def _build_documents_deadline(meeting: PlanningContext) -> MeetingDeadline:
+    statutes = meeting.statutes
+    return _build_deadline(
+        meeting,
+        PlanningStep.DOCUMENTS,
+        statutes.documents_days,
+        statutes.articles.get("documents_days", ""),
+        is_clear=statutes.specifies_clear_days,
+        is_cautious=statutes.assumes_clear_days,
+        is_done=bool(meeting.attached) and not meeting.expected,
+        is_advisory=not statutes.specifies("documents_days"),
+    )
+
+
+def _build_proxies_deadline(meeting: PlanningContext) -> MeetingDeadline:
+    return _build_deadline(
+        meeting,
+        PlanningStep.PROXIES,
+        meeting.statutes.proxies_days,
+        meeting.statutes.articles.get("proxies_days", ""),
+        chosen_on=meeting.proxies_due_on,
+    )
 
 
 def _build_sending_deadline(meeting: PlanningContext) -> MeetingDeadline:
@@ -195,8 +200,11 @@ def _build_deadline(
     is_done: bool = False,
     is_advisory: bool = False,
 ) -> MeetingDeadline:
-    ruled_on = meeting.held_on - timedelta(days=days + (is_clear or is_cautious))
+    # Clear days count neither the day of the deadline nor that of the meeting.
+    extra_days = 1 if is_clear or is_cautious else 0
+    ruled_on = meeting.held_on - timedelta(days=days + extra_days)
     on = chosen_on or ruled_on
+
     return MeetingDeadline(
         step=step,
         on=on,
@@ -243,10 +251,11 @@ class DefaultAgendaItem:
 
 
 _END_OF_SEASON_MONTHS = 3
+_EARLY_MONTHS = 6
 
 
 def compute_agenda_years(years: FinancialYears, held_on: date) -> dict[str, str]:
-    """Return the year labels of an assembly's reports (``past_year``), budget (``year``) and dues (``next_year``).
+    """Return the financial years of an assembly's reports (``past_year``), budget (``year``) and dues (``next_year``).
 
     An assembly reports on the last completed year. In the last three months of a season, such as June for a September
     season, it reports on the season that is ending, and votes both the budget and the dues of the next. So does
@@ -258,7 +267,7 @@ def compute_agenda_years(years: FinancialYears, held_on: date) -> dict[str, str]
 
     closing_months = 1 if current.ends_on.month == 12 else _END_OF_SEASON_MONTHS
     # Early in a short year, the accounts of the one before still await their approval.
-    is_early = held_on < add_months(current.starts_on, 6)
+    is_early = held_on < add_months(current.starts_on, _EARLY_MONTHS)
     if add_months(held_on, closing_months) > current.ends_on and not is_early:
         return {"past_year": current.label, "year": following.label, "next_year": following.label}
     return {"past_year": previous.label, "year": current.label, "next_year": following.label}

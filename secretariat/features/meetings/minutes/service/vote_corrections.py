@@ -70,10 +70,15 @@ from secretariat.features.meetings.voting.service.vote_recalculation import (
 )
 
 _VOTE_NOT_OVER_MESSAGE = N_("This vote is not over. Enter the votes on the live meeting screen.")
+_STATES_WITHOUT_CORRECTION = (MeetingState.OPEN, MeetingState.QUORUM_FAILED, MeetingState.CANCELLED)
+_DECIDED = (ResolutionState.ADOPTED, ResolutionState.REJECTED)
 
 
 class RecountActions(MinutesTextActions):
-    """Correct proclaimed counts. Methods raise ``UserError`` for signed minutes or an unfinished vote."""
+    """Correct proclaimed counts.
+
+    Methods raise ``MinutesLockedError`` for finished minutes and ``VoteStateError`` for a vote that is not over.
+    """
 
     def correct_round(self, command: RecordRound) -> None:
         """Correct the counts of a closed election round.
@@ -88,21 +93,20 @@ class RecountActions(MinutesTextActions):
             unit.label(N_("Round {number} of “{title}” counted"), number=round_.number, title=election.title)
             if round_.figures is None:
                 raise VoteStateError(_VOTE_NOT_OVER_MESSAGE)
+
             stored = RoundFigures.from_json(round_.figures)
             count = command.to_count()
-            ids = {*stored.elected, *stored.staying}
-            check_only_candidates_counted(count, ids)
-            moment = load_attendance_at(unit.session, meeting, AssemblyPart.ORDINARY, stored.at, meeting.held_on)
-            votes = load_electorate(unit.session, meeting, moment, round_id=round_.id).votes
+            contender_ids = {*stored.elected, *stored.staying}
+            check_only_candidates_counted(count, contender_ids)
+            attendance = load_attendance_at(unit.session, meeting, AssemblyPart.ORDINARY, stored.at, meeting.held_on)
+            votes = load_electorate(unit.session, meeting, attendance, round_id=round_.id).votes
             check_round_count(count, election.kind, stored.seats, votes_present=votes)
-            candidates = (
-                candidate
-                for candidate in election_queries.load_candidates(unit.session, election.id)
-                if candidate.id in ids
-            )
+
+            candidates = election_queries.load_candidates(unit.session, election.id)
+            contenders = [candidate for candidate in candidates if candidate.id in contender_ids]
             undrawn = {"drawn_rank": None} if stored.level else {}  # Any lot was drawn in a later round.
             outcome = compute_round_outcome(
-                (copy_fields(Contender, candidate, **undrawn) for candidate in candidates),
+                (copy_fields(Contender, candidate, **undrawn) for candidate in contenders),
                 count,
                 kind=election.kind,
                 seats=stored.seats,
@@ -114,6 +118,7 @@ class RecountActions(MinutesTextActions):
             tied_ids = outcome.tie.contender_ids if outcome.tie is not None else ()
             if tied_ids != stored.level or set(outcome.elected) != set(stored.elected):
                 raise ResultWouldChangeError(WINNERS_DIFFER_MESSAGE)
+
             save_round_count(unit, round_, count)
             round_.figures = replace(
                 stored,
@@ -125,43 +130,49 @@ class RecountActions(MinutesTextActions):
             self._touch_minutes(unit, meeting)
 
     def correct_roll_call(self, command: CorrectRollCall) -> None:
-        """Correct a voter's roll-call choice and decide the vote again. Raises ``NotAVoterError``."""
+        """Correct a voter's roll-call choice and decide the vote again.
+
+        Raises ``NotAVoterError`` if that party did not vote in the roll call.
+        """
         with self._store.write() as unit:
             resolution = unit.get(Resolution, command.resolution_id)
             meeting = lock_unsigned_meeting(unit, resolution.meeting_id)
             if resolution.figures is None:
                 raise VoteStateError(_VOTE_NOT_OVER_MESSAGE)
+
             stored = VoteFigures.from_json(resolution.figures)
             vote = load_named_votes(unit.session, resolution.id).get(command.party_id)
             if vote is None or vote.counted_as in ADVANCE_CHANNELS:
                 raise build_not_a_voter_error(unit, command.party_id)
             vote.choice = command.choice
-            moment = load_attendance_at(unit.session, meeting, resolution.part, stored.at, meeting.held_on)
-            recount_named_votes(
-                unit, resolution.id, load_electorate(unit.session, meeting, moment, resolution_id=resolution.id)
-            )
+
+            attendance = load_attendance_at(unit.session, meeting, resolution.part, stored.at, meeting.held_on)
+            electorate = load_electorate(unit.session, meeting, attendance, resolution_id=resolution.id)
+            recount_named_votes(unit, resolution.id, electorate)
             figures = vote_recalculation.recompute_vote(unit, meeting, resolution, stored)
             vote_recalculation.save_corrected_result(unit, resolution, figures)
             self._touch_minutes(unit, meeting)
-
-
-_UNDECIDED = (MeetingState.OPEN, MeetingState.QUORUM_FAILED, MeetingState.CANCELLED)
 
 
 class VoteCorrectionActions(MinutesTextActions):
     """Correct votes from the minutes. Methods raise ``UserError`` once the minutes are signed."""
 
     def write_resolution(self, command: WriteResolution) -> None:
-        """Complete or correct a resolution's text, voted or not, without changing its figures."""
+        """Complete or correct a resolution's text, voted or not, without changing its figures.
+
+        Raises ``StaleRecordError`` if a colleague changed the values in ``command.over``.
+        """
         with self._store.write() as unit:
             resolution = unit.get(Resolution, command.resolution_id)
             meeting = lock_unsigned_meeting(unit, resolution.meeting_id)
             unit.label(N_("Text of resolution {number} recorded"), number=resolution.number)
             check_value_unchanged(command.over, (resolution.text, resolution.presented_text, resolution.amended_by))
+
             former_text = resolution.text
             resolution.text = command.text.strip()
             if settle_vote_subject(unit, meeting, resolution, former_text):
                 unit.notices.extend(vote_recalculation.decide_typed_up_vote_again(unit, meeting, resolution))
+
             resolution.presented_text = command.presented_text.strip()
             resolution.amended_by = collapse_spaces(command.amended_by) if resolution.presented_text else ""
             self._touch_minutes(unit, meeting)
@@ -188,6 +199,7 @@ class VoteCorrectionActions(MinutesTextActions):
                 replace_awaited_reference(unit, meeting, resolution.agenda_item_id, key)
                 self._touch_minutes(unit, meeting, key, command.spot)
                 return resolution.id
+
             stored = VoteFigures.from_json(resolution.figures) if resolution.figures else None
             named = load_named_votes(unit.session, resolution.id).values()
             is_roll_call = any(vote.counted_as not in ADVANCE_CHANNELS for vote in named)
@@ -195,6 +207,7 @@ class VoteCorrectionActions(MinutesTextActions):
                 raise VoteStateError(
                     N_("The figures of this vote cannot be edited here. Write the correction below it.")
                 )
+
             replace_counts(unit, resolution.id, command.counts, keep=ADVANCE_CHANNELS)
             figures = compute_vote_figures_at(unit, meeting, resolution, command.at, command.casting)
             if not figures.tally.total:
@@ -215,12 +228,10 @@ class VoteCorrectionActions(MinutesTextActions):
             self._touch_minutes(unit, meeting)
 
 
-_DECIDED = (ResolutionState.ADOPTED, ResolutionState.REJECTED)
-
-
 def _get_or_add_resolution(unit: WriteUnit, meeting: Meeting, command: CorrectVote) -> Resolution:
     if command.resolution_id is not None:
         return unit.get(Resolution, command.resolution_id)
+
     title = collapse_spaces(command.title)
     if title or command.agenda_item_id is None:
         return add_resolution(unit, meeting, command.agenda_item_id, title)
@@ -235,17 +246,14 @@ def _save_stated_vote(
     """Store a result typed up afterwards. A missing quorum is left to the checks of the minutes."""
     if resolution.figures is not None and resolution.stated is None:
         raise VoteStateError(N_("The outcome of resolution {number} is already recorded."), number=resolution.number)
+
     was_decided = resolution.state in _DECIDED
     tally = sum((count.tally for count in command.counts), VoteTally())
     outcome = command.outcome or (ResolutionState.ADOPTED if stated.is_unanimous else None)
-    if outcome is not None and outcome not in _DECIDED and (tally.total or stated.is_unanimous):
-        raise VoteStateError(
-            N_("A vote that did not take place cannot have figures. Clear the boxes, or change the result.")
-        )
-    if stated.is_unanimous and (tally.for_count if outcome is ResolutionState.REJECTED else tally.against_count):
-        raise VoteStateError(N_("These figures are not unanimous. Correct them, or untick “Unanimously”."))
+    _check_stated_outcome(stated, outcome, tally)
     if resolution.election_id is not None and was_decided and outcome not in (None, resolution.state):
         raise ResultWouldChangeError(WINNERS_DIFFER_MESSAGE)
+
     replace_counts(unit, resolution.id, command.counts, keep=ADVANCE_CHANNELS)
     if command.majority is not None:
         _set_majority_share(unit, meeting, resolution, *command.majority)
@@ -255,6 +263,7 @@ def _save_stated_vote(
     resolution.stated = stated.to_json()
     resolution.title = collapse_spaces(command.title) or resolution.title
     resolution.method = stated.method or resolution.method
+
     if any(count.tally.total for count in load_counts(unit.session, resolution.id)):
         figures = compute_vote_figures_at(unit, meeting, resolution, command.at, command.casting)
         resolution.opened_at = command.at
@@ -264,13 +273,28 @@ def _save_stated_vote(
     else:
         shortfall = find_unanimity_shortfall(unit.session, meeting, resolution, command.at)
         if outcome is ResolutionState.ADOPTED and shortfall is not None:
-            raise VoteStateError(shortfall[0], **shortfall[1])
+            message, values = shortfall
+            raise VoteStateError(message, **values)
         unit.label(N_("Result of “{title}” recorded"), title=resolution.title)
         resolution.state = outcome
         resolution.figures = None
-        resolution.opened_at = resolution.closed_at = None
+        resolution.opened_at = None
+        resolution.closed_at = None
+
     if not was_decided and resolution.state in _DECIDED:
         apply_slate_result(unit, meeting, resolution)
+
+
+def _check_stated_outcome(stated: StatedResult, outcome: ResolutionState | None, tally: VoteTally) -> None:
+    """Reject figures that contradict the outcome or the unanimity that the user stated."""
+    if outcome is not None and outcome not in _DECIDED and (tally.total or stated.is_unanimous):
+        raise VoteStateError(
+            N_("A vote that did not take place cannot have figures. Clear the boxes, or change the result.")
+        )
+
+    dissenting_count = tally.for_count if outcome is ResolutionState.REJECTED else tally.against_count
+    if stated.is_unanimous and dissenting_count:
+        raise VoteStateError(N_("These figures are not unanimous. Correct them, or untick “Unanimously”."))
 
 
 def _set_majority_share(
@@ -287,8 +311,9 @@ def _set_majority_share(
 
 
 def _check_vote_time(unit: WriteUnit, meeting: Meeting, command: CorrectVote, today: date) -> None:
-    if meeting.state in _UNDECIDED:
+    if meeting.state in _STATES_WITHOUT_CORRECTION:
         raise VoteStateError(N_("Cannot add a vote: the meeting has not taken place, was cancelled or had no quorum."))
+
     live_meeting = live_meeting_queries.load_live_meeting_record(unit.session, meeting.id)
     if live_meeting is not None and live_meeting.opened_at is not None and live_meeting.closed_at is not None:
         if not live_meeting.opened_at <= command.at <= live_meeting.closed_at:
