@@ -79,6 +79,28 @@ class VoteContext:
 def build_election_blocks(fact: ElectionFact, heading: str = "") -> list[str]:
     """Write an election as Markdown blocks: seats, candidates, votes per round, winners and their term."""
     blocks = [] if is_same_name(fact.title, heading) else [f"**{fact.title}**"]
+    blocks.append(_format_election_introduction(fact))
+
+    for round_ in fact.rounds:
+        # After the last round, seats stay vacant.
+        reported_round = replace(round_, needs_next=False) if round_ is fact.rounds[-1] else round_
+        blocks += build_election_round_blocks(
+            reported_round, of_several=len(fact.rounds) > 1, is_secret=bool(fact.is_secret)
+        )
+
+    if fact.is_missing:
+        blocks.append(_("The result was not entered."))
+    elif len(fact.elected) > MAX_NAMES_IN_SENTENCE:
+        blocks += _build_winner_list_blocks(fact)
+    elif fact.rounds or fact.elected or fact.is_typed_up:
+        blocks.append(format_election_winners(fact))
+    elif fact.candidates:
+        blocks.append(_("This election is not held."))
+    return [block for block in blocks if block]
+
+
+def _format_election_introduction(fact: ElectionFact) -> str:
+    """State the seats and the way of voting, and the candidates unless the first round or the result names them all."""
     sentences = []
     if not fact.is_typed_up or fact.seats > len(fact.elected):
         sentences.append(
@@ -91,31 +113,18 @@ def build_election_blocks(fact: ElectionFact, heading: str = "") -> list[str]:
         )
     if fact.is_secret is not None and (fact.rounds or fact.elected):
         sentences.append(_("The ballot is secret.") if fact.is_secret else _("The vote is open."))
-    listed = {candidate.who for round_ in fact.rounds[:1] for candidate in round_.candidates}
+
+    in_first_round = {candidate.who for candidate in fact.rounds[0].candidates} if fact.rounds else set()
+    named_later = in_first_round or set(fact.elected)
     if fact.lists:
         sentences += [
             _("List “{name}”: {names}.", name=name, names=join_formatted_names(people)) for name, people in fact.lists
         ]
-    elif not (listed or set(fact.elected)).issuperset(fact.candidates):
+    elif not named_later.issuperset(fact.candidates):
         sentences.append(format_candidates_sentence(fact))
     elif not (fact.candidates or fact.elected or fact.is_missing or fact.is_typed_up):
         sentences.append(_("There are no candidates."))
-    blocks.append(join_sentences(*sentences))
-    for round_ in fact.rounds:
-        # After the last round, seats stay vacant.
-        reported_round = replace(round_, needs_next=False) if round_ is fact.rounds[-1] else round_
-        blocks += build_election_round_blocks(
-            reported_round, of_several=len(fact.rounds) > 1, is_secret=bool(fact.is_secret)
-        )
-    if fact.is_missing:
-        blocks.append(_("The result was not entered."))
-    elif len(fact.elected) > MAX_NAMES_IN_SENTENCE:
-        blocks += _build_winner_list_blocks(fact)
-    elif fact.rounds or fact.elected or fact.is_typed_up:
-        blocks.append(format_election_winners(fact))
-    elif fact.candidates:
-        blocks.append(_("This election is not held."))
-    return [block for block in blocks if block]
+    return join_sentences(*sentences)
 
 
 def format_candidates_sentence(fact: ElectionFact) -> str:
@@ -140,34 +149,15 @@ def format_slate_elected(fact: ElectionFact, counts: str) -> str:
 def build_election_round_blocks(fact: RoundFact, *, of_several: bool = True, is_secret: bool = True) -> list[str]:
     """Write an election round as Markdown blocks: ballots, majority, votes, seats and ties."""
     blocks = []
-    moved = format_movement_sentences(fact.movements)
-    if moved:
-        blocks.append(" ".join(moved))
+    if movements := format_movement_sentences(fact.movements):
+        blocks.append(" ".join(movements))
     if not fact.has_quorum:
         blocks.append(add_reason(_("The vote is held without a quorum."), fact.no_quorum_reason))
+
     if fact.is_typed_up:
-        counts = (
-            (fact.ballot_count, ngettext("{count} person voting", "{count} people voting", fact.ballot_count)),
-            (fact.blank_count, ngettext("{count} blank", "{count} blank", fact.blank_count)),
-            (fact.null_count, ngettext("{count} spoilt", "{count} spoilt", fact.null_count)),
-        )
-        if known := ", ".join(text for count, text in counts if count):
-            blocks.append(_("**{title}**: {counts}.", title=_("Count") if is_secret else _("Vote"), counts=known))
-        return [*blocks, _format_votes_table(fact)] if fact.candidates else blocks
-    title = _("{rank} round", rank=capitalise_first(spell_ordinal(fact.number))) if of_several else _("Count")
-    expressed = ngettext("{count} vote cast", "{count} votes cast", fact.expressed)
-    # A show of hands has no ballots.
-    if is_secret:
-        count_line = _(
-            "**{title}**: {ballots}, {blank}, {null}, {expressed}.",
-            title=title,
-            ballots=ngettext("{count} ballot", "{count} ballots", fact.ballot_count),
-            blank=ngettext("{count} blank", "{count} blank", fact.blank_count),
-            null=ngettext("{count} spoilt", "{count} spoilt", fact.null_count),
-            expressed=expressed,
-        )
-    else:
-        count_line = _("**{title}**: {counts}.", title=title, counts=expressed)
+        return [*blocks, *_build_typed_up_round_blocks(fact, is_secret=is_secret)]
+
+    count_line = _format_round_counts(fact, of_several=of_several, is_secret=is_secret)
     summary = RoundSummary(
         is_absolute=fact.is_absolute,
         needed=fact.needed or 0,
@@ -178,13 +168,49 @@ def build_election_round_blocks(fact: RoundFact, *, of_several: bool = True, is_
         tie_break=fact.tie_break,
         is_approved=fact.is_approved,
     )
+
     blocks.append(f"{count_line} {format_round_majority(summary)}" if fact.needed is not None else count_line)
     blocks.append(" ".join(fact.online))
     blocks.append(_format_votes_table(fact))
-    decided = (format_seats_filled(summary) if fact.seats is not None else "", format_tie_break(summary))
-    blocks.append(" ".join(sentence for sentence in decided if sentence))
+    seats_filled = format_seats_filled(summary) if fact.seats is not None else ""
+    blocks.append(join_sentences(seats_filled, format_tie_break(summary)))
     blocks.append(" ".join(_describe_withdrawals(fact)))
     return [block for block in blocks if block]
+
+
+def _build_typed_up_round_blocks(fact: RoundFact, *, is_secret: bool) -> list[str]:
+    """Write the figures that were entered for a round; a count of zero is unknown."""
+    counts = []
+    if fact.ballot_count:
+        counts.append(ngettext("{count} person voting", "{count} people voting", fact.ballot_count))
+    if fact.blank_count:
+        counts.append(ngettext("{count} blank", "{count} blank", fact.blank_count))
+    if fact.null_count:
+        counts.append(ngettext("{count} spoilt", "{count} spoilt", fact.null_count))
+
+    blocks = []
+    if counts:
+        title = _("Count") if is_secret else _("Vote")
+        blocks.append(_("**{title}**: {counts}.", title=title, counts=", ".join(counts)))
+    if fact.candidates:
+        blocks.append(_format_votes_table(fact))
+    return blocks
+
+
+def _format_round_counts(fact: RoundFact, *, of_several: bool, is_secret: bool) -> str:
+    title = _("{rank} round", rank=capitalise_first(spell_ordinal(fact.number))) if of_several else _("Count")
+    expressed = ngettext("{count} vote cast", "{count} votes cast", fact.expressed)
+    if not is_secret:  # A show of hands has no ballots.
+        return _("**{title}**: {counts}.", title=title, counts=expressed)
+
+    return _(
+        "**{title}**: {ballots}, {blank}, {null}, {expressed}.",
+        title=title,
+        ballots=ngettext("{count} ballot", "{count} ballots", fact.ballot_count),
+        blank=ngettext("{count} blank", "{count} blank", fact.blank_count),
+        null=ngettext("{count} spoilt", "{count} spoilt", fact.null_count),
+        expressed=expressed,
+    )
 
 
 def _format_votes_table(fact: RoundFact) -> str:
@@ -193,14 +219,13 @@ def _format_votes_table(fact: RoundFact) -> str:
         return _("Nobody took part in the vote.")
     if not fact.candidates:
         return _("No candidate received a vote.")
+
     counts = (_("Yes"), _("No")) if fact.is_approved else (_("Votes"),)
     titles = (_("Candidate"), *counts, _("Result"))
     rows = [f"| {' | '.join(titles)} |", f"|---|{'---:|' * len(counts)}:---:|"]
-    rows += [
-        f"| {candidate.who.text} | {candidate.votes} | "
-        f"{f'{candidate.against} | ' if fact.is_approved else ''}{_format_result(candidate)} |"
-        for candidate in sorted(fact.candidates, key=lambda candidate: (not candidate.is_elected, -candidate.votes))
-    ]
+    for candidate in sorted(fact.candidates, key=lambda candidate: (not candidate.is_elected, -candidate.votes)):
+        votes = f"{candidate.votes} | {candidate.against}" if fact.is_approved else str(candidate.votes)
+        rows.append(f"| {candidate.who.text} | {votes} | {_format_result(candidate)} |")
     return "\n".join(rows)
 
 
@@ -262,55 +287,44 @@ def _build_winner_list_blocks(fact: ElectionFact) -> list[str]:
 
 def format_election_winners(fact: ElectionFact) -> str:
     """Format an election's winners with any yes/no counts, the end of their term and the vacant seats."""
+    winners = escape_markdown_paragraphs(fact.statement) if fact.statement else _format_winners_sentence(fact)
+    return join_sentences(winners, *_describe_term_and_vacancies(fact))
+
+
+def _format_winners_sentence(fact: ElectionFact) -> str:
+    """State who is elected; empty if the only winners declined their seats."""
+    if not fact.elected:
+        return "" if any(round_.declined for round_ in fact.rounds) else _("Nobody is elected.")
+
     count = len(fact.elected)
     elected = _format_elected(fact)
-    approved = [
-        _(
-            "{name} ({yes} yes, {no} no)",
-            name=candidate.person or candidate.who.text,
-            yes=candidate.votes,
-            no=candidate.against,
+    if approved := _list_approved_winners(fact):
+        names = format_list(approved)
+        return ngettext("Is {elected}: {names}.", "Are {elected}: {names}.", count, elected=elected, names=names)
+
+    names = join_formatted_names(fact.elected)
+    if fact.is_unanimous:
+        return ngettext(
+            "{names} is {elected} unanimously.",
+            "{names} are {elected} unanimously.",
+            count,
+            names=names,
+            elected=elected,
         )
-        for round_ in fact.rounds
-        for candidate in sorted(round_.candidates, key=lambda candidate: -candidate.votes)
-        if round_.is_approved and candidate.is_elected and candidate.who in fact.elected
-    ]
-    sentences = []
-    if fact.statement:
-        sentences.append(escape_markdown_paragraphs(fact.statement))
-    elif approved:
-        sentences.append(
-            ngettext(
-                "Is {elected}: {names}.",
-                "Are {elected}: {names}.",
-                count,
-                elected=elected,
-                names=format_list(approved),
-            )
-        )
-    elif fact.elected and fact.is_unanimous:
-        sentences.append(
-            ngettext(
-                "{names} is {elected} unanimously.",
-                "{names} are {elected} unanimously.",
-                count,
-                names=join_formatted_names(fact.elected),
-                elected=elected,
-            )
-        )
-    elif fact.elected:
-        sentences.append(
-            ngettext(
-                "{names} is {elected}.",
-                "{names} are {elected}.",
-                count,
-                names=join_formatted_names(fact.elected),
-                elected=elected,
-            )
-        )
-    elif not any(round_.declined for round_ in fact.rounds):
-        sentences.append(_("Nobody is elected."))
-    return " ".join((*sentences, *_describe_term_and_vacancies(fact)))
+    return ngettext("{names} is {elected}.", "{names} are {elected}.", count, names=names, elected=elected)
+
+
+def _list_approved_winners(fact: ElectionFact) -> list[str]:
+    """List the winners of yes/no rounds with their counts, those with most votes first in each round."""
+    winners = []
+    for round_ in fact.rounds:
+        if not round_.is_approved:
+            continue
+        for candidate in sorted(round_.candidates, key=lambda candidate: -candidate.votes):
+            if candidate.is_elected and candidate.who in fact.elected:
+                name = candidate.person or candidate.who.text
+                winners.append(_("{name} ({yes} yes, {no} no)", name=name, yes=candidate.votes, no=candidate.against))
+    return winners
 
 
 def _describe_term_and_vacancies(fact: ElectionFact) -> list[str]:
@@ -365,7 +379,10 @@ def find_usual_rules(resolutions: Sequence[ResolutionFact], items: Sequence[Item
     """
 
     def find_shared(texts: list[str]) -> str:
-        return next((text for text, count in Counter(texts).most_common(1) if count > 1 and all(texts)), "")
+        if not texts or not all(texts):
+            return ""
+        text, count = Counter(texts).most_common(1)[0]
+        return text if count > 1 else ""
 
     voted = [fact for fact in resolutions if fact.state in _VOTED]
     stated_voters = [_format_voters(fact) for fact in voted if not _result_implies_voters(fact)]
@@ -385,19 +402,23 @@ def build_usual_rule_blocks(resolutions: Sequence[ResolutionFact], items: Sequen
     """State once how the resolutions were voted, by which majority and with how many votes, if they share these."""
     usual = find_usual_rules(resolutions, items)
     voted = [fact for fact in resolutions if fact.state in _VOTED]
+
     way = ""
-    rule = usual.rule
     if usual.way and all(_format_way(fact) == usual.way for fact in voted):
         way = _("The resolutions are voted {way}.", way=usual.way)
     elif usual.way:
         way = _("Unless stated otherwise, the resolutions are voted {way}.", way=usual.way)
+
+    rule = usual.rule
     if rule and any(_format_rule(fact) != rule for fact in voted):
         rule = _("Unless stated otherwise, {rule}", rule=rule[0].lower() + rule[1:])
+
     voters = usual.voters[:1].lower() + usual.voters[1:]
     if voters and all(_format_voters(fact) == usual.voters for fact in voted):
         voters = _("For each resolution, {sentence}", sentence=voters)
     elif voters:
         voters = _("Unless stated otherwise, {rule}", rule=voters)
+
     return [join_sentences(way, rule, voters)] if way or rule or voters else []
 
 
@@ -407,30 +428,48 @@ def build_resolution_blocks(fact: ResolutionFact, context: VoteContext | None = 
     name = _("Resolution") if context.is_only_resolution else capitalise_first(format_resolution_ordinal(fact.number))
     if fact.title and not is_same_name(fact.title, context.heading):
         name = _("{resolution}: {title}", resolution=name, title=fact.title.strip())
-    blocks = [f"**{name.rstrip('.')}.**", *build_resolution_text_blocks(fact)]
-    if len(blocks) > 1 and not blocks[1].startswith(("- ", "**")):
-        blocks[:2] = [join_sentences(*blocks[:2])]
+
+    heading = f"**{name.rstrip('.')}.**"
+    text = build_resolution_text_blocks(fact)
+    # The text goes on the heading's line, unless it starts with a list or with a heading of its own.
+    if text and not text[0].startswith(("- ", "**")):
+        blocks = [join_sentences(heading, text[0]), *text[1:]]
+    else:
+        blocks = [heading, *text]
+
     # The result names a sole winner, but only counts those who are elected together.
     if fact.election is not None and (len(fact.election.candidates) > 1 or not fact.election.elected):
         blocks.append(format_candidates_sentence(fact.election))
+
     remarks = _list_remarks_before_vote(fact, context)
-    is_voted = fact.state in _VOTED
-    result = format_resolution_result(fact, context.chair)
-    blocks.append(join_sentences(*remarks, *(_describe_non_voters(fact) if is_voted else ())))
+    if fact.state in _VOTED:
+        remarks += _describe_non_voters(fact)
+    blocks.append(join_sentences(*remarks))
+
+    blocks += _build_result_blocks(fact, context)
+    return [block for block in blocks if block]
+
+
+def _build_result_blocks(fact: ResolutionFact, context: VoteContext) -> list[str]:
+    """Write a resolution's result, with its way of voting and majority where they are not the usual ones."""
     way = _format_way(fact)
     rule = _format_rule(fact)
     rules = join_sentences(
         _("Vote {way}.", way=way) if way and way != context.way else "", rule if rule != context.rule else ""
     )
+
+    is_voted = fact.state in _VOTED
     if fact.result_text:
-        blocks += [rules if is_voted else "", *escape_markdown_lines(fact.result_text)]
-    elif is_voted:
-        rules = join_sentences(rules, *_describe_voters(fact, context.voters))
-        details = [f"- {_format_college_result(college, fact.empty_boxes)}" for college in fact.colleges]
-        blocks += [rules, *details, result] if details else [join_sentences(result, rules)]
-    else:
-        blocks.append(result)
-    return [block for block in blocks if block]
+        return [rules if is_voted else "", *escape_markdown_lines(fact.result_text)]
+    result = format_resolution_result(fact, context.chair)
+    if not is_voted:
+        return [result]
+
+    rules = join_sentences(rules, *_describe_voters(fact, context.voters))
+    if not fact.colleges:
+        return [join_sentences(result, rules)]
+    colleges = [f"- {_format_college_result(college, fact.empty_boxes)}" for college in fact.colleges]
+    return [rules, *colleges, result]
 
 
 def _list_remarks_before_vote(fact: ResolutionFact, context: VoteContext) -> list[str]:
@@ -442,6 +481,7 @@ def _list_remarks_before_vote(fact: ResolutionFact, context: VoteContext) -> lis
         remarks.append(_append_explanation(fact.late_reason, added))
     elif fact.late_reason:
         remarks.append(_append_explanation(fact.late_reason, _("This resolution was not on the agenda.")))
+
     remarks += format_movement_sentences(fact.movements)
     if fact.state in _VOTED and fact.quorum is not None and not fact.quorum.is_reached:
         remarks.append(format_vote_without_quorum(fact.quorum))
@@ -522,6 +562,7 @@ def _format_voters(fact: ResolutionFact) -> str:
     """Format the sentence giving the votes that could be cast; empty if they were not counted live."""
     if not fact.vote_count or fact.is_typed_up or fact.result_text:
         return ""
+
     if fact.advance_count:
         votes = ngettext("One vote can be cast", "{count} votes can be cast", fact.vote_count)
         parts = []
@@ -532,6 +573,7 @@ def _format_voters(fact: ResolutionFact) -> str:
         if fact.postal_count:
             parts.append(ngettext("one cast by post", "{count} cast by post", fact.postal_count))
         return _("{votes}: {parts}.", votes=votes, parts=format_list(parts))
+
     if fact.present_count in (0, fact.vote_count):
         return ngettext("One vote can be cast.", "{count} votes can be cast.", fact.vote_count)
     return ngettext(
@@ -548,14 +590,11 @@ def _describe_non_voters(fact: ResolutionFact) -> list[str]:
     for voter, reason in fact.recused:
         if reason:
             sentences.append(
-                _(
-                    "{name} takes no part in the debate or the vote ({reason}).",
-                    name=voter.text,
-                    reason=reason,
-                )
+                _("{name} takes no part in the debate or the vote ({reason}).", name=voter.text, reason=reason)
             )
         else:
             sentences.append(_("{name} takes no part in the debate or the vote.", name=voter.text))
+
     if fact.not_voting:
         sentences.append(
             ngettext(
@@ -601,11 +640,13 @@ def format_vote_counts(
         parts.append(ngettext("one against", "{count} against", tally.against_count))
     if tally.abstention_count:
         parts.append(format_abstentions(tally.abstention_count))
+
     blank_and_null = []
     if tally.blank_count:
         blank_and_null.append(ngettext("one blank", "{count} blank", tally.blank_count))
     if tally.null_count:
         blank_and_null.append(ngettext("one spoilt", "{count} spoilt", tally.null_count))
+
     if not parts:
         return ", ".join(blank_and_null)
     text = format_list(parts)
@@ -623,33 +664,30 @@ def format_resolution_result(fact: ResolutionFact, chair: FormattedName | None =
     """Format the minutes' sentence stating that a resolution was adopted, rejected, withdrawn or skipped."""
     if fact.is_missing:
         return _("The result was not entered.")
-    formatter = {
-        ResolutionState.ADOPTED: _format_adopted,
-        ResolutionState.REJECTED: _format_rejected,
-    }.get(fact.state)
-    if fact.election is not None and fact.state is ResolutionState.ADOPTED:
-        if (
-            fact.tally is None
-            or _lacks_votes_for(fact.tally, fact.empty_boxes)
-            or fact.colleges
-            or fact.verdict is not Verdict.REACHED
-            or len(fact.election.elected) < 2
-        ):
-            return _append_explanation(
-                fact.explanation, f"{_format_adopted(fact, chair)} {format_election_winners(fact.election)}"
-            )
-        return _append_explanation(
-            fact.explanation, format_slate_elected(fact.election, format_vote_counts(fact.tally))
-        )
-    if formatter is not None:
-        return _append_explanation(fact.explanation, formatter(fact, chair))
+    return _append_explanation(fact.explanation, _format_outcome(fact, chair))
+
+
+def _format_outcome(fact: ResolutionFact, chair: FormattedName | None) -> str:
+    if fact.state is ResolutionState.ADOPTED:
+        if fact.election is not None:
+            return _format_adopted_slate(fact, fact.election, chair)
+        return _format_adopted(fact, chair)
+    if fact.state is ResolutionState.REJECTED:
+        return _format_rejected(fact, chair)
     if fact.state is ResolutionState.WITHDRAWN:
-        return _append_explanation(fact.explanation, _("This resolution is withdrawn; it is not put to the vote."))
+        return _("This resolution is withdrawn; it is not put to the vote.")
     if fact.quorum is not None and not fact.quorum.is_reached:
-        return _append_explanation(
-            fact.explanation, _format_no_quorum(fact.quorum, has_new_rule=fact.has_new_quorum_rule)
-        )
-    return _append_explanation(fact.explanation, _("This resolution is not put to the vote."))
+        return _format_no_quorum(fact.quorum, has_new_rule=fact.has_new_quorum_rule)
+    return _("This resolution is not put to the vote.")
+
+
+def _format_adopted_slate(fact: ResolutionFact, election: ElectionFact, chair: FormattedName | None) -> str:
+    """State that several candidates are elected together, or else give the resolution's result, then the winners."""
+    tally = fact.tally
+    is_plain_win = len(election.elected) > 1 and not fact.colleges and fact.verdict is Verdict.REACHED
+    if is_plain_win and tally is not None and not _lacks_votes_for(tally, fact.empty_boxes):
+        return format_slate_elected(election, format_vote_counts(tally))
+    return f"{_format_adopted(fact, chair)} {format_election_winners(election)}"
 
 
 def _format_no_quorum(quorum: QuorumFact, *, has_new_rule: bool) -> str:
@@ -660,7 +698,7 @@ def _format_no_quorum(quorum: QuorumFact, *, has_new_rule: bool) -> str:
             "As the quorum is no longer reached ({figures}), this resolution is not put to the vote.", figures=figures
         )
     failed = _("As the quorum is not reached ({figures}), this resolution is not put to the vote.", figures=figures)
-    return " ".join(part for part in (format_quorum_rule_sentence(quorum), failed) if part)
+    return join_sentences(format_quorum_rule_sentence(quorum), failed)
 
 
 def _append_explanation(explanation: str, sentence: str) -> str:
@@ -674,11 +712,13 @@ def _format_adopted(fact: ResolutionFact, chair: FormattedName | None) -> str:
     tally = fact.tally
     if tally is None:
         return _("Resolution **adopted** unanimously.") if fact.is_unanimous else _("Resolution **adopted**.")
+
     if _lacks_votes_for(tally, fact.empty_boxes):
         counts = format_vote_counts(tally, is_in_brackets=True, empty_boxes=fact.empty_boxes)
         if fact.is_unanimous:
             return _("Resolution **adopted** unanimously ({votes}).", votes=counts)
         return _("Resolution **adopted** ({counts}).", counts=counts)
+
     if fact.verdict is Verdict.CASTING_FOR:
         return _(
             "The vote is tied ({counts}). The casting vote {of_chair} decides: this resolution is **adopted**.",
@@ -691,6 +731,7 @@ def _format_adopted(fact: ResolutionFact, chair: FormattedName | None) -> str:
             score=fact.score,
             counts=format_vote_counts(tally, is_in_brackets=True),
         )
+
     is_complete = not fact.is_partial and (fact.is_typed_up or tally.total >= fact.vote_count)
     if tally.is_unanimous and (is_complete or fact.is_unanimous):
         return _("Resolution **adopted** unanimously ({votes}).", votes=format_vote_count(tally.for_count))
@@ -701,9 +742,11 @@ def _format_rejected(fact: ResolutionFact, chair: FormattedName | None) -> str:
     tally = fact.tally
     if tally is None:
         return _("Resolution **rejected**.")
+
     counts = format_vote_counts(tally, is_in_brackets=True, empty_boxes=fact.empty_boxes)
     if _lacks_votes_for(tally, fact.empty_boxes):
         return _("Resolution **rejected**: {counts}.", counts=counts)
+
     if fact.verdict is Verdict.CASTING_AGAINST:
         return _(
             "The vote is tied ({counts}). The casting vote {of_chair} decides: this resolution is **rejected**.",
@@ -720,6 +763,7 @@ def _format_rejected(fact: ResolutionFact, chair: FormattedName | None) -> str:
         return _("The vote is tied ({counts}): this resolution is **rejected**.", counts=counts)
     if fact.verdict is Verdict.NOBODY:
         return _("Nobody voted for or against ({counts}): this resolution is **rejected**.", counts=counts)
+
     text = _("Resolution **rejected**: {counts}.", counts=format_vote_counts(tally))
     if fact.needed and tally.against_count < tally.for_count < fact.needed:
         needed = ngettext("one vote for was needed", "{count} votes for were needed", fact.needed)
@@ -742,6 +786,7 @@ def format_short_result(fact: ResolutionFact) -> str:
         return pgettext("resolution", "withdrawn")
     if fact.state not in _VOTED:
         return "" if fact.is_missing else pgettext("resolution", "not put to the vote")
+
     is_adopted = fact.state is ResolutionState.ADOPTED
     if is_adopted and fact.is_unanimous:
         return pgettext("resolution", "adopted unanimously")
