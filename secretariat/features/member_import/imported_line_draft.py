@@ -19,6 +19,14 @@ LARGE_VALUE_KEYS = ("notes", KEPT_AS_EXTRA)
 NO_NAMES = ("", "0")  # a formula that was never calculated is 0
 
 
+def build_line_key(line: int, *, is_second: bool) -> int:
+    """Return the key under which the choice for a line is given and saved.
+
+    It is the line's number, negated for the second person of a line that was split.
+    """
+    return -line if is_second else line
+
+
 class MemberImportDraft:
     """Hold one imported line.
 
@@ -73,8 +81,8 @@ class MemberImportDraft:
 
     @property
     def key(self) -> int:
-        """Return the key of the line's choice: its number, negated for the second person of a line."""
-        return -self.line if self.is_second else self.line
+        """Return the key of the user's choice for this draft."""
+        return build_line_key(self.line, is_second=self.is_second)
 
     def add_note(self, title: str, cell: str) -> None:
         """Append a cell to the notes of an assembled draft."""

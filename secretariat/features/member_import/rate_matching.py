@@ -101,7 +101,7 @@ class RateMatcher:
 
             # Of two amounts that are as common, the lower one is a discount.
             prices = self._prices[key]
-            proposed = max(prices, key=lambda price: (prices[price], -price), default=None)
+            proposed = max(prices, key=lambda price: (prices[price], price), default=None)
             questions.append(
                 RateQuestion(
                     name=written, count=self._counts[key], answer=answer if is_valid else None, proposed_amount=proposed

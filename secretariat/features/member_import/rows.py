@@ -17,6 +17,7 @@ from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.column_mapping import MemberColumnMapping, detect_column_mapping
 from secretariat.features.member_import.column_questions import ActivityCandidate, ColumnRoleQuestion
 from secretariat.features.member_import.dues_columns import DuesColumnDetector
+from secretariat.features.member_import.imported_line_draft import build_line_key
 from secretariat.features.member_import.order_columns import OrderColumns
 from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
 from secretariat.formats.table_reader import ParsedTable
@@ -294,8 +295,8 @@ class ImportLine:
 
     @property
     def key(self) -> int:
-        """Return the key of the line's choice: its number, negated for the second person of a line."""
-        return -self.line if self.is_second else self.line
+        """Return the key of the user's choice for this line."""
+        return build_line_key(self.line, is_second=self.is_second)
 
     @property
     def is_new(self) -> bool:
@@ -316,14 +317,11 @@ class ImportLine:
     @property
     def changes(self) -> list[str]:
         """Return the differences as text, replacements first, with the old value for an existing member."""
-        return [
-            _(
-                "{field}: {value}",
-                field=difference.label,
-                value=difference.after if self.is_new else f"{difference.before or '—'} → {difference.after}",
-            )
-            for difference in sorted(self.differences, key=lambda difference: not difference.before)
-        ]
+        texts = []
+        for difference in sorted(self.differences, key=lambda difference: not difference.before):
+            value = difference.after if self.is_new else f"{difference.before or '—'} → {difference.after}"
+            texts.append(_("{field}: {value}", field=difference.label, value=value))
+        return texts
 
     @property
     def summary(self) -> str:
@@ -409,9 +407,11 @@ class ImportReport:
         count = self.season.left_out_count
         if not (self.refused or self.doubtful):
             return count
+
         for line in self.lines:
             is_rejected = line.status is LineStatus.REFUSED and not line.done
-            count += is_rejected or (line.needs_choice and not line.is_written)
+            if is_rejected or (line.needs_choice and not line.is_written):
+                count += 1
         return count
 
     @document_language()
@@ -473,7 +473,7 @@ class LazyLines(Sequence[ImportLine]):
             return [self[position] for position in range(*index.indices(len(self)))]
         line = self._cache[index]
         if line is None:
-            line = self._cache[index] = self._build_line(range(len(self))[index])
+            line = self._cache[index] = self._build_line(index % len(self))  # a negative index counts from the end
         return line
 
 

@@ -20,9 +20,14 @@ _HEAD_COUNT = re.compile(
 )
 
 
+def _get_label(cells: Sequence[str]) -> str:
+    """Return the first filled cell of a row, or an empty string."""
+    return next(filter(None, cells), "")
+
+
 def read_price_row(cells: Sequence[str]) -> dict[int, Decimal]:
     """Return the prices by position of a row labelled « Tarifs »; nothing for any other row."""
-    label = next(filter(None, cells), "")
+    label = _get_label(cells)
     if not _PRICE_LABEL.fullmatch(" ".join(split_words(label))):
         return {}
 
@@ -49,14 +54,12 @@ def is_summary_row(cells: Sequence[str]) -> bool:
 
 
 def _starts_with_head_count(cells: Sequence[str]) -> bool:
-    return bool(_HEAD_COUNT.fullmatch(normalize(next(filter(None, cells), ""))))
+    return bool(_HEAD_COUNT.fullmatch(normalize(_get_label(cells))))
 
 
 def read_column_totals(rows: Iterable[Sequence[str]]) -> dict[int, Decimal]:
     """Return the totals by position, from the ``rows`` that are not members. Subtotals are added up."""
-    total_rows = [
-        cells for cells in rows if mentions_total(next(filter(None, cells), "")) or _starts_with_head_count(cells)
-    ]
+    total_rows = [cells for cells in rows if mentions_total(_get_label(cells)) or _starts_with_head_count(cells)]
     # « Total encaissé » may be written under « Total attendu », in the column of the amounts due.
     total_rows = [cells for cells in total_rows if not _OTHER_TOTAL.search(normalize(" ".join(cells)))] or total_rows
     grand_totals = [cells for cells in total_rows if not "".join(cells).lower().startswith(("sous", "sub"))]
@@ -66,6 +69,8 @@ def read_column_totals(rows: Iterable[Sequence[str]]) -> dict[int, Decimal]:
         amounts = [amount for cell in cells if (amount := sum_cell(cell))]
         if not amounts:
             continue
+
+        # A last amount that equals the sum of those above it is their grand total.
         above = sum(amounts[:-1], Decimal(0))
         totals[position] = above if above == amounts[-1] else above + amounts[-1]
     return totals

@@ -66,7 +66,8 @@ class ImportColumnQuestions(Panel):
 
     def _build_box(self, candidate: ActivityCandidate) -> QCheckBox:
         def answer(is_ticked: bool) -> None:
-            self.answered.emit(candidate.position, candidate.role if is_ticked else candidate.declined_role or "")
+            role = candidate.role if is_ticked else candidate.declined_role
+            self.answered.emit(candidate.position, role or "")
 
         sample = candidate.sample[: max(_MAX_BOX_LENGTH - len(candidate.header), 0)].rstrip(", ")
         text = f"{candidate.header} ({sample}…)"

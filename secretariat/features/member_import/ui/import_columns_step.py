@@ -31,8 +31,8 @@ from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.notice_bar import ResultStrip
 
 _SAMPLE_ROWS = 50
-_CUSTOM_PREFIX = "own:"  # followed by the title of a custom field
-_ROLE_PREFIX = "role:"
+_KEYS_BY_ROLE = {role: f"role:{role}" for role in ColumnRole}
+_ROLES_BY_KEY = {key: role for role, key in _KEYS_BY_ROLE.items()}
 _ORGANISATION_ROLES = (
     ColumnRole.PAYMENT,
     ColumnRole.AMOUNT_DUE,
@@ -44,6 +44,12 @@ _ORGANISATION_ROLES = (
 )
 _ENCODINGS = ("utf-8", "cp1252", "cp850", "utf-16")
 _DELIMITERS = (";", ",", "\t", "|")
+_ENCODING_LABELS = {"utf-8": "UTF-8", "utf-8-sig": "UTF-8", "cp1252": "Windows-1252", "cp850": "DOS (cp850)"}
+
+
+def _build_custom_key(name: str) -> str:
+    """Return the key of a custom field in the list of choices, which cannot be that of a field or a role."""
+    return f"own:{name}"
 
 
 def _build_field_choices(
@@ -59,17 +65,20 @@ def _build_field_choices(
     add(_("New custom field"), KEPT_AS_EXTRA)
     for role, title in COLUMN_ROLE_LABELS.items():
         if member_kind.has_persons or role in _ORGANISATION_ROLES:
-            add(_(title), _ROLE_PREFIX + role)
+            add(_(title), _KEYS_BY_ROLE[role])
+
     if custom_names:
         add(_("Custom fields"), None)
     for name in custom_names:
-        add(name, _CUSTOM_PREFIX + name)
+        add(name, _build_custom_key(name))
+
     group = ""
     for field in FIELDS:
         if field.number > contacts or field.key == KEPT_AS_EXTRA:
             continue
         if field.key in COMPANY_KEYS and not member_kind.has_organisations:
             continue
+
         title = _(field.group, number=field.number) if field.number else _(field.group)
         if field.group is MEMBERSHIP and not member_kind.has_organisations:
             title = pgettext("of a person", "Membership")
@@ -91,6 +100,7 @@ class ImportColumnsStep(QWidget):
         self._source: MemberImportSource | None = None
         self._mapping = MemberColumnMapping(keys=())
         self._found_roles: dict[int, ColumnRole] = {}
+
         self.hint = ResultStrip("info")
         self.encoding = ComboField()
         self.encoding.setMinimumContentsLength(12)
@@ -98,29 +108,35 @@ class ImportColumnsStep(QWidget):
         self.delimiter.setMinimumContentsLength(12)
         self.worksheet = ComboField()
         self.has_header = QCheckBox(_("The first row contains headers"))
-        self._labels = (label(_("Encoding"), "small"), label(_("Separator"), "small"), label(_("Worksheet"), "small"))
-        for name, combo in zip(self._labels, (self.encoding, self.delimiter, self.worksheet), strict=True):
+        self._labels = {
+            self.encoding: label(_("Encoding"), "small"),
+            self.delimiter: label(_("Separator"), "small"),
+            self.worksheet: label(_("Worksheet"), "small"),
+        }
+        for combo, name in self._labels.items():
             name.setBuddy(combo)
             combo.setAccessibleName(name.text())
             combo.activated.connect(self.read_options_changed)
             name.hide()
             combo.hide()
         self.has_header.clicked.connect(self.read_options_changed)
+
         self.review = ColumnReview()
         self.review.field_chosen.connect(self._on_field_chosen)
+
         layout = column(spacing=10, margins=(0, 8, 0, 0))
         self.setLayout(layout)
         layout.addLayout(
             row(
                 self.has_header,
                 8,
-                self._labels[0],
+                self._labels[self.encoding],
                 self.encoding,
                 8,
-                self._labels[1],
+                self._labels[self.delimiter],
                 self.delimiter,
                 8,
-                self._labels[2],
+                self._labels[self.worksheet],
                 self.worksheet,
                 None,
             )
@@ -133,6 +149,7 @@ class ImportColumnsStep(QWidget):
         table = source.table
         self._mapping = source.mapping
         self._found_roles = {}
+
         self.review.set_table(
             table.headers,
             [sample.cells for sample in islice(table.rows, _SAMPLE_ROWS)],
@@ -143,6 +160,7 @@ class ImportColumnsStep(QWidget):
             ],
         )
         self._show_read_options(table)
+
         notes = [*table.warnings]
         if source.was_imported:
             notes.insert(0, _("This file was already imported. Your changes will be kept."))
@@ -153,17 +171,20 @@ class ImportColumnsStep(QWidget):
     def _show_read_options(self, table: ParsedTable) -> None:
         encodings = dict.fromkeys((table.encoding, *_ENCODINGS)) if table.encoding else {}
         delimiters = dict.fromkeys((table.delimiter, *_DELIMITERS)) if table.delimiter else {}
-        self.encoding.set_options([(name, _encoding_label(name)) for name in encodings])
+        self.encoding.set_options([(name, _format_encoding(name)) for name in encodings])
         self.encoding.set_value(table.encoding)
-        self.delimiter.set_options([(sign, _delimiter_label(sign)) for sign in delimiters])
+        self.delimiter.set_options([(sign, _format_delimiter(sign)) for sign in delimiters])
         self.delimiter.set_value(table.delimiter)
         self.worksheet.set_options([(name, name) for name in table.sheets])
         self.worksheet.set_value(table.sheet)
-        visibility = (bool(encodings), bool(delimiters), len(table.sheets) > 1)
-        for name, combo, is_shown in zip(
-            self._labels, (self.encoding, self.delimiter, self.worksheet), visibility, strict=True
-        ):
-            name.setVisible(is_shown)
+
+        visibility = {
+            self.encoding: bool(encodings),
+            self.delimiter: bool(delimiters),
+            self.worksheet: len(table.sheets) > 1,
+        }
+        for combo, is_shown in visibility.items():
+            self._labels[combo].setVisible(is_shown)
             combo.setVisible(is_shown)
         self.has_header.setChecked(table.has_header)
         self.has_header.setVisible(table.format != "vcard")
@@ -198,16 +219,18 @@ class ImportColumnsStep(QWidget):
         key = self.review.keys()[position]
         if key == self._compute_combo_key(position):
             return
-        if key.startswith(_ROLE_PREFIX):
-            role = ColumnRole(key.removeprefix(_ROLE_PREFIX))
-            self._mapping = self._mapping.with_column(position, KEPT_AS_EXTRA, role=role)
-        elif key.startswith(_CUSTOM_PREFIX):
-            self._mapping = self._mapping.with_column(position, KEPT_AS_EXTRA, key.removeprefix(_CUSTOM_PREFIX))
+
+        custom_names = {_build_custom_key(name): name for name in self._custom_field_names}
+        if key in _ROLES_BY_KEY:
+            self._mapping = self._mapping.with_column(position, KEPT_AS_EXTRA, role=_ROLES_BY_KEY[key])
+        elif key in custom_names:
+            self._mapping = self._mapping.with_column(position, KEPT_AS_EXTRA, custom_names[key])
         else:
             self._mapping = self._mapping.with_column(position, key)
             if key == KEPT_AS_EXTRA and position in self._found_roles:  # a named field is not read as a payment
                 title = self._mapping.get_extra_field_name(self._source.table, position)
                 self._mapping = self._mapping.with_column(position, key, title)
+
         self._show_chosen_fields()
         self.mapping_changed.emit()
 
@@ -230,10 +253,14 @@ class ImportColumnsStep(QWidget):
         key = self._mapping.keys[position]
         if key != KEPT_AS_EXTRA or self._source is None:
             return key
-        if position in self._mapping.roles or (position in self._found_roles and position not in self._mapping.own):
-            return _ROLE_PREFIX + {**self._found_roles, **self._mapping.roles}[position]
+
+        if position in self._mapping.roles:
+            return _KEYS_BY_ROLE[self._mapping.roles[position]]
+        if position in self._found_roles and position not in self._mapping.own:
+            return _KEYS_BY_ROLE[self._found_roles[position]]
+
         title = normalize(self._mapping.get_extra_field_name(self._source.table, position))
-        return next((_CUSTOM_PREFIX + name for name in self._custom_field_names if normalize(name) == title), key)
+        return next((_build_custom_key(name) for name in self._custom_field_names if normalize(name) == title), key)
 
     def format_counts(self) -> str:
         """Format the numbers of lines and mapped columns, as in « 184 lignes, 12 colonnes importées »."""
@@ -246,11 +273,9 @@ class ImportColumnsStep(QWidget):
         )
 
 
-def _encoding_label(name: str) -> str:
-    return {"utf-8": "UTF-8", "utf-8-sig": "UTF-8", "cp1252": "Windows-1252", "cp850": "DOS (cp850)"}.get(
-        name, name.upper()
-    )
+def _format_encoding(name: str) -> str:
+    return _ENCODING_LABELS.get(name, name.upper())
 
 
-def _delimiter_label(sign: str) -> str:
+def _format_delimiter(sign: str) -> str:
     return {";": _("semicolon ;"), ",": _("comma ,"), "\t": _("tab"), "|": _("bar |")}.get(sign, sign)

@@ -77,6 +77,7 @@ class ImportRateRow(QWidget):
         self.name = question.name
         self.is_activity = is_activity
         self.is_edited = False
+
         new_text = _("New activity") if is_activity else _("New rate")
         self.rate = ComboField([(_NEW_RATE, new_text), *((name, name) for name in names)])
         self.rate.setAccessibleName(_("Rate for “{name}”", name=self.name))
@@ -89,10 +90,12 @@ class ImportRateRow(QWidget):
         else:
             self.payer.addItem(_("per household"), True)
         self.payer.setAccessibleName(_("Per person or per household"))
+
         for widget, width in ((self.rate, 160), (self.amount, 90), (self.payer, 140)):
             widget.setFixedWidth(theme.current().px(width))
         title = ngettext("“{name}” ({count} person)", "“{name}” ({count} people)", question.count, name=self.name)
         self.setLayout(row((ElidedLabel(title), 1), self.rate, self.amount, self.payer))
+
         self.rate.currentIndexChanged.connect(self._on_changed)
         self.payer.currentIndexChanged.connect(self._on_changed)
         self.amount.textChanged.connect(self._on_changed)
@@ -124,7 +127,7 @@ class ImportRateRow(QWidget):
             return RateAnswer(name=self.rate.value())
         if (amount := self.amount.value()) is None or amount < 0:
             return None
-        name = split_priced_name(self.name[:1].upper() + self.name[1:])[0]
+        name, _price = split_priced_name(self.name[:1].upper() + self.name[1:])
         return RateAnswer(name=name, amount=amount, is_per_household=bool(self.payer.value()))
 
 
@@ -142,6 +145,7 @@ class ImportRateQuestions(_RowsPanel):
         if [question.name for question in questions] == [rate_row.name for rate_row in self.rows]:
             self._update_proposals(report)
             return
+
         answered_before = self.answers() or self.answers(of_activities=True)
         edited = {(rate_row.name, rate_row.is_activity): rate_row for rate_row in self.rows if rate_row.is_edited}
         self.rows = []
@@ -149,10 +153,12 @@ class ImportRateQuestions(_RowsPanel):
             self.rows.append(ImportRateRow(question, source.rate_names, source.currency, is_activity=False))
         for question in report.activity_questions:
             self.rows.append(ImportRateRow(question, report.activity_names, source.currency, is_activity=True))
+
         for rate_row in self.rows:
             if former := edited.get((rate_row.name, rate_row.is_activity)):
                 rate_row.copy_answer(former)
             rate_row.changed.connect(self.changed)
+
         self._heading.setText(self._format_heading(report))
         self._show_rows(self.rows)
         # The preview was made with other amounts than those now shown.
@@ -220,6 +226,7 @@ class ImportProposalList(_RowsPanel):
             self._instruction.setText(_("Tick the family ties that are right."))
         else:
             self._instruction.setText(_("Tick the people who live together."))
+
         if [proposal.key for proposal in proposals] != list(self.boxes):
             self.boxes = {proposal.key: self._build_box(proposal.key) for proposal in proposals}
             self._show_rows(list(self.boxes.values()))
@@ -340,21 +347,24 @@ class ImportSeasonQuestions(Panel):
                 [(None, _("Choose…")), *seasons, (_NO_SEASON, _("Not a list of enrolments"))]
             )
         self.season.ask(_("Which season is this list for?") if seasons else "")
+
         lowered = ngettext(
             "{count} amount is below the price. Is this discount for this season only or for every season?",
             "{count} amounts are below the price. Are these discounts for this season only or for every season?",
             summary.lowered_count,
         )
         self.discounts.ask(lowered if summary.lowered_count else "")
+
         changes = summary.protected_changes
         protected = ngettext(
             "{count} due that was requested or paid would change ({first}). This season or from the next?",
             "{count} dues that were requested or paid would change ({first}, etc.). This season or from the next?",
             len(changes),
-            first="".join(changes[:1]),
+            first=changes[0] if changes else "",
         )
         self.protected.ask(protected if changes else "")
         self.protected.setToolTip("\n".join(changes))
+
         self.setVisible(bool(seasons or summary.lowered_count or changes))
 
     def forget(self) -> None:
@@ -380,6 +390,7 @@ class ImportDuesPrompt(Panel):
         self.is_open = True
         self._asks_date = False
         self._context = context
+
         self.text = label("", "strong", wrap=True)
         self.paid_on = DateEdit(DateTense.PAST, get_default_payment_date(context.today()), today=context.today)
         self.paid_on.setFixedWidth(theme.current().px(140))
@@ -387,12 +398,16 @@ class ImportDuesPrompt(Panel):
         self._date_label.setBuddy(self.paid_on)
         self.paid_on.setAccessibleName(self._date_label.text())
         self.paid_on.setToolTip(_("Used for the payments that have no date in the list."))
+
         self.buttons = {
             True: button(_("Record the payments"), icon="check", on=lambda: self.answered.emit(True)),
             False: button(_("Do not record them"), "quiet", on=lambda: self.answered.emit(False)),
         }
         self._caps = {True: KeyCap("Return"), False: KeyCap("Delete")}
-        parts = [part for answer, answer_button in self.buttons.items() for part in (answer_button, self._caps[answer])]
+        parts: list[QWidget] = []
+        for answer, answer_button in self.buttons.items():
+            parts += [answer_button, self._caps[answer]]
+
         self.source = label("", "small", wrap=True)
         self.add(row((column(self.text, self.source, spacing=2), 1), self._date_label, self.paid_on, *parts))
 
@@ -400,13 +415,15 @@ class ImportDuesPrompt(Panel):
         """Hide the explanation and reduce the margins, for a short window. The tooltip keeps the explanation."""
         self.source.setVisible(not is_compact)
         if (layout := self.layout()) is not None:
-            layout.setContentsMargins(*(theme.current().px(margin) for margin in (14, 4 if is_compact else 10) * 2))
+            vertical = 4 if is_compact else 10
+            layout.setContentsMargins(*(theme.current().px(margin) for margin in (14, vertical, 14, vertical)))
 
     def show_question(self, payments: ListedPaymentsSummary, answer: bool | None) -> None:
         """Show the question, or the given answer with a button to reverse it. Without payments, hide the panel."""
         may_record = self._context.opened.imports.may_record_payments
         answer = answer if may_record else False
         self.is_open = answer is None
+
         text_by_answer = {
             None: payments.question,
             True: ngettext("The payment will be imported.", "The {count} payments will be imported.", payments.count),
@@ -415,9 +432,11 @@ class ImportDuesPrompt(Panel):
         self.text.setText(text_by_answer[answer])
         self.source.setText(payments.detail)
         self.setToolTip(payments.detail)
+
         self._asks_date = payments.has_undated and answer is True
         for widget in (self._date_label, self.paid_on):
             widget.setVisible(self._asks_date)
+
         for value, answer_button in self.buttons.items():
             answer_button.setVisible(may_record and value is not answer)
             self._caps[value].setVisible(self.is_open)
