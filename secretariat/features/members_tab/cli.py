@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import re
-from argparse import SUPPRESS, Namespace
-from collections.abc import Iterator, Sequence
+from argparse import SUPPRESS, ArgumentParser, Namespace
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -41,9 +41,13 @@ if TYPE_CHECKING:
 
     from secretariat.application import Application
     from secretariat.features.member_import.rows import ImportAnswers, ImportReport, RateAnswer
-    from secretariat.features.members_tab.member_filter_evaluation import MemberPredicate
+    from secretariat.features.members.rules.filter_criteria import Criterion
+    from secretariat.features.members_tab.member_filter_evaluation import MemberFilterField, MemberPredicate
     from secretariat.features.members_tab.rows import MemberRow
     from secretariat.importing.values import ValueQuestion
+
+_HOUSEHOLD_WORDS = ("household", "foyer")
+_PAYER_WORDS = ("", "person", "personne", *_HOUSEHOLD_WORDS)
 
 
 def list_saved_lists(context: CommandContext, arguments: Namespace) -> None:
@@ -58,14 +62,14 @@ def list_saved_lists(context: CommandContext, arguments: Namespace) -> None:
     rows = app.overview.rows()
     fields = build_filter_fields(app.members.extra_fields(), load_date_fields(app))
     today = app.today
-    summaries = [
-        (
-            name,
-            sum(map(build_list_predicate(criteria, fields, today), rows)),
-            [" ".join(criterion).strip() for criterion in criteria],
-        )
-        for name, criteria in ((saved_list.name, saved_list.criteria) for saved_list in app.members.saved_lists())
-    ]
+
+    summaries = []
+    for saved_list in app.members.saved_lists():
+        predicate = build_list_predicate(saved_list.criteria, fields, today)
+        count = sum(1 for row in rows if predicate(row))
+        criteria = [" ".join(criterion).strip() for criterion in saved_list.criteria]
+        summaries.append((saved_list.name, count, criteria))
+
     if arguments.json:
         echo_json([{"name": name, "count": count, "criteria": criteria} for name, count, criteria in summaries])
     else:
@@ -76,10 +80,12 @@ def list_saved_lists(context: CommandContext, arguments: Namespace) -> None:
 def parse_member_filter(app: Application, arguments: Namespace) -> MemberPredicate | None:
     """Build a member predicate from ``--list`` and ``--where``; with ``--save``, also save the criteria.
 
-    Returns None if none of these options is given.
+    Returns None if none of these options is given. Raises ``NotFoundError`` for an unknown list, and ``UserError``
+    for an invalid criterion.
     """
     if not (arguments.saved or arguments.where or arguments.save is not None):
         return None
+
     from secretariat.features.members.commands import SaveList
     from secretariat.features.members.rules.filter_criteria import Criterion, CriterionOperator
     from secretariat.features.members_tab.member_filter_evaluation import (
@@ -89,43 +95,49 @@ def parse_member_filter(app: Application, arguments: Namespace) -> MemberPredica
         build_filter_fields,
         build_list_predicate,
         load_date_fields,
-        parse_criterion,
     )
 
     fields = build_filter_fields(app.members.extra_fields(), load_date_fields(app), app.member_kind)
     today = app.today
-    saved = next(
-        (
-            saved_list
-            for saved_list in app.members.saved_lists()
-            if normalize(saved_list.name) == normalize(arguments.saved)
-        ),
-        None,
-    )
-    if arguments.saved and saved is None:
-        raise NotFoundError(
-            N_("There is no list named “{name}”. Run “members lists” to see your lists."), name=arguments.saved
-        )
-    criteria = [*(saved.criteria if saved else ())]
-    for expression in arguments.where:
-        key = max(
-            (field_key for field_key in fields if f"{expression} ".startswith(f"{field_key} ")), key=len, default=""
-        )
-        operator, _space, text = expression.removeprefix(key).strip().partition(" ")
-        if not key or operator not in fields[key].field_type.value:
-            choices = ", ".join(fields[key].field_type.value if key else fields)
-            raise UserError(
-                N_("“{text}” is not a valid value. Choose from: {choices}."), text=operator, choices=choices
-            )
-        criteria.append(parse_criterion(fields[key], CriterionOperator(operator), text, today))
+
+    criteria = _load_saved_criteria(app, arguments.saved)
+    criteria += [_parse_where_option(expression, fields, today) for expression in arguments.where]
     if arguments.former:
         criteria.append(Criterion(GROUP, CriterionOperator.IS, FORMER))
+
     if arguments.save is not None:
         saved_criteria = list(criteria)
         if arguments.search:
             saved_criteria.append(Criterion(SEARCH, CriterionOperator.CONTAINS, arguments.search))
         app.members.save_list(SaveList(name=arguments.save, criteria=tuple(saved_criteria)))
     return build_list_predicate(criteria, fields, today)
+
+
+def _load_saved_criteria(app: Application, name: str) -> list[Criterion]:
+    """Return the criteria of the saved list with this name, or none if the name is empty."""
+    for saved_list in app.members.saved_lists():
+        if normalize(saved_list.name) == normalize(name):
+            return list(saved_list.criteria)
+
+    if name:
+        raise NotFoundError(N_("There is no list named “{name}”. Run “members lists” to see your lists."), name=name)
+    return []
+
+
+def _parse_where_option(expression: str, fields: Mapping[str, MemberFilterField], today: date) -> Criterion:
+    """Parse a criterion of the form ``FIELD OPERATOR VALUE``."""
+    from secretariat.features.members.rules.filter_criteria import CriterionOperator
+    from secretariat.features.members_tab.member_filter_evaluation import parse_criterion
+
+    # A custom field's key may contain spaces, so take the longest key that begins the expression.
+    matching_keys = [key for key in fields if f"{expression} ".startswith(f"{key} ")]
+    key = max(matching_keys, key=len, default="")
+
+    operator, _space, text = expression.removeprefix(key).strip().partition(" ")
+    if not key or operator not in fields[key].field_type.value:
+        choices = ", ".join(fields[key].field_type.value if key else fields)
+        raise UserError(N_("“{text}” is not a valid value. Choose from: {choices}."), text=operator, choices=choices)
+    return parse_criterion(fields[key], CriterionOperator(operator), text, today)
 
 
 class ColumnMappingOptionError(UserError):
@@ -135,54 +147,8 @@ class ColumnMappingOptionError(UserError):
 def add_commands(commands: Subparsers) -> None:
     """Register the ``members`` subcommands."""
     members = add_command_group(commands, "members", _("list, import, export members"))
-    list_parser = add_command(members, "list", list_members, _("list the members"), has_json=True)
-    list_parser.add_argument("--search", default="", metavar="TEXT")
-    list_parser.add_argument("--former", action="store_true", help=_("list the former members"))
-    list_parser.add_argument(
-        "--list", default="", metavar=_("NAME"), dest="saved", help=_("only the members of a saved list")
-    )
-    season_help = _("show the season that starts in this year")
-    list_parser.add_argument("--year", type=parse_year_argument, metavar="Y", help=season_help)
-    where_help = _("filter by a criterion, such as “departement is 42” or “group is unpaid”")
-    list_parser.add_argument("--where", action="append", default=[], metavar=_("CRITERION"), help=where_help)
-    list_parser.add_argument("--save", metavar=_("NAME"), help=_("save these criteria as a list"))
-    add_command(members, "lists", list_saved_lists, _("show the saved lists and their member counts"), has_json=True)
-
-    import_parser = add_command(
-        members, "import", import_members, _("import a list (CSV, XLSX, ODS, XLS or vCard)"), has_json=True
-    )
-    import_parser.add_argument("source", metavar="SOURCE")
-    import_parser.add_argument("--dry-run", action="store_true", help=_("show the changes without saving them"))
-    import_parser.add_argument("--map", action="append", default=[], metavar="HEADER=field", dest="mapping")
-    settled_help = _("for a list without payments: the dues were settled before the import")
-    import_parser.add_argument("--settled", action="store_true", help=settled_help)
-    owing_help = _("like --settled, except for this member, who still owes")
-    import_parser.add_argument("--owing", action="append", default=[], metavar=_("NAME"), help=owing_help)
-    households_help = _("accept the proposed households and guardians, and split the lines that name two people")
-    import_parser.add_argument("--households", action="store_true", help=households_help)
-    rate_help = _("say what an unknown rate is: Family=90/household creates it, Teen=Reduced uses an existing one")
-    import_parser.add_argument("--rate", action="append", default=[], metavar=_("NAME=…"), dest="rates", help=rate_help)
-    activity_help = _("say what an unknown activity is: Piano=150 creates it, Singing=Choir uses an existing one")
-    import_parser.add_argument(
-        "--activity", action="append", default=[], metavar=_("NAME=…"), dest="activities", help=activity_help
-    )
-    price_help = _("take what was ordered at this rate as the whole price, not as a deposit")
-    import_parser.add_argument(
-        "--full-price", action="append", default=[], metavar=_("NAME"), dest="full_prices", help=price_help
-    )
-    year_help = _("enrol everybody on the list for the season that starts in this year")
-    import_parser.add_argument("--year", type=parse_year_argument, metavar="Y", help=year_help)
-    value_help = _("say what a value of a column means: 5:Later=unpaid")
-    import_parser.add_argument(
-        "--value", action="append", default=[], metavar="N:VALUE=…", dest="values", help=value_help
-    )
-    import_parser.add_argument("--paid-on", metavar=_("DATE"), help=_("the date of the payments that have none"))
-    import_parser.add_argument("--no-dues", action="store_false", dest="dues", help=_("do not import the payments"))
-    import_parser.add_argument("--dues", action="store_true", default=True, help=SUPPRESS)  # now the default
-    import_parser.add_argument("--doubtful", action="store_true", help=_("create the possible duplicates too"))
-    import_parser.add_argument("--sheet", metavar=_("NAME"), help=_("the worksheet to import"))
-    anyway_help = _("import a file that looks like tickets or a bank statement")
-    import_parser.add_argument("--anyway", action="store_true", help=anyway_help)
+    _add_list_commands(members)
+    _add_import_command(members)
 
     photos_help = _("import a folder of photos named by member or number")
     photos_parser = add_command(members, "photos", import_photos, photos_help)
@@ -193,17 +159,84 @@ def add_commands(commands: Subparsers) -> None:
     )
     export_parser.add_argument("target", metavar="TARGET")
     export_parser.add_argument("--search", default="", metavar="TEXT")
-    export_parser.add_argument("--year", type=parse_year_argument, metavar="Y", help=season_help)
+    _add_season_option(export_parser)
     export_parser.add_argument("--with-former", action="store_true", help=_("include former members"))
+
+
+def _add_season_option(parser: ArgumentParser) -> None:
+    season_help = _("show the season that starts in this year")
+    parser.add_argument("--year", type=parse_year_argument, metavar="Y", help=season_help)
+
+
+def _add_list_commands(members: Subparsers) -> None:
+    list_parser = add_command(members, "list", list_members, _("list the members"), has_json=True)
+    list_parser.add_argument("--search", default="", metavar="TEXT")
+    list_parser.add_argument("--former", action="store_true", help=_("list the former members"))
+    list_parser.add_argument(
+        "--list", default="", metavar=_("NAME"), dest="saved", help=_("only the members of a saved list")
+    )
+    _add_season_option(list_parser)
+    where_help = _("filter by a criterion, such as “departement is 42” or “group is unpaid”")
+    list_parser.add_argument("--where", action="append", default=[], metavar=_("CRITERION"), help=where_help)
+    list_parser.add_argument("--save", metavar=_("NAME"), help=_("save these criteria as a list"))
+
+    add_command(members, "lists", list_saved_lists, _("show the saved lists and their member counts"), has_json=True)
+
+
+def _add_import_command(members: Subparsers) -> None:
+    import_parser = add_command(
+        members, "import", import_members, _("import a list (CSV, XLSX, ODS, XLS or vCard)"), has_json=True
+    )
+    import_parser.add_argument("source", metavar="SOURCE")
+    import_parser.add_argument("--dry-run", action="store_true", help=_("show the changes without saving them"))
+    import_parser.add_argument("--map", action="append", default=[], metavar="HEADER=field", dest="mapping")
+
+    settled_help = _("for a list without payments: the dues were settled before the import")
+    import_parser.add_argument("--settled", action="store_true", help=settled_help)
+    owing_help = _("like --settled, except for this member, who still owes")
+    import_parser.add_argument("--owing", action="append", default=[], metavar=_("NAME"), help=owing_help)
+    households_help = _("accept the proposed households and guardians, and split the lines that name two people")
+    import_parser.add_argument("--households", action="store_true", help=households_help)
+
+    rate_help = _("say what an unknown rate is: Family=90/household creates it, Teen=Reduced uses an existing one")
+    import_parser.add_argument("--rate", action="append", default=[], metavar=_("NAME=…"), dest="rates", help=rate_help)
+    activity_help = _("say what an unknown activity is: Piano=150 creates it, Singing=Choir uses an existing one")
+    import_parser.add_argument(
+        "--activity", action="append", default=[], metavar=_("NAME=…"), dest="activities", help=activity_help
+    )
+    price_help = _("take what was ordered at this rate as the whole price, not as a deposit")
+    import_parser.add_argument(
+        "--full-price", action="append", default=[], metavar=_("NAME"), dest="full_prices", help=price_help
+    )
+
+    year_help = _("enrol everybody on the list for the season that starts in this year")
+    import_parser.add_argument("--year", type=parse_year_argument, metavar="Y", help=year_help)
+    value_help = _("say what a value of a column means: 5:Later=unpaid")
+    import_parser.add_argument(
+        "--value", action="append", default=[], metavar="N:VALUE=…", dest="values", help=value_help
+    )
+    import_parser.add_argument("--paid-on", metavar=_("DATE"), help=_("the date of the payments that have none"))
+    import_parser.add_argument("--no-dues", action="store_false", dest="dues", help=_("do not import the payments"))
+    import_parser.add_argument("--dues", action="store_true", default=True, help=SUPPRESS)  # now the default
+
+    import_parser.add_argument("--doubtful", action="store_true", help=_("create the possible duplicates too"))
+    import_parser.add_argument("--sheet", metavar=_("NAME"), help=_("the worksheet to import"))
+    anyway_help = _("import a file that looks like tickets or a bank statement")
+    import_parser.add_argument("--anyway", action="store_true", help=anyway_help)
 
 
 def list_members(context: CommandContext, arguments: Namespace) -> None:
     """Print the members that match the filters, or suggest similar names if there are none."""
-    predicate = parse_member_filter(context.app, arguments) or (
-        lambda row: row.has_left if arguments.former else row.is_listed
-    )
-    filtered_rows = [row for row in context.app.overview.rows(year=arguments.year) if predicate(row)]
+    predicate = parse_member_filter(context.app, arguments)
+    all_rows = context.app.overview.rows(year=arguments.year)
+    if predicate is not None:
+        filtered_rows = [row for row in all_rows if predicate(row)]
+    elif arguments.former:
+        filtered_rows = [row for row in all_rows if row.has_left]
+    else:
+        filtered_rows = [row for row in all_rows if row.is_listed]
     rows = [row for row in filtered_rows if matches_search_key(arguments.search, row.search_key)]
+
     if arguments.json:
         keys = (
             "number name status=state standing up_to_date=is_up_to_date category college city department=departement "
@@ -214,10 +247,17 @@ def list_members(context: CommandContext, arguments: Namespace) -> None:
             keys += " enrolled=is_enrolled"
         echo_json_rows(rows, keys)
         return
-    (_echo_members if context.app.member_kind.has_organisations else _echo_persons)(context.app, rows)
+
+    if context.app.member_kind.has_organisations:
+        _echo_members(context.app, rows)
+    else:
+        _echo_persons(context.app, rows)
     echo(ngettext("{count} member", "{count} members", len(rows), shown=format_number(len(rows))))
-    if not rows and (similar_names := find_similar_names(arguments.search, (row.name for row in filtered_rows))):
-        echo(_("No exact match. Similar names: {names}", names=", ".join(similar_names)))
+
+    if not rows:
+        similar_names = find_similar_names(arguments.search, (row.name for row in filtered_rows))
+        if similar_names:
+            echo(_("No exact match. Similar names: {names}", names=", ".join(similar_names)))
 
 
 def _echo_members(app: Application, rows: Sequence[MemberRow]) -> None:
@@ -244,6 +284,7 @@ def _echo_persons(app: Application, rows: Sequence[MemberRow]) -> None:
     currency = app.association.detail().currency
     field_names = [field.name for field in app.members.custom_fields()]
     titles = (_("No."), _("Name"), _("First name"), _("Phone"), _("E-mail"), pgettext("member", "Rate"))
+
     echo_table(
         (*titles, pgettext("one year", "Dues"), *field_names),
         [
@@ -262,18 +303,24 @@ def _echo_persons(app: Application, rows: Sequence[MemberRow]) -> None:
     )
 
 
-def _run_import(context: CommandContext, arguments: Namespace, answers: ImportAnswers) -> ImportReport:
-    """Run an import, adding to each refusal the option that answers it."""
-    from secretariat.features.member_import.rate_matching import UnknownActivitiesError, UnknownRatesError
-
-    overrides = {}
-    for pair in arguments.mapping:
+def _parse_map_options(options: Sequence[str]) -> dict[str, str]:
+    """Return the field given to each header by ``--map HEADER=field``."""
+    fields_by_header = {}
+    for pair in options:
         header, separator, field = pair.partition("=")
         if not separator or not header or not field:
             raise ColumnMappingOptionError(
                 N_("“{pair}” is not of the form HEADER=field, for example “Ville=city”."), pair=pair
             )
-        overrides[header] = field
+        fields_by_header[header] = field
+    return fields_by_header
+
+
+def _run_import(context: CommandContext, arguments: Namespace, answers: ImportAnswers) -> ImportReport:
+    """Run an import, adding to each refusal the option that answers it."""
+    from secretariat.features.member_import.rate_matching import UnknownActivitiesError, UnknownRatesError
+
+    overrides = _parse_map_options(arguments.mapping)
 
     def run(answers: ImportAnswers, *, dry_run: bool) -> ImportReport:
         return context.app.imports.import_file(
@@ -321,41 +368,69 @@ def _run_import(context: CommandContext, arguments: Namespace, answers: ImportAn
 
 
 def import_members(context: CommandContext, arguments: Namespace) -> None:
-    """Import members from a spreadsheet or vCard file and print a report of the changes."""
+    """Import members from a spreadsheet or vCard file and print a report of the changes.
+
+    Raises ``UserError`` if the file or an option is refused, or after the import if lines or payments were left out.
+    """
     from secretariat.features.member_import.rows import get_default_payment_date
 
     answers = _parse_import_answers(context.app, arguments)
     report = _run_import(context, arguments, answers)
+
+    _echo_import_counts(report, arguments)
+    _echo_import_problems(report, answers)
+
+    # With --json, the standard output holds only the JSON.
+    echo_note = echo_error if arguments.json else echo
+    paid_on = answers.paid_on or get_default_payment_date(context.app.today)
+    for note in _iter_import_notes(report, arguments, paid_on):
+        echo_note(note)
+    if arguments.dry_run and not arguments.json:
+        echo(_("This was a dry run. Nothing was saved."))
+
+    has_open_values = any(question.key not in answers.values for question in report.value_questions)
+    has_open_dues_columns = arguments.dues and any(column.is_open for column in report.column_questions)
+    if not arguments.dry_run and (has_open_values or has_open_dues_columns or report.count_left_out()):
+        raise UserError(N_("Some lines or payments were left out, as explained above. The rest was imported."))
+
+
+def _echo_import_counts(report: ImportReport, arguments: Namespace) -> None:
+    """Print the counts of an import and, except in JSON, what it changes in existing records."""
+    counts = (
+        ("new", _("New"), report.new),
+        ("changed", _("Changed"), report.changed),
+        ("unchanged", _("Unchanged"), report.unchanged),
+        ("doubtful", _("Possible duplicates"), report.doubtful),
+        ("refused", _("Refused"), report.refused),
+        ("warnings", _("Warnings"), report.warnings),
+    )
     if arguments.json:
-        echo_json({name: getattr(report, name) for name in IMPORT_COUNT_LABELS} | {"dry_run": arguments.dry_run})
-    else:
-        echo_table(
-            (_("Import"), ""),
-            [(_(label), format_number(getattr(report, name))) for name, label in IMPORT_COUNT_LABELS.items()],
-        )
-        for line in report.lines:
-            if not line.is_new and line.changes:
-                echo(_("Line {line}: {reason}", line=line.line, reason=" · ".join((line.name, *line.changes))))
+        echo_json({key: count for key, _label, count in counts} | {"dry_run": arguments.dry_run})
+        return
+
+    echo_table((_("Import"), ""), [(label, format_number(count)) for _key, label, count in counts])
+    for line in report.lines:
+        if not line.is_new and line.changes:
+            echo(_("Line {line}: {reason}", line=line.line, reason=" · ".join((line.name, *line.changes))))
+
+
+def _echo_import_problems(report: ImportReport, answers: ImportAnswers) -> None:
+    """Print an import's problems, unanswered questions and skipped duplicates on the error output."""
     for problem in report.problems():
         echo_error(problem)
+
     for question in report.value_questions:
         if question.key not in answers.values:
             echo_error(_format_value_question(question))
-    open_columns = [column for column in report.column_questions if column.is_open]
-    for column in open_columns:
-        choices = ", ".join(f"{role} ({title})" for role, title in column.choices)
-        echo_error(f'{column.text}\n  --map "{column.position + 1}=…"  {choices}')
+    for column in report.column_questions:
+        if column.is_open:
+            choices = ", ".join(f"{role} ({title})" for role, title in column.choices)
+            echo_error(f'{column.text}\n  --map "{column.position + 1}=…"  {choices}')
+
     if report.undecided_count:
         echo_error(_("Possible duplicates are skipped. Review them in the window, or add --doubtful to create them."))
     elif report.doubtful and any(line.needs_choice and not line.is_written for line in report.lines):
         echo_error(_("Possible duplicates are skipped. Review them in the window."))
-    for note in _iter_import_notes(report, arguments, answers.paid_on or get_default_payment_date(context.app.today)):
-        (echo_error if arguments.json else echo)(note)
-    if arguments.dry_run and not arguments.json:
-        echo(_("This was a dry run. Nothing was saved."))
-    has_open_values = any(question.key not in answers.values for question in report.value_questions)
-    if not arguments.dry_run and (has_open_values or (open_columns and arguments.dues) or report.count_left_out()):
-        raise UserError(N_("Some lines or payments were left out, as explained above. The rest was imported."))
 
 
 def _find_line_keys(report: ImportReport, names: Sequence[str]) -> frozenset[int]:
@@ -389,6 +464,7 @@ def _format_value_question(question: ValueQuestion) -> str:
 
 
 def _parse_price_options(app: Application, options: Sequence[str]) -> dict[str, RateAnswer]:
+    """Parse ``NAME=AMOUNT[/household]``, which creates a rate or an activity, and ``NAME=OTHER``, which uses one."""
     from secretariat.core.money import get_currency, parse_amount
     from secretariat.features.member_import.rows import RateAnswer
 
@@ -396,11 +472,9 @@ def _parse_price_options(app: Application, options: Sequence[str]) -> dict[str, 
     for option in options:
         name, _equals, value = (part.strip() for part in option.partition("="))
         amount_text, _slash, payer = value.partition("/")
-        if value[:1].isdecimal() and normalize(payer) in ("", "person", "personne", "household", "foyer"):
+        if value[:1].isdecimal() and normalize(payer) in _PAYER_WORDS:
             amount = parse_amount(amount_text, get_currency(app.association.detail().currency))
-            rates[name] = RateAnswer(
-                name=name, amount=amount, is_per_household=normalize(payer) in ("household", "foyer")
-            )
+            rates[name] = RateAnswer(name=name, amount=amount, is_per_household=normalize(payer) in _HOUSEHOLD_WORDS)
         else:
             rates[name] = RateAnswer(name=value)
     return rates
@@ -413,11 +487,13 @@ def _parse_import_answers(app: Application, arguments: Namespace) -> ImportAnswe
 
     values = {}
     for option in arguments.values:
-        if (parts := re.fullmatch(r"(\d+):(.*)=(\w+)", option)) is None:
+        match = re.fullmatch(r"(?P<column>\d+):(?P<value>.*)=(?P<answer>\w+)", option)
+        if match is None:
             raise UserError(
                 N_("“{pair}” is not of the form N:VALUE=answer, for example “5:Later=unpaid”."), pair=option
             )
-        values[int(parts[1]) - 1, normalize_value(parts[2])] = parts[3]
+        values[int(match["column"]) - 1, normalize_value(match["value"])] = match["answer"]
+
     paid_on = parse_date(arguments.paid_on, DateTense.PAST, app.today) if arguments.paid_on else None
     return ImportAnswers(
         rates=_parse_price_options(app, arguments.rates),
@@ -455,6 +531,7 @@ def _iter_import_notes(report: ImportReport, arguments: Namespace, paid_on: date
     for deposit in season.deposit_questions:
         if not deposit.is_full_price:
             yield _("{orders}. This counts as a deposit, unless you import with --full-price.", orders=deposit.text)
+
     for column in report.column_questions:
         if column.answer is not None:
             title = dict(column.choices).get(column.answer, "")
@@ -463,17 +540,21 @@ def _iter_import_notes(report: ImportReport, arguments: Namespace, paid_on: date
         if not candidate.is_chosen:
             option = f'--map "{candidate.position + 1}={candidate.role}"'
             yield _("If the column “{column}” gives classes, add {option}.", column=candidate.header, option=option)
+
     for question in report.activity_questions:
         if question.answer is None:
             yield _("The activity “{name}” does not exist yet. Use --activity to say what it is.", name=question.name)
     for question in report.rate_questions:
         if question.answer is None:
             yield _("The rate “{name}” does not exist yet. Use --rate to say what it is.", name=question.name)
-    yield from (_("Line {line}: {reason}", line=proposal.line, reason=proposal.text) for proposal in report.proposals)
+
+    for proposal in report.proposals:
+        yield _("Line {line}: {reason}", line=proposal.line, reason=proposal.text)
     if report.proposals and not arguments.households:
         yield _("These family ties are only proposed. Run the command again with --households to accept them.")
     if report.new_fields:
         yield _("New custom fields: {names}.", names=", ".join(report.new_fields))
+
     if report.payments.count and arguments.dues:
         count = report.payments.count
         detail = report.payments.detail
@@ -483,16 +564,6 @@ def _iter_import_notes(report: ImportReport, arguments: Namespace, paid_on: date
                 "The payments without a date are dated {date}. Use --paid-on to choose another date.",
                 date=format_short_date(paid_on),
             )
-
-
-IMPORT_COUNT_LABELS = {
-    "new": N_("New"),
-    "changed": N_("Changed"),
-    "unchanged": N_("Unchanged"),
-    "doubtful": N_("Possible duplicates"),
-    "refused": N_("Refused"),
-    "warnings": N_("Warnings"),
-}
 
 
 def import_photos(context: CommandContext, arguments: Namespace) -> None:
@@ -515,6 +586,7 @@ def write_member_list(context: CommandContext, arguments: Namespace) -> None:
         with_former=arguments.with_former,
         year=arguments.year,
     )
+
     echo(ngettext("{count} member exported: {file}", "{count} members exported: {file}", result.count, file=target))
     for note in result.notes:
         echo_error(note)
@@ -535,5 +607,5 @@ def show_member_journal(context: CommandContext, arguments: Namespace) -> None:
     if arguments.json:
         echo_json_rows(lines, "on topic title detail text")
     else:
-        rows = [(line.on and format_short_date(line.on), line.title, line.detail) for line in lines]
+        rows = [(format_short_date(line.on) if line.on else "", line.title, line.detail) for line in lines]
         echo_table((_("Date"), _("Subject"), _("Details")), rows)

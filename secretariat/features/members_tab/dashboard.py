@@ -34,6 +34,9 @@ from secretariat.hookspecs.dashboard import (
 if TYPE_CHECKING:
     from secretariat.application import Application
 
+_TREND_MONTH_ENDS = 11
+_MAX_NAMES_SHOWN = 2
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MemberFigures:
@@ -55,12 +58,13 @@ def compute_member_figures(
     rows: Iterable[MemberRow], today: date, coverage: MembershipHistoryCoverage, year_starts_on: date
 ) -> MemberFigures:
     """Count the members today and at those of the last eleven month ends that ``coverage`` includes."""
-    ends = [*_list_month_ends(today, 11), today]
-    if not coverage.covers(ends[0], today):
-        ends = [*(end for end in ends[:-1] if end >= coverage.entered_on), today]
-    counts = [0] * len(ends)
-    next_year = add_months(year_starts_on, 12)
-    joined = left = unreachable = 0
+    trend_days = [*_list_month_ends(today, _TREND_MONTH_ENDS), today]
+    if not coverage.covers(trend_days[0], today):
+        trend_days = [*(day for day in trend_days[:-1] if day >= coverage.entered_on), today]
+    next_year_starts_on = add_months(year_starts_on, 12)
+
+    counts = [0] * len(trend_days)
+    joined_count = left_count = unreachable_count = 0
     candidates: list[str] = []
     lacking_papers: list[MemberRow] = []
     for row in rows:
@@ -69,23 +73,31 @@ def compute_member_figures(
             lacking_papers.append(row)
         if row.state is State.CANDIDATE:
             candidates.append(row.name)
+
         is_active = row.state is State.ACTIVE
         if not is_active and row.left_on is None:
             continue
         if row.is_unreachable:
-            unreachable += 1
-        first = bisect_left(ends, row.joined_on) if row.joined_on is not None else 0
-        after = len(ends) if is_active or row.left_on is None else bisect_left(ends, row.left_on)
-        for index in range(first, after):
+            unreachable_count += 1
+
+        # Count the member on the days of the trend from her arrival until her departure.
+        left_on = None if is_active else row.left_on
+        first_index = 0 if row.joined_on is None else bisect_left(trend_days, row.joined_on)
+        end_index = len(trend_days) if left_on is None else bisect_left(trend_days, left_on)
+        for index in range(first_index, end_index):
             counts[index] += 1
-        joined += is_active and row.joined_on is not None and year_starts_on <= row.joined_on < next_year
-        left += row.left_on is not None and not is_active and year_starts_on <= row.left_on < next_year
+
+        if is_active and row.joined_on is not None and year_starts_on <= row.joined_on < next_year_starts_on:
+            joined_count += 1
+        if left_on is not None and year_starts_on <= left_on < next_year_starts_on:
+            left_count += 1
+
     return MemberFigures(
         count=counts[-1],
-        joined_count=joined,
-        left_count=left,
+        joined_count=joined_count,
+        left_count=left_count,
         candidates=tuple(candidates),
-        unreachable_count=unreachable,
+        unreachable_count=unreachable_count,
         lacking_papers_count=len(lacking_papers),
         missing_paper_names=tuple(sorted({paper.name for row in lacking_papers for paper in row.missing_papers})),
         is_year_covered=coverage.covers(year_starts_on, today),
@@ -108,17 +120,23 @@ def load_member_figures(app: Application, today: date) -> MemberFigures:
 def build_members_figure(figures: MemberFigures) -> KeyFigure:
     """Build the card that shows the number of members and its trend."""
     month = locale_formatting.format_month_number(figures.start_month)
-    joined = _("+{count} since {month}", count=locale_formatting.format_number(figures.joined_count), month=month)
-    left = ngettext("{count} departure", "{count} departures", figures.left_count)
-    sentence = ", ".join(part for part, count in ((joined, figures.joined_count), (left, figures.left_count)) if count)
+    changes = []
+    if figures.joined_count:
+        count = locale_formatting.format_number(figures.joined_count)
+        changes.append(_("+{count} since {month}", count=count, month=month))
+    if figures.left_count:
+        changes.append(ngettext("{count} departure", "{count} departures", figures.left_count))
+    sentence = ", ".join(changes)
     if not sentence:
         sentence = _("no change since {month}", month=month) if figures.is_year_covered else _("as of today")
+
     trend = figures.trend
     description = _("No data")
     if len(trend) > 1:
         description = _(
             "From {first} to {last} members in {months} months", first=trend[0], last=trend[-1], months=len(trend)
         )
+
     return KeyFigure(
         title=_("Members"),
         figure=locale_formatting.format_number(figures.count),
@@ -128,11 +146,16 @@ def build_members_figure(figures: MemberFigures) -> KeyFigure:
     )
 
 
+def _format_name_preview(names: Sequence[str]) -> str:
+    """Join the first few names, with an ellipsis if there are more."""
+    text = ", ".join(names[:_MAX_NAMES_SHOWN])
+    return f"{text}…" if len(names) > _MAX_NAMES_SHOWN else text
+
+
 def iter_member_todos(members: MemberFigures) -> Iterator[TodoItem]:
     """Yield to-do items for applications, for members that cannot be reached and for missing papers."""
     if members.candidates:
         count = len(members.candidates)
-        names = ", ".join(members.candidates[:2]) + ("…" if count > 2 else "")
         yield TodoItem(
             key="candidates",
             urgency=Urgency.WEEK,
@@ -141,10 +164,11 @@ def iter_member_todos(members: MemberFigures) -> Iterator[TodoItem]:
             title=ngettext(
                 "{count} application to present to the board", "{count} applications to present to the board", count
             ),
-            detail=names,
+            detail=_format_name_preview(members.candidates),
             verb=_("See"),
             route=ApplicantsRoute(),
         )
+
     if members.unreachable_count:
         yield TodoItem(
             key="unreachable",
@@ -160,6 +184,7 @@ def iter_member_todos(members: MemberFigures) -> Iterator[TodoItem]:
             verb=_("Complete"),
             route=UnreachableMembersRoute(),
         )
+
     if members.lacking_papers_count:
         yield TodoItem(
             key="missing_papers",
@@ -181,7 +206,7 @@ def iter_duplicate_todos(duplicates: Sequence[DuplicatePairRow]) -> Iterator[Tod
     """Yield one to-do item for all the records that seem to be there twice."""
     if duplicates:
         title = ngettext("{count} record may be a duplicate", "{count} records may be duplicates", len(duplicates))
-        names = ", ".join(duplicate.name for duplicate in duplicates[:2]) + ("…" if len(duplicates) > 2 else "")
+        names = _format_name_preview([duplicate.name for duplicate in duplicates])
         yield TodoItem(
             key="twins",
             urgency=Urgency.WEEK,

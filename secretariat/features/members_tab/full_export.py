@@ -15,7 +15,7 @@ def _export_members(archive: ExportArchive) -> None:
     archived_ids = [party_id for party_id, member in members.items() if member.is_archived]
     _add_records(archive, _("Members"), None)
 
-    # They have their own list, or importing the members would bring them back.
+    # Archived members have their own list, or importing the members would bring them back.
     if archived_ids:
         _add_records(archive, _("Archived members"), archived_ids)
 
@@ -26,5 +26,6 @@ def _add_records(archive: ExportArchive, title: str, party_ids: list[int] | None
     )
     result = archive.add_document((_("Members"), f"{title}.xlsx"), write)
     if result is not None and result.notes:
-        # Excel's format cut a text. Contacts beyond the last column are in the list of contacts.
+        # Excel's format may have cut a text, which this one keeps whole. Contacts beyond the last column are in the
+        # list of contacts.
         archive.add_document((_("Members"), f"{title}.ods"), write)

@@ -72,6 +72,7 @@ def format_member_payment_status(
         return debt if renewal is None else _("{debt}, to renew", debt=debt)
     if status is MemberStatus.TO_RENEW:
         return format_renewal(renewal, currency)
+
     if status is MemberStatus.NOT_CALLED:
         return pgettext("dues", "Not requested")
     return pgettext("place", "Paid") if status is MemberStatus.UP_TO_DATE else _(STATUS_LABELS[status])

@@ -92,6 +92,20 @@ class MemberExportResult:
     notes: tuple[str, ...] = ()
 
 
+@dataclass(frozen=True, slots=True)
+class _MemberTable:
+    """Hold the headers and the cells of an export, with one row for each member."""
+
+    members: Sequence[ExistingMember]
+    headers: list[str]
+    rows: list[list[Value]]
+
+    def add_column(self, header: str, values_by_party_id: Mapping[int, Value]) -> None:
+        self.headers.append(header)
+        for member, row in zip(self.members, self.rows, strict=True):
+            row.append(values_by_party_id.get(member.party_id))
+
+
 def export_rows(
     target: Path,
     columns: Sequence[ExportColumn[R]],
@@ -102,7 +116,7 @@ def export_rows(
 ) -> int:
     """Write the columns and rows, in order, as CSV, XLSX or ODS, and return the row count.
 
-    Raises for an unknown extension, a failed write or a cancellation.
+    Raises ``UnknownExtensionError``, ``InfrastructureError`` for a failed write, or ``OperationCancelledError``.
     """
     cells = [[column.value(row) for column in columns] for row in rows]
     write_table(target, [column.title for column in columns], cells, title=title, progress=progress)
@@ -128,12 +142,12 @@ def export_members(
 ) -> MemberExportResult:
     """Export all fields of the members under headers that the import recognises, or as vCards for ``.vcf``.
 
-    The last two columns, salutation and envelope address, are for mail merges. Raises for an unknown extension, a
-    failed write or a cancellation.
+    The last two columns, salutation and envelope address, are for mail merges. Raises ``UnknownExtensionError``,
+    ``InfrastructureError`` for a failed write, or ``OperationCancelledError``.
 
     Args:
         only: Party ids to export; by default all members that match ``search``.
-        year: The season whose states, rates and activities are exported, if not that of the date.
+        year: The starting year of the season whose states, rates and activities are exported, if not that of the date.
         with_dues: Add the amounts of that season's dues.
     """
     if target.suffix.lower() not in (*EXTENSIONS, VCARD_EXTENSION):
@@ -147,17 +161,11 @@ def export_members(
     if ids is None:
         matching_rows = search_member_rows(session, day, search, is_past=day < on)
         ids = [row.id for row in matching_rows if with_former or row.is_listed]
+
     members = [*load_existing_members(session, ids, on).values()]
     in_season = load_members_on(session, day, list(ids), with_coming=day >= on)
-    dated_cells = {} if day == on else load_membership_cells(session, in_season, day, is_past=day < on)
-    rates = load_rate_names(session)
-    consents = format_consent_cells(session)
-    for member in members:
-        then = in_season[member.party_id]
-        member.values["category"] = rates[then.category_id]
-        member.values.update(dated_cells.get(member.party_id, {}))
-        member.values["consents"] = consents.get(member.party_id)
-        member.values["former_names"] = "\n".join(member.former_names)
+    _complete_member_values(session, members, in_season, day, on)
+
     keys, extras = _select_columns(members)
     member_kind = load_member_kind(session)
     if not member_kind.has_organisations and all(member.values["kind"] is PartyKind.PERSON for member in members):
@@ -165,22 +173,10 @@ def export_members(
 
     family_contacts = load_family_contacts(session, on)
     if target.suffix.lower() == VCARD_EXTENSION:
-        cards = (
-            _add_family_contact(card, family_contacts.get(member.party_id, NO_FAMILY_CONTACT))
-            for member in members
-            for card in _build_full_vcards(member, keys)
-        )
-        write_vcards(target, cards, progress=progress)
+        write_vcards(target, _iter_exported_vcards(members, keys, family_contacts), progress=progress)
         return MemberExportResult(count=len(members))
-    headers = [get_category_title(member_kind) if key == "category" else get_export_header(key) for key in keys]
-    headers += [format_extra_header(get_extra_title(name)) for name in extras]
-    cells = [
-        [
-            *(_get_cell_value(member, key) for key in keys),
-            *(convert_extra_to_cell(member.values["extra"].get(name)) for name in extras),
-        ]
-        for member in members
-    ]
+
+    table = _build_field_table(members, keys, extras, member_kind)
     computed_columns: list[tuple[str, Mapping[int, Value]]] = [
         *_iter_linked_columns(session, on, member_kind),
         *_iter_season_columns(session, day, in_season),
@@ -188,38 +184,72 @@ def export_members(
     if with_dues and (dues_columns := list(_iter_dues_columns(session, on, year))):
         computed_columns += dues_columns
         computed_columns += _iter_price_columns(session, day, in_season)
-    for header, texts in computed_columns:
-        headers.append(header)
-        for member, row in zip(members, cells, strict=True):
-            row.append(texts.get(member.party_id))
+    for header, values in computed_columns:
+        table.add_column(header, values)
+    _add_mail_columns(session, table, ids, on, family_contacts)
 
+    write_table(target, table.headers, table.rows, title=_("Members"), progress=progress)
+    max_length = CELL_LIMIT if target.suffix.lower() == ".xlsx" else None
+    return MemberExportResult(count=len(members), notes=tuple(_iter_truncation_warnings(table, max_length)))
+
+
+def _complete_member_values(
+    session: Session, members: Sequence[ExistingMember], in_season: Mapping[int, SeasonMember], day: date, today: date
+) -> None:
+    """Write into each member's values her rate and membership as of ``day``, her consents and her former names."""
+    dated_cells = {} if day == today else load_membership_cells(session, in_season, day, is_past=day < today)
+    rate_names = load_rate_names(session)
+    consents = format_consent_cells(session)
+
+    for member in members:
+        member.values["category"] = rate_names[in_season[member.party_id].category_id]
+        member.values.update(dated_cells.get(member.party_id, {}))
+        member.values["consents"] = consents.get(member.party_id)
+        member.values["former_names"] = "\n".join(member.former_names)
+
+
+def _build_field_table(
+    members: Sequence[ExistingMember], keys: Sequence[str], extras: Sequence[str], member_kind: MemberKind
+) -> _MemberTable:
+    """Build the columns of the record's fields, followed by those of the custom fields."""
+    headers = [get_category_title(member_kind) if key == "category" else get_export_header(key) for key in keys]
+    headers += [format_extra_header(get_extra_title(name)) for name in extras]
+
+    rows = []
+    for member in members:
+        row = [_get_cell_value(member, key) for key in keys]
+        row += [convert_extra_to_cell(member.values["extra"].get(name)) for name in extras]
+        rows.append(row)
+    return _MemberTable(members, headers, rows)
+
+
+def _add_mail_columns(
+    session: Session, table: _MemberTable, ids: Collection[int], on: date, family_contacts: Mapping[int, FamilyContact]
+) -> None:
+    """Add the guardian's phone and the e-mail used for mailings, where used, then the columns for mail merges."""
     if family_contacts:
-        headers += (_("Guardian’s phone"), _("E-mail used for mailings"))
-    headers += get_mail_merge_headers()
+        table.headers.extend((_("Guardian’s phone"), _("E-mail used for mailings")))
+    table.headers.extend(get_mail_merge_headers())
+
     recipients = load_addressees(session, on, party_ids=ids if len(ids) <= MAX_IDS_IN_QUERY else None)
-    for member, row in zip(members, cells, strict=True):
-        reader = recipients[member.party_id]
+    for member, row in zip(table.members, table.rows, strict=True):
+        recipient = recipients[member.party_id]
         if family_contacts:
             parent_phone = family_contacts.get(member.party_id, NO_FAMILY_CONTACT).phone
-            row += (_format_cell("phone", parent_phone), reader.email or None)
-        row += (format_civility_call(reader), "\n".join(reader.address_lines) or None)
-    write_table(target, headers, cells, title=_("Members"), progress=progress)
-    max_length = CELL_LIMIT if target.suffix.lower() == ".xlsx" else None
-    return MemberExportResult(
-        count=len(members), notes=tuple(_iter_truncation_warnings(members, headers, cells, max_length))
-    )
+            row += (_format_cell("phone", parent_phone), recipient.email or None)
+        row += (format_civility_call(recipient), "\n".join(recipient.address_lines) or None)
 
 
 def _iter_linked_columns(session: Session, on: date, member_kind: MemberKind) -> Iterator[tuple[str, dict[int, str]]]:
     """Yield the header and the texts by party id of households and guardians, where used."""
     households = load_household_names(session)
     guardians = load_guardians(session, on)
-    guardian_names = {minor_id: name for minor_id, (_id, name, _email) in guardians.items()}
+    guardian_names = {minor_id: guardian.name for minor_id, guardian in guardians.items()}
     for header, names in ((_("Household"), households), (_("Legal guardian"), guardian_names)):
         if names or not member_kind.has_organisations:
             yield header, names
 
-    if emails := {minor_id: email for minor_id, (_id, _name, email) in guardians.items() if email}:
+    if emails := {minor_id: guardian.email for minor_id, guardian in guardians.items() if guardian.email}:
         yield _("Guardian’s e-mail"), emails
 
 
@@ -272,17 +302,18 @@ def _iter_season_columns(
 
     if discounts := {id_: member.discount for id_, member in members.items() if member.discount}:
         currency = load_currency(session)
-        texts = {id_: _use_plain_spaces(format_discount(one, currency, season)) for id_, one in discounts.items()}
+        texts = {
+            party_id: _use_plain_spaces(format_discount(discount, currency, season))
+            for party_id, discount in discounts.items()
+        }
         yield _("Discount"), texts
 
 
-def _iter_truncation_warnings(
-    members: Sequence[ExistingMember], headers: Sequence[str], rows: Sequence[Sequence[Value]], max_length: int | None
-) -> Iterator[str]:
+def _iter_truncation_warnings(table: _MemberTable, max_length: int | None) -> Iterator[str]:
     """Yield a warning for each value or contact list that the file cannot hold in full."""
-    for member, row in zip(members, rows, strict=True):
+    for member, row in zip(table.members, table.rows, strict=True):
         name = member.values["name"]
-        for field, value in zip(headers, row, strict=True):
+        for field, value in zip(table.headers, row, strict=True):
             if max_length is not None and isinstance(value, str) and len(value) > max_length:
                 yield _(
                     "The field “{field}” of {name} is too long for Excel and was cut. Export to .csv or .ods to get "
@@ -296,34 +327,49 @@ def _iter_truncation_warnings(
 
 def _select_columns(members: Sequence[ExistingMember]) -> tuple[list[str], list[str]]:
     """Return (field keys, custom field titles) to export, omitting unused contact and address columns."""
-    contacts = min(max((len(member.contacts) for member in members), default=0), MAX_CONTACTS)
-    has = {kind: any(f"{kind}.city" in member.values for member in members) for kind in ("postal", "billing")}
-    has |= {key: any(member.values[key] for member in members) for key in ("consents", "former_names")}
-    used_officer_fields = {
-        name
-        for name in _OFFICER_FIELDS
-        if any(getattr(contact, name) for member in members for contact in member.contacts)
+    contact_count = min(max((len(member.contacts) for member in members), default=0), MAX_CONTACTS)
+    contacts = [contact for member in members for contact in member.contacts]
+    unused_officer_fields = {
+        name for name in _OFFICER_FIELDS if not any(getattr(contact, name) for contact in contacts)
     }
+    unused_prefixes = _find_unused_prefixes(members)
+
     keys = []
     for field in FIELDS:
-        start, _dot, name = field.key.partition(".")
-        if not field.is_written:
+        prefix, _dot, rest = field.key.partition(".")
+        if not field.is_written or prefix in unused_prefixes:
             continue
-        if start == "contact" and name.rpartition(".")[2] in _OFFICER_FIELDS - used_officer_fields:
-            continue
-        if (start == "contact" and field.number > contacts) or (start in has and not has[start]):
-            continue
+        if prefix == "contact":
+            _number, _dot, name = rest.rpartition(".")
+            if field.number > contact_count or name in unused_officer_fields:
+                continue
         keys.append(field.key)
+
     extras = sorted({title for member in members for title in (member.values["extra"] or {})})
     return keys, extras
 
 
+def _find_unused_prefixes(members: Sequence[ExistingMember]) -> set[str]:
+    """Return the prefixes of the optional fields' keys, such as ``billing``, for which no member has a value."""
+    unused = set()
+    for address_kind in ("postal", "billing"):
+        if not any(f"{address_kind}.city" in member.values for member in members):
+            unused.add(address_kind)
+    for key in ("consents", "former_names"):
+        if not any(member.values[key] for member in members):
+            unused.add(key)
+    return unused
+
+
 def _get_cell_value(member: ExistingMember, key: str) -> Value:
+    """Return a member's cell for an import key, such as ``email``, ``postal.city`` or ``contact.2.email``."""
     if key.startswith("contact."):
         _contact, number, name = key.split(".")
         index = int(number) - 1
         return _format_cell(name, getattr(member.contacts[index], name)) if index < len(member.contacts) else None
-    return _format_cell(key.rpartition(".")[2], member.values.get(key))
+
+    _prefix, _dot, name = key.rpartition(".")
+    return _format_cell(name, member.values.get(key))
 
 
 def _format_cell(name: str, value: Any) -> Value:
@@ -346,16 +392,26 @@ def _use_plain_spaces(text: str) -> str:
     return " ".join(text.split())
 
 
+def _iter_exported_vcards(
+    members: Sequence[ExistingMember], keys: Sequence[str], family_contacts: Mapping[int, FamilyContact]
+) -> Iterator[VCard]:
+    for member in members:
+        for card in _build_full_vcards(member, keys):
+            yield _add_family_contact(card, family_contacts.get(member.party_id, NO_FAMILY_CONTACT))
+
+
 def _build_full_vcards(member: ExistingMember, keys: Sequence[str]) -> list[VCard]:
     """Build a member's vCards. The first carries the fields that vCard lacks, the others the member number."""
     first, *others = _iter_vcards(member)
     standard_cells = extract_vcard_cells([first, *others])
+
     record = {key: _get_cell_value(member, key) for key in keys if not standard_cells.get(key)}
     record |= {
         EXTRA_KEY_PREFIX + get_extra_title(name): convert_extra_to_cell(value)
         for name, value in member.values["extra"].items()
     }
     texts = {key: str(value) for key, value in record.items() if value is not None}
+
     number = (("number", texts["number"]),) if "number" in texts else ()
     return [replace(first, own=tuple(texts.items())), *(replace(card, own=number) for card in others)]
 
@@ -385,6 +441,7 @@ def _iter_vcards(member: ExistingMember) -> Iterator[VCard]:
     )
     addresses = (address,) if address.street or address.city else ()
     site = values["website"] or ""
+
     if values["kind"] is PartyKind.PERSON:
         yield VCard(
             full_name=values["name"],

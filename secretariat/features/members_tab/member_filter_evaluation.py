@@ -142,13 +142,14 @@ def load_date_fields(app: Application) -> tuple[MemberDateField, ...]:
     """
     offered = MEMBER_DATE_FILTERS.enabled(app.enabled_features)
     used_keys = {criterion.field for saved_list in app.members.saved_lists() for criterion in saved_list.criteria}
-    return tuple(
-        date_field
-        for source in MEMBER_DATE_FILTERS.all()
-        if source in offered or any(key.startswith(source.key_prefix) for key in used_keys)
-        for date_field in source.load(app)
-        if source in offered or date_field.key in used_keys
-    )
+
+    date_fields: list[MemberDateField] = []
+    for source in MEMBER_DATE_FILTERS.all():
+        if source in offered:
+            date_fields += source.load(app)
+        elif any(key.startswith(source.key_prefix) for key in used_keys):
+            date_fields += [date_field for date_field in source.load(app) if date_field.key in used_keys]
+    return tuple(date_fields)
 
 
 def build_filter_fields(
@@ -157,8 +158,23 @@ def build_filter_fields(
     member_kind: MemberKind = MemberKind.BOTH,
 ) -> dict[str, MemberFilterField]:
     """Return all filterable member fields by key, the most used first and custom fields last."""
+    fields = _list_main_fields(member_kind)
+    main_keys = {filter_field.key for filter_field in fields}
+    fields += _iter_record_fields(main_keys)
+
+    fields += [
+        MemberFilterField(date_field.key, date_field.title, FilterFieldType.DAY, partial(_get_date, date_field))
+        for date_field in date_fields
+    ]
+    fields += [_build_custom_filter_field(field) for field in extra_fields]
+
+    hidden_keys = () if member_kind.has_organisations else (*OrganisationField, "name", "called")
+    return {filter_field.key: filter_field for filter_field in fields if filter_field.key not in hidden_keys}
+
+
+def _list_main_fields(member_kind: MemberKind) -> list[MemberFilterField]:
     get = operator.attrgetter
-    fields = [
+    return [
         MemberFilterField(GROUP, _("Situation"), FilterFieldType.WORD, list_member_groups),
         MemberFilterField("departement", _("Département"), FilterFieldType.WORD, get("departement")),
         MemberFilterField("status", _("Status"), FilterFieldType.WORD, get("status")),
@@ -180,36 +196,27 @@ def build_filter_fields(
         MemberFilterField("representative", _("Representative"), FilterFieldType.TEXT, get("representative")),
         MemberFilterField(SEARCH, _("Any field"), FilterFieldType.WORDS, get("search_key")),
     ]
-    getters: dict[str, Any] = {name: get(name) for name in MemberRow.__dataclass_fields__ if name in BY_KEY}
+
+
+def _iter_record_fields(skipped_keys: set[str]) -> Iterator[MemberFilterField]:
+    """Yield a filter field for each importable text or date that a row holds, with the import's title."""
+    getters: dict[str, Callable[[MemberRow], Any]] = {
+        name: operator.attrgetter(name) for name in MemberRow.__dataclass_fields__ if name in BY_KEY
+    }
     getters |= {name: partial(_get_other_value, index) for index, name in enumerate(OTHER_FIELDS)}
-    defined_keys = {filter_field.key for filter_field in fields}
-    for name in (
-        key for key in getters if key not in defined_keys and MemberRow.__annotations__.get(key, "str") in _SIMPLE_TYPES
-    ):
-        fields.append(
-            MemberFilterField(
-                name,
-                BY_KEY[name].label,
-                FilterFieldType.DAY if BY_KEY[name].tense else FilterFieldType.TEXT,
-                getters[name],
-            )
-        )
-    fields += [
-        MemberFilterField(date_field.key, date_field.title, FilterFieldType.DAY, partial(_get_date, date_field))
-        for date_field in date_fields
-    ]
-    for field in extra_fields:
-        get_value = partial(_get_season_answer if field.has_season_answers else _get_custom_value, field.name)
-        fields.append(
-            MemberFilterField(
-                f"{_CUSTOM_FIELD_PREFIX}{field.name}",
-                field.title,
-                _CUSTOM_FIELD_TYPES.get(field.kind, FilterFieldType.TEXT),
-                get_value,
-            )
-        )
-    hidden_keys = () if member_kind.has_organisations else (*OrganisationField, "name", "called")
-    return {filter_field.key: filter_field for filter_field in fields if filter_field.key not in hidden_keys}
+
+    for key, get_value in getters.items():
+        # ``OTHER_FIELDS`` are not attributes of the row, so they have no annotation.
+        annotation = MemberRow.__annotations__.get(key, "str")
+        if key not in skipped_keys and annotation in _SIMPLE_TYPES:
+            field_type = FilterFieldType.DAY if BY_KEY[key].tense else FilterFieldType.TEXT
+            yield MemberFilterField(key, BY_KEY[key].label, field_type, get_value)
+
+
+def _build_custom_filter_field(field: ExtraField) -> MemberFilterField:
+    get_value = partial(_get_season_answer if field.has_season_answers else _get_custom_value, field.name)
+    field_type = _CUSTOM_FIELD_TYPES.get(field.kind, FilterFieldType.TEXT)
+    return MemberFilterField(f"{_CUSTOM_FIELD_PREFIX}{field.name}", field.title, field_type, get_value)
 
 
 def get_filter_field(key: str, fields: Mapping[str, MemberFilterField]) -> MemberFilterField:
@@ -238,16 +245,16 @@ def parse_criterion(filter_field: MemberFilterField, test: CriterionOperator, te
         return Criterion(filter_field.key, test)
     if not collapse_spaces(text):
         raise UserError(N_("Enter a value for “{field}”, or remove this line."), field=filter_field.title)
-    kind = next(
-        (
-            kind
-            for kind, field_type in _CUSTOM_FIELD_TYPES.items()
-            if field_type is filter_field.field_type is not FilterFieldType.WORD
-        ),
-        ExtraKind.TEXT,
-    )
-    kind = ExtraKind.NUMBER if test.takes_duration else kind
+
+    # The value is parsed as that of a custom field of the same type would be.
+    if test.takes_duration or filter_field.field_type is FilterFieldType.NUMBER:
+        kind = ExtraKind.NUMBER
+    elif filter_field.field_type is FilterFieldType.DAY:
+        kind = ExtraKind.DATE
+    else:
+        kind = ExtraKind.TEXT
     value = ExtraField(name=filter_field.key, kind=kind).parse(text, today)
+
     if test is CriterionOperator.LAST_DAYS and not (isinstance(value, int) and 0 <= value <= _MAX_DAYS):
         raise UserError(N_("Type a whole number of days, for example 90."))
     if test is CriterionOperator.EMPTY_OR_OLDER and not (isinstance(value, int) and 0 < value <= _MAX_YEARS):
@@ -271,13 +278,18 @@ def build_member_predicate(
     """Return a predicate that requires all criteria. Several « is » criteria on one field are alternatives."""
     groups: dict[object, list[MemberPredicate]] = {}
     for index, criterion in enumerate(criteria):
-        group = groups.setdefault(criterion.field if criterion.test is CriterionOperator.IS else index, [])
-        group.append(_build_predicate(criterion, get_filter_field(criterion.field, fields), today))
+        # Any other criterion is alone in its group, under its index.
+        group_key = criterion.field if criterion.test is CriterionOperator.IS else index
+        predicate = _build_predicate(criterion, get_filter_field(criterion.field, fields), today)
+        groups.setdefault(group_key, []).append(predicate)
+
     tests = [
         alternatives[0] if len(alternatives) == 1 else partial(_matches_any, alternatives)
         for alternatives in groups.values()
     ]
-    return tests[0] if len(tests) == 1 else lambda row: all(test(row) for test in tests)
+    if len(tests) == 1:
+        return tests[0]
+    return lambda row: all(test(row) for test in tests)
 
 
 def build_list_predicate(
@@ -288,48 +300,56 @@ def build_list_predicate(
     Former members are excluded unless a criterion selects a situation, a status or a leaving date.
     """
     predicate = build_member_predicate(criteria, fields, today)
-    if any(_iter_includes_former(criteria)):
+    if any(_includes_former_members(criterion) for criterion in criteria):
         return predicate
     return lambda row: row.is_listed and predicate(row)
 
 
-def _iter_includes_former(criteria: Iterable[Criterion]) -> Iterator[bool]:
-    for criterion in criteria:
-        yield criterion.field == "left_on" or (
-            criterion.test is CriterionOperator.IS and criterion.field in (GROUP, "status")
-        )
+def _includes_former_members(criterion: Criterion) -> bool:
+    selects_situation = criterion.test is CriterionOperator.IS and criterion.field in (GROUP, "status")
+    return selects_situation or criterion.field == "left_on"
 
 
 def _build_predicate(criterion: Criterion, filter_field: MemberFilterField, today: date) -> MemberPredicate:
     get_value = filter_field.get_value
     test = criterion.test
     value = criterion.value
+
     if test in _OPPOSITES:
         predicate = _build_predicate(criterion._replace(test=_OPPOSITES[test]), filter_field, today)
         return lambda row: not predicate(row)
     if test is CriterionOperator.FILLED:
         return lambda row: get_value(row) not in (None, "", ())
+
     if filter_field.field_type is FilterFieldType.WORDS:
         return lambda row: matches_search_key(value, get_value(row))
     if test is CriterionOperator.IS and filter_field.field_type is not FilterFieldType.TEXT:
-        return lambda row: (
-            value in actual if isinstance(actual := get_value(row), tuple) else to_criterion_value(actual) == value
-        )
+        return lambda row: _has_value(get_value(row), value)
     if test in _TEXT_COMPARISONS:
         expected = _normalize_for_match(value)
         compare = _TEXT_COMPARISONS[test]
         return lambda row: compare(_normalize_for_match(to_criterion_value(get_value(row))), expected)
+
     if test is CriterionOperator.LAST_DAYS:
         return _build_range_predicate(get_value, date.fromisoformat, today - timedelta(days=int(value)), today)
     if test is CriterionOperator.EMPTY_OR_OLDER:
         first_day = add_months(today, -12 * int(value)) + timedelta(days=1)
         is_recent = _build_range_predicate(get_value, date.fromisoformat, first_day, None)
         return lambda row: not is_recent(row)
-    parse: Callable[[str], Any] = (
-        Decimal if test in (CriterionOperator.AT_LEAST, CriterionOperator.AT_MOST) else date.fromisoformat
-    )
-    is_low = test in (CriterionOperator.AT_LEAST, CriterionOperator.FROM)
-    return _build_range_predicate(get_value, parse, parse(value) if is_low else None, None if is_low else parse(value))
+
+    parse: Callable[[str], Any] = date.fromisoformat
+    if test in (CriterionOperator.AT_LEAST, CriterionOperator.AT_MOST):
+        parse = Decimal
+    if test in (CriterionOperator.AT_LEAST, CriterionOperator.FROM):
+        return _build_range_predicate(get_value, parse, low=parse(value), high=None)
+    return _build_range_predicate(get_value, parse, low=None, high=parse(value))
+
+
+def _has_value(actual: Any, expected: str) -> bool:
+    """Return whether a row's value, or one of them if it is a tuple, is the criterion's."""
+    if isinstance(actual, tuple):
+        return expected in actual
+    return to_criterion_value(actual) == expected
 
 
 _OPPOSITES = {

@@ -10,7 +10,7 @@ from secretariat.features.dues.queries.rates import find_open_next_season, load_
 
 
 def load_listed_day(session: Session, today: date, year: int | None) -> date:
-    """Return the day of a season that is nearest to today; without a ``year``, today."""
+    """Return the day nearest to today of the season that starts in ``year``; without a ``year``, today."""
     if year is None:
         return today
     season = load_season(session, year)
@@ -18,7 +18,10 @@ def load_listed_day(session: Session, today: date, year: int | None) -> date:
 
 
 def load_season_labels(session: Session, today: date) -> dict[int, str]:
-    """Load by year, latest first, the labels of the running season, an open next one and those with enrolments."""
+    """Load by starting year, latest first, the labels of the seasons that can be listed.
+
+    These are the running season, an open next one and those with enrolments.
+    """
     years = {load_period(session, today).year, *session.scalars(select(Enrolment.year).distinct())}
     if next_season := find_open_next_season(session, today):
         years.add(next_season.year)

@@ -6,7 +6,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable
 from datetime import date
 from functools import cache, lru_cache
-from typing import Any
+from typing import Any, NamedTuple
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -315,8 +315,16 @@ def load_household_names(session: Session) -> dict[int, str]:
     return {party_id: ", ".join(names.values()) for names in households.values() for party_id in names}
 
 
-def load_guardians(session: Session, on: date) -> dict[int, tuple[int, str, str]]:
-    """Return the (party id, name, e-mail) of each guardian, by the party id of a child under 18 on a date."""
+class ListedGuardian(NamedTuple):
+    """Hold what the member list shows of a child's legal guardian."""
+
+    party_id: int | None
+    name: str
+    email: str
+
+
+def load_guardians(session: Session, on: date) -> dict[int, ListedGuardian]:
+    """Return the guardian of each child who is under 18 on a date, by the child's party id."""
     child = Party.__table__.alias("child")
     query = (
         select(Guardianship.minor_id, child.c.born_on, Party.id, Party.name, Party.email)
@@ -324,7 +332,7 @@ def load_guardians(session: Session, on: date) -> dict[int, tuple[int, str, str]
         .join(child, child.c.id == Guardianship.minor_id)
     )
     return {
-        minor_id: (guardian_id, name, email)
+        minor_id: ListedGuardian(guardian_id, name, email)
         for minor_id, born_on, guardian_id, name, email in session.execute(query)
         if not is_adult(born_on, on)
     }
