@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from datetime import date
 from functools import cached_property, partial
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any, Literal, TypeVar
 
 from PySide6.QtCore import QObject, QPoint, QSignalBlocker, Qt
 from PySide6.QtWidgets import QWidget
@@ -30,7 +30,7 @@ from secretariat.features.meetings.routes import (
     NewMeetingRoute,
     NewShortMinutesRoute,
 )
-from secretariat.features.meetings.rows import MeetingDetail, MeetingRow, RollDetail
+from secretariat.features.meetings.rows import AgendaRow, DocumentRow, MeetingDetail, MeetingRow, RollDetail
 from secretariat.features.meetings.rules.presence import QuorumCount
 from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES, MeetingState, MinutesState
 from secretariat.features.meetings.ui.electoral_roll import ElectoralRollView
@@ -58,6 +58,7 @@ from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.table_view import RowTableView
 
 if TYPE_CHECKING:
+    from secretariat.features.committees.rows import CommitteeRow
     from secretariat.features.meetings.short_minutes.rows import ShortMinutesPage
     from secretariat.features.meetings.ui.attendance_entry_view import AttendanceView
     from secretariat.features.meetings.ui.live_meeting.proxies_view import ProxiesView
@@ -66,6 +67,10 @@ if TYPE_CHECKING:
 
 P = TypeVar("P", bound="MeetingSubview | MinutesView")
 E = TypeVar("E", bound=FormPanel)
+
+_MIN_DETAIL_WIDTH = 640
+_EMPTY_PAGE = 0
+_OVERVIEW_PAGE = 1
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -117,9 +122,6 @@ def _starts_with_attendance(detail: MeetingDetail) -> bool:
     )
 
 
-_MIN_DETAIL_WIDTH = 640
-
-
 class MeetingsPage(Page, ScanHandler):
     """Show the meetings in the main window. All reads and writes go through the application."""
 
@@ -130,12 +132,14 @@ class MeetingsPage(Page, ScanHandler):
         self._requested_id: int | None = None
         self._is_editing_minutes = False
         self._short_minutes_request = 0  # only the page asked for last is shown
+
         self.list = MeetingList()
         self.view = MeetingView(is_club=not context.member_kind.has_organisations)
         self.record_actions = MeetingActions(self, self.view)
         self.editing = MeetingEditorController(self)
         self._empty = EmptyState("meeting", _("Select a meeting"), _("Its details will appear here."), has_help=False)
         self.right = make_stack(make_centred_panel(self._empty, "window"), self.view)
+
         self.header = PageHeader(_("Meetings"), export=self.export_rows)
         self.header.add_actions(
             button(_("New meeting notes"), icon="note", on=self.new_short_minutes, needs=Permission.SECRETARIAT)
@@ -144,6 +148,7 @@ class MeetingsPage(Page, ScanHandler):
         self.setLayout(column(self.header, (row(self.list, (self.right, 1), spacing=0), 1), spacing=0))
         # Keep hidden sub-views from widening the window.
         self.right.setMinimumWidth(_MIN_DETAIL_WIDTH)
+
         self._list_query = LiveQuery(self, context, load_meeting_list, self._show_rows)
         self._meeting_query = LiveQuery(self, context)
         self._alert_query = LiveQuery(self.view.rules, context)
@@ -159,19 +164,22 @@ class MeetingsPage(Page, ScanHandler):
     def get_help_page(self) -> str:
         """Return the page of the guide about the step shown of a general assembly."""
         detail = self.view.detail
-        current = self.right.currentWidget()
-        built = vars(self)
         if detail is None or detail.kind not in ASSEMBLIES or not self.is_on_meeting():
             return ""
-        if current is built.get("short_minutes"):
+
+        if self._is_showing("short_minutes"):
             return ""
-        pages = {
-            "proxies": "ag-pouvoirs",
-            "attendance": "ag-seance",
-            "minutes": "ag-proces-verbal",
-        }
-        overview = "ag-preparer" if detail.state is MeetingState.DRAFT else "ag-calendrier"
-        return next((page for name, page in pages.items() if current is built.get(name)), overview)
+        if self._is_showing("proxies"):
+            return "ag-pouvoirs"
+        if self._is_showing("attendance"):
+            return "ag-seance"
+        if self._is_showing("minutes"):
+            return "ag-proces-verbal"
+        return "ag-preparer" if detail.state is MeetingState.DRAFT else "ag-calendrier"
+
+    def _is_showing(self, subview: Literal["attendance", "editor", "minutes", "proxies", "short_minutes"]) -> bool:
+        """Return whether a sub-view is the current one, without reading its cached property, which would build it."""
+        return self.right.currentWidget() is vars(self).get(subview)
 
     def handle_scan(self, code: str) -> bool:
         """Pass a scanned code to the current sub-view. Return whether it was handled."""
@@ -180,9 +188,7 @@ class MeetingsPage(Page, ScanHandler):
 
     def is_on_meeting(self) -> bool:
         """Return whether the current sub-view belongs to one existing meeting."""
-        current = self.right.currentWidget()
-        built = vars(self)
-        if current is built.get("editor"):
+        if self._is_showing("editor"):
             return not self.editor.is_new
         return self.view.detail is not None
 
@@ -203,7 +209,10 @@ class MeetingsPage(Page, ScanHandler):
         current = self.right.currentWidget()
         if isinstance(current, MinutesView):
             current.actions_.correct_current_fact()
-        elif (short_minutes := self._get_shown_short_minutes()) is not None and (
+            return
+
+        short_minutes = self._get_shown_short_minutes()
+        if short_minutes is not None and (
             detail is None or detail.id != short_minutes.meeting_id or detail.state is MeetingState.CLOSED
         ):
             short_minutes.day.setFocus()
@@ -217,6 +226,7 @@ class MeetingsPage(Page, ScanHandler):
         for tool in MEETING_TOOLS.enabled(self.context.features):
             if isinstance(route, tool.route):
                 self._call_when_loaded(partial(self.record_actions.open_tool_for_nearest_meeting, tool))
+
         match route:
             case TaskMeetingRoute(task_meeting_id):
                 self.go_to(MeetingRoute(task_meeting_id))
@@ -275,7 +285,8 @@ class MeetingsPage(Page, ScanHandler):
         self._open_short_minutes(self.app.short_minutes.start)
 
     def _open_short_minutes(self, load: Callable[[], ShortMinutesPage], *, takes_focus: bool = True) -> None:
-        request = self._short_minutes_request = self._short_minutes_request + 1
+        self._short_minutes_request += 1
+        request = self._short_minutes_request
 
         def show(loaded: ShortMinutesPage) -> None:
             if request == self._short_minutes_request:
@@ -289,12 +300,13 @@ class MeetingsPage(Page, ScanHandler):
         act(self.context, lambda _progress: load(), on_done=show, owner=self)
 
     def _get_shown_short_minutes(self) -> ShortMinutesView | None:
-        return self.short_minutes if self.right.currentWidget() is vars(self).get("short_minutes") else None
+        return self.short_minutes if self._is_showing("short_minutes") else None
 
     def enter_meeting(self) -> None:
         """Move the focus from the list to the meeting shown."""
         shown = self._get_shown_short_minutes()
-        (self.view.main if shown is None else shown.text).setFocus()
+        target = self.view.main if shown is None else shown.text
+        target.setFocus()
 
     def show_new(self, meeting_id: int) -> None:
         """Reload the list and show a newly created meeting."""
@@ -315,30 +327,30 @@ class MeetingsPage(Page, ScanHandler):
 
     def get_exportable_list(self) -> ExportableList:
         """Return the table to print or export: that of the current sub-view, even if empty, or else the meetings."""
-        current = self.right.currentWidget()
-        table = super().get_exportable_list()
-        table = table or next(map(build_exportable_list, (current or self.view).findChildren(RowTableView)), None)
-        return table or ExportableList(
-            title=_("Meetings"), columns=build_meeting_list_columns(), rows=self.list.shown_rows()
-        )
+        current = self.right.currentWidget() or self.view
+        if exportable := super().get_exportable_list():
+            return exportable
+        if tables := current.findChildren(RowTableView):
+            return build_exportable_list(next(iter(tables)))
+        return ExportableList(title=_("Meetings"), columns=build_meeting_list_columns(), rows=self.list.shown_rows())
 
     def export_rows(self) -> None:
         """Export the minutes if they are shown, otherwise the current list."""
-        if (short_minutes := self._get_shown_short_minutes()) is not None:
-            short_minutes.export()
-        elif isinstance(current := self.right.currentWidget(), MinutesView):
-            current.export()
+        if (minutes := self._get_shown_minutes()) is not None:
+            minutes.export()
         else:
             super().export_rows()
 
     def print_rows(self) -> None:
         """Export the minutes if they are shown, otherwise print the current list."""
-        if (short_minutes := self._get_shown_short_minutes()) is not None:
-            short_minutes.export()
-        elif isinstance(current := self.right.currentWidget(), MinutesView):
-            current.export()
+        if (minutes := self._get_shown_minutes()) is not None:
+            minutes.export()
         else:
             super().print_rows()
+
+    def _get_shown_minutes(self) -> MinutesView | ShortMinutesView | None:
+        current = self.right.currentWidget()
+        return current if isinstance(current, MinutesView) else self._get_shown_short_minutes()
 
     def focus_areas(self) -> list[QWidget]:
         """Return the widgets that F6 cycles through."""
@@ -372,11 +384,13 @@ class MeetingsPage(Page, ScanHandler):
         if row is None and shown is not None and shown.meeting_id is None:
             return
         if row is None:  # the form of the very first meeting may be open
-            self.right.setCurrentIndex(0 if self.view.detail is not None else self.right.currentIndex())
+            if self.view.detail is not None:
+                self.right.setCurrentIndex(_EMPTY_PAGE)
             return
-        is_other = self.view.detail is None or self.view.detail.id != row.id
+
+        is_other_meeting = self.view.detail is None or self.view.detail.id != row.id
         self._requested_id = row.id
-        if is_other or (shown is not None and shown.meeting_id not in (None, row.id)):
+        if is_other_meeting or (shown is not None and shown.meeting_id not in (None, row.id)):
             self.view.show_side(None)
             self._show_selected(row)
         self._meeting_query.set_query(partial(load_meeting_overview, meeting_id=row.id), self._on_meeting_loaded)
@@ -384,15 +398,18 @@ class MeetingsPage(Page, ScanHandler):
     def _on_meeting_loaded(self, overview: MeetingOverviewData) -> None:
         if overview.detail.id != self._requested_id:
             return
+
         self.view.show_meeting(overview.detail, overview.roll, overview.plan, overview.suggestions)
         self.view.quorum.show_quorum(overview.roll, overview.quorum)
         self.view.show_later_statutes(overview.later_statutes_on)
         self.view.show_advice(overview.offers_statutes, overview.minors_without_guardian)
         self.view.show_unrenewed(overview.unrenewed_names)
+
         roll_tool = self.record_actions.find_tool(MeetingStep.ROLL)
         self.view.quorum.show_tool_link(_(roll_tool.title) if roll_tool is not None else "")
         self._watch_tool_alert(roll_tool, overview.detail)
-        if self.right.currentIndex() == 0:
+
+        if self.right.currentIndex() == _EMPTY_PAGE:
             self.right.setCurrentWidget(self.view)
         current = self.right.currentWidget()
         if isinstance(current, MinutesView):
@@ -424,6 +441,7 @@ class MeetingsPage(Page, ScanHandler):
         step = MeetingStep(step)
         if detail is None:
             return
+
         self._short_minutes_request += 1
         if step is MeetingStep.MINUTES and detail.has_short_minutes:
             if detail.held_on > detail.today:
@@ -433,12 +451,8 @@ class MeetingsPage(Page, ScanHandler):
         elif step is MeetingStep.PREPARE:
             self.view.show_side(None)
             self.view.agenda.items.setFocus()
-        elif step is MeetingStep.CONVENE and detail.sending_id:
-            self.context.go_to(MailingRoute(detail.sending_id))
-        elif step is MeetingStep.CONVENE and detail.to_send_count:
-            self.context.go_to(MailingRoute(next(mailing.id for mailing in detail.mailings if mailing.has_unsent)))
         elif step is MeetingStep.CONVENE:
-            self.record_actions.compose_convocations()
+            self._go_to_convocations(detail)
         elif step is MeetingStep.SECOND:
             self.record_actions.call_second_meeting()
         elif step is MeetingStep.ROLL:
@@ -463,6 +477,15 @@ class MeetingsPage(Page, ScanHandler):
             self.attendance.offer_totals()
         else:
             self._open_minutes(detail)
+
+    def _go_to_convocations(self, detail: MeetingDetail) -> None:
+        """Go to the mailing that is under way or has unsent convocations, or else to the composer."""
+        if detail.sending_id:
+            self.context.go_to(MailingRoute(detail.sending_id))
+        elif detail.to_send_count:
+            self.context.go_to(MailingRoute(next(mailing.id for mailing in detail.mailings if mailing.has_unsent)))
+        else:
+            self.record_actions.compose_convocations()
 
     def take_next_step(self, step: str) -> None:
         """Do what the main button says: unlike a visit to that step, « Rédiger le PV » begins the minutes."""
@@ -494,7 +517,7 @@ class MeetingsPage(Page, ScanHandler):
     def show_meeting(self) -> None:
         """Return to the meeting overview and focus the list."""
         self._short_minutes_request += 1
-        self.right.setCurrentIndex(1 if self.view.detail is not None else 0)
+        self.right.setCurrentIndex(_OVERVIEW_PAGE if self.view.detail is not None else _EMPTY_PAGE)
         self.list.view.setFocus()
 
     def _on_subview_changed(self, _index: int) -> None:
@@ -503,6 +526,7 @@ class MeetingsPage(Page, ScanHandler):
         self.list.setHidden(is_writing)
         # These views bring their own header, and need the height.
         self.header.setHidden(isinstance(self.right.currentWidget(), (MinutesView, MeetingSubview)))
+
         is_writing = is_writing or self._get_shown_short_minutes() is not None
         was_writing = self._is_editing_minutes
         self._is_editing_minutes = is_writing
@@ -631,19 +655,23 @@ def connect_page_signals(page: MeetingsPage) -> None:
     page.record_actions.create_requested.connect(page.new_record)
     page.record_actions.edit_requested.connect(page.edit_record)
     page.record_actions.meeting_added.connect(page.show_new)
+
     view = page.view
     for tool in MEETING_TOOLS.enabled(page.context.features):
         if tool.file_extensions:
             FileDropFilter(page, partial(page.record_actions.open_tool, tool), page.is_on_meeting, tool.file_extensions)
+
     view.main_requested.connect(page.take_next_step)
     view.step_requested.connect(page.go_to_step)
     view.documents_requested.connect(page.record_actions.open_documents_menu)
     view.more_requested.connect(page.record_actions.open_menu)
+
     view.agenda.add_requested.connect(lambda: editing.edit_item(None))
     view.agenda.items.opened.connect(editing.edit_item)
     view.agenda.items.moved.connect(page.record_actions.move_item)
     view.agenda.items.removed.connect(page.record_actions.remove_item)
     view.agenda.suggestions_accepted.connect(page.record_actions.add_suggested_items)
+
     view.planning.calendar_requested.connect(page.record_actions.export_calendar)
     view.documents.announce_requested.connect(lambda: editing.edit_document(None))
     view.documents.rename_requested.connect(editing.edit_document)
@@ -665,7 +693,7 @@ class MeetingEditorController(QObject):
         page.right.setCurrentWidget(page.editor)
 
     @needs(Permission.SECRETARIAT)
-    def edit_meeting(self, committees: Any) -> None:
+    def edit_meeting(self, committees: tuple[CommitteeRow, ...]) -> None:
         """Open the editor for the meeting shown."""
         page = self._page
         if page.view.detail is not None:
@@ -673,7 +701,7 @@ class MeetingEditorController(QObject):
             page.right.setCurrentWidget(page.editor)
 
     @needs(Permission.SECRETARIAT)
-    def edit_item(self, item: Any) -> None:
+    def edit_item(self, item: AgendaRow | None) -> None:
         """Open the agenda item editor in the right column; None starts a new item."""
         page = self._page
         if page.view.detail is not None:
@@ -681,7 +709,7 @@ class MeetingEditorController(QObject):
             page.item_editor.open_item(page.view.detail, item)
 
     @needs(Permission.SECRETARIAT)
-    def edit_document(self, document: Any) -> None:
+    def edit_document(self, document: DocumentRow | None) -> None:
         """Open the document title editor in the right column; None starts a new document."""
         page = self._page
         if page.view.detail is not None:

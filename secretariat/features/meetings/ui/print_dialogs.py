@@ -40,6 +40,7 @@ from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _SIZE = QSize(640, 560)
 _ELECTIONS = 0  # key of the elections check box among the resolution numbers
+_MAX_CHECKBOX_LENGTH = 72
 
 
 class MeetingPrintActions:
@@ -82,7 +83,8 @@ class MeetingPrintActions:
         def read(_progress: object) -> Any:
             votes = app.minute_book.extract_choices(detail.id)
             resolutions = [vote for vote in votes if vote.number is not None]
-            return resolutions, app.association.signatories(), [vote for vote in votes if vote.number is None]
+            elections = [vote for vote in votes if vote.number is None]
+            return resolutions, app.association.signatories(), elections
 
         act(self._context, read, on_done=partial(self._open_extract, detail), owner=self._owner)
 
@@ -173,10 +175,11 @@ class ExtractDialog(ModalDialog):
         secretary = detail.minutes.secretary
         if secretary:
             self._signatory_titles.setdefault(secretary, _("Secretary of the meeting"))
+
         self.boxes = {
             resolution.number: _build_checkbox(
                 _("No. {number}: {title}", number=resolution.number, title=resolution.title),
-                re.sub(r"[*\\]", "", resolution.text) or resolution.title,
+                re.sub(r"[*\\]", "", resolution.text) or resolution.title,  # without its Markdown marks
             )
             for resolution in resolutions
             if resolution.number is not None
@@ -188,6 +191,7 @@ class ExtractDialog(ModalDialog):
         self.whole_text_warning = wrap_layout(column(build_icon_row("alert", "warn", _(WHOLE_TEXT_NOTICE))))
         holder = Panel("card", margins=(12, 8, 12, 8), spacing=6)
         holder.add(*self.boxes.values(), None)
+
         self.all = button(pgettext("resolutions", "All"), "link", compact=True)
         self.none = button(pgettext("resolutions", "None"), "link", compact=True)
         self.all.clicked.connect(lambda: self._set_all_checked(is_ticked=True))
@@ -195,6 +199,7 @@ class ExtractDialog(ModalDialog):
         self.all.setAccessibleName(_("Select all resolutions"))
         self.none.setAccessibleName(_("Deselect all resolutions"))
         self.count = label("", "small")
+
         self.name = build_text_picker(self._signatory_titles)
         self.quality = QLineEdit()
         self.name.value_changed.connect(lambda: self._fill_signatory_title(self.name.text()))
@@ -203,6 +208,7 @@ class ExtractDialog(ModalDialog):
         form.add("name", _("Certified by"), self.name, 6, required=True)
         form.add("quality", _("Position held"), self.quality, 6)
         self.form = form
+
         fill_layout(
             self.body,
             row(label(_("Resolutions"), "field"), self.count, None, self.all, self.none),
@@ -211,9 +217,11 @@ class ExtractDialog(ModalDialog):
             form,
         )
         self.submit_button = self.add_form_buttons(_("Show the extract"), icon="file", on=self.submit, is_default=True)
+
         form.submitted.connect(self.submit)
         for box in self.boxes.values():
             box.toggled.connect(lambda _is_on: self._update_count())
+
         default = next((signatory.name for signatory in signatories if signatory.is_default), secretary)
         form.set_values({"name": default, "quality": self._signatory_titles.get(default, "")})
         self._update_count()
@@ -251,7 +259,7 @@ class ExtractDialog(ModalDialog):
 
 
 def _build_checkbox(text: str, tip: str) -> QCheckBox:
-    elided = text if len(text) <= 72 else f"{text[:71].rstrip()}…"
+    elided = text if len(text) <= _MAX_CHECKBOX_LENGTH else f"{text[: _MAX_CHECKBOX_LENGTH - 1].rstrip()}…"
     checkbox = QCheckBox(elided.replace("&", "&&"))
     checkbox.setToolTip(tip)
     checkbox.setAccessibleName(text)
@@ -260,10 +268,10 @@ def _build_checkbox(text: str, tip: str) -> QCheckBox:
 
 def open_prefecture_pack_dialog(context: UiContext, owner: QWidget, detail: MeetingDetail) -> None:
     """Generate a meeting's documents for the prefecture and the bank, then list them in a dialog."""
-    register = context.opened.minute_book
+    minute_book = context.opened.minute_book
     act(
         context,
-        lambda _p: register.build_filing_pack(detail.id),
+        lambda _p: minute_book.build_filing_pack(detail.id),
         owner=owner,
         title=_("Documents for the prefecture and the bank"),
         on_done=lambda pack: PrefecturePackDialog(context, owner, detail, pack).open(),
@@ -283,6 +291,7 @@ class PrefecturePackDialog(ModalDialog):
         self._context = context
         self._owner = parent
         self._pack = pack
+
         listed = Panel("surface", margins=(0,), spacing=6)
         listed.add(
             label(_("In this folder"), "strong"),
@@ -294,6 +303,7 @@ class PrefecturePackDialog(ModalDialog):
         content = Panel("surface", margins=(0,), spacing=0)
         content.add(listed, None)
         self.body.addWidget(ScrollColumn(content), 1)
+
         if not pack.has_statutes:
             self.attach = self.add_button(
                 _("Attach the PDF of the statutes…"),
@@ -323,8 +333,11 @@ class PrefecturePackDialog(ModalDialog):
             return
         self.accept()
 
-        def done(folder: Path) -> None:
-            notify_file_saved(context, owner, _("“{name}” saved", name=folder.name), folder / pack.files[0][0])
+        def on_saved(folder: Path) -> None:
+            first_file_name, _content = pack.files[0]
+            notify_file_saved(context, owner, _("“{name}” saved", name=folder.name), folder / first_file_name)
 
-        register = context.opened.minute_book
-        act(context, lambda _p: register.write_filing_pack(pack, parent), lane="files", on_done=done, owner=owner)
+        minute_book = context.opened.minute_book
+        act(
+            context, lambda _p: minute_book.write_filing_pack(pack, parent), lane="files", on_done=on_saved, owner=owner
+        )

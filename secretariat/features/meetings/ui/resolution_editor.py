@@ -21,7 +21,14 @@ from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 AS_STATUTES = ""
-HALF = "1/2+"
+_MAJORITIES = {  # by option key, the share of the votes and whether it must be exceeded
+    "1/2+": (Fraction(1, 2), True),
+    "2/3": (Fraction(2, 3), False),
+    "2/3+": (Fraction(2, 3), True),
+    "3/4": (Fraction(3, 4), False),
+    "3/4+": (Fraction(3, 4), True),
+    "1": (Fraction(1), False),
+}
 
 
 class ResolutionEditor(FormPanel):
@@ -31,6 +38,7 @@ class ResolutionEditor(FormPanel):
         self._item: AgendaRow | None = None
         self._resolution: ResolutionRow | None = None
         self._meeting_id = 0
+
         form = FormWidget()
         form.add_text("title", _("Title"), required=True)
         form.add_paragraphs("text", _("Text of the resolution"))
@@ -49,6 +57,7 @@ class ResolutionEditor(FormPanel):
         )
         form.add_text("article", _("Article of the statutes"), span=6)
         form.add_text("explanation", _("Reason for this vote, which was not in the convocation"))
+
         super().__init__(form, self._build_command, title=_("Resolution"), verb=_("Save"), drafts=drafts, parent=parent)
         fraction = form.fields["fraction"].control
         assert isinstance(fraction, ComboField)
@@ -61,6 +70,7 @@ class ResolutionEditor(FormPanel):
         self._resolution = resolution
         is_late = resolution.is_late if resolution is not None else item.is_late
         self.form.fields["explanation"].setVisible(is_late)
+
         if resolution is None:
             values: dict[str, Any] = {
                 "title": item.title,
@@ -82,6 +92,7 @@ class ResolutionEditor(FormPanel):
                 "article": rule.article,
                 "explanation": resolution.explanation,
             }
+
         self.begin(values, title=_("Resolution"), draft_name=f"resolution:{item.id}")
         self._update_rule_fields(values["fraction"])
 
@@ -94,6 +105,7 @@ class ResolutionEditor(FormPanel):
         item = self._item
         resolution = self._resolution
         assert item is not None
+
         rule = None
         if values["fraction"] != AS_STATUTES:
             fraction, is_strict = parse_majority_key(values["fraction"])
@@ -104,6 +116,7 @@ class ResolutionEditor(FormPanel):
                 has_casting_vote=resolution.rule.has_casting_vote if resolution is not None else False,
                 article=values["article"].strip(),
             )
+
         return SaveResolution(
             meeting_id=self._meeting_id,
             title=values["title"],
@@ -122,7 +135,7 @@ def list_majority_options() -> list[tuple[str, str]]:
     """Return ``(key, label)`` for each majority that can be chosen, that of the statutes first."""
     return [
         (AS_STATUTES, _("As the statutes say")),
-        (HALF, _("More than half")),
+        ("1/2+", _("More than half")),
         ("2/3", _("Two thirds at least")),
         ("2/3+", _("More than two thirds")),
         ("3/4", _("Three quarters at least")),
@@ -134,10 +147,9 @@ def list_majority_options() -> list[tuple[str, str]]:
 def format_majority_key(rule: MajorityRule) -> str:
     """Return the option key of a majority rule, e.g. ``2/3+``, or ``AS_STATUTES`` if no option matches."""
     fraction = Fraction(1, 2) if rule.fraction is None else rule.fraction
-    key = f"{fraction}{'+' if rule.is_strict else ''}"
-    return key if key in dict(list_majority_options()) else AS_STATUTES
+    return next((key for key, majority in _MAJORITIES.items() if majority == (fraction, rule.is_strict)), AS_STATUTES)
 
 
 def parse_majority_key(key: str) -> tuple[Fraction, bool]:
-    """Parse an option key such as ``2/3+`` into ``(fraction, whether it must be exceeded)``."""
-    return Fraction(key.removesuffix("+")), key.endswith("+")
+    """Return ``(fraction, whether it must be exceeded)`` for an option key such as ``2/3+``."""
+    return _MAJORITIES[key]

@@ -36,11 +36,15 @@ def _build_pill(row: MeetingRow) -> PillSpec:
 
 
 def build_meeting_entry(row: MeetingRow, zone: str) -> EventCalendarEntry:
-    """Convert a meeting to a calendar entry; without an end time it lasts two hours, without an hour no time."""
+    """Convert a meeting to a calendar entry.
+
+    Without an end time it lasts two hours. Without a start time it has no duration.
+    """
     starts_at = datetime.combine(row.held_on, row.starts or time.min, tzinfo=ZoneInfo(zone))
     ends_at = starts_at + timedelta(hours=2 if row.starts else 0)
     if row.starts is not None and row.ends is not None and row.ends > row.starts:
         ends_at = datetime.combine(row.held_on, row.ends, tzinfo=ZoneInfo(zone))
+
     group = event_text.ASSEMBLY if row.kind in ASSEMBLIES else EventGroup.BODY
     lacks_agenda = not row.agenda_count and row.state is MeetingState.DRAFT and not row.is_past
     return EventCalendarEntry(

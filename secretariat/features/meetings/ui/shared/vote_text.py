@@ -13,17 +13,13 @@ from secretariat.ui.indicator_painting import BarPart
 
 def build_quorum_segments(quorum: QuorumCount) -> list[BarPart]:
     """Build the segments of the quorum gauge: room, video, proxies and advance votes, if they count."""
-    parts = [
-        BarPart(value=quorum.room, token="ok_fill", text=_("{count} in the room", count=quorum.room)),
-        BarPart(value=quorum.remote, token="info_fill", text=_("{count} on video", count=quorum.remote)),
-        BarPart(
-            value=quorum.represented,
-            token="plum_fill",
-            text=ngettext("{count} proxy", "{count} proxies", quorum.represented),
-        ),
-    ]
-    included = [True, quorum.counts_remote, quorum.counts_represented]
-    segments = [part for part, is_included in zip(parts, included, strict=True) if is_included]
+    segments = [BarPart(value=quorum.room, token="ok_fill", text=_("{count} in the room", count=quorum.room))]
+    if quorum.counts_remote:
+        text = _("{count} on video", count=quorum.remote)
+        segments.append(BarPart(value=quorum.remote, token="info_fill", text=text))
+    if quorum.counts_represented:
+        text = ngettext("{count} proxy", "{count} proxies", quorum.represented)
+        segments.append(BarPart(value=quorum.represented, token="plum_fill", text=text))
     if quorum.advance:
         text = ngettext("{count} voted in advance", "{count} voted in advance", quorum.advance)
         segments.append(BarPart(value=quorum.advance, token="warn_fill", text=text))
@@ -34,6 +30,7 @@ def format_quorum_margin(quorum: QuorumCount) -> str:
     """State how far attendance is above or below the quorum, e.g. « Il manque 3 voix. »."""
     if quorum.threshold is None:
         return _("The recorded rules set no quorum.")
+
     margin = quorum.margin
     if quorum.counts_votes:
         if margin >= 0:

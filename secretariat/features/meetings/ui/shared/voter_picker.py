@@ -42,7 +42,13 @@ from secretariat.ui.widgets.basic_controls import column, label
 MAX_NUMBERED_RESULTS = 9
 """Number of search results that can be chosen with a digit key."""
 
+COUNT_LETTERS = tuple(SHORTCUT_LETTERS.lower())
+
+# How a voter matches a search, best first.
 _RANK_NUMBER, _RANK_NAME, _RANK_WORD, _RANK_WORDS, _RANK_INITIALS = range(5)
+_LAST_PENALTY = 10  # more than any rank
+_MAX_LENGTH_SPLIT_IN_TWO = 8
+_MAX_LENGTH_SPLIT_IN_THREE = 4
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -65,10 +71,11 @@ class VoterSearchIndex:
             _Entry(
                 elector=elector,
                 key=name_key_from_normalized(elector.sort_key),
-                names=tuple(filter(None, (split_words(elector.name), split_words(elector.representative)))),
+                names=tuple(words for name in (elector.name, elector.representative) if (words := split_words(name))),
             )
             for elector in sorted(electors, key=lambda elector: (elector.sort_key, elector.number, elector.party_id))
         )
+
         self._by_number: dict[str, list[int]] = {}
         by_word: dict[str, set[int]] = {}
         for index, entry in enumerate(self._entries):
@@ -80,6 +87,7 @@ class VoterSearchIndex:
                 # Join each word to the following ones, so that both « legoff » and « goff » find « Le Goff ».
                 for start in range(len(name)):
                     by_word.setdefault("".join(name[start:]), set()).add(index)
+
         self._words = sorted(by_word)
         self._indexes_by_word = [by_word[word] for word in self._words]
         self._numbers = sorted(self._by_number)
@@ -101,7 +109,10 @@ class VoterSearchIndex:
         """Return the voter identified by a membership card or proxy form, or None."""
         if self.codes.bearers:
             return self._by_party_id.get(self.codes.bearers.get(code.number, 0))
-        return next((elector for number in code.member_numbers if (elector := self.find_by_number(number))), None)
+        for number in code.member_numbers:
+            if elector := self.find_by_number(number):
+                return elector
+        return None
 
     def parse_card_number(self, text: str) -> str:
         """Return the card number in scanned or typed text; empty for a name."""
@@ -139,9 +150,11 @@ class VoterSearchIndex:
         if code is not None:
             exact = self.find_by_code(code) if code.status is CodeStatus.GENUINE else None
             return (exact,) if exact is not None and (keep is None or keep(exact.party_id)) else ()
+
         typed = tuple(word for word in parse_search_terms(text) if any(map(str.isalnum, word)))  # « & » is no word
         if not typed:
             return ()
+
         ranks: dict[int, int] = {}
         numbers = (number for number in list_candidate_member_numbers(normalize(text)) if number in self._by_number)
         for index in self._by_number.get(next(numbers, ""), ()):
@@ -149,6 +162,7 @@ class VoterSearchIndex:
         for index in self._find_by_number_prefix(normalize(text)):
             ranks.setdefault(index, _RANK_NAME)
         self._rank_words(typed, ranks)
+
         ranked = []
         for index, rank in ranks.items():
             if rank == _RANK_INITIALS and not by_initials:
@@ -156,7 +170,7 @@ class VoterSearchIndex:
             party_id = self._entries[index].elector.party_id
             if keep is None or keep(party_id):
                 comes_last = rank != _RANK_NUMBER and party_id in last
-                penalty = 10 if comes_last else 0
+                penalty = _LAST_PENALTY if comes_last else 0
                 ranked.append((rank + penalty, index))
         ranked.sort()
         return tuple(self._entries[index].elector for _rank, index in ranked[:limit])
@@ -165,6 +179,7 @@ class VoterSearchIndex:
         """Return whether another result has the same name as the first, or also has every typed word."""
         if len(results) < 2 or self.parse_card_number(text):
             return False
+
         first = results[0]
         typed = sorted(parse_search_terms(text), key=len, reverse=True)
         name_words = [split_words(first.name)]
@@ -172,6 +187,7 @@ class VoterSearchIndex:
         others = [other_name for other in results[1:] for other_name in (other.name, other.representative)]
         if name_key(name) in map(name_key, others):
             return True
+
         sought = " ".join(typed)
         return is_named_in(sought, name) and any(is_named_in(sought, other_name) for other_name in others)
 
@@ -193,6 +209,7 @@ class VoterSearchIndex:
             for index in self._find_by_prefix("".join(typed)):
                 ranks.setdefault(index, _RANK_WORDS)
             return
+
         word = typed[0]
         for index in self._find_by_prefix(word):
             ranks.setdefault(index, _RANK_NAME if self._entries[index].key.startswith(word) else _RANK_WORD)
@@ -202,7 +219,8 @@ class VoterSearchIndex:
                     ranks[index] = _RANK_INITIALS
 
     def _find_by_prefix(self, typed: str) -> set[int]:
-        begin, end = (bisect_left(self._words, bound) for bound in (typed, typed + chr(sys.maxunicode)))
+        begin = bisect_left(self._words, typed)
+        end = bisect_left(self._words, typed + chr(sys.maxunicode))
         return set().union(*self._indexes_by_word[begin:end])
 
     def _has_words(self, index: int, typed: tuple[str, ...]) -> bool:
@@ -212,19 +230,16 @@ class VoterSearchIndex:
 
 def _list_splits(word: str) -> list[tuple[str, ...]]:
     """Return all splits of a word into two prefixes, and into three if it is short."""
-    if not 2 <= len(word) <= 8:
+    if not 2 <= len(word) <= _MAX_LENGTH_SPLIT_IN_TWO:
         return []
     splits: list[tuple[str, ...]] = [(word[:index], word[index:]) for index in range(1, len(word))]
-    if 3 <= len(word) <= 4:
+    if 3 <= len(word) <= _MAX_LENGTH_SPLIT_IN_THREE:
         splits.extend(
             (word[:first], word[first:second], word[second:])
             for first in range(1, len(word) - 1)
             for second in range(first + 1, len(word))
         )
     return splits
-
-
-COUNT_LETTERS = tuple(SHORTCUT_LETTERS.lower())
 
 
 class VoterSearchField(QLineEdit):
@@ -267,8 +282,9 @@ class VoterSearchField(QLineEdit):
 class VoterPicker(QWidget):
     """Search voters as the user types; ``picked`` carries the party id and whether Ctrl was held.
 
-    With ``accepts_proxy_forms`` a scanned proxy form selects its giver. ``keep`` filters the party ids, ``last``
-    returns those to list last, ``describe`` builds a row. ``not_found`` carries the explanation when nobody matches.
+    Enter in the empty field emits ``picked`` with the id 0. With ``accepts_proxy_forms`` a scanned proxy form selects
+    its giver. ``keep`` filters the party ids, ``last`` returns those to list last, ``describe`` builds a row.
+    ``not_found`` carries the explanation when nobody matches.
     """
 
     picked = Signal(int, bool)
@@ -285,12 +301,14 @@ class VoterPicker(QWidget):
         self.keep: Callable[[int], bool] | None = None
         self.last: Callable[[], Collection[int]] = frozenset
         self.describe: Callable[[Elector], PersonLine] = build_voter_line
+
         self.field = VoterSearchField(hint, large=large)
         self.results = PeopleList(name)
         self.results.hide()
         self.message_label = label("", "small", tone="warn", wrap=True)
         self.message_label.hide()
         self.setLayout(column(self.field, self.message_label, (self.results, 1), spacing=4))
+
         self.field.takes_digit = self._is_pick_digit
         self.field.textEdited.connect(lambda _text: self.update_results())
         self.field.textChanged.connect(self._on_text_changed)
@@ -310,14 +328,14 @@ class VoterPicker(QWidget):
         """Show the voters that match the typed text."""
         matches = self.find_matches()
         lines = [self.describe(elector) for elector in matches]
-        keyed = list(lines)
         if self._digits_pick:
             for index, line in enumerate(lines[:MAX_NUMBERED_RESULTS]):
-                keyed[index] = replace(line, key=str(index + 1) if len(lines) > 1 else "")
-        self.results.show_lines(keyed)
-        self.results.setVisible(bool(keyed))
-        if keyed:
-            self.results.setFixedHeight(min(len(keyed), self.max_rows) * self.results.sizeHintForRow(0) + 1)
+                lines[index] = replace(line, key=str(index + 1) if len(lines) > 1 else "")
+
+        self.results.show_lines(lines)
+        self.results.setVisible(bool(lines))
+        if lines:
+            self.results.setFixedHeight(min(len(lines), self.max_rows) * self.results.sizeHintForRow(0) + 1)
             self.results.select_row(-1 if self.finder.is_ambiguous(self.field.text(), matches) else 0)
 
     def show_message(self, text: str) -> None:
@@ -365,24 +383,32 @@ class VoterPicker(QWidget):
         if not text:
             self.picked.emit(0, with_control)
             return
+
         matches = self.find_matches()
-        if matches:
-            current = self.results.current_id()
-            is_among = current is not None and any(elector.party_id == current for elector in matches)
-            if not is_among and self.finder.is_ambiguous(text, matches):
-                self.show_message(_("Several people match “{name}”. Choose with ↓, then press Enter.", name=text))
-                return
-            wanted = current if is_among and not is_scanned_code(text) else matches[0].party_id
-            self._pick(wanted or matches[0].party_id, with_control=with_control)
+        if not matches:
+            self._report_not_found(text)
+            return
+
+        selected_id = self.results.current_id()
+        is_selected = any(elector.party_id == selected_id for elector in matches)
+        if not is_selected and self.finder.is_ambiguous(text, matches):
+            self.show_message(_("Several people match “{name}”. Choose with ↓, then press Enter.", name=text))
+        elif selected_id and is_selected and not is_scanned_code(text):
+            self._pick(selected_id, with_control=with_control)
         else:
-            message = self._format_not_found(text)
-            code = self.finder.codes.read(text)
-            if code is not None and code.status is CodeStatus.EXPIRED and (bearer := self.finder.find_by_code(code)):
-                # The roll decides who votes, so Enter can still pick the name.
-                self.field.setText(bearer.name)
-                message = _("{refusal} It belongs to {name}.", refusal=message, name=bearer.name)
-            self.field.selectAll()  # The next scan or name overwrites the text.
-            self.not_found.emit(message)
+            self._pick(matches[0].party_id, with_control=with_control)
+
+    def _report_not_found(self, text: str) -> None:
+        message = self._format_not_found(text)
+        code = self.finder.codes.read(text)
+        bearer = self.finder.find_by_code(code) if code is not None and code.status is CodeStatus.EXPIRED else None
+        if bearer is not None:
+            # The roll decides who votes, so Enter can still pick the name.
+            self.field.setText(bearer.name)
+            message = _("{refusal} It belongs to {name}.", refusal=message, name=bearer.name)
+
+        self.field.selectAll()  # The next scan or name overwrites the text.
+        self.not_found.emit(message)
 
     def find_rejected_form_giver(self, text: str) -> str | None:
         """Return the giver's name if the text is a proxy form that this picker does not accept, else None."""
@@ -400,11 +426,13 @@ class VoterPicker(QWidget):
                 "This is the proxy form of {name}, not a membership card. Record it under “Proxies”.",
                 name=giver,
             )
+
         if code is not None:
             if code.error is not None:
                 return str(code.error)
             elector = self.finder.find_by_code(code)
             text = elector.name if elector is not None else _("No. {number}", number=code.member_numbers[-1])
+
         if self.keep is not None:
             return _("Nobody present matches “{text}”.", text=text)
         return _("Nobody on the roll matches “{text}”.", text=text)

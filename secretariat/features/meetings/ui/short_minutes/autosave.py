@@ -65,6 +65,7 @@ class ShortMinutesAutosaver(QObject):
         """Take what was read, except for edited fields. It is ignored during a save, whose result is newer."""
         if self._job is not None:
             return
+
         self.content = replace(page.content, **find_edits(self._base, self.content))
         unsaved = find_edits(page.content, self.content) if page.is_started else {}
         self._base = replace(page.content, **{name: getattr(self._base, name) for name in unsaved})
@@ -93,22 +94,24 @@ class ShortMinutesAutosaver(QObject):
         self.save_now()
 
     def save_now(self) -> None:
+        """Start saving the edits in the background, unless a save is already running."""
         self._timer.stop()
         if self._job is not None:
             return
-        page = self.page
-        sent = self.content
-        is_correction = self.is_correcting
-        is_written = sent.text.strip() or sent.followed != page.content.followed or sent.people != page.content.people
-        is_due = (self.is_busy and (page.meeting_id or is_written)) or (self._when_saved and not page.is_started)
-        if not is_due:
+
+        if not self._needs_saving():
             call = self._when_saved
             self._when_saved = None
-            if call is not None and page.meeting_id is not None:
-                call(page.meeting_id)
+            if call is not None and self.page.meeting_id is not None:
+                call(self.page.meeting_id)
             return
-        request_id = self._request_id = self._request_id + 1
+
+        page = self.page
         before = self._base
+        sent = self.content
+        is_correction = self.is_correcting
+        self._request_id += 1
+        request_id = self._request_id
 
         def work(_progress: object) -> ShortMinutesPage | None:
             if request_id != self._request_id:  # « Try again » on an older request would restore an older text
@@ -119,6 +122,18 @@ class ShortMinutesAutosaver(QObject):
             self._context, work, on_done=partial(self._on_saved, sent), on_refused=self._on_refused, owner=self
         )
         self._job.ended.connect(self._on_job_ended)
+
+    def _needs_saving(self) -> bool:
+        if self._when_saved is not None and not self.page.is_started:
+            return True
+
+        # Changing only the date or another heading does not create a meeting.
+        content = self.content
+        stored = self.page.content
+        is_written = (
+            bool(content.text.strip()) or content.followed != stored.followed or content.people != stored.people
+        )
+        return self.is_busy and (bool(self.page.meeting_id) or is_written)
 
     def keep_draft(self) -> None:
         """Store unsaved text locally, so that it survives an exit, and start saving it."""
@@ -156,10 +171,12 @@ class ShortMinutesAutosaver(QObject):
         self._job = None
         self.problem = ""
         self.has_conflict = False
+
         self._context.drafts.discard(self._draft_name)
         self.content = replace(saved.content, **find_edits(sent, self.content))
         self._base = saved.content
         self.page = saved
+
         self.changed.emit()
         if self._when_saved or not self._timer.isActive():
             self.save_now()
