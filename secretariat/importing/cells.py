@@ -64,6 +64,8 @@ _is_code = build_cell_test(r"[\w ./-]{1,20}")
 is_post_box = build_cell_test(r"(?:bp|cs|tsa|case postale|lieu.dit)\b.{0,40}")
 has_postcode_and_town = build_cell_test(r"(?:.*\D)?\d{5} \D+")
 
+_PAYMENT_OR_FIGURE = re.compile(r"\d|pay|r[eé]gl|[àa] jour|ok|ch[eè]?q|vir|esp|impay|en attente")
+
 
 def is_text(cell: str) -> bool:
     """Return whether a cell has letters, and is neither an e-mail address nor a yes or no."""
@@ -115,7 +117,7 @@ def are_mostly(test: CellTest, cells: Sequence[str]) -> bool:
 
 
 def are_distinct(cells: Sequence[str]) -> bool:
-    """Return whether few cells are repeated, as with names and unlike categories."""
+    """Return whether more than two thirds of the cells are distinct, as with names and unlike categories."""
     return len(set(cells)) * 3 > len(cells) * 2
 
 
@@ -128,7 +130,8 @@ def are_identifiers(cells: Sequence[str]) -> bool:
     """Return whether cells are distinct short codes, and not line numbers, which change when a list is sorted."""
     are_short = all(re.fullmatch(r"[A-Za-z]{0,4}[-/ ]?\d{1,6}(?:[-/]\d{1,4})?", cell) for cell in cells)
     are_line_numbers = all(cell.lstrip("0") == str(line) for line, cell in enumerate(cells, start=1))
-    return are_short and not are_line_numbers and len(set(cells)) * 5 >= len(cells) * 4
+    are_mostly_distinct = len(set(cells)) * 5 >= len(cells) * 4  # four in five
+    return are_short and not are_line_numbers and are_mostly_distinct
 
 
 def are_member_numbers(cells: Sequence[str]) -> bool:
@@ -165,13 +168,17 @@ def are_texts(cells: Sequence[str]) -> bool:
 def are_people(cells: Sequence[str], are_expected: bool = False) -> bool:
     """Return whether cells hold persons' whole names, with a few organisations at most.
 
-    Half of the names suffice if people ``are_expected``, for example beside birth dates.
+    At most a third may be organisations. Three quarters of the others must look like persons' names, or half of them
+    if people ``are_expected``, for example beside birth dates.
     """
     names = [cell for cell in cells if not is_organisation_name(cell)]
     count = sum(map(is_person_name_cell, names))
     if len(names) * 3 < len(cells) * 2 or not count:
         return False
-    return count * 2 >= len(names) if are_expected else count * 4 >= max(len(names), 2) * 3
+
+    if are_expected:
+        return count * 2 >= len(names)
+    return count * 4 >= max(len(names), 2) * 3
 
 
 def are_name_halves(family_names: Sequence[str], first_names: Sequence[str]) -> bool:
@@ -184,16 +191,14 @@ def are_name_halves(family_names: Sequence[str], first_names: Sequence[str]) -> 
 
 
 def are_mixed_names(cells: Sequence[str]) -> bool:
-    """Return whether a column of organisations also has persons."""
+    """Return whether a column of organisations also has several persons, in at least a fifth of its cells."""
     count = sum(map(is_person_name, cells))
     return count > 1 and count * 5 >= len(cells)
 
 
 def is_label(cell: str) -> bool:
     """Return whether a cell is a text that neither starts with a figure nor tells of a payment."""
-    return is_text(cell) and not re.match(
-        r"\d|pay|r[eé]gl|[àa] jour|ok|ch[eè]?q|vir|esp|impay|en attente", cell.lower()
-    )
+    return is_text(cell) and not _PAYMENT_OR_FIGURE.match(cell.lower())
 
 
 def choose_phone_key(number: str, label: str = "") -> str:

@@ -36,33 +36,29 @@ def build_vcard_table(cards: Sequence[VCard], *, has_only_persons: bool = False)
     """
     cards = [_drop_relative_details(card) for card in cards]
     if has_only_persons:
-        cards = [
-            replace(
-                card,
-                organization="",
-                full_name=card.full_name or card.organization,
-                note="\n".join(filter(None, (card.note, card.organization))),
-            )
-            for card in cards
-        ]
-    groups: dict[object, list[VCard]] = {}
-    first: dict[object, int] = {}
+        cards = [_move_employer_to_notes(card) for card in cards]
+
+    # The cards of one organisation go to the line of the first of them.
+    groups: dict[int, list[VCard]] = {}
+    organisation_lines: dict[tuple[str, str | None], int] = {}
     for rank, card in enumerate(cards, start=1):
-        key: object = (name_key(card.organization), dict(card.own).get("number")) if card.organization else rank
-        groups.setdefault(key, []).append(card)
-        first.setdefault(key, rank)
-    lines = {key: extract_vcard_cells(group) for key, group in groups.items()}
+        line = rank
+        if card.organization:
+            organisation = (name_key(card.organization), dict(card.own).get("number"))
+            line = organisation_lines.setdefault(organisation, rank)
+        groups.setdefault(line, []).append(card)
+    lines = {line: extract_vcard_cells(group) for line, group in groups.items()}
+
     used_keys = set(chain.from_iterable(lines.values()))
-    keys = [key for key in BY_KEY if key in used_keys] + sorted(
-        key for key in used_keys if key.startswith(EXTRA_KEY_PREFIX)
-    )
+    keys = [key for key in BY_KEY if key in used_keys]
+    keys += sorted(key for key in used_keys if key.startswith(EXTRA_KEY_PREFIX))
     return ParsedTable(
         headers=tuple(
             get_export_header(key) if key in BY_KEY else format_extra_header(key.removeprefix(EXTRA_KEY_PREFIX))
             for key in keys
         ),
         has_header=True,
-        rows=[Row(first[key], tuple(line.get(field_key, "") for field_key in keys)) for key, line in lines.items()],
+        rows=[Row(line, tuple(cells.get(key, "") for key in keys)) for line, cells in lines.items()],
         encoding="",
         delimiter="",
         format="vcard",
@@ -74,20 +70,33 @@ def build_vcard_table(cards: Sequence[VCard], *, has_only_persons: bool = False)
 
 
 def _drop_relative_details(card: VCard) -> VCard:
-    own = dict(card.own)
+    exported = dict(card.own)
     return replace(
         card,
-        emails=tuple(email for email in card.emails if email.value != own.get(RELATIVE_EMAIL_KEY)),
-        telephones=tuple(phone for phone in card.telephones if phone.value != own.get(RELATIVE_PHONE_KEY)),
+        emails=tuple(email for email in card.emails if email.value != exported.get(RELATIVE_EMAIL_KEY)),
+        telephones=tuple(phone for phone in card.telephones if phone.value != exported.get(RELATIVE_PHONE_KEY)),
+    )
+
+
+def _move_employer_to_notes(card: VCard) -> VCard:
+    return replace(
+        card,
+        organization="",
+        full_name=card.full_name or card.organization,
+        note="\n".join(filter(None, (card.note, card.organization))),
     )
 
 
 def extract_vcard_cells(cards: Sequence[VCard]) -> dict[str, str]:
     """Return the values in the vCards of one organisation or person, by import field key."""
     card = cards[0]
-    notes = [note for vcard in cards for note in (vcard.note, _format_leftovers(vcard)) if note]
+    notes = []
+    for vcard in cards:
+        notes += [note for note in (vcard.note, _format_leftovers(vcard)) if note]
+
     values = {"name": card.organization, "website": card.url, "notes": "\n".join(notes)}
-    for address in card.addresses[:1]:
+    if card.addresses:
+        address = card.addresses[0]
         values.update(
             building=address.extended,
             street=address.street,
@@ -96,6 +105,7 @@ def extract_vcard_cells(cards: Sequence[VCard]) -> dict[str, str]:
             country=address.country,
             locality=address.box,
         )
+
     people = [vcard for vcard in cards if vcard.family_name or vcard.given_name] if card.organization else []
     if not people:
         values.update(_extract_person_cells(card))
@@ -103,6 +113,7 @@ def extract_vcard_cells(cards: Sequence[VCard]) -> dict[str, str]:
             values["last_name"] = card.full_name
     for number, person in enumerate(people[:MAX_CONTACTS], start=1):
         values.update({f"contact.{number}.{name}": text for name, text in _extract_person_cells(person).items()})
+
     others = [
         f"{person.full_name} {_get_first_phone(person.telephones)} {_get_first_email(person)}".strip()
         for person in people[MAX_CONTACTS:]

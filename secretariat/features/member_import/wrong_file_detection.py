@@ -15,6 +15,7 @@ from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.statements.bank_keywords import are_statement_headers
 from secretariat.formats.table_reader import ParsedTable
 
+_MAX_NAMED_COLUMNS = 8
 _MIN_SHIFTED_NUMBERS = 3  # two members may simply have swapped numbers
 _TICKETS = frozenset(("attendee", "billet", "billets", "ticket", "tickets"))
 _TICKET_HEADER_WORDS = _TICKETS | {
@@ -43,12 +44,14 @@ def check_is_member_list(table: ParsedTable, keys: Collection[str], file_name: s
     """
     if any(are_tickets(table.headers) for are_tickets in TICKET_LIST_CHECKS.all()):
         raise TicketListError(N_("This file seems to hold tickets, not members."))
+
     named = [(header, set(split_header_words(header))) for header in table.headers if header]
     ticket = next((header for header, words in named if words & _TICKETS and words <= _TICKET_HEADER_WORDS), None)
     if ticket is not None:
         raise TicketListError(
             N_("This file seems to hold tickets, not members: it has a column “{column}”."), column=ticket
         )
+
     all_words = set[str]().union(*(words for _header, words in named))
     is_of_bank = (
         all_words <= _STATEMENT_HEADER_WORDS and "date" in all_words and bool(all_words & {"solde", "balance", "debit"})
@@ -71,7 +74,7 @@ def format_side_list_warning(table: ParsedTable) -> str:
 
 def build_no_name_error(table: ParsedTable) -> NoNameColumnError:
     """Build the error for a list in which no line has a name."""
-    titles = ", ".join(f"« {header} »" for header in table.headers[:8] if header)
+    titles = ", ".join(f"« {header} »" for header in table.headers[:_MAX_NAMED_COLUMNS] if header)
     return NoNameColumnError(
         N_("The name column was not recognised. Choose the column that holds the members’ names (columns: {columns})."),
         columns=titles,
@@ -83,14 +86,19 @@ def drop_line_numbers(drafts: Sequence[MemberImportDraft], existing: Sequence[Me
 
     Return a note for the user, or an empty string.
     """
-    lines = [draft for draft in drafts if draft.values.get("number") and not draft.reasons] if existing else []
+    if not existing:
+        return ""
+
+    lines = [draft for draft in drafts if draft.values.get("number") and not draft.reasons]
     numbers = [strip_leading_zeros(draft.values["number"]) for draft in lines]
     if any(number != str(rank) for rank, number in enumerate(dict.fromkeys(numbers), start=1)):
         return ""
+
     holders = {strip_leading_zeros(row.number): row.folded_name for row in existing}
     named = ((number, draft.match_key) for number, draft in zip(numbers, lines, strict=True))
     if sum(holders.get(number, name) != name for number, name in named) < _MIN_SHIFTED_NUMBERS:
         return ""
+
     for draft in lines:
         del draft.values["number"]
     return _("The numbers in this list are only line numbers. Members keep their current numbers.")
@@ -112,6 +120,7 @@ def drop_foreign_numbers(
     ]
     if not differ or not all(differ) or len(party_ids) * 2 > len(drafts):
         return ""
+
     for index, draft in enumerate(drafts):
         number = strip_leading_zeros(draft.values.pop("number", ""))
         if index in matches.doubts and number and strip_leading_zeros(matches.doubts[index].candidate.number) == number:

@@ -60,7 +60,31 @@ from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 
+ALL = "all"
+_NON_MEMBER_CHIP = "nobody"  # lines that are headings, totals, gifts, refunds or further contacts
 _MAX_EVIDENCE = 4
+_MAX_NAMES = 8
+_NARROW_WIDTH = 900
+
+# Shares of the step's height above which the questions can be folded away, and above which they hide the list.
+_FOLDABLE_SHARE = 0.25
+_MAX_QUESTIONS_SHARE = 0.45
+
+_KEYS = (("1", "&"), ("2", "é"), ("3", '"'))  # on a French keyboard, digits need the Shift key
+
+
+class _PillStyle(NamedTuple):
+    tone: Tone
+    sign: str
+
+
+_PILL_STYLES = {
+    LineStatus.NEW: _PillStyle("ok", "done"),
+    LineStatus.CHANGED: _PillStyle("info", "part"),
+    LineStatus.UNCHANGED: _PillStyle("neutral", "none"),
+    LineStatus.DOUBTFUL: _PillStyle("warn", "act"),
+    LineStatus.REFUSED: _PillStyle("bad", "act"),
+}
 
 
 class ImportLineOption(NamedTuple):
@@ -76,26 +100,30 @@ def iter_line_options(line: ImportLine) -> Iterator[ImportLineOption]:
     """Yield the ways to handle an imported line, likeliest first. Keys 1, 2 and 3 follow this order."""
     duplicate = line.twin
     skip = ImportLineOption(MemberImportAction.SKIP, _("Skip this line"))
+    somebody_else = ImportLineOption(MemberImportAction.CREATE, _("Somebody else"), _("A new record will be created"))
+
     if duplicate is not None and duplicate.party_id is not None:
-        details = (_("No. {number}", number=duplicate.number) if duplicate.number else "", duplicate.place)
-        evidence = sorted(duplicate.evidence, key=lambda item: item[0])[:_MAX_EVIDENCE]  # differences first
-        yield ImportLineOption(MemberImportAction.MERGE, duplicate.name, join_details(*details), evidence)
-        yield from (
-            ImportLineOption(MemberImportAction.CREATE, _("Somebody else"), _("A new record will be created")),
-            skip,
+        number = _("No. {number}", number=duplicate.number) if duplicate.number else ""
+        differences = [(is_same, text) for is_same, text in duplicate.evidence if not is_same]
+        likenesses = [(is_same, text) for is_same, text in duplicate.evidence if is_same]
+        evidence = (differences + likenesses)[:_MAX_EVIDENCE]
+        yield ImportLineOption(
+            MemberImportAction.MERGE, duplicate.name, join_details(number, duplicate.place), evidence
         )
+        yield somebody_else
+        yield skip
     elif duplicate is not None:
-        yield from (
-            skip,
-            ImportLineOption(MemberImportAction.CREATE, _("Somebody else"), _("A new record will be created")),
-        )
+        yield skip
+        yield somebody_else
     elif line.may_be_member:
         yield ImportLineOption(MemberImportAction.CREATE, _("It is a member"), _("A new record will be created"))
     elif line.is_held:
         yield ImportLineOption(MemberImportAction.CREATE, _("Keep the current record"))
-        yield from (ImportLineOption(MemberImportAction.MERGE, _("Use the values from the file")), skip)
+        yield ImportLineOption(MemberImportAction.MERGE, _("Use the values from the file"))
+        yield skip
     elif line.is_written or line.choice is MemberImportAction.SKIP:
-        yield from (ImportLineOption(MemberImportAction.CREATE, _("Import this line")), skip)
+        yield ImportLineOption(MemberImportAction.CREATE, _("Import this line"))
+        yield skip
 
 
 class ImportOptionCard(QPushButton):
@@ -113,6 +141,7 @@ class ImportOptionCard(QPushButton):
     def show_option(self, option: ImportLineOption, key: int, *, is_member: bool) -> None:
         """Show an option and its key number, with an avatar if it stands for an existing member."""
         clear_layout(self._content)
+
         lines: tuple[tuple[str, LabelRole], ...] = ((option.title, "strong"), (option.detail, "small"))
         labels = [ElidedLabel(text, role) for text, role in lines if text]
         initials = [Avatar(option.title, 32, square=True)] if is_member else []
@@ -120,10 +149,12 @@ class ImportOptionCard(QPushButton):
         for is_same, text in option.evidence:
             sign = ThemedIcon("check", "ok", 14) if is_same else ThemedIcon("alert", "warn", 14)
             parts.append(wrap_layout(row(sign, (ElidedLabel(text, "small"), 1))))
+
         for part in parts:
             part.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
             self._content.addWidget(part)
             part.show()
+
         self.setAccessibleName(f"{key} · {option.title}")
         self.setAccessibleDescription(", ".join((option.detail, *(text for _is_same, text in option.evidence))))
         self.updateGeometry()
@@ -148,10 +179,12 @@ class ImportLinePanel(Panel):
         self.name = label("", "sub", wrap=True)
         self.subtitle = label("", "small", wrap=True)
         self.reason = ResultStrip("bad")
+
         self.cards = [ImportOptionCard() for _choice in MemberImportAction]
         self.choices: list[MemberImportAction] = []
         for index, card in enumerate(self.cards):
             card.clicked.connect(lambda _checked=False, index=index: self.chosen.emit(self.choices[index]))
+
         self._texts = Panel("soft", margins=(14, 10, 14, 12), spacing=8)
         self._list = self._texts.content
         for heading in (self.name, self.subtitle):
@@ -166,28 +199,32 @@ class ImportLinePanel(Panel):
     def show_line(self, line: ImportLine | None) -> None:
         """Show an imported line, or a placeholder for None."""
         clear_layout(self._list)
-        name = _("Choose a line") if line is None else line.name or _("Line {line}", line=line.line)
-        self.name.setText(_("Who is {name}?", name=name) if line is not None and line.needs_choice else name)
-        is_refused = line is not None and line.status is LineStatus.REFUSED
-        subtitle_parts: tuple[str, ...]
         if line is None:
-            subtitle_parts = ()
-        elif line.twin is not None:
-            subtitle_parts = line.reasons
-        else:
-            subtitle_parts = (line.place,)
-        self.subtitle.setText(" ".join(subtitle_parts))
-        self.subtitle.setVisible(bool(self.subtitle.text()))
-        reasons = " ".join(line.reasons) if line is not None and is_refused else ""
-        self.reason.set_result("neutral" if line is not None and line.done else "bad", reasons)
+            self._show_heading(_("Choose a line"), "")
+            self.reason.set_result("bad", "")
+            self._show_options(None)
+            self._texts.setVisible(False)
+            return
+
+        name = line.name or _("Line {line}", line=line.line)
+        title = _("Who is {name}?", name=name) if line.needs_choice else name
+        self._show_heading(title, line.place if line.twin is None else " ".join(line.reasons))
+        reasons = " ".join(line.reasons) if line.status is LineStatus.REFUSED else ""
+        self.reason.set_result("neutral" if line.done else "bad", reasons)
         self._show_options(line)
-        if line is not None:
-            for text in line.warnings:
-                self._add_detail(_("Detail") if line.done else _("To check"), text)
-            for difference in line.compare() if line.needs_choice else line.differences:
-                before = _("before: {value}", value=difference.before) if difference.before else ""
-                self._add_detail(difference.label, difference.after or "—", before)
+
+        for text in line.warnings:
+            self._add_detail(_("Detail") if line.done else _("To check"), text)
+        differences = line.compare() if line.needs_choice else line.differences
+        for difference in differences:
+            before = _("before: {value}", value=difference.before) if difference.before else ""
+            self._add_detail(difference.label, difference.after or "—", before)
         self._texts.setVisible(self._list.count() > 0)
+
+    def _show_heading(self, title: str, subtitle: str) -> None:
+        self.name.setText(title)
+        self.subtitle.setText(subtitle)
+        self.subtitle.setVisible(bool(subtitle))
 
     def _show_options(self, line: ImportLine | None) -> None:
         options = list(iter_line_options(line)) if line is not None else []
@@ -203,25 +240,6 @@ class ImportLinePanel(Panel):
         texts: tuple[tuple[str, LabelRole], ...] = ((title, "caption"), (text, ""), (below, "small"))
         labels = [label(content, role, wrap=True) for content, role in texts if content]
         self._list.addWidget(wrap_layout(column(*labels, spacing=2)))
-
-
-ALL = "all"
-_MAX_NAMES = 8
-_NARROW_WIDTH = 900
-
-# Shares of the step's height above which the questions can be folded away, and above which they hide the list.
-_FOLDABLE_SHARE = 0.25
-_MAX_QUESTIONS_SHARE = 0.45
-
-_NON_MEMBER_CHIP = "nobody"  # lines that are headings, totals, gifts, refunds or further contacts
-_KEYS = (("1", "&"), ("2", "é"), ("3", '"'))  # on a French keyboard, digits need the Shift key
-_TONES: dict[LineStatus, tuple[Tone, str]] = {
-    LineStatus.NEW: ("ok", "done"),
-    LineStatus.CHANGED: ("info", "part"),
-    LineStatus.UNCHANGED: ("neutral", "none"),
-    LineStatus.DOUBTFUL: ("warn", "act"),
-    LineStatus.REFUSED: ("bad", "act"),
-}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -254,8 +272,8 @@ def _build_columns() -> tuple[TableColumn, ...]:
             title=lambda: _("What will be done"),
             text=lambda row: format_line_outcome(row.line),
             kind="pill",
-            tone=lambda row: _pill_style(row.line)[0],
-            sign=lambda row: _pill_style(row.line)[1],
+            tone=lambda row: _get_pill_style(row.line).tone,
+            sign=lambda row: _get_pill_style(row.line).sign,
             width=150,
         ),
         TableColumn(
@@ -280,28 +298,30 @@ def _format_detail(line: ImportLine) -> str:
     return " · ".join((*line.warnings, *values))
 
 
-def _chip_key(line: ImportLine) -> str:
+def _get_chip_key(line: ImportLine) -> str:
     """Return the key of a line's filter chip. Headings and totals do not count as rejected."""
     if line.done and line.status in (LineStatus.REFUSED, LineStatus.UNCHANGED):
         return _NON_MEMBER_CHIP
     return str(line.status)
 
 
-def _group_heading(row: ImportReviewRow) -> tuple[int, str]:
+def _get_group_heading(row: ImportReviewRow) -> tuple[int, str]:
     """Return the ``(rank, title)`` of a line's group. Lines that need attention rank first."""
     line = row.line
     if line.status is LineStatus.DOUBTFUL:
         return 0, _("To decide")
-    if _chip_key(line) == LineStatus.REFUSED:
+    if _get_chip_key(line) == LineStatus.REFUSED:
         return 1, _("To correct in your file")
     is_named = line.may_be_member and bool(line.done)  # a heading in capitals, or a firm with only a name
     if is_named or line.is_held or (line.warnings and not line.done):
         return 2, _("To check")
     if line.status is LineStatus.CHANGED:
         return 3, _("Changed")
-    if _chip_key(line) == _NON_MEMBER_CHIP:
+    if _get_chip_key(line) == _NON_MEMBER_CHIP:
         return 6, _("Other lines")
-    return (4, _("New")) if line.status is LineStatus.NEW else (5, _("Nothing to do"))
+    if line.status is LineStatus.NEW:
+        return 4, _("New")
+    return 5, _("Nothing to do")
 
 
 def format_line_outcome(line: ImportLine) -> str:
@@ -320,25 +340,31 @@ def format_line_outcome(line: ImportLine) -> str:
     }[line.status]
 
 
-def _pill_style(line: ImportLine) -> tuple[Tone, str]:
-    is_skipped = line.done or (line.choice is MemberImportAction.SKIP and line.status is not LineStatus.DOUBTFUL)
+def _get_pill_style(line: ImportLine) -> _PillStyle:
     if line.status is LineStatus.DOUBTFUL and not line.needs_choice:
         chosen = {
             MemberImportAction.CREATE: LineStatus.NEW,
             MemberImportAction.MERGE: LineStatus.CHANGED,
             MemberImportAction.SKIP: LineStatus.UNCHANGED,
         }
-        return _TONES[chosen[line.choice]]
+        return _PILL_STYLES[chosen[line.choice]]
+
+    is_skipped = line.done or (line.choice is MemberImportAction.SKIP and line.status is not LineStatus.DOUBTFUL)
     if line.warnings and line.is_written and not is_skipped:
-        return "warn", "part"
-    return _TONES[LineStatus.UNCHANGED if is_skipped else line.status]
+        return _PillStyle("warn", "part")
+    return _PILL_STYLES[LineStatus.UNCHANGED if is_skipped else line.status]
 
 
 def _format_new_fields(report: ImportReport) -> str:
     """Return a note that lists the custom fields to be created, or "" if there are none."""
     titles = report.new_fields
-    named = ", ".join(titles[:_MAX_NAMES]) + (", etc" if len(titles) > _MAX_NAMES else "")
-    return _("New custom fields: {names}.", names=named) if titles else ""
+    if not titles:
+        return ""
+
+    names = ", ".join(titles[:_MAX_NAMES])
+    if len(titles) > _MAX_NAMES:
+        names += ", etc"
+    return _("New custom fields: {names}.", names=names)
 
 
 class ImportReviewStep(QWidget):
@@ -353,19 +379,22 @@ class ImportReviewStep(QWidget):
         super().__init__(parent)
         self.report: ImportReport | None = None
         self._choices: dict[int, MemberImportAction] = {}
+
         self.notes = ResultStrip("info")
         self.chips = ChipBar(wraps=True)
         self.chips.add_state(ALL, _("All"), 0, checked=True)
         for status in LineStatus:
             self.chips.add_state(str(status), _(STATUS_LABELS[status]), 0)
         self.chips.add_state(_NON_MEMBER_CHIP, _("Other lines"), 0)
-        self.model = RowTableModel(_build_columns(), group=_group_heading, parent=self)
+
+        self.model = RowTableModel(_build_columns(), group=_get_group_heading, parent=self)
         self.view = RowTableView(self.model, row_height=32, name=_("Lines of the file"))
         self.panel = ImportLinePanel()
         self._side_column = column(self.panel, spacing=10)
         right = ScrollColumn(wrap_layout(self._side_column))
         right.setMinimumWidth(theme.current().px(260))
         right.setMaximumWidth(theme.current().px(376))
+
         self.question = ImportDuesPrompt(context)
         self.question.answered.connect(self.dues_answered)
         self.sheets = ResultStrip("info")
@@ -384,11 +413,13 @@ class ImportReviewStep(QWidget):
         self.proposals.changed.connect(self.answers_changed)
         self.owing = ImportOwingQuestion()
         self.owing.changed.connect(self.answers_changed)
+
         self._build_layout(right)
         self.chips.chosen.connect(self._filter)
         self.view.current_changed.connect(self._show_line)
         self.panel.chosen.connect(self._choose)
         self.view.activated_row.connect(self._on_row_activated)
+
         for card, keys in enumerate(_KEYS):
             for key in keys:
                 # no auto-repeat: a held key would decide every line
@@ -518,13 +549,14 @@ class ImportReviewStep(QWidget):
         """Show the import preview, with the lines that need attention first.
 
         Args:
-            choices: Earlier decisions, by line number.
+            choices: Earlier decisions, by ``ImportLine.key``.
             answer: Whether to record the dues payments, or None if not answered yet.
             keeps_place: Stay on the current line and filter.
         """
         before = self.view.current_row()
         self.report = report
         self._choices = dict(choices or {})
+
         self._show_sheets(source)
         self.question.show_question(report.payments, answer)
         self.values.set_questions(report.value_questions)
@@ -533,20 +565,26 @@ class ImportReviewStep(QWidget):
         self.season.show_questions(report.season)
         self.deposits.show_questions(report.season.deposit_questions)
         self.rates.show_questions(report, source)
-        notes = (*report.notes, *filter(None, [_format_new_fields(report)]))
+
+        notes = list(report.notes)
+        if new_fields := _format_new_fields(report):
+            notes.append(new_fields)
         self.notes.set_result("info", notes[0] if notes else "", " ".join(notes[1:]))
         self.owing.show_question(report, source.currency)
+
         self.totals.setText(format_import_totals(report))
         self.total_warning.setText(report.total_warning)
         self.total_warning.setVisible(bool(report.total_warning))
         self.totals_detail.setText(format_totals_detail(report))
         self.totals_detail.setVisible(bool(self.totals_detail.text()))
         self._share_height()
-        counts = Counter(map(_chip_key, report.lines))
+
+        counts = Counter(map(_get_chip_key, report.lines))
         kinds = (*map(str, LineStatus), _NON_MEMBER_CHIP)
         self.chips.set_counts({ALL: len(report.lines), **{kind: counts[kind] for kind in kinds}})
         for kind in kinds:
             self.chips.chip(kind).setVisible(counts[kind] > 0)
+
         self.model.replace([ImportReviewRow(id=import_line.key, line=import_line) for import_line in report.lines])
         if keeps_place and before is not None and self.view.select_id(before.id):
             self._show_line(self.view.current_row())
@@ -593,7 +631,7 @@ class ImportReviewStep(QWidget):
         return not self.question.isHidden() and self.question.is_open
 
     def choices(self) -> Dictionary[int, MemberImportAction]:
-        """Return the user's decisions, by line number."""
+        """Return the user's decisions, by ``ImportLine.key``."""
         return dict(self._choices)
 
     def answers(self) -> ImportAnswers:
@@ -623,7 +661,7 @@ class ImportReviewStep(QWidget):
         self._prefers_list = False
 
     def list_undecided_lines(self) -> list[int]:
-        """Return the numbers of the doubtful lines without a decision, which will not be imported."""
+        """Return the keys of the doubtful lines without a decision, which will not be imported."""
         return [review_row.id for review_row in self.model.rows if review_row.line.needs_choice]
 
     def count_members_to_import(self) -> int:
@@ -633,7 +671,7 @@ class ImportReviewStep(QWidget):
         )
 
     def _filter(self, key: str) -> None:
-        self.model.set_filter("status", None if key == ALL else lambda row: _chip_key(row.line) == key)
+        self.model.set_filter("status", None if key == ALL else lambda row: _get_chip_key(row.line) == key)
 
     def _show_line(self, row: ImportReviewRow | None) -> None:
         self.panel.show_line(row.line if row is not None else None)
@@ -642,6 +680,7 @@ class ImportReviewStep(QWidget):
         row = self.view.current_row()
         if row is None or (row.line.choice is choice and not row.line.needs_choice and not row.line.may_be_member):
             return
+
         self._choices[row.id] = choice
         if row.line.may_be_member:  # this may change how the following lines are read
             self.recheck_requested.emit()
@@ -654,9 +693,9 @@ class ImportReviewStep(QWidget):
         if self._lines.isHidden() or self.view.current_row() is None or card_index >= len(self.panel.choices):
             return
         self._choose(self.panel.choices[card_index])
-        if following := next(
-            (review_row for review_row in self.model.shown_rows() if review_row.line.needs_choice), None
-        ):
+
+        undecided = (review_row for review_row in self.model.shown_rows() if review_row.line.needs_choice)
+        if following := next(undecided, None):
             self.view.select_id(following.id)
 
     def _on_row_activated(self, row: ImportReviewRow) -> None:

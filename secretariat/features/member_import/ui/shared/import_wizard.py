@@ -37,6 +37,9 @@ from secretariat.ui.widgets.job_progress_bar import JobProgressBar
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel
 from secretariat.ui.widgets.notice_bar import ResultStrip
 
+FILE, COLUMNS, REVIEW = range(3)
+_SIZE = QSize(1224, 720)
+_OWING_KEY = "owing"
 _TABLE_PATTERNS = "*.csv *.tsv *.txt *.xlsx *.xls *.ods"
 
 
@@ -65,6 +68,7 @@ class MemberImportFileStep(QWidget):
             tone="info",
         )
         invitation.setFixedWidth(theme.current().px(520))
+
         drop_zone = Panel("soft", margins=(24,))
         drop_zone.add(None)
         drop_zone.add(row(None, invitation, None))
@@ -80,11 +84,6 @@ def read_clipboard_table() -> bytes:
     if "\t" not in text and "<table" in html.lower():
         return html.encode()
     return convert_pasted_list(text).encode()
-
-
-FILE, COLUMNS, REVIEW = range(3)
-_SIZE = QSize(1224, 720)
-_OWING_KEY = "owing"
 
 
 def open_member_import(
@@ -124,14 +123,17 @@ class MemberImportWizard(ModalDialog):
         self._shown_notes: tuple[str, ...] = ()
         self._line_choices: Mapping[int, MemberImportAction] = {}
         self._pending_preview: Callable[[Progress], ImportReport] | None = None
+        self._is_kind_unknown = False
+        self._are_tickets = False
         self.setAcceptDrops(True)
+
         self.problem = ResultStrip("bad")
-        self._is_kind_unknown = self._are_tickets = False
         self.suggestion = ResultStrip("warn")
         self.elsewhere = button("", on=self._import_elsewhere)
         self.anyway = button(_("Import as members anyway"), on=self._read_anyway)
         self.suggestion.add_action(self.elsewhere)
         self.suggestion.add_action(self.anyway)
+
         self.file_step = MemberImportFileStep()
         self.columns_step = ImportColumnsStep()
         self.review_step = ImportReviewStep(context)
@@ -140,6 +142,7 @@ class MemberImportWizard(ModalDialog):
             self.steps.addWidget(step)
         fill_layout(self.body, self.problem, self.suggestion, (self.steps, 1))
         self.layout().insertWidget(1, divider_line())  # type: ignore[union-attr]
+
         self.progress = JobProgressBar()
         self.footer.insertWidget(0, self.progress, 1)
         self.save = button(_("Save the report…"), "quiet", icon="download", on=self.save_report)
@@ -150,6 +153,7 @@ class MemberImportWizard(ModalDialog):
         self.cancel_button = self.add_button(_("Close"))
         self.next: QPushButton = self.add_button(_("Continue"), "primary", icon="right", is_default=True)
         self.next.setToolTip(_("Shortcut: Ctrl+Enter"))
+
         self._connect()
         self._show_step(FILE)
 
@@ -161,6 +165,7 @@ class MemberImportWizard(ModalDialog):
         self.file_step.paste_requested.connect(self.paste)
         for keys, call in (("Ctrl+V", self.paste), ("Ctrl+Return", self.next.click), ("Ctrl+Enter", self.next.click)):
             QShortcut(QKeySequence(keys), self, autoRepeat=False).activated.connect(call)
+
         self.columns_step.mapping_changed.connect(self._refresh)
         self.columns_step.read_options_changed.connect(self._read_again)
         self.review_step.choices_changed.connect(self._save_choices_draft)
@@ -321,9 +326,8 @@ class MemberImportWizard(ModalDialog):
             self._run_job(preview, self._import_after_preview, _("Checking the lines"))
             return
 
-        choices = dict.fromkeys(self.review_step.list_undecided_lines(), MemberImportAction.SKIP) | dict(
-            self.review_step.choices()
-        )
+        choices = dict.fromkeys(self.review_step.list_undecided_lines(), MemberImportAction.SKIP)
+        choices.update(self.review_step.choices())
         command = ImportMembers(
             source=source, mapping=self.columns_step.mapping(), choices=choices, answers=self.review_step.answers()
         )
@@ -332,11 +336,12 @@ class MemberImportWizard(ModalDialog):
     def _on_imported(self, report: ImportReport) -> None:
         self.context.drafts.discard(self._draft_name)
         self.accept()
-        # This notification replaces the one that offers Undo, so it offers Undo too.
+
         # Notes already shown in the review are left out.
-        if notes := [
-            note for note in (*report.notes, self._format_undecided_warning()) if note and note not in self._shown_notes
-        ]:
+        notes = [*report.notes, self._format_undecided_warning()]
+        notes = [note for note in notes if note and note not in self._shown_notes]
+        if notes:
+            # This notification replaces the one that offers Undo, so it offers Undo too.
             self.context.notify(" ".join(notes), kind="warning", undo=True)
         self.context.go_to(BankLinesRoute() if self._payers else MembersRoute())
 
@@ -353,7 +358,13 @@ class MemberImportWizard(ModalDialog):
 
     def go_next(self) -> None:
         """Run the main action of the current step: choose a file, check the lines, or import."""
-        (self.choose_file, partial(self.check_lines, self._line_choices), self.run_import)[self.steps.currentIndex()]()
+        step = self.steps.currentIndex()
+        if step == FILE:
+            self.choose_file()
+        elif step == COLUMNS:
+            self.check_lines(self._line_choices)
+        else:
+            self.run_import()
 
     def go_back(self) -> None:
         """Go back one step, keeping the decisions made about lines."""
@@ -365,6 +376,7 @@ class MemberImportWizard(ModalDialog):
         report = self.review_step.report
         if report is None:
             return
+
         name = _("Import report – {file}", file=Path(report.file_name).stem)
         target = self.context.ask_save(
             self, _("Save the report"), f"{for_document(name)}.csv", build_import_file_filters(only_tables=True)
@@ -390,6 +402,7 @@ class MemberImportWizard(ModalDialog):
     def _run_job(self, work: Any, on_done: Any, title: str) -> None:
         if self.job is not None:
             return
+
         self.problem.set_result("bad", "")
         self.suggestion.hide()
         self.job = act(self.context, work, on_done=on_done, on_refused=self._on_error, title=title, owner=self)
@@ -398,16 +411,19 @@ class MemberImportWizard(ModalDialog):
         self._refresh()
 
     def _on_error(self, error: UserError) -> None:
-        is_guess = isinstance(error, NotMemberListError)
+        is_other_list = isinstance(error, NotMemberListError)
         self._are_tickets = isinstance(error, TicketListError)
-        has_place = isinstance(self._path, Path) and (self._are_tickets or "bank" in self.context.features)
-        if has_place and (error.message == STATEMENT_NOT_LIST_MESSAGE or (is_guess and self._is_kind_unknown)):
+        has_other_screen = isinstance(self._path, Path) and (self._are_tickets or "bank" in self.context.features)
+
+        if has_other_screen and (
+            error.message == STATEMENT_NOT_LIST_MESSAGE or (is_other_list and self._is_kind_unknown)
+        ):
             self._import_elsewhere()
-        elif is_guess:
+        elif is_other_list:
             as_statement = _("This file looks like a bank statement, not a list of members.")
             self.suggestion.set_result("warn", str(error) if self._are_tickets else as_statement)
             self.elsewhere.setText(_("Register them for an event") if self._are_tickets else _("Import into “Bank”"))
-            self.elsewhere.setVisible(has_place)
+            self.elsewhere.setVisible(has_other_screen)
             self._show_step(FILE)
         else:
             self.problem.set_result("bad", str(error))
@@ -459,30 +475,44 @@ class MemberImportWizard(ModalDialog):
 
     def _refresh(self) -> None:
         step = self.steps.currentIndex()
-        names = (_("File"), _("Columns"), _("Check"))
-        subtitle = _("Step {at} of {count}: {name}", at=step + 1, count=len(names), name=names[step])
-        file = f" · {self.source.file_name}" if self.source is not None and step != FILE else ""
-        count = f" · {self.columns_step.format_counts()}" if step == COLUMNS else ""
-        if step == REVIEW:
-            subtitle = _("These people paid online and have no record. You will then record their payments in “Bank”")
-            subtitle = subtitle if self._payers else _("Check the list, then click “Import”. Nothing is saved yet")
-        self.set_subtitle(subtitle + file + count)
         is_idle = self.job is None
+        self.set_subtitle(self._format_subtitle(step))
+
         self.back.setVisible(step > FILE)
         self.back.setText(_("Columns") if step == REVIEW else _("Back"))
         self.undecided_label.setText(self._format_undecided_warning() if step == REVIEW and is_idle else "")
         self.save.setVisible(step == REVIEW and is_idle and self.review_step.count_lines_to_check() > 0)
         self.back.setEnabled(is_idle)
         self.steps.setEnabled(is_idle)
+        self._refresh_next_button(step, is_idle=is_idle)
+
+    def _format_subtitle(self, step: int) -> str:
+        if step != REVIEW:
+            names = (_("File"), _("Columns"), _("Check"))
+            subtitle = _("Step {at} of {count}: {name}", at=step + 1, count=len(names), name=names[step])
+        elif self._payers:
+            subtitle = _("These people paid online and have no record. You will then record their payments in “Bank”")
+        else:
+            subtitle = _("Check the list, then click “Import”. Nothing is saved yet")
+
+        if self.source is not None and step != FILE:
+            subtitle += f" · {self.source.file_name}"
+        if step == COLUMNS:
+            subtitle += f" · {self.columns_step.format_counts()}"
+        return subtitle
+
+    def _refresh_next_button(self, step: int, *, is_idle: bool) -> None:
         if step == FILE:
             self.next.setText(_("Choose a file…"))
             self.next.setVisible(False)
             return
+
         self.next.setVisible(True)
         if step == COLUMNS:
             self.next.setText(_("Check the lines"))
             self.next.setEnabled(is_idle and not self.columns_step.mapping().is_empty)
             return
+
         member_count = self.review_step.count_members_to_import()
         self.next.setText(ngettext("Import {count} member", "Import {count} members", member_count))
         report = self.review_step.report
