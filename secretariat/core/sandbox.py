@@ -10,7 +10,7 @@ from __future__ import annotations
 import json
 import os
 import sys
-from collections.abc import Iterator
+from collections.abc import Generator, Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import IO, Any
@@ -25,6 +25,12 @@ _GRACE_SECONDS = 3  # time left for the subprocess to exit by itself
 
 MEMORY = 4_000_000_000
 """Memory limit of the subprocess, in bytes."""
+
+# Constants of the Windows API.
+_SEM_FAILCRITICALERRORS = 0x0001
+_SEM_NOGPFAULTERRORBOX = 0x0002
+_JOB_OBJECT_LIMIT_PROCESS_MEMORY = 0x0100
+_JOB_OBJECT_EXTENDED_LIMIT_INFORMATION = 9
 
 
 class WorkerDiedError(Exception):
@@ -81,6 +87,7 @@ class SandboxProcess:
         replies = self._process.stdout
         assert requests is not None
         assert replies is not None
+
         self.is_idle = False
         with (progress or Progress()).on_cancel(self._process.kill), self._kill_after(seconds + _GRACE_SECONDS):
             try:
@@ -94,20 +101,18 @@ class SandboxProcess:
                 requests.write(json.dumps(request).encode() + b"\n")
                 requests.write(data)
                 requests.flush()
-                while (reply := json.loads(replies.readline()))[0] in ("part", "bytes"):
-                    part = reply[1] if reply[0] == "part" else replies.read(reply[1])
-                    if reply[0] == "bytes" and len(part) < reply[1]:
-                        raise BrokenPipeError
-                    yield part
+                outcome, *details = yield from _read_parts(replies)
             except (OSError, ValueError) as error:
                 if progress is not None and progress.is_cancelled:
                     raise OperationCancelledError from None
                 raise WorkerDiedError(type(error).__name__) from None
+
         self.is_idle = True
-        if reply[0] == "refused":
-            raise UserError(reply[1], **reply[2])
-        if reply[0] != "end":
-            raise WorkerDiedError(reply[1])
+        if outcome == "refused":
+            message, values = details
+            raise UserError(message, **values)
+        if outcome != "end":
+            raise WorkerDiedError(*details)
 
     @contextmanager
     def _kill_after(self, seconds: float) -> Iterator[None]:
@@ -123,6 +128,21 @@ class SandboxProcess:
             timer.cancel()
 
 
+def _read_parts(replies: IO[bytes]) -> Generator[Any, None, list[Any]]:
+    """Yield the parts of a reply, and return its last line: ``end``, ``refused`` or ``failed``, with its details."""
+    while True:
+        match json.loads(replies.readline()):
+            case ["part", value]:
+                yield value
+            case ["bytes", size]:
+                content = replies.read(size)
+                if len(content) < size:
+                    raise BrokenPipeError
+                yield content
+            case last_line:
+                return list(last_line)
+
+
 def run_in_sandbox(
     work: str, data: bytes, *, progress: Progress | None = None, keep_alive: bool = False, **options: Any
 ) -> Iterator[Any]:
@@ -134,13 +154,15 @@ def run_in_sandbox(
     try:
         yield from process.run(work, data, progress=progress, **options)
     finally:
-        if (_is_reusing or keep_alive) and process.is_idle and not (progress and progress.is_cancelled):
+        is_cancelled = progress is not None and progress.is_cancelled
+        if (_is_reusing or keep_alive) and process.is_idle and not is_cancelled:
             _idle_processes.append(process)
         else:
             process.close()
 
 
 def _acquire_process() -> SandboxProcess:
+    """Take an idle process that is still alive, or start a new one."""
     with suppress(IndexError):
         while not (process := _idle_processes.pop()).is_alive:
             process.close()
@@ -207,9 +229,11 @@ def serve() -> int:
         while line := requests.readline():
             request = json.loads(line)
             data = requests.read(request["size"])
+
             # The watchdog thread does not need the GIL, so it also stops a native library that hangs.
             faulthandler.dump_traceback_later(request["seconds"], exit=True, file=devnull)
             set_language(request["language"])
+
             module, _colon, name = request["work"].partition(":")
             try:
                 for part in getattr(importlib.import_module(module), name)(data, **request["how"]):
@@ -223,6 +247,7 @@ def serve() -> int:
                 send("refused", user_error.message, user_error.values)
             except BaseException as error:  # a Rust panic does not derive from Exception
                 send("failed", _describe_error(error))
+
             faulthandler.cancel_dump_traceback_later()
             data = part = b""  # free the memory while idle
             gc.collect(0)
@@ -245,8 +270,11 @@ def _open_standard_streams() -> tuple[IO[bytes], IO[bytes]]:
     import _winapi
     import msvcrt
 
-    handles = [_winapi.GetStdHandle(which) for which in (_winapi.STD_INPUT_HANDLE, _winapi.STD_OUTPUT_HANDLE)]
-    return open(msvcrt.open_osfhandle(handles[0], os.O_RDONLY), "rb"), open(msvcrt.open_osfhandle(handles[1], 0), "wb")
+    input_handle = _winapi.GetStdHandle(_winapi.STD_INPUT_HANDLE)
+    output_handle = _winapi.GetStdHandle(_winapi.STD_OUTPUT_HANDLE)
+    requests = msvcrt.open_osfhandle(input_handle, os.O_RDONLY)
+    replies = msvcrt.open_osfhandle(output_handle, 0)
+    return open(requests, "rb"), open(replies, "wb")
 
 
 def _apply_limits() -> None:
@@ -289,9 +317,12 @@ def _apply_windows_limits() -> None:
         )
 
     kernel = ctypes.CDLL("kernel32")  # 64-bit Windows has a single calling convention
-    kernel.SetErrorMode(0x0001 | 0x0002)  # no dialog for critical errors or crashes
+    kernel.SetErrorMode(_SEM_FAILCRITICALERRORS | _SEM_NOGPFAULTERRORBOX)  # no dialog for critical errors or crashes
+
     kernel.CreateJobObjectW.restype = kernel.GetCurrentProcess.restype = wintypes.HANDLE
     job = wintypes.HANDLE(kernel.CreateJobObjectW(None, None))
-    limits = Extended(basic=Basic(flags=0x0100), process_memory=MEMORY)  # JOB_OBJECT_LIMIT_PROCESS_MEMORY
-    kernel.SetInformationJobObject(job, 9, ctypes.byref(limits), ctypes.sizeof(limits))
+    limits = Extended(basic=Basic(flags=_JOB_OBJECT_LIMIT_PROCESS_MEMORY), process_memory=MEMORY)
+    kernel.SetInformationJobObject(
+        job, _JOB_OBJECT_EXTENDED_LIMIT_INFORMATION, ctypes.byref(limits), ctypes.sizeof(limits)
+    )
     kernel.AssignProcessToJobObject(job, wintypes.HANDLE(kernel.GetCurrentProcess()))

@@ -14,10 +14,14 @@ _SENTENCE_END = re.compile(
     r"(?<=[.!?…])(?<!\bM\.)(?<!\bMM\.)(?<!\bart\.)(?<!^\d\.)(?<!^\d\d\.)\s+(?![a-zà-ÿ»])|\s*\n\s*", re.M
 )
 _MARKDOWN = re.compile(
-    r"\\(.|$)|(?<!\\)\[(?=(?:\\.|[^][])*\]\()|\]\([^()\s]*\)|^ *(?:#+|>+|[-+*]) +|^[ |:-]+$|[*`]+|(?<!\w)_+|_+(?!\w)",
+    r"\\(?P<escaped>.|$)"
+    r"|(?<!\\)\[(?=(?:\\.|[^][])*\]\()|\]\([^()\s]*\)"  # the brackets and the address of a link
+    r"|^ *(?:#+|>+|[-+*]) +"  # the mark of a heading, a quotation or a list item
+    r"|^[ |:-]+$"  # the rule below a table's header
+    r"|[*`]+|(?<!\w)_+|_+(?!\w)",  # emphasis and code
     re.M,
 )
-_CELLS = re.compile(r"^\| *| *\|$|( *\| *)", re.M)
+_CELLS = re.compile(r"^\| *| *\|$|(?P<inner_border> *\| *)", re.M)
 _TIMESTAMP = re.compile(r"\[[\d\sh:]+\]")
 _LEAD_LENGTH = 40  # characters kept before the first match
 _MAX_LINE_LENGTH = 200
@@ -41,16 +45,21 @@ def highlight_matches(text: str, query: SearchQuery) -> HighlightedText:
     for start, end, token in find_token_spans(text):
         if not (token in exact or token.startswith(prefixes) or (dialled and token.endswith(dialled))):
             continue
-        word = None
-        if token.isdigit():
-            word = next((candidate for candidate in query.words if candidate.matches(token)), None)
-        if word is not None:
-            ends = [index + 1 for index in range(start, end) if text[index].isdigit()]
-            typed = ends[: len(ends) - len(token) + len(word.text)]
-            marks.append((start, typed[-1] if typed and token != word.text else end))
-        else:
-            marks.append((start, end))
+        marked_end = _find_end_of_typed_digits(text, (start, end), token, query) if token.isdigit() else end
+        marks.append((start, marked_end))
     return HighlightedText(text, tuple(marks))
+
+
+def _find_end_of_typed_digits(text: str, span: Span, token: str, query: SearchQuery) -> int:
+    """Return the offset after the last typed digit of a number, which ``text`` may write with spaces or dots."""
+    start, end = span
+    word = next((candidate for candidate in query.words if candidate.matches(token)), None)
+    if word is None or word.text == token:
+        return end
+
+    digit_ends = [index + 1 for index in range(start, end) if text[index].isdigit()]
+    typed_ends = digit_ends[: len(digit_ends) - len(token) + len(word.text)]
+    return typed_ends[-1] if typed_ends else end
 
 
 def split_sentences(text: str) -> list[str]:
@@ -65,7 +74,9 @@ def find_best_sentence(candidates: list[str], query: SearchQuery) -> int:
 
     def score(index: int) -> tuple[int, bool]:
         present = {token for _start, _end, token in find_token_spans(candidates[index])}
-        return sum(any(map(word.matches, present)) for word in query.words), not present.isdisjoint(query.synonym_words)
+        word_count = sum(any(map(word.matches, present)) for word in query.words)
+        has_synonym = not present.isdisjoint(query.synonym_words)
+        return word_count, has_synonym
 
     return max(range(len(candidates)), key=score)
 
@@ -73,8 +84,11 @@ def find_best_sentence(candidates: list[str], query: SearchQuery) -> int:
 def build_excerpt(sentence: str, query: SearchQuery) -> HighlightedText:
     """Shorten a sentence to one highlighted line that starts shortly before the first match."""
     highlighted = highlight_matches(sentence, query)
-    first = highlighted.marks[0][0] if highlighted.marks else 0
-    start = sentence.find(" ", first - _LEAD_LENGTH, first) + 1 if first > _LEAD_LENGTH * 3 // 2 else 0
+    first_match = min((begin for begin, _end in highlighted.marks), default=0)
+    start = 0
+    if first_match > _LEAD_LENGTH * 3 // 2:
+        start = sentence.find(" ", first_match - _LEAD_LENGTH, first_match) + 1
+
     lead = "… " if start else ""
     shift = len(lead) - start
     marks = tuple((begin + shift, end + shift) for begin, end in highlighted.marks if end <= start + _MAX_LINE_LENGTH)
@@ -85,9 +99,9 @@ def iter_plain_paragraphs(markdown: str) -> Iterator[tuple[str, str]]:
     """Yield (heading, plain text) for each paragraph of Markdown minutes, headings included."""
     heading = ""
     for block in re.split(r"\n\s*\n|\n(?=#)", markdown):
-        text = _MARKDOWN.sub(lambda match: match[1] or "", block.replace("&#10;", " ")).strip()
+        text = _MARKDOWN.sub(lambda match: match["escaped"] or "", block.replace("&#10;", " ")).strip()
         if "|" in text:
-            text = _CELLS.sub(lambda match: " · " if match[1] else "", text)
+            text = _CELLS.sub(lambda match: " · " if match["inner_border"] else "", text)
         if text and not _TIMESTAMP.fullmatch(text):
             if block.lstrip().startswith(("# ", "## ")):
                 heading = text.partition("\n")[0]

@@ -7,6 +7,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import cache, cached_property, lru_cache
+from typing import NamedTuple
 
 from secretariat.core.i18n import _, get_language
 from secretariat.core.locale_formatting import format_day_month
@@ -21,7 +22,12 @@ from secretariat.core.search_words import (
 from secretariat.core.text_normalization import normalize
 
 _NUMBER = re.compile(r"\+?[\d ().-]*\d[\d ().-]*(?P<amount>,\d{0,2} ?(?:€|f|euros?)?|€|f|euros?)?")
-_DATE = re.compile(r"(\d{1,2})(?:[/.-](\d{1,2})(?:[/.-](\d{4}|\d\d)?)?|(?:er)? ([a-z]{3,})\.?(?: (\d{4}))?)")
+_DATE = re.compile(
+    r"(?P<day>\d{1,2})"
+    r"(?:[/.-](?P<month>\d{1,2})(?:[/.-](?P<year>\d{4}|\d\d)?)?"
+    r"|(?:er)? (?P<month_name>[a-z]{3,})\.?(?: (?P<year_after_name>\d{4}))?)"
+)
+_DAY_TOKEN = re.compile(r"j\d{4}")  # as ``build_date_tokens`` writes a month and a day
 _EMBEDDED_DATE = re.compile(r"\d+(?:[/.-]\d+)+|\d+(?:er)? [a-z]+")
 _POINTED_AMOUNT = re.compile(r"(?<![\d.])\d+\.\d\d?(?![\d.])")
 _YEAR = re.compile(r"(19|20)\d\d")
@@ -29,6 +35,20 @@ _MIN_PHONE_DIGITS = 4
 _MAX_WORDS = 20  # only the start of a long pasted text is searched
 
 Phrase = tuple[str, ...]
+
+
+class _Equivalence(NamedTuple):
+    """Hold a run of words that a query may contain, and the phrases that mean the same."""
+
+    run: Phrase
+    others: tuple[Phrase, ...]
+
+
+class _TypedDate(NamedTuple):
+    """Hold a date and its index tokens, which include the year only if it was typed."""
+
+    day: date
+    tokens: Phrase
 
 
 @dataclass(frozen=True)
@@ -132,7 +152,7 @@ class SearchQuery:
     @property
     def asks_for_facts(self) -> bool:
         """Return whether the text starts with a word such as « qui » or « combien »."""
-        return bool(self.typed[1:]) and self.typed[0].text in _tokenize_cached(_("who which when many"))
+        return len(self.typed) > 1 and self.typed[0].text in _tokenize_cached(_("who which when many"))
 
     @cached_property
     def words(self) -> tuple[QueryWord, ...]:
@@ -146,8 +166,10 @@ class SearchQuery:
     @cached_property
     def synonym_words(self) -> frozenset[str]:
         """Return the words of the query's synonyms, in all their forms."""
-        base_words = {word for term in self.terms for phrase in term.synonyms for word in phrase} - get_stop_words()
-        return frozenset(form for word in base_words for form in generate_word_forms(word))
+        base_words: set[str] = set()
+        for term in self.terms:
+            base_words.update(*term.synonyms)
+        return frozenset(form for word in base_words - get_stop_words() for form in generate_word_forms(word))
 
     @cached_property
     def highlight_terms(self) -> tuple[frozenset[str], tuple[str, ...]]:
@@ -162,7 +184,8 @@ class SearchQuery:
     @cached_property
     def is_selective(self) -> bool:
         """Return whether the query is specific enough for body texts, where two letters match everything."""
-        is_long = sum(len(word.text) for word in self.words) >= (2 if self.has_digits else 3)
+        min_length = 2 if self.has_digits else 3
+        is_long = sum(len(word.text) for word in self.words) >= min_length
         return is_long or self.is_amount or any(term.synonyms for term in self.terms)
 
 
@@ -174,35 +197,49 @@ def parse_search_query(text: str) -> SearchQuery:
 @lru_cache(8)
 def _parse_cached(text: str, _language: str) -> SearchQuery:
     folded = normalize(text)
-    day = _parse_date(folded)
+    typed_date = _parse_date(folded)
     if number := _NUMBER.fullmatch(folded):
-        word = QueryWord(normalize_number_token(folded), is_open=not number["amount"])
-        phone_digits = word.text if word.is_open and len(word.text) >= _MIN_PHONE_DIGITS else ""
-        # « 06.12 » may be a date or a phone number
-        readings = (*(_list_date_spellings(*day) if day else ()), *_list_amount_readings(folded))
-        if folded.isdecimal() and folded != word.text:  # the zeros of a licence number are no international prefix
-            readings = (*readings, (folded,))
-        term = QueryTerm((word,), synonyms=readings)
-        return SearchQuery(
-            text=text,
-            terms=(term,),
-            typed=(word,),
-            phone_digits=phone_digits,
-            is_amount=not word.is_open,
-            day=day[1] if day else (),
-        )
-    if day:
-        date_words = tuple(QueryWord(token, is_open=False) for token in tokenize(format_day_month(day[0])))
-        return SearchQuery(text=text, terms=(QueryTerm(date_words, is_phrase=True),), typed=date_words, day=day[1])
+        return _build_number_query(text, folded, typed_date, is_amount=bool(number["amount"]))
+    if typed_date:
+        words = _build_exact_words(tokenize(format_day_month(typed_date.day)))
+        return SearchQuery(text=text, terms=(QueryTerm(words, is_phrase=True),), typed=words, day=typed_date.tokens)
+    return _build_word_query(text, folded)
+
+
+def _build_exact_words(tokens: Sequence[str]) -> tuple[QueryWord, ...]:
+    return tuple(QueryWord(token, is_open=False) for token in tokens)
+
+
+def _build_number_query(text: str, folded: str, typed_date: _TypedDate | None, *, is_amount: bool) -> SearchQuery:
+    """Build the query of a number with all its readings: « 06.12 » may be a date or a phone number."""
+    word = QueryWord(normalize_number_token(folded), is_open=not is_amount)
+    phone_digits = word.text if word.is_open and len(word.text) >= _MIN_PHONE_DIGITS else ""
+
+    readings = _list_date_spellings(typed_date) + _list_amount_readings(folded)
+    if folded.isdecimal() and folded != word.text:  # the zeros of a licence number are no international prefix
+        readings.append((folded,))
+
+    return SearchQuery(
+        text=text,
+        terms=(QueryTerm((word,), synonyms=tuple(readings)),),
+        typed=(word,),
+        phone_digits=phone_digits,
+        is_amount=is_amount,
+        day=typed_date.tokens if typed_date else (),
+    )
+
+
+def _build_word_query(text: str, folded: str) -> SearchQuery:
+    # After splitting at the quotation marks, every second part is a quoted phrase.
     parts = [tokenize(part)[:_MAX_WORDS] for part in folded.split('"')[:_MAX_WORDS]]
-    phrases = [
-        QueryTerm(tuple(QueryWord(token, is_open=False) for token in part), is_phrase=True)
-        for part in parts[1::2]
-        if part
-    ]
+    phrases = [QueryTerm(_build_exact_words(part), is_phrase=True) for part in parts[1::2] if part]
     unquoted = [token for part in parts[::2] for token in part]
+
     skipped = get_stop_words() | _get_future_words() | _get_past_words()  # « prochain » only orders the results
-    significant = [token for token in unquoted if token not in skipped] or ([] if phrases else unquoted)
+    significant = [token for token in unquoted if token not in skipped]
+    if not significant and not phrases:
+        significant = unquoted
+
     typed = tuple(QueryWord(token) for part in parts for token in part)
     terms = (*phrases, *_build_terms(significant, _find_number_readings(folded)))
     return _add_number_readings(SearchQuery(text=text, terms=terms, typed=typed))
@@ -210,10 +247,14 @@ def _parse_cached(text: str, _language: str) -> SearchQuery:
 
 def _add_number_readings(query: SearchQuery) -> SearchQuery:
     """Read a query's only term also as a phone number or a date, as if it had been typed alone."""
-    if len(query.terms) != 1 or (term := query.terms[0]).is_phrase:
+    if len(query.terms) != 1 or query.terms[0].is_phrase:
         return query
-    if day := next((phrase for phrase in term.synonyms if re.fullmatch(r"j\d{4}", phrase[0])), None):
-        return replace(query, day=day)
+
+    (term,) = query.terms
+    for phrase in term.synonyms:
+        if _DAY_TOKEN.fullmatch(phrase[0]):
+            return replace(query, day=phrase)
+
     digits = term.words[0].text
     return replace(query, phone_digits=digits) if digits.isdigit() and len(digits) >= _MIN_PHONE_DIGITS else query
 
@@ -223,35 +264,39 @@ def build_date_tokens(day: date) -> tuple[str, str]:
     return f"j{day.month:02d}{day.day:02d}", str(day.year)
 
 
-def _parse_date(folded: str) -> tuple[date, tuple[str, ...]] | None:
-    if (match := _DATE.fullmatch(folded)) is None:
+def _parse_date(folded: str) -> _TypedDate | None:
+    match = _DATE.fullmatch(folded)
+    if match is None:
         return None
-    number, month, year, name, named_year = match.groups()
-    if name:
-        named = (
-            index
-            for index in range(1, 13)
-            if any(token.startswith(name) for token in get_month_tokens(index, get_language()))
-        )
-        month = next(named, 0)
-        year = named_year
+
+    month = _find_month(match["month_name"]) if match["month_name"] else int(match["month"])
+    year = match["year"] or match["year_after_name"]
     try:
-        day = date(int(year or 0) % 100 + 2000, int(month), int(number))
+        day = date(int(year or 0) % 100 + 2000, month, int(match["day"]))
     except ValueError:
         return None
-    date_token = build_date_tokens(day)[0]
+
+    day_token, year_token = build_date_tokens(day)
     if not year:
-        return day, (date_token,)
-    return day, (date_token, year if len(year) == 4 else str(day.year))
+        return _TypedDate(day, (day_token,))
+    return _TypedDate(day, (day_token, year if len(year) == 4 else year_token))
 
 
-def _find_number_readings(folded: str) -> list[tuple[Phrase, tuple[Phrase, ...]]]:
-    """Return (tokens, other spellings) for each possible date or amount in a text; « 2/3 » may also be a fraction."""
+def _find_month(prefix: str) -> int:
+    """Return the number of the first month whose name starts with ``prefix``, or 0."""
+    for month in range(1, 13):
+        if any(token.startswith(prefix) for token in get_month_tokens(month, get_language())):
+            return month
+    return 0
+
+
+def _find_number_readings(folded: str) -> list[_Equivalence]:
+    """Return the other spellings of each possible date or amount in a text; « 2/3 » may also be a fraction."""
     readings = []
     for written in _EMBEDDED_DATE.findall(folded):
-        day = _parse_date(written)
-        if others := (*(_list_date_spellings(*day) if day else ()), *_list_amount_readings(written)):
-            readings.append((tuple(tokenize(written)), others))
+        others = _list_date_spellings(_parse_date(written)) + _list_amount_readings(written)
+        if others:
+            readings.append(_Equivalence(tuple(tokenize(written)), tuple(others)))
     return readings
 
 
@@ -260,8 +305,12 @@ def _list_amount_readings(written: str) -> list[Phrase]:
     return [(normalize_number_token(amount.replace(".", ",")),) for amount in _POINTED_AMOUNT.findall(written)]
 
 
-def _list_date_spellings(day: date, date_tokens: Phrase) -> tuple[Phrase, ...]:
-    return date_tokens, (*tokenize(format_day_month(day)), *date_tokens[1:])
+def _list_date_spellings(typed_date: _TypedDate | None) -> list[Phrase]:
+    """Return a date as index tokens and in words; nothing if there is no date."""
+    if typed_date is None:
+        return []
+    _day_token, *year_tokens = typed_date.tokens
+    return [typed_date.tokens, (*tokenize(format_day_month(typed_date.day)), *year_tokens)]
 
 
 @cache
@@ -300,7 +349,7 @@ def list_common_words() -> frozenset[str]:
 
 @cache
 def _list_common_words_cached(language: str) -> frozenset[str]:
-    runs = {run for entries in _load_synonyms(language).values() for run, _others in entries}
+    runs = {entry.run for entries in _load_synonyms(language).values() for entry in entries}
     vague = _tokenize_cached(_("make change see open send print create add want everybody all"))
     return get_stop_words().union(vague, _get_future_words(), _get_past_words(), *runs)
 
@@ -310,17 +359,16 @@ def _tokenize_cached(text: str) -> frozenset[str]:
     return frozenset(tokenize(text))
 
 
-def _build_terms(words: list[str], days: list[tuple[Phrase, tuple[Phrase, ...]]]) -> list[QueryTerm]:
+def _build_terms(words: list[str], number_readings: list[_Equivalence]) -> list[QueryTerm]:
     """Build one term per word, grouping the longest runs of words that have synonyms."""
     terms = []
     while words:
-        candidates = [
-            candidate
-            for candidate in (*days, *_load_synonyms(get_language()).get(words[0], ()))
-            if _starts_with_run(words, candidate[0])
-        ]
-        length = max((len(run) for run, _others in candidates), default=1)
-        synonyms = dict.fromkeys(other for run, others in candidates if len(run) == length for other in others)
+        entries = number_readings + _load_synonyms(get_language()).get(words[0], [])
+        matching = [entry for entry in entries if _starts_with_run(words, entry.run)]
+        length = max((len(entry.run) for entry in matching), default=1)
+        longest = [entry for entry in matching if len(entry.run) == length]
+
+        synonyms = dict.fromkeys(other for entry in longest for other in entry.others)
         terms.append(QueryTerm(tuple(map(QueryWord, words[:length])), synonyms=tuple(synonyms)))
         words = words[length:]
     return terms
@@ -333,18 +381,20 @@ def _starts_with_run(words: list[str], run: Collection[str]) -> bool:
 
 
 @cache
-def _load_synonyms(code: str) -> dict[str, list[tuple[Phrase, tuple[Phrase, ...]]]]:
-    """Load a language's synonyms as {form of first word: [(phrase without stop words, alternatives)]}."""
+def _load_synonyms(code: str) -> dict[str, list[_Equivalence]]:
+    """Load a language's synonyms, by each form of the first word of their run. Runs leave out the stop words."""
     file = resource_path("words", f"{code}.txt")
     if not file.is_file():
         return {}
-    by_first_word: dict[str, list[tuple[Phrase, tuple[Phrase, ...]]]] = {}
+
+    by_first_word: dict[str, list[_Equivalence]] = {}
     for line in file.read_text(encoding="utf-8").splitlines():
         if line.startswith("#"):
             continue
         phrases = [entry_tokens for entry in line.split(",") if (entry_tokens := tuple(tokenize(entry)))]
         for phrase in phrases:
             run = tuple(token for token in phrase if token not in get_stop_words()) or phrase
+            equivalence = _Equivalence(run, tuple(other for other in phrases if other != phrase))
             for form in generate_word_forms(run[0]):
-                by_first_word.setdefault(form, []).append((run, tuple(other for other in phrases if other != phrase)))
+                by_first_word.setdefault(form, []).append(equivalence)
     return by_first_word

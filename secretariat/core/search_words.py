@@ -69,21 +69,29 @@ def generate_word_forms(word: str) -> frozenset[str]:
     """Return a normalised word with all French endings, real or not: relance, relancer, relances."""
     if not word.isalpha() or len(word) <= _MIN_STEM_LENGTH:
         return generate_plural_forms(word)
+
     stem = find_stem(word)
     stems = {stem}
-    for change in _STEM_CHANGES:
-        stems |= {stem.removesuffix(old) + new for old, new in (change, change[::-1]) if stem.endswith(old)}
-    others = {start + end for start in stems for end in _ENDINGS} | generate_plural_forms(word)
+    for plain, changed in _STEM_CHANGES:
+        if stem.endswith(plain):
+            stems.add(stem.removesuffix(plain) + changed)
+        if stem.endswith(changed):
+            stems.add(stem.removesuffix(changed) + plain)
+
+    forms = {start + end for start in stems for end in _ENDINGS} | generate_plural_forms(word)
     if word.endswith(("al", "aux")):
-        others |= {re.sub(r"a(l|ux)$", end, word) for end in ("al", "aux")}
-    return frozenset(others | {stem} if len(stem) > _MIN_STEM_LENGTH else others)
+        forms |= {re.sub(r"a(l|ux)$", end, word) for end in ("al", "aux")}
+    if len(stem) > _MIN_STEM_LENGTH:
+        forms.add(stem)
+    return frozenset(forms)
 
 
 def find_stem(word: str) -> str:
     """Return a normalised word without its French ending."""
-    return next(
-        (word[: -len(end)] for end in _ENDINGS if word.endswith(end) and len(word) - len(end) >= _MIN_STEM_LENGTH), word
-    )
+    for ending in _ENDINGS:
+        if word.endswith(ending) and len(word) - len(ending) >= _MIN_STEM_LENGTH:
+            return word.removesuffix(ending)
+    return word
 
 
 @lru_cache(4_096)
@@ -98,14 +106,15 @@ def generate_plural_forms(word: str) -> frozenset[str]:
     """Return the singular and plural of a normalised word, the only variants used for names."""
     if not word.isalpha() or len(word) < _MIN_STEM_LENGTH:
         return frozenset((word,))
-    return frozenset((word, word[:-1] if word[-1] in "sx" and len(word) > _MIN_STEM_LENGTH else f"{word}s"))
+    is_plural = word[-1] in "sx" and len(word) > _MIN_STEM_LENGTH
+    return frozenset((word, word[:-1] if is_plural else f"{word}s"))
 
 
 def generate_typos(word: str) -> set[str]:
     """Return all strings one edit from a word: a letter deleted, inserted, replaced or transposed."""
     splits = [(word[:index], word[index:]) for index in range(len(word) + 1)]
-    edits = {
-        left + letter + right[skipped:] for left, right in splits for letter in ascii_lowercase for skipped in (0, 1)
-    }
-    edits |= {left + right[1:] for left, right in splits} | {left + right[1::-1] + right[2:] for left, right in splits}
-    return edits - {word}
+    deleted = {left + right[1:] for left, right in splits}
+    inserted = {left + letter + right for left, right in splits for letter in ascii_lowercase}
+    replaced = {left + letter + right[1:] for left, right in splits for letter in ascii_lowercase}
+    transposed = {left + right[1::-1] + right[2:] for left, right in splits}
+    return (deleted | inserted | replaced | transposed) - {word}

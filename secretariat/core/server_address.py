@@ -44,13 +44,18 @@ class ServerAddress:
 
     @property
     def url(self) -> str:
-        host = f"[{self.host}]" if ":" in self.host else self.host
-        options = dict(self.options)
-        port = f":{self.port}" if self.port else ""
-        if self.host.startswith("/"):
+        if self.host.startswith("/"):  # the folder of a socket goes in the query, with its port
             host = ""
-            options = {"host": self.host, **({"port": port[1:]} if port else {}), **options}
             port = ""
+            options = {"host": self.host}
+            if self.port:
+                options["port"] = str(self.port)
+            options |= self.options
+        else:
+            host = f"[{self.host}]" if ":" in self.host else self.host
+            port = f":{self.port}" if self.port else ""
+            options = self.options
+
         user = f"{quote(self.user, safe='')}@" if self.user else ""
         query = f"?{urlencode(options, safe='/', quote_via=quote)}" if options else ""
         return f"postgresql://{user}{host}{port}/{quote(self.database, safe='')}{query}"

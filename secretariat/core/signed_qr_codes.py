@@ -58,7 +58,7 @@ class PrintedCode:
 
     @property
     def note(self) -> str:
-        """Return what to tell at the door about a code that is accepted, or an empty string."""
+        """Return what to say at check-in about a code that is accepted, or an empty string."""
         return _("Last year’s card, accepted: the membership is still active.") if self.is_last_years else ""
 
     @property
@@ -106,16 +106,23 @@ class ScannedCodeVerifier:
         variants = [variant for variant in _iter_keyboard_variants(text.strip()) if _PREFIX_PATTERN.match(variant)]
         if not variants:
             return None
+
         genuine = next((variant for variant in variants if has_valid_signature(self.key, variant)), "")
-        kind, *parts = genuine.split("|")[:-1] or [""]
-        if kind == _CARD and len(parts) > 1 and parts[0].startswith("B"):
-            return self._parse_badge("|".join(parts[:-1]), parts[-1])
-        if kind == _CARD and len(parts) > 1:
-            return self._parse_card("|".join(parts[:-1]), parts[-1])
-        if kind == _PROXY and len(parts) > 1:
-            status = CodeStatus.GENUINE if parts[0] in self.meetings else CodeStatus.OTHER_MEETING
-            return PrintedCode(status=status, number="|".join(parts[1:]), meeting=parts[0])
-        return PrintedCode(status=CodeStatus.UNKNOWN)
+        kind, *parts = genuine.rpartition("|")[0].split("|")  # without the signature
+        if kind not in (_CARD, _PROXY) or len(parts) < 2:
+            return PrintedCode(status=CodeStatus.UNKNOWN)
+
+        # A member's number may itself contain the separator.
+        if kind == _PROXY:
+            meeting, *number_parts = parts
+            status = CodeStatus.GENUINE if meeting in self.meetings else CodeStatus.OTHER_MEETING
+            return PrintedCode(status=status, number="|".join(number_parts), meeting=meeting)
+
+        *bearer_parts, event_or_expiry = parts
+        bearer = "|".join(bearer_parts)
+        if bearer.startswith("B"):
+            return self._parse_badge(bearer, event_or_expiry)
+        return self._parse_card(bearer, event_or_expiry)
 
     def read_valid(self, text: str) -> PrintedCode | None:
         """Parse a scanned text and require a valid code; return None if it is not a code at all.
@@ -184,18 +191,18 @@ def is_scanned_code(text: str) -> bool:
 
 def split_scanned_code(text: str) -> tuple[str, str]:
     """Split a field's content into ``(earlier text, scanned code)``; the code is empty if there is none."""
-    start = len(text) - min(
-        (len(variant) for variant in _iter_keyboard_variants(text) if _PREFIX_PATTERN.match(variant)), default=0
-    )
+    code_lengths = [len(variant) for variant in _iter_keyboard_variants(text) if _PREFIX_PATTERN.match(variant)]
+    start = len(text) - min(code_lengths, default=0)
     return text[:start], text[start:]
 
 
 def is_code_or_prefix(text: str) -> bool:
     """Return whether a text is a code, or the start of one that a scanner is still typing."""
     typed = text.strip()
+    if not typed:
+        return False
     return is_scanned_code(typed) or any(
-        typed and f"{kind}|".startswith(variant)
-        for kind in (_CARD, _PROXY)
+        f"{_CARD}|".startswith(variant) or f"{_PROXY}|".startswith(variant)
         for variant in _iter_keyboard_variants(typed)
     )
 
@@ -208,9 +215,9 @@ def compute_code_signature(key: str, text: str) -> str:
 def has_valid_signature(key: str, token: str) -> bool:
     """Return whether the signature at the end of a code is valid; always false without a key."""
     text, bar, code = token.rpartition("|")
-    return bool(key and bar) and hmac.compare_digest(
-        compute_code_signature(key, text).encode(), code.strip().upper().encode()
-    )
+    if not key or not bar:
+        return False
+    return hmac.compare_digest(compute_code_signature(key, text).encode(), code.strip().upper().encode())
 
 
 def _sign(key: str, *parts: str) -> str:

@@ -54,13 +54,17 @@ def remove_stale_temp_files() -> None:
     """Delete the temporary files and folders of processes that have ended."""
     for registry in temp_registry_folder().glob("*.txt"):
         with contextlib.suppress(OSError):
-            for path in (
-                Path(f"{entry}{end}") for entry in _pop_registered_paths(registry) for end in _SQLITE_SUFFIXES
-            ):
-                if path.is_dir():
-                    shutil.rmtree(path, ignore_errors=True)
-                else:
-                    path.unlink(missing_ok=True)
+            for entry in _pop_registered_paths(registry):
+                _remove_with_sidecars(entry)
+
+
+def _remove_with_sidecars(entry: str) -> None:
+    for suffix in _SQLITE_SUFFIXES:
+        path = Path(f"{entry}{suffix}")
+        if path.is_dir():
+            shutil.rmtree(path, ignore_errors=True)
+        else:
+            path.unlink(missing_ok=True)
 
 
 def _open_registry(registry: Path) -> int:

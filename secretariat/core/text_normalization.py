@@ -27,7 +27,7 @@ _ELIDED_BEFORE = re.compile(
 _WITHIN_WORDS = re.compile(r"[ -~À-ÖØ-öø-ÿŒœ’]*")  # characters that never normalise to a space
 _REPEATED_ASSOCIATION = re.compile(r"\bassociation (?=association\b)", re.IGNORECASE)
 _DIGIT_GROUP_SPACE = re.compile(r"(?<=\d) (?=\d)")
-_TELEPHONE = re.compile(r"(?:\+|00)?(\d[\d ./()-]{6,}\d)", re.ASCII)
+_TELEPHONE = re.compile(r"(?:\+|00)?(?P<number>\d[\d ./()-]{6,}\d)", re.ASCII)
 _PART_OF_NAME = re.compile(r'[^ ,;()"_]+')
 # Only the start of a long pasted text is searched: SQLite limits the number of conditions and the size of a pattern.
 MAX_SEARCH_LENGTH = 300
@@ -76,12 +76,11 @@ class _FoldingTable(dict[int, str]):
     def __missing__(self, code: int) -> str:
         folded = chr(code)
         before = ""
-        while folded != before:
+        while folded != before:  # until nothing changes, so that ``normalize`` is idempotent
             before = folded
-            characters = (
-                c for c in unicodedata.normalize("NFKD", folded) if unicodedata.category(c) not in _DROPPED_CATEGORIES
-            )
-            folded = "".join(_EQUIVALENTS.get(c, c) for c in "".join(characters).casefold())
+            decomposed = unicodedata.normalize("NFKD", folded)
+            bare = "".join(char for char in decomposed if unicodedata.category(char) not in _DROPPED_CATEGORIES)
+            folded = "".join(_EQUIVALENTS.get(char, char) for char in bare.casefold())
         self[code] = folded
         return folded
 
@@ -92,7 +91,8 @@ _folding = _FoldingTable()
 @cache
 def _build_latin1_table() -> bytes:
     """Build a byte translation table for Latin-1; 255 marks characters with no single ASCII equivalent."""
-    return bytes(ord(folded) if len(folded := _folding[code]) == 1 and folded.isascii() else 255 for code in range(256))
+    equivalents = (_folding[code] for code in range(256))
+    return bytes(ord(folded) if len(folded) == 1 and folded.isascii() else 255 for folded in equivalents)
 
 
 def collapse_spaces(text: str) -> str:
@@ -164,9 +164,12 @@ def is_same_name(typed: str, name: str) -> bool:
     """Return whether two names are equal up to rotation, like « guerin hugo » and « Hugo Guérin »."""
     if sum(map(len, _split_name_keys(typed))) != sum(map(len, _split_name_keys(name))):
         return False  # without rotating, which would freeze the window on a long pasted text
-    one = list_name_rotations(typed)
-    other = list_name_rotations(name)
-    return bool(one and other) and (one[0] in other or other[0] in one)
+
+    typed_keys = list_name_rotations(typed)
+    name_keys = list_name_rotations(name)
+    if not typed_keys or not name_keys:
+        return False
+    return typed_keys[0] in name_keys or name_keys[0] in typed_keys
 
 
 def has_same_words(one: str, other: str) -> bool:
@@ -188,7 +191,10 @@ class NamesakeGroups(Generic[T]):
 
     def __getitem__(self, name: str) -> list[T]:
         rotations = list_name_rotations(name) or [""]
-        return next(filter(None, map(self._lists.get, rotations)), None) or self._lists.setdefault(rotations[0], [])
+        for rotation in rotations:
+            if namesakes := self._lists.get(rotation):
+                return namesakes
+        return self._lists.setdefault(rotations[0], [])
 
     def __iter__(self) -> Iterator[list[T]]:
         return filter(None, self._lists.values())
@@ -207,6 +213,7 @@ def is_named_in(name: str, text: str, ignored: Collection[str] = ()) -> bool:
     for start, end in combinations(range(len(parts) + 1), 2):
         if "".join(parts[start:end]) in text_runs:
             matched.update(parts[start:end])
+
     required = {part for part in parts if part not in ignored}
     return bool(required) and required <= matched
 
@@ -261,7 +268,8 @@ def parse_search_terms(typed: str) -> tuple[str, ...]:
     """
     folded = normalize(typed)[:MAX_SEARCH_LENGTH]
     if telephone := _TELEPHONE.fullmatch(folded):
-        return (re.sub(r"\D", "", telephone[1].replace("(0)", "")),)
+        return (re.sub(r"\D", "", telephone["number"].replace("(0)", "")),)
+
     together = _DIGIT_GROUP_SPACE.sub("", folded)
     terms = tuple(filter(None, (name_key_from_normalized(word.strip(',;:()"+')) for word in together.split())))
     return tuple(word for word in terms if word not in _COMPANY_WORDS) or terms
@@ -279,9 +287,9 @@ def build_full_text_key(text: str) -> str:
     Both « achat » and « l’achat » find « l’achat ». Cached because searches run at every keystroke.
     """
     folded = normalize(text)
-    return " " + " ".join(
-        (*re.findall(r"[^\W_]+", folded), *map(name_key_from_normalized, re.findall(r"\w+(?:['-]\w+)+", folded)))
-    )
+    words = re.findall(r"[^\W_]+", folded)
+    compounds = [name_key_from_normalized(compound) for compound in re.findall(r"\w+(?:['-]\w+)+", folded)]
+    return " " + " ".join(words + compounds)
 
 
 def matches_full_text_key(query: str, key: str) -> bool:
@@ -312,6 +320,8 @@ def sort_name_from_normalized(name: str, folded: str) -> str:
     """Return :func:`sort_name` for a name whose normalised form is already known."""
     first = folded.partition(" ")[0]
     last = folded.rpartition(" ")[2]
+
+    # Most names have nothing to drop at either end, and need not be split.
     ends_plainly = first.isalnum() and last.isalnum() and first not in _LEGAL_FORMS and last not in _LEGAL_FORMS
     if ends_plainly and (name.isascii() or _WITHIN_WORDS.fullmatch(name) or _keeps_word_boundaries(name, folded)):
         return folded
@@ -332,6 +342,7 @@ def prefix_with_elision(word: str, text: object) -> str:
     text = str(text)
     if text[:1].isdigit():
         return f"{word} {text}"
+
     if word == "de":
         lowered = text.casefold()
         for article, contracted in (("le ", "du "), ("les ", "des ")):
@@ -339,6 +350,7 @@ def prefix_with_elision(word: str, text: object) -> str:
                 return contracted + text[len(article) :]
         if lowered.startswith(("la ", "l’", "l'")):
             return f"de {text[:1].lower()}{text[1:]}"
+
     return f"{word[:-1]}’{text}" if _ELIDED_BEFORE.match(normalize(text[:12])) else f"{word} {text}"
 
 
@@ -369,6 +381,8 @@ def build_avatar_initials(name: str) -> str:
 def _split_without_legal_form(name: str) -> list[str]:
     parts = collapse_spaces(name).split(" ") if name.strip() else []
     remaining = list(parts)
+
+    # Drop the legal forms and the punctuation at the end, then at the start.
     while remaining and not _word_key(remaining[-1]):
         remaining.pop()
     while len(remaining) > 1 and _word_key(remaining[-1]) in _LEGAL_FORMS:
@@ -377,6 +391,7 @@ def _split_without_legal_form(name: str) -> list[str]:
             remaining.pop()
     while len(remaining) > 1 and (_word_key(remaining[0]) in _LEGAL_FORMS or not _word_key(remaining[0])):
         remaining.pop(0)
+
     if len(remaining) < len(parts) and remaining:
         remaining[-1] = remaining[-1].rstrip(",;(-–")
     return remaining or parts

@@ -73,8 +73,12 @@ def find_synchronised_root(file: PurePath, environment: Mapping[str, str] = os.e
     for parent in file.parents:
         if _SYNCHRONISED.match(parent.name.casefold()):
             return parent
-    roots = (environment.get(name) for name in _ONEDRIVE_VARIABLES)
-    return next((PurePath(root) for root in roots if root and file.is_relative_to(root)), None)
+
+    for variable in _ONEDRIVE_VARIABLES:
+        root = environment.get(variable)
+        if root and file.is_relative_to(root):
+            return PurePath(root)
+    return None
 
 
 def is_network_path(file: PurePath) -> bool:
@@ -84,11 +88,13 @@ def is_network_path(file: PurePath) -> bool:
         return text[4:].upper().startswith("UNC\\")
     if text.startswith(("\\\\", "//")):
         return True
+
     if sys.platform == "win32":
         import ctypes
 
         drive = file.anchor
         return bool(drive) and int(ctypes.windll.kernel32.GetDriveTypeW(drive)) == _DRIVE_REMOTE
+
     try:
         mounts = _MOUNTS.read_text(encoding="utf-8", errors="replace")
     except OSError:  # no such list on this system
@@ -107,8 +113,9 @@ def find_filesystem_type(file: PurePath, mounts: str) -> str:
         fields = line.split()
         if len(fields) < 3:
             continue
-        folder = PurePath(re.sub(r"\\([0-7]{3})", lambda code: chr(int(code[1], 8)), fields[1]))
+        _device, mount_point, mount_kind, *_options = fields
+        folder = PurePath(re.sub(r"\\(?P<octal>[0-7]{3})", lambda match: chr(int(match["octal"], 8)), mount_point))
         if file.is_relative_to(folder) and len(folder.parts) >= deepest:
-            kind = fields[2]
+            kind = mount_kind
             deepest = len(folder.parts)
     return kind

@@ -26,6 +26,10 @@ def _home() -> Path | None:
     return Path(value) if value else None
 
 
+def _data_folder() -> Path:
+    return _home() or Path(_dirs().user_data_dir)
+
+
 def settings_file() -> Path:
     """Return the path of the workstation's TOML settings file."""
     home = _home()
@@ -40,24 +44,22 @@ def logs_folder() -> Path:
 
 def drafts_folder() -> Path:
     """Return the folder where unsaved form input is kept."""
-    home = _home()
-    return (home or Path(_dirs().user_data_dir)) / "drafts"
+    return _data_folder() / "drafts"
 
 
 def keys_folder() -> Path:
     """Return the folder of the keys of protected associations, each wrapped by a password."""
-    return (_home() or Path(_dirs().user_data_dir)) / "keys"
+    return _data_folder() / "keys"
 
 
 def sign_ins_folder() -> Path:
     """Return the folder of the encrypted tokens of mail accounts."""
-    return (_home() or Path(_dirs().user_data_dir)) / "sign-ins"
+    return _data_folder() / "sign-ins"
 
 
 def instance_lock_file() -> Path:
     """Return the lock file held by the first running window; it is never in a roaming profile."""
-    home = _home()
-    return (home or Path(_dirs().user_data_dir)) / "window.lock"
+    return _data_folder() / "window.lock"
 
 
 def cache_folder() -> Path:
@@ -68,34 +70,32 @@ def cache_folder() -> Path:
 
 def sent_mail_log_file() -> Path:
     """Return the file that logs the e-mails sent from this workstation."""
-    return (_home() or Path(_dirs().user_data_dir)) / "sent.txt"
+    return _data_folder() / "sent.txt"
 
 
 def seen_fingerprints_folder() -> Path:
     """Return the folder of minute book fingerprints seen by this workstation, one file per association."""
-    return (_home() or Path(_dirs().user_data_dir)) / "seen"
+    return _data_folder() / "seen"
 
 
 def temp_registry_folder() -> Path:
     """Return the folder where each process lists its temporary files."""
-    home = _home()
-    return (home or Path(_dirs().user_data_dir)) / "passing"
+    return _data_folder() / "passing"
 
 
 def backups_root() -> Path:
     """Return the folder that contains one backup folder per association."""
-    home = _home()
-    return (home or Path(_dirs().user_data_dir)) / "backups"
+    return _data_folder() / "backups"
 
 
 def versions_root() -> Path:
     """Return the folder that holds, per association, its other versions and the last actions seen here."""
-    return (_home() or Path(_dirs().user_data_dir)) / "versions"
+    return _data_folder() / "versions"
 
 
 def shared_root() -> Path:
     """Return the folder that holds, per shared association, its link and possibly its local file."""
-    return (_home() or Path(_dirs().user_data_dir)) / "shared"
+    return _data_folder() / "shared"
 
 
 def documents_folder() -> Path:
