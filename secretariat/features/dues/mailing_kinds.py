@@ -45,10 +45,15 @@ if TYPE_CHECKING:
 def _iter_samples(app: Application, template: TemplateType) -> Iterator[Correspondence]:
     letters = app.dues_letters
     years = [campaign.year for campaign in app.dues.campaign_detail().campaigns][:2]
-    if template in (DUES_CALL, CERTIFICATE):
-        yield from map(letters.prepare_calls if template is DUES_CALL else letters.prepare_certificates, years)
-    elif template in (DUES_REMINDER, FORMAL_NOTICE):
-        yield letters.prepare_reminders() if template is DUES_REMINDER else letters.prepare_formal_notices()
+
+    if template is DUES_CALL:
+        yield from map(letters.prepare_calls, years)
+    elif template is CERTIFICATE:
+        yield from map(letters.prepare_certificates, years)
+    elif template is DUES_REMINDER:
+        yield letters.prepare_reminders()
+    elif template is FORMAL_NOTICE:
+        yield letters.prepare_formal_notices()
     elif template is PAYMENT_REMINDER:
         yield letters.prepare_payment_reminders([debt.id for debt in app.dues.other_debts()[:MAX_SAMPLE_RECIPIENTS]])
     elif template is RENEWAL:
@@ -56,8 +61,10 @@ def _iter_samples(app: Application, template: TemplateType) -> Iterator[Correspo
         yield from map(letters.prepare_renewals, (year, year + 1))
     elif template is RECEIPT:
         yield letters.prepare_receipts([row.id for row in app.dues.payments()[:MAX_SAMPLE_RECIPIENTS]])
+    elif years and template is DUES_CORRECTION:
+        yield letters.prepare_corrections()
     elif years:
-        yield letters.prepare_corrections() if template is DUES_CORRECTION else letters.prepare_headcount_requests()
+        yield letters.prepare_headcount_requests()
 
 
 def find_dues_field_route(field: MergeField, _text: Correspondence, party_id: int) -> Route | None:

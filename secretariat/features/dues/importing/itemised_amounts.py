@@ -43,6 +43,10 @@ _DETAIL_TITLE = re.compile(
     r"|encaiss\w*|acompte|solde) )+"
 )
 
+_NAMED_YEAR = re.compile(r"\b20\d\d\b|\b2\d ?[-/] ?[23]\d$")
+_FROM_FIRST_YEAR = re.compile(r"\b20\d\d\b.*")
+_RANK = re.compile(r"\b\d(?!\d)")  # the « 2 » of « Chèque 2 »
+
 
 class ItemisedAmounts:
     """Read the columns that have a role about money. ``year`` is the starting year of the list's season."""
@@ -56,18 +60,14 @@ class ItemisedAmounts:
         self._currency = currency
         self._year = year
         self._answers = source.answers.values
+
         self._years = {index: self._find_year(self._headers[index]) for index in source.roles}
         self._roles = {
             index: role
             for index, role in sorted(source.roles.items())
             if self._years[index] == year or role in PART_PAYMENT_ROLES
         }
-        self._details = [
-            index
-            for index, header in enumerate(self._headers)
-            if source.keys[index] == KEPT_AS_EXTRA and index not in source.roles
-            if _DETAIL_TITLE.fullmatch(" ".join(split_words(header)) + " ")
-        ]
+        self._details = _find_detail_columns(source)
 
         self.payment_columns = self.find(ColumnRole.PAYMENT, ColumnRole.BALANCE, *PART_PAYMENT_ROLES)
         self.price_columns = [
@@ -80,11 +80,12 @@ class ItemisedAmounts:
 
     def _find_debt_sign(self, lines: Sequence[Sequence[str]]) -> int:
         """Return -1 if the list writes debts as negative balances, else 1."""
-        balances = [balance for cells in lines if (balance := self._sum(cells, ColumnRole.BALANCE))]
+        balances = [self._sum(cells, ColumnRole.BALANCE) for cells in lines]
+        are_negative = [balance < 0 for balance in balances if balance]
         is_neutral = all(normalize(self._headers[index]) == "solde" for index in self.find(ColumnRole.BALANCE))
-        if len(balances) == 1 and not is_neutral:  # one line does not outweigh a title such as « Reste à payer »
+        if len(are_negative) == 1 and not is_neutral:  # one line does not outweigh a title such as « Reste à payer »
             return 1
-        return -1 if sum(balance < 0 for balance in balances) * 2 > len(balances) else 1
+        return -1 if sum(are_negative) * 2 > len(are_negative) else 1
 
     def _read_balance(self, cells: Sequence[str]) -> Decimal | None:
         """Return what a line says is left to pay, negative for an overpayment; None if it gives no amount."""
@@ -102,11 +103,11 @@ class ItemisedAmounts:
 
     def _find_year(self, header: str) -> int:
         """Return the starting year of a column's season. « Chèque janvier 2027 » and « 10-11 ans » name none."""
-        names_year = re.search(r"\b20\d\d\b|\b2\d ?[-/] ?[23]\d$", header)
-        is_second_half = re.findall(r"\b20\d\d\b.*", header) == [str(self._year + 1)]
-        if not names_year or DATE_PATTERN.search(header):
+        if not _NAMED_YEAR.search(header) or DATE_PATTERN.search(header):
             return self._columns.find_year("")
+
         year = self._columns.find_year(expand_short_years(header))
+        is_second_half = _FROM_FIRST_YEAR.findall(header) == [str(self._year + 1)]
         return self._year if is_second_half and not year else year
 
     @property
@@ -203,9 +204,9 @@ class ItemisedAmounts:
             stated: What the columns such as « Payé » and « Date de paiement » say on their own.
             due: What the line is asked, if that is known.
         """
-        parts = [entry for index in self.find(*PART_PAYMENT_ROLES) for entry in self._parse_cell(cells, index)]
-        totals = [entry for index in self.find(ColumnRole.PAYMENT) for entry in self._parse_cell(cells, index)]
-        totals = [entry for entry in totals if entry.amount]
+        parts = self._parse_cells(cells, *PART_PAYMENT_ROLES)
+        totals = [entry for entry in self._parse_cells(cells, ColumnRole.PAYMENT) if entry.amount]
+
         if stated is not None and stated.returned and (parts or totals):
             return [replace(stated, is_paid=False, columns=(), unclear=stated.returned)]
         if stated is not None and stated.amount:
@@ -213,16 +214,16 @@ class ItemisedAmounts:
                 return [stated]
             if stated.is_paid and not totals:
                 totals = [stated]
+
+        # A tick says that something was paid, but not how much.
         ticks = [entry for entry in parts if entry.is_paid and entry.amount is None]
         entries = [entry for entry in parts if entry not in ticks]
         if stated is not None and stated.says_paid is False:
             ticks = [entry for entry in ticks if entry.other_means]
 
-        if totals and not _sum_entries(entries):
-            entries += totals
-        elif totals and (rest := _sum_entries(totals) - _sum_entries(entries)) > 0:
-            entries.append(replace(totals[0], amount=rest))
-        if stated is not None and not totals:
+        if totals:
+            entries += _subtract_parts(totals, entries)
+        elif stated is not None:
             if stated.is_paid and stated.amount is None:
                 # A date beside an instalment does not say that the rest was paid.
                 if stated.says_paid or not _has_money(entries):
@@ -233,10 +234,18 @@ class ItemisedAmounts:
         entries += self._infer_rest(cells, entries, ticks, due)
         if entries and stated in ticks and not any(entry.unknown_columns for entry in entries):
             entries[0] = replace(entries[0], unknown_columns=ticks[0].unknown_columns)  # the answer can be changed
-        used = (*self.payment_columns, *self.detail_columns, *(stated.columns if stated else ()))
-        if any(entry.unclear or not entry.is_paid for entry in entries):
-            used = ()
-        return [replace(entry, part=rank, columns=used or entry.columns) for rank, entry in enumerate(entries)]
+        return self._number_entries(entries, stated)
+
+    def _number_entries(self, entries: list[ParsedDuesEntry], stated: ParsedDuesEntry | None) -> list[ParsedDuesEntry]:
+        """Give each entry its rank and, if all are understood and paid, all the columns about payments."""
+        columns: list[int] = []
+        if all(entry.is_paid and not entry.unclear for entry in entries):
+            columns = [*self.payment_columns, *self.detail_columns]
+            if stated is not None:
+                columns += stated.columns
+        return [
+            replace(entry, part=rank, columns=tuple(columns) or entry.columns) for rank, entry in enumerate(entries)
+        ]
 
     def _infer_rest(
         self, cells: Sequence[str], entries: list[ParsedDuesEntry], ticks: list[ParsedDuesEntry], due: Decimal | None
@@ -253,6 +262,7 @@ class ItemisedAmounts:
         rest = due - (balance or ZERO) - _sum_entries(entries)
         if rest <= 0:
             return []
+
         voucher = next(filter(self._is_voucher, ticks[0].columns), None)
         if voucher is not None and balance is None:  # a voucher seldom pays everything
             return [replace(ticks[0], is_paid=False, columns=(), unclear=f"{self._headers[voucher]} {cells[voucher]}")]
@@ -261,17 +271,23 @@ class ItemisedAmounts:
     def _is_voucher(self, index: int) -> bool:
         return is_voucher_title(self._headers[index])
 
+    def _parse_cells(self, cells: Sequence[str], *roles: ColumnRole) -> list[ParsedDuesEntry]:
+        return [entry for index in self.find(*roles) for entry in self._parse_cell(cells, index)]
+
     def _parse_cell(self, cells: Sequence[str], index: int) -> Iterator[ParsedDuesEntry]:
         cell = cells[index]
         if is_blank(cell):
             return
+
         name, price = split_priced_name(self._headers[index])
         entry = ParsedDuesEntry(columns=(index,), year=self._years[index], is_paid=True)
         amounts = parse_written_amounts(cell)
+
         if is_tick(cell):
             amounts = (WrittenAmount(price or ZERO),)
         elif self._is_voucher(index):
             amounts = tuple(written._replace(amount=abs(written.amount)) for written in amounts)
+
         remarks = (remove_date_words(written.words) for written in amounts)
         if not amounts or any(written.amount < 0 for written in amounts) or not all(map(is_payment_remark, remarks)):
             yield replace(entry, columns=(), is_paid=False, unclear=cell)
@@ -299,8 +315,8 @@ class ItemisedAmounts:
             text = f"{format_money(written.amount, self._currency)} {written.day}"
             return replace(entry, is_paid=False, columns=(), unclear=text)
 
-        own_text = f"{written.means} {written.words} {written.day}"
-        for text in (own_text, *(cells[detail] for detail in self._list_details(index))):
+        cell_text = f"{written.means} {written.words} {written.day}"
+        for text in (cell_text, *(cells[detail] for detail in self._list_details(index))):
             entry = self._dates.apply(entry, text)
         parts = self.find(*PART_PAYMENT_ROLES)
         if index in parts:
@@ -312,14 +328,15 @@ class ItemisedAmounts:
         parts = self.find(*PART_PAYMENT_ROLES)
         if index not in parts or not any(parts[0] < detail < parts[-1] for detail in self._details):
             return self._details
-        rank = re.findall(r"\b\d(?!\d)", self._headers[index])
+
+        rank = _RANK.findall(self._headers[index])
         end = next((part for part in parts if part > index), len(self._headers))
 
         details = []
         for detail in self._details:
-            own_rank = re.findall(r"\b\d(?!\d)", self._headers[detail])
-            is_beside = not own_rank and index < detail < end
-            if is_beside or (rank and own_rank == rank):
+            detail_rank = _RANK.findall(self._headers[detail])
+            is_beside = not detail_rank and index < detail < end
+            if is_beside or (rank and detail_rank == rank):
                 details.append(detail)
 
         # A single « Mode » after the last instalment is that of them all.
@@ -353,6 +370,25 @@ class ItemisedAmounts:
         )
 
 
+def _find_detail_columns(source: ListedDuesSource) -> list[int]:
+    """Return the columns without a field or a role whose title suggests a date, a means or a cheque number."""
+    details = []
+    for index, header in enumerate(source.table.headers):
+        is_unused = source.keys[index] == KEPT_AS_EXTRA and index not in source.roles
+        if is_unused and _DETAIL_TITLE.fullmatch(" ".join(split_words(header)) + " "):
+            details.append(index)
+    return details
+
+
+def _subtract_parts(totals: list[ParsedDuesEntry], parts: Sequence[ParsedDuesEntry]) -> list[ParsedDuesEntry]:
+    """Return the entries for the money in a line's totals that its part payments do not account for."""
+    paid_in_parts = _sum_entries(parts)
+    if not paid_in_parts:
+        return totals
+    rest = _sum_entries(totals) - paid_in_parts
+    return [replace(totals[0], amount=rest)] if rest > 0 else []
+
+
 def _sum_entries(entries: Sequence[ParsedDuesEntry]) -> Decimal:
     return sum((entry.amount or ZERO for entry in entries if entry.is_paid), ZERO)
 
@@ -371,16 +407,18 @@ def share_family_total(totals: Sequence[Decimal | None], prices: Sequence[Decima
     written = [total for total in totals if total]
     if len(totals) < 2 or len(set(written)) != 1:
         return None
+
     total = written[0]
     if total == sum(prices) and total > max(prices):
         return list(prices)
     if len(written) > 1 or None not in totals:
         return None
 
-    own = totals.index(total)
-    if total <= prices[own]:
+    total_index = totals.index(total)
+    if total <= prices[total_index]:
         return None
+
     # The family's discount, or its supplement, stays on the line that has the total.
     shares = list(prices)
-    shares[own] += total - sum(prices)
-    return shares if shares[own] >= 0 else [amount or ZERO for amount in totals]
+    shares[total_index] += total - sum(prices)
+    return shares if shares[total_index] >= 0 else [amount or ZERO for amount in totals]

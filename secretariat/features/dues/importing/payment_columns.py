@@ -28,9 +28,10 @@ from secretariat.formats.table_reader import ParsedTable
 from secretariat.importing.cells import DITTO_MARKS, SAMPLE_ROW_COUNT
 from secretariat.importing.values import ValueAnswers, ValueChoice, check_answer, read_choice
 
-YEAR_PATTERN = re.compile(r"\b(20\d\d)(?:\s*[-/–]\s*(?:20)?(\d\d)\b)?")
-_SEASON = re.compile(r"\b([12]\d) ?[-/–] ?([12]\d)\b")
+YEAR_PATTERN = re.compile(r"\b(?P<start>20\d\d)(?:\s*[-/–]\s*(?:20)?(?P<end>\d\d)\b)?")
+_SEASON = re.compile(r"\b(?P<start>[12]\d) ?[-/–] ?(?P<end>[12]\d)\b")
 _MAX_DUES_AGE = 3  # years
+_MAX_PAYMENT_AGE = 10  # years
 _SHORT_YEAR = re.compile(r"(?<=[^\W\d]{3}[ .])([23]\d)$")
 DATE_PATTERN = re.compile(
     r"\d\d?[/.]\d\d?[/.]\d{2,4}|\d{4}-\d\d-\d\d"
@@ -42,6 +43,22 @@ DATE_PATTERN = re.compile(
 def get_year_span(campaign: MembershipPeriod) -> tuple[int, int]:
     """Return a campaign's start year and two-digit end year, such as (2025, 26)."""
     return campaign.starts_on.year, campaign.ends_on.year % 100
+
+
+def _find_year_text(*texts: str) -> str:
+    """Return, as it is written, the first year or season in some texts; empty if there is none."""
+    for text in texts:
+        if match := YEAR_PATTERN.search(text):
+            return match.group()
+    return ""
+
+
+def _find_title_year(table: ParsedTable, *, allow_short_years: bool) -> str:
+    """Return the year in the title of a list or of its sheet, as in « Adhérents 2025 »; empty if there is none."""
+    titles = [DATE_PATTERN.sub("", text) for text in (table.title, table.sheet)]
+    if allow_short_years:
+        titles = [expand_short_years(title) for title in titles]
+    return _find_year_text(*titles)
 
 
 def parse_year_cell(cell: str) -> str | None:
@@ -70,7 +87,7 @@ def expand_short_years(text: str) -> str:
     if YEAR_PATTERN.search(text) or DATE_PATTERN.search(text):
         return text
     season = _SEASON.search(text)
-    if season and int(season[2]) == int(season[1]) + 1:
+    if season and int(season["end"]) == int(season["start"]) + 1:
         return f"{text[: season.start()]}20{text[season.start() :]}"
     return _SHORT_YEAR.sub(r"20\1", text)
 
@@ -81,13 +98,14 @@ def infer_column_years(headers: Sequence[str]) -> list[str]:
     With headers « Payé », « Cotisation 2025 », « Payé », « Cotisation 2026 », the next column is used instead. A plain
     « Cotisation » after « Cotisation 2025 » belongs to another year.
     """
-    header_years = [match[0] if (match := YEAR_PATTERN.search(header)) else "" for header in headers]
+    header_years = [_find_year_text(header) for header in headers]
     plain = [split_header_words(YEAR_PATTERN.sub("", header)) for header in headers]
     year_follows = bool(header_years) and not header_years[0] and bool(header_years[-1])
+    indexes = reversed(range(len(header_years))) if year_follows else range(len(header_years))
+
     years = []
     year = "" if year_follows else next(filter(None, header_years), "")
     last_title = None
-    indexes = reversed(range(len(header_years))) if year_follows else range(len(header_years))
     for index in indexes:
         if header_years[index]:
             year = header_years[index]
@@ -118,9 +136,12 @@ _NO_TEXT = """
     non_regle non_reglee pas_encore pas_encore_paye pas_encore_regle pas_paye
     refuse refusee rejete rembourse remboursee
 """
-_RECEIVED, _DUES, _BALANCE, _NEUTRAL = (
-    frozenset(text.split()) for text in (_RECEIVED_TEXT, _DUES_TEXT, _BALANCE_TEXT, _NEUTRAL_TEXT)
-)
+_RECEIVED = frozenset(_RECEIVED_TEXT.split())
+_DUES = frozenset(_DUES_TEXT.split())
+_BALANCE = frozenset(_BALANCE_TEXT.split())
+_NEUTRAL = frozenset(_NEUTRAL_TEXT.split())
+_PAYMENT_HEADER_WORDS = _RECEIVED | _DUES | _NEUTRAL
+_BALANCE_HEADER_WORDS = _PAYMENT_HEADER_WORDS | _BALANCE | {"non", "payer", "regler"}
 _YES = YES_WORDS.union(_YES_TEXT.split())
 _NO = NO_WORDS.union(_NO_TEXT.split())
 _NOT_YET = NO_WORDS | {"non paye", "non regle", "en attente"}
@@ -154,8 +175,8 @@ _METHODS = {
 }
 _YES_OR_NO = re.compile(r"\b(?:oui|o) ?/ ?(?:non|n)\b", re.IGNORECASE)
 _METHOD_HEADERS = frozenset(("mode", "moyen", "par", "type"))
-_METHOD_AND_DATE = re.compile(r"(\D+?)\.?,? (?:le |du )?(\d\d?[/.]\d\d?(?:[/.]\d{2,4})?)")
-_CHEQUE = re.compile(r"(?:ch[eè]que|chq|ch)\.? ?(?:n ?[°o] ?)?(\d{5,8})", re.IGNORECASE)
+_METHOD_AND_DATE = re.compile(r"(?P<method>\D+?)\.?,? (?:le |du )?(?P<day>\d\d?[/.]\d\d?(?:[/.]\d{2,4})?)")
+_CHEQUE = re.compile(r"(?:ch[eè]que|chq|ch)\.? ?(?:n ?[°o] ?)?(?P<number>\d{5,8})", re.IGNORECASE)
 _MAX_AMOUNT_DIGITS = 5  # a longer number is a cheque number
 _DAY_AND_MONTH = re.compile(r"\d\d?/\d\d?")
 _SUBJECTS = ("objet", "libelle", "motif", "designation")
@@ -168,7 +189,10 @@ _OWED = re.compile(r"impaye|\b(?:non|pas|pas encore) (?:paye|regle)|\ba (?:payer
 _RETURNED = re.compile(r"rejet|rembourse|annule|refuse|echoue|impaye|sans provision")
 _MONTH = re.compile(r"[^\W\d_]{3,}\.? 20\d\d")
 _THOUSANDS = re.compile(r"(?<=\d)\.(?=\d{3}(?!\d))")  # no money has three decimals
-_AMOUNT_AND_TEXT = re.compile(r"(\D*?)(\d{1,4}(?:[.,]\d\d?)?) ?(?:€|euros?)?(\D*?)(?: (?:le |du )?(\d\d?/[\d/]+))?")
+_AMOUNT_AND_TEXT = re.compile(
+    r"(?P<before>\D*?)(?P<amount>\d{1,4}(?:[.,]\d\d?)?) ?(?:€|euros?)?(?P<after>\D*?)"
+    r"(?: (?:le |du )?(?P<day>\d\d?/[\d/]+))?"
+)
 _AMOUNT_REMARK = re.compile(r"[ ,(]*\b(?:acompte\b\)?|(?:reste|sur|dont) \d.*)", re.IGNORECASE)  # « 20 (reste 20) »
 _PAID_BY_ANOTHER = re.compile(r"(?:avec|voir|cf)\b")
 EARLY_RENEWAL = timedelta(days=122)  # clubs take the next season's dues from the spring on
@@ -187,10 +211,10 @@ PAYMENT_CHOICES = (
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ParsedDuesEntry:
-    """Hold the payment that one imported line reports for a year; no ``amount`` means paid in full.
+    """Hold the payment that one imported line reports for a season; no ``amount`` means paid in full.
 
-    ``columns`` are the source columns. ``year`` is 0 if no campaign matches. ``unclear`` is a cell that could not be
-    parsed; the dues then count as unpaid, unless it was only the date.
+    ``columns`` are the source columns. ``year`` is the season's starting year, or 0 if no campaign matches. ``unclear``
+    is a cell that could not be parsed; the dues then count as unpaid, unless it was only the date.
     """
 
     columns: tuple[int, ...]
@@ -284,96 +308,115 @@ class DuesColumns:
         self._currency = currency
         self._today = today
         self._club_year = club_year
-        titles = (
-            expand_short_years(DATE_PATTERN.sub("", text)) if club_year else DATE_PATTERN.sub("", text)
-            for text in (table.title, table.sheet)
-        )
-        self._title_year = next(
-            (match[0] for match in map(YEAR_PATTERN.search, titles) if match), ""
-        )  # « Adhérents 2025 »
         self._named_year = named_year
-        if named_year is not None:
-            self._title_year = ""
+        self._title_year = ""
+        if named_year is None:
+            self._title_year = _find_title_year(table, allow_short_years=club_year is not None)
         self._is_order_list = "ordered_on" in keys
-        self.groups: dict[str, list[DuesColumn]] = {}
-        """Columns by the year as written (« 2026 », « 2025-2026 »), or by an empty string."""
+
         lines = [row.cells for row in table.rows[:SAMPLE_ROW_COUNT]]
-        extra_cells = (
-            cells[index] for cells in lines for index, key in enumerate(keys) if key in (KEPT_AS_EXTRA, "ordered_on")
-        )
-        self._has_month_first = has_month_first(extra_cells)
-        columns: list[tuple[str, DuesColumn]] = []
-        for index, header in enumerate(map(expand_short_years, table.headers)):
-            cells = [line[index] for line in lines if line[index] and line[index] not in DITTO_MARKS]
-            if club_year and _holds_birth_years(header, cells, club_year.year) and not _repeats_names(lines, keys):
-                continue
-            column = self._detect_column(index, header, keys[index], cells)
-            if index in paid_columns and not (column and column.shows_payment):
-                column = self._detect_column(index, "Payé", keys[index], cells)
-            if column is None and cells and columns and keys[index] == KEPT_AS_EXTRA:
-                column = self._detect_detail_column(index, header, cells, is_next=columns[-1][1].index == index - 1)
-            columns += [(header, column)] if column else []
-        self._named_years = {match[0] for header, _column in columns if (match := YEAR_PATTERN.search(header))}
-        years = infer_column_years([header for header, _column in columns])
-        for year, (_header, column) in zip(self._favour_club_year(columns, years), columns, strict=True):
-            self.groups.setdefault(year, []).append(column)
-        self.groups = {
-            year: _promote_amounts_with_gaps(group, lines) if club_year else group
-            for year, group in self.groups.items()
-            if any(candidate.shows_payment for candidate in group)
-        }
+        extra_indexes = [index for index, key in enumerate(keys) if key in (KEPT_AS_EXTRA, "ordered_on")]
+        self._has_month_first = has_month_first(cells[index] for cells in lines for index in extra_indexes)
+
+        columns = self._detect_columns(table.headers, keys, lines, paid_columns)
+        self._named_years = {_find_year_text(header) for header, _column in columns} - {""}
+        self.groups = self._group_by_year(columns, lines)
+        """Columns by the year as written (« 2026 », « 2025-2026 »), or by an empty string."""
+
         self.ambiguous: list[int] = []
         """Positions of the amounts that may be asked or paid, and are therefore not read."""
         for year, group in list(self.groups.items()):
             if self.find_year(year) and self._is_ambiguous(group, lines, paid_columns):
-                self.ambiguous += [column.index for column in self.groups.pop(year) if column.shows_payment]
-        self.telling = [
-            candidate.index
-            for group in self.groups.values()
-            for candidate in [column for column in group if column.shows_payment and not column.is_method] or group
-            if candidate.shows_payment
-        ]
+                del self.groups[year]
+                self.ambiguous += [column.index for column in group if column.shows_payment]
+
+        self.telling = [index for group in self.groups.values() for index in _list_payment_indicators(group)]
         """Positions of the columns that indicate a payment."""
-        subjects = (index for index, header in enumerate(table.headers) if normalize(header) in _SUBJECTS)
-        # In a cash journal, this column gives the purpose of each line: dues, a meal, a gift.
-        self._subject = next(
-            (index for index in subjects if any(_mentions_dues(cells[index]) for cells in lines)), None
-        )
+
+        self._subject = _find_subject_column(table.headers, lines)
         self._rates = [index for index, header in enumerate(table.headers) if normalize(header) in ("tarif", "formule")]
         self._remarks = [index for index, key in enumerate(keys) if key == "notes" and club_year is None]
+
+    def _detect_columns(
+        self, headers: Sequence[str], keys: Sequence[str], lines: Sequence[Sequence[str]], paid_columns: Collection[int]
+    ) -> list[tuple[str, DuesColumn]]:
+        """Return the columns about dues from left to right, each with its header."""
+        club_year = self._club_year
+        columns: list[tuple[str, DuesColumn]] = []
+        previous_index = None
+        for index, header in enumerate(map(expand_short_years, headers)):
+            cells = [line[index] for line in lines if line[index] and line[index] not in DITTO_MARKS]
+            if club_year and _holds_birth_years(header, cells, club_year.year) and not _repeats_names(lines, keys):
+                continue
+
+            column = self._detect_column(index, header, keys[index], cells)
+            if index in paid_columns and not (column and column.shows_payment):
+                column = self._detect_column(index, "Payé", keys[index], cells)
+            if column is None and cells and columns and keys[index] == KEPT_AS_EXTRA:
+                column = self._detect_detail_column(index, header, cells, is_next=previous_index == index - 1)
+
+            if column is not None:
+                columns.append((header, column))
+                previous_index = index
+        return columns
+
+    def _group_by_year(
+        self, columns: Sequence[tuple[str, DuesColumn]], lines: Sequence[Sequence[str]]
+    ) -> dict[str, list[DuesColumn]]:
+        """Group the columns by their year as written, without the years for which none shows a payment."""
+        years = self._favour_club_year(columns, infer_column_years([header for header, _column in columns]))
+        columns_by_year: dict[str, list[DuesColumn]] = {}
+        for year, (_header, column) in zip(years, columns, strict=True):
+            columns_by_year.setdefault(year, []).append(column)
+
+        groups = {}
+        for year, group in columns_by_year.items():
+            if any(column.shows_payment for column in group):
+                groups[year] = _promote_amounts_with_gaps(group, lines) if self._club_year else group
+        return groups
 
     def _is_ambiguous(
         self, group: Sequence[DuesColumn], lines: Sequence[Sequence[str]], paid_columns: Collection[int]
     ) -> bool:
         """Return whether a year's columns give mostly bare amounts, with no date, means or word of payment."""
-        if self._is_order_list or any(c.is_proof or c.is_balance or c.index in paid_columns for c in group):
+        if self._is_order_list:
             return False
-        values = [column.read(cells[column.index]) for column in group for cells in lines if cells[column.index]]
-        signs = [value for value in values if value and not isinstance(value, Decimal) and type(value) is not str]
-        return len(signs) * 2 < sum(isinstance(value, Decimal) for value in values)
+        if any(column.is_proof or column.is_balance or column.index in paid_columns for column in group):
+            return False
+
+        amount_count = 0
+        sign_count = 0
+        for column in group:
+            for cells in lines:
+                value = column.read(cells[column.index]) if cells[column.index] else None
+                if isinstance(value, Decimal):
+                    amount_count += 1
+                elif value and not _is_year(value):
+                    sign_count += 1
+        return sign_count * 2 < amount_count
 
     def _favour_club_year(self, columns: Sequence[tuple[str, DuesColumn]], years: list[str]) -> list[str]:
         """Return the year of each column, moving « Mode » or « Payé » from last year's column to the running year."""
         if self._club_year is None or not self._named_years:
             return years
+
         running = self._club_year.year
-        current = next((text for text in years if text and self._resolve_year(text, None) == running), None)
+        running_text = next((text for text in years if text and self._resolve_year(text, None) == running), "")
         headers = [normalize(header) for header, _column in columns]
-        unnamed = [
-            index
-            for index, header in enumerate(headers)
+        unnamed = {
+            header: column
+            for header, (_header, column) in zip(headers, columns, strict=True)
             if not YEAR_PATTERN.search(header) and headers.count(header) == 1
-        ]
-        if current is None:
+        }
+
+        if not running_text:
             is_titled = bool(self._title_year) and self._resolve_year(self._title_year, None) == running
-            has_own_amounts = any(
-                {"montant", "cotisation"} & set(split_header_words(headers[index])) for index in unnamed
-            )
+            has_amounts = any({"montant", "cotisation"} & set(split_header_words(header)) for header in unnamed)
             has_named_proof = any(column.is_proof for header, column in columns if YEAR_PATTERN.search(header))
-            is_telling = any(columns[index][1].shows_payment and not columns[index][1].is_method for index in unnamed)
-            if not (is_telling and (is_titled or has_own_amounts or has_named_proof)):
+            shows_payment = any(column.shows_payment and not column.is_method for column in unnamed.values())
+            if not (shows_payment and (is_titled or has_amounts or has_named_proof)):
                 return years
-        return [current or "" if index in unnamed else year for index, year in enumerate(years)]
+        return [running_text if header in unnamed else year for header, year in zip(headers, years, strict=True)]
 
     def list_known_year_columns(self) -> frozenset[int]:
         """Return the positions of the columns about a year that can take payments."""
@@ -395,35 +438,37 @@ class DuesColumns:
         """Return the amount asked on a line, if another column tells whether it was paid."""
         for year, group in self.groups.items():
             if self._resolve_year(year or self._title_year, None) and any(column.is_proof for column in group):
-                prices = (
-                    column for column in group if not (column.is_proof or column.is_balance or column.is_discount)
-                )
-                values = (column.read(cells[column.index]) for column in prices if cells[column.index])
-                return next((value for value in values if isinstance(value, Decimal)), None)
+                return _read_first_price(group, cells)
         return None
 
     def parse_line(self, cells: Sequence[str], answers: ValueAnswers) -> Iterator[ParsedDuesEntry]:
-        """Yield the dues payment or exemption that one imported line reports for each year."""
+        """Yield the dues payment or exemption that one imported line reports for each year.
+
+        Raises ``UserError`` if one of the ``answers`` is not among ``PAYMENT_CHOICES``.
+        """
         for header_year, columns in self.groups.items():
             filled = [column for column in columns if cells[column.index]]
-            exempt = [column.index for column in filled if _EXEMPT.fullmatch(normalize(cells[column.index]))]
+            exempt = [column.index for column in filled if is_exemption(cells[column.index])]
             unknown = [column.index for column in filled if not exempt and self._is_unknown(column, cells)]
             choices = {index: read_choice(index, cells[index], PAYMENT_CHOICES, answers) for index in unknown}
             for choice in choices.values():
                 check_answer(choice, PAYMENT_CHOICES)
+
             exempt += [index for index in unknown if choices[index] == _NOTHING_OWED]
             if exempt:
                 year = self._resolve_year(header_year or self._title_year, None)
                 entry = ParsedDuesEntry(columns=tuple(exempt), year=year, is_paid=False, is_exempt=True)
                 yield replace(entry, unknown_columns=tuple(unknown))
                 continue
+
             explained = []
             for column in columns:
                 if choices.get(column.index):
                     explained.append(replace(column, read=partial(_return_value, choices[column.index] == _PAID)))
                 else:
                     explained.append(column)
-            if (payment := self._read_year(cells, header_year, explained)) is not None:
+            payment = self._read_year(cells, header_year, explained)
+            if payment is not None:
                 yield replace(payment, unknown_columns=tuple(unknown)) if unknown else payment
 
     def parse_order(self, day: str, method: str, rate: str, amount: Decimal) -> ParsedDuesEntry | None:
@@ -434,6 +479,7 @@ class DuesColumns:
             return None
         if parsed is PaymentMethod.DEBIT:  # the site collects direct debits too
             parsed = PaymentMethod.CARD
+
         names_year = _mentions_dues(rate) and YEAR_PATTERN.search(rate) and not _BORN.search(normalize(rate))
         year = self._resolve_year(rate if names_year else self._title_year, paid_on)
         return ParsedDuesEntry(columns=(), year=year, is_paid=True, amount=amount, paid_on=paid_on, method=parsed)
@@ -456,23 +502,20 @@ class DuesColumns:
         parsed = [(column, value) for column, value in parsed if not column.is_discount]
         unreadable = self._find_unreadable_columns(parsed)
         unclear = doubts + [cells[column.index] for column in unreadable]
+
         parsed = _flatten_values(parsed)
         evidence = _select_evidence(parsed, proofs)
         if not evidence and not unclear:
             return None
         if not _has_proof(evidence, proofs):
             unclear += [cells[column.index] for column, _value in evidence if column.is_method]
+
         amount = _compute_paid_amount(parsed, evidence, proofs)
+
         # « exonéré » or « 15 (étudiant) » beside « oui »: something was paid, nobody knows how much.
         is_amount_unknown = amount is None and bool(unclear) and self._has_unreadable_price(parsed)
-        noes = [column for column, value in evidence if value is False and normalize(cells[column.index]) in _NOT_YET]
-        if (
-            amount
-            and noes
-            and any(column in proofs and column.shows_payment and value == amount for column, value in evidence)
-        ):
-            # « Payé : non » beside an amount received means « not in full ».
-            evidence = [(column, ZERO if column in noes else value) for column, value in evidence]
+        if amount:
+            evidence = _accept_partial_payment(cells, evidence, proofs, amount)
         is_denied = bool(doubts) or is_amount_unknown or self._is_contradicted(evidence, unreadable)
         is_paid = _claims_payment(cells, columns, evidence, proofs) and not is_denied and (amount is None or amount > 0)
         entry = self._build_payment(evidence, year, amount, unclear, is_paid=is_paid)
@@ -493,8 +536,8 @@ class DuesColumns:
 
     def _has_unreadable_price(self, parsed: _ColumnValues) -> bool:
         """Return whether a column of amounts asked has a cell that was not understood."""
-        return None in (
-            value for column, value in parsed if not column.is_proof and column.read == self._parse_payment_cell
+        return any(
+            value is None for column, value in parsed if not column.is_proof and column.read == self._parse_payment_cell
         )
 
     def _is_contradicted(self, evidence: _ColumnValues, unreadable: Sequence[DuesColumn]) -> bool:
@@ -514,8 +557,7 @@ class DuesColumns:
         """Build the result for one year, with the first date, year, method and cheque number in ``evidence``."""
         values = [value for _column, value in evidence]
         paid_on = next((value for value in values if isinstance(value, date)), None)
-        # Only a plain string is a year: a cheque number is a subclass of str.
-        year = next((value for value in values if type(value) is str), default_year)
+        year = next((value for value in values if _is_year(value)), default_year)
         return ParsedDuesEntry(
             columns=() if unclear else tuple(column.index for column, _value in evidence),
             unclear=unclear[0] if unclear else "",
@@ -538,10 +580,12 @@ class DuesColumns:
         """Return the year named on a line, and the texts suggesting that it is not a dues payment."""
         subject = cells[self._subject] if self._subject is not None else ""
         doubts = [subject] if subject and not _mentions_dues(subject) else []
+
         rates = [cells[index] for index in self._rates]
         doubts += [
             rate for rate in rates if _NOT_DUES.intersection(split_header_words(rate)) and not _mentions_dues(rate)
         ]
+
         if not any(isinstance(value, Decimal) for column, value in parsed if column in proofs):
             # Nobody knows whether a price is the one before a reduction or after it.
             doubts += [
@@ -549,22 +593,22 @@ class DuesColumns:
                 for column, discount in parsed
                 if column.is_discount and discount
             ]
+
         if not proofs:  # an amount alone may only be the amount requested
             doubts += [cells[index] for index in self._remarks if _OWED.search(normalize(cells[index]))]
-        matches = (
-            YEAR_PATTERN.search(text)
-            for text in (subject, *filter(_mentions_dues, rates))
-            if not _BORN.search(normalize(text))
-        )
-        return next((match[0] for match in matches if match), year), doubts
+
+        texts = [subject, *filter(_mentions_dues, rates)]
+        named_year = _find_year_text(*(text for text in texts if not _BORN.search(normalize(text))))
+        return named_year or year, doubts
 
     def _resolve_year(self, year_text: str, paid_on: date | None) -> int:
         """Return the campaign year from the text, else the payment date, else today; 0 if none matches."""
         campaigns = self._campaigns
         club = self._club_year
+
         if match := YEAR_PATTERN.search(year_text):
-            first = int(match[1])
-            last = int(match[2] or 0)
+            first = int(match["start"])
+            last = int(match["end"] or 0)
             if last:
                 return next((campaign.year for campaign in campaigns if get_year_span(campaign) == (first, last)), 0)
             year = next((campaign.year for campaign in campaigns if campaign.year == first), 0)
@@ -572,11 +616,13 @@ class DuesColumns:
                 # Federations name a season after the year in which it ends.
                 return 0 if any(text.startswith(str(club.year)) for text in self._named_years) else club.year
             return year
+
         named = self._named_year
         if named is not None and (paid_on is None or paid_on >= named.starts_on - _NAMED_EARLY_RENEWAL):
             return named.year
         if club is not None and (paid_on is None or paid_on >= club.starts_on - EARLY_RENEWAL):
             return club.year
+
         if paid_on:
             return next(
                 (campaign.year for campaign in campaigns if campaign.starts_on <= paid_on <= campaign.ends_on), 0
@@ -589,26 +635,27 @@ class DuesColumns:
             return None
         if key == "ordered_on":
             return DuesColumn(index=index, read=self.parse_payment_date)
+
         header_words = split_header_words(_YES_OR_NO.sub("", header))
         words = {word for word in header_words if not (word.isdecimal() or _ORDINAL.fullmatch(word))}
         is_denied = "non" in words and bool(words & _RECEIVED)
-        if (words & _BALANCE or is_denied) and words <= _BALANCE | _RECEIVED | _DUES | _NEUTRAL | {
-            "non",
-            "payer",
-            "regler",
-        }:
+        if (words & _BALANCE or is_denied) and words <= _BALANCE_HEADER_WORDS:
             parse_balance = partial(self._parse_balance_cell, is_settled="solde" in words)
             return DuesColumn(
                 index=index, read=parse_balance, is_balance=True, has_zeros=not all(map(parse_balance, cells))
             )
-        if len(means := words - _NUMBERED) == 1 and (method := _METHODS.get(means.pop().removesuffix("s"))):
-            parse_cell = partial(self._parse_under_method_header, method)  # « 1er chèque », « Espèces », « N° chèque »
+
+        # « 1er chèque », « Espèces », « N° chèque »
+        means = words - _NUMBERED
+        method = _METHODS.get(means.pop().removesuffix("s")) if len(means) == 1 else None
+        if method:
+            parse_cell = partial(self._parse_under_method_header, method)
             return DuesColumn(index=index, read=parse_cell, is_proof=True, is_part=True, is_method=True)
-        if not words <= _RECEIVED | _DUES | _NEUTRAL or header_words[-1:] == ("du",):
+
+        if not words <= _PAYMENT_HEADER_WORDS or header_words[-1:] == ("du",):
             return None
-        return self._classify_payment_column(
-            index, header, words, cells, has_rank=any(map(_ORDINAL.fullmatch, header_words))
-        )
+        has_rank = any(map(_ORDINAL.fullmatch, header_words))
+        return self._classify_payment_column(index, header, words, cells, has_rank=has_rank)
 
     def _classify_payment_column(
         self, index: int, header: str, words: set[str], cells: Sequence[str], *, has_rank: bool
@@ -620,12 +667,13 @@ class DuesColumns:
             cells: A sample of the filled cells.
             has_rank: Whether the header numbers an instalment, as in « 2e versement ».
         """
-        has_come = words & _DUES and words & {"recu", "recue"}
-        is_received = bool(words & _RECEIVED or {"a", "jour"} <= words or has_come)
-        is_of_dues = bool(words & _DUES - _PRICES or YEAR_PATTERN.fullmatch(header.strip()))
+        names_dues_received = words & _DUES and words & {"recu", "recue"}
+        is_received = bool(words & _RECEIVED or {"a", "jour"} <= words or names_dues_received)
+        is_of_dues = bool(words & (_DUES - _PRICES) or YEAR_PATTERN.fullmatch(header.strip()))
         if not (is_received or is_of_dues or words & (_PRICES | _PERIOD)):
             return None
-        if is_received and words & _METHOD_HEADERS - {"par"} and any(map(_parse_method, cells)):
+
+        if is_received and words & (_METHOD_HEADERS - {"par"}) and any(map(_parse_method, cells)):
             return DuesColumn(index=index, read=_parse_method_cell, is_proof=True, is_method=True)
         if is_received and "date" in words:
             return DuesColumn(
@@ -634,7 +682,8 @@ class DuesColumns:
                 is_proof=True,
                 shows_payment=any(map(self.parse_date_cell, cells)),
             )
-        cells = [cell for cell in cells if not _EXEMPT.fullmatch(normalize(cell))] or ["0"]
+
+        cells = [cell for cell in cells if not is_exemption(cell)] or ["0"]
         for parser in (parse_year_cell, _parse_method, self.parse_date_cell, self._parse_flag_or_amount):
             values = [value for cell in cells if (value := parser(cell)) is not None]
             if len(values) * 2 > len(cells):
@@ -668,10 +717,13 @@ class DuesColumns:
         if parser is parse_year_cell:
             return DuesColumn(index=index, read=parser, is_proof=is_about_payment, shows_payment=is_about_payment)
         if parser is _parse_method:
-            tells = is_about_payment and self._club_year is not None  # « Payé : chèque »
-            return DuesColumn(index=index, read=_parse_method_cell, is_proof=True, is_method=True, shows_payment=tells)
+            shows_payment = is_about_payment and self._club_year is not None  # « Payé : chèque »
+            return DuesColumn(
+                index=index, read=_parse_method_cell, is_proof=True, is_method=True, shows_payment=shows_payment
+            )
         if parser == self.parse_date_cell:
             return DuesColumn(index=index, read=parser, is_proof=True, shows_payment=True) if is_about_payment else None
+
         is_yes_or_no = sum(isinstance(value, bool) for value in values) * 2 > len(values)
         is_instalment = is_received and has_rank
         return DuesColumn(
@@ -686,16 +738,13 @@ class DuesColumns:
         self, index: int, words: set[str], cells: Sequence[str], *, is_received: bool, is_of_dues: bool
     ) -> DuesColumn | None:
         """Classify a column in which no kind of value fills more than half of the cells."""
-        if (
-            is_of_dues
-            and not is_received
-            and any(type(self._parse_payment_cell(cell)) in (Decimal, tuple) for cell in cells)
-        ):
-            return DuesColumn(
-                index=index, read=self._parse_payment_cell, shows_payment=True
-            )  # a few amounts among remarks
+        value_types = (type(self._parse_payment_cell(cell)) for cell in cells)
+        if is_of_dues and not is_received and any(kind in (Decimal, tuple) for kind in value_types):
+            # There are a few amounts among remarks.
+            return DuesColumn(index=index, read=self._parse_payment_cell, shows_payment=True)
         if not is_received or words & _METHOD_HEADERS:
             return None
+
         # In a payment status column each cell decides, and unrecognised words prove nothing.
         shows_payment = any(self._parse_payment_cell(cell) for cell in cells)
         return DuesColumn(index=index, read=self._parse_payment_cell, is_proof=True, shows_payment=shows_payment)
@@ -709,8 +758,10 @@ class DuesColumns:
             if any(map(self._parse_flag_or_amount, cells)):
                 return DuesColumn(index=index, read=self._parse_flag_or_amount, is_discount=True)
             return None
+
         if words & _METHOD_HEADERS and words <= _NEUTRAL | _RECEIVED and any(map(_parse_method, cells)):
             return DuesColumn(index=index, read=_parse_method_cell, is_proof=True, is_method=True)
+
         if "acompte" in words and words <= _NEUTRAL | _PRICES | {"acompte"} and "date" not in words:
             return DuesColumn(
                 index=index,
@@ -720,6 +771,7 @@ class DuesColumns:
                 is_part=True,
                 is_method=True,
             )
+
         return DuesColumn(index=index, read=self.parse_date_cell) if is_next and words in ({"date"}, {"le"}) else None
 
     def parse_date_cell(self, cell: str) -> date | None:
@@ -729,12 +781,15 @@ class DuesColumns:
     def _parse_payment_cell(self, cell: str) -> object:
         """Parse a flag, amount, date or method, or a pair of them as in « chq 12/02 » or « payé le 12/02 »."""
         value = self._parse_flag_or_amount(cell)
-        both = _METHOD_AND_DATE.fullmatch(cell) if value is None else None
-        if both and (how := _parse_method(both[1]) or self._parse_flag_or_amount(both[1]) is True):
-            day = self.parse_payment_date(both[2], is_whole=False)
-            return day and (how, day)
         if value is not None:
             return value
+
+        if match := _METHOD_AND_DATE.fullmatch(cell):
+            method_or_flag = _parse_method(match["method"]) or self._parse_flag_or_amount(match["method"]) is True
+            if method_or_flag:
+                day = self.parse_payment_date(match["day"], is_whole=False)
+                return (method_or_flag, day) if day else None
+
         other = self.parse_payment_date(cell) or _parse_method(cell) or _parse_flag_and_method(cell)
         if other is None and self._club_year is not None:
             return self.parse_date_cell(cell) or self._parse_amount_and_method(cell)
@@ -745,19 +800,24 @@ class DuesColumns:
         parts = parse_written_amounts(cell)
         if len(parts) > 1 and all(is_payment_remark(part.words) for part in parts):
             return sum_cell(cell)
-        if (match := _AMOUNT_AND_TEXT.fullmatch(_AMOUNT_REMARK.sub("", cell))) is None:
+
+        match = _AMOUNT_AND_TEXT.fullmatch(_AMOUNT_REMARK.sub("", cell))
+        if match is None:
             return None
-        words = [word for word in split_header_words(f"{match[1]} {match[3]}") if word not in ("en", "par", "le")]
-        text = " ".join(word for word in words if word not in _YES)
-        amount = self._parse_flag_or_amount(match[2])
+        words = split_header_words(f"{match['before']} {match['after']}")
+        text = " ".join(word for word in words if word not in ("en", "par", "le") and word not in _YES)
+        amount = self._parse_flag_or_amount(match["amount"])
         method = _parse_method(text)
         if not isinstance(amount, Decimal) or (text and not method):
             return None
-        return tuple(filter(None, (amount, method, match[4] and self.parse_date_cell(match[4]))))
+
+        day = self.parse_date_cell(match["day"]) if match["day"] else None
+        return tuple(value for value in (amount, method, day) if value)
 
     def _parse_instalment_cell(self, cell: str) -> object:
         """Parse an instalment; a dash or « non » counts as zero."""
-        return ZERO if (value := self._parse_payment_cell(cell)) is False else value
+        value = self._parse_payment_cell(cell)
+        return ZERO if value is False else value
 
     def _parse_under_method_header(self, method: PaymentMethod, cell: str) -> object:
         """Parse an amount, tick or cheque number in a column titled with a payment method."""
@@ -773,7 +833,9 @@ class DuesColumns:
     def _parse_balance_cell(self, cell: str, *, is_settled: bool) -> Decimal | bool:
         """Parse the amount left to pay; True if it is unknown, zero for « Soldé : oui »."""
         value = self._parse_flag_or_amount(cell)
-        return ZERO if is_settled and value is True else value is None or value
+        if value is None:
+            return True
+        return ZERO if is_settled and value is True else value
 
     def parse_payment_date(self, cell: str, *, is_whole: bool = True) -> date | None:
         """Parse a date of the last ten years, or return None; « mars 2026 » means 1 March."""
@@ -787,7 +849,7 @@ class DuesColumns:
             day = parse_date(text, DateTense.PAST, self._today, require_year=is_whole)
         except UserError:
             return None
-        return day if day > self._today.replace(year=self._today.year - 10, day=1) else None
+        return day if day > self._today.replace(year=self._today.year - _MAX_PAYMENT_AGE, day=1) else None
 
     def _parse_flag_or_amount(self, cell: str) -> Decimal | bool | None:
         word = normalize(cell).replace(" ", "_")
@@ -801,7 +863,10 @@ class DuesColumns:
 
 
 def read_answered_status(index: int, cell: str, year: int, answers: ValueAnswers) -> ParsedDuesEntry:
-    """Return what the user says that a cell means; unpaid until then. Raises ``UserError`` for an unknown answer."""
+    """Return what the user says that a cell means for the season that starts in ``year``; unpaid until then.
+
+    Raises ``UserError`` for an unknown answer.
+    """
     choice = read_choice(index, cell, PAYMENT_CHOICES, answers)
     check_answer(choice, PAYMENT_CHOICES)
     return ParsedDuesEntry(
@@ -828,9 +893,11 @@ def describe_means(entry: ParsedDuesEntry, text: str, *, is_means: bool = False)
     """Give a payment the means that a text names, unless it has one. With ``is_means``, any name is taken."""
     if not text or entry.other_means or entry.method is not PaymentMethod.UNKNOWN:
         return entry
+
     value = _parse_method_cell(re.sub(r"(?<=[a-z])\d$", "", text))
     if isinstance(value, tuple):
-        return replace(entry, method=value[0], cheque_number=str(value[1]))
+        method, cheque_number = value
+        return replace(entry, method=method, cheque_number=str(cheque_number))
     if isinstance(value, PaymentMethod):
         return replace(entry, method=value)
     if value and (is_means or find_common_means(text)):
@@ -842,24 +909,59 @@ def _return_value(value: object, _cell: str) -> object:
     return value
 
 
+def _is_year(value: object) -> bool:
+    """Return whether a parsed value is a year. Only a plain string is: a cheque number is a subclass of ``str``."""
+    return type(value) is str
+
+
+def _list_payment_indicators(group: Sequence[DuesColumn]) -> list[int]:
+    """Return the positions of a year's columns that show a payment; those of methods only if there is no other."""
+    showing = [column for column in group if column.shows_payment]
+    preferred = [column for column in showing if not column.is_method]
+    return [column.index for column in preferred or showing]
+
+
+def _find_subject_column(headers: Sequence[str], lines: Sequence[Sequence[str]]) -> int | None:
+    """Return the column that gives the purpose of each line of a cash journal (dues, a meal, a gift), or None."""
+    for index, header in enumerate(headers):
+        if normalize(header) in _SUBJECTS and any(_mentions_dues(cells[index]) for cells in lines):
+            return index
+    return None
+
+
+def _read_first_price(group: Sequence[DuesColumn], cells: Sequence[str]) -> Decimal | None:
+    """Return the first amount of a line that is neither a proof of payment, a balance nor a discount."""
+    for column in group:
+        if column.is_proof or column.is_balance or column.is_discount or not cells[column.index]:
+            continue
+        value = column.read(cells[column.index])
+        if isinstance(value, Decimal):
+            return value
+    return None
+
+
 def _promote_amounts_with_gaps(group: list[DuesColumn], lines: Sequence[Sequence[str]]) -> list[DuesColumn]:
     """Read « Cotisation » as money received if it is left blank for those who have not paid, as a price is not."""
     amounts = [column for column in group if column.shows_payment and not column.is_proof]
     proofs = [column for column in group if column.is_proof]
     if len(amounts) != 1 or not proofs or any(column.is_part or column.is_balance for column in group):
         return group
-    members = [cells for cells in lines if sum(map(bool, cells)) > 2]
-    unproven = [cells[amounts[0].index] for cells in members if not any(cells[column.index] for column in proofs)]
-    has_statuses = any(
-        isinstance(column.read(cells[column.index]), bool | Decimal)
-        for column in proofs
-        for cells in members
-        if cells[column.index] and not column.is_method
-    )
-    blank_count = sum(not (cell and amounts[0].read(cell)) for cell in unproven)
-    if has_statuses or not blank_count or blank_count * 2 < len(unproven):
+    (amount_column,) = amounts
+
+    member_lines = [cells for cells in lines if sum(map(bool, cells)) > 2]
+    for column in proofs:
+        if not column.is_method and _has_flag_or_amount(column, member_lines):
+            return group
+
+    unproven = [cells[amount_column.index] for cells in member_lines if not any(cells[proof.index] for proof in proofs)]
+    blank_count = sum(not (cell and amount_column.read(cell)) for cell in unproven)
+    if not blank_count or blank_count * 2 < len(unproven):
         return group
-    return [replace(column, is_proof=True) if column is amounts[0] else column for column in group]
+    return [replace(column, is_proof=True) if column is amount_column else column for column in group]
+
+
+def _has_flag_or_amount(column: DuesColumn, lines: Sequence[Sequence[str]]) -> bool:
+    return any(isinstance(column.read(cells[column.index]), bool | Decimal) for cells in lines if cells[column.index])
 
 
 def _select_proof_columns(columns: Sequence[DuesColumn]) -> list[DuesColumn]:
@@ -892,6 +994,16 @@ def _select_evidence(parsed: _ColumnValues, proofs: Sequence[DuesColumn]) -> _Co
     ]
 
 
+def _accept_partial_payment(
+    cells: Sequence[str], evidence: _ColumnValues, proofs: Sequence[DuesColumn], amount: Decimal
+) -> _ColumnValues:
+    """Return the evidence with zero for « Payé : non » beside an amount received, where it means « not in full »."""
+    denials = [column for column, value in evidence if value is False and normalize(cells[column.index]) in _NOT_YET]
+    if denials and any(column in proofs and column.shows_payment and value == amount for column, value in evidence):
+        return [(column, ZERO if column in denials else value) for column, value in evidence]
+    return evidence
+
+
 def _has_proof(evidence: _ColumnValues, proofs: Sequence[DuesColumn]) -> bool:
     return any(column in proofs for column, _value in evidence)
 
@@ -918,6 +1030,7 @@ def _compute_paid_amount(
     instalments = [value for column, value in amounts if column.is_part]
     received = [sum(instalments, ZERO)] if instalments else [value for column, value in amounts if column in proofs]
     amount = max(received or [value for _column, value in amounts], default=None)
+
     prices = [value for column, value in amounts if not column.is_proof]
     if amount and prices and all(column.is_method for column in proofs):
         amount = min(amount, max(prices))  # the cheque paid a gift or a shirt too
@@ -942,8 +1055,10 @@ def _parse_method_cell(cell: str) -> object:
         return False
     if _PAID_BY_ANOTHER.match(normalize(cell)):
         return None
-    methods = {method for word in split_header_words(cell) if (method := _METHODS.get(word.removesuffix("s")))}
-    is_plain = len(methods) == 1 and not {"vacances", "sport", "pass", "jeune"}.intersection(split_header_words(cell))
+
+    words = split_header_words(cell)
+    methods = {method for word in words if (method := _METHODS.get(word.removesuffix("s")))}
+    is_plain = len(methods) == 1 and not {"vacances", "sport", "pass", "jeune"}.intersection(words)
     return _parse_method(cell) or (methods.pop() if is_plain else _OtherMeans(cell))
 
 
@@ -955,10 +1070,10 @@ def _parse_flag_and_method(cell: str) -> tuple[bool, object] | None:
 
 
 def _mentions_dues(subject: str) -> bool:
-    return bool((_DUES - _PRICES | {"renouvellement"}).intersection(split_header_words(subject)))
+    return bool(((_DUES - _PRICES) | {"renouvellement"}).intersection(split_header_words(subject)))
 
 
 def _parse_method(cell: str) -> PaymentMethod | tuple[PaymentMethod, _ChequeNumber] | None:
     if numbered := _CHEQUE.fullmatch(cell):
-        return PaymentMethod.CHEQUE, _ChequeNumber(numbered[1])
+        return PaymentMethod.CHEQUE, _ChequeNumber(numbered["number"])
     return _METHODS.get(normalize(cell)) or _METHODS.get(normalize(cell).removesuffix("s"))

@@ -11,11 +11,12 @@ from secretariat.features.dues.importing.payment_columns import EARLY_RENEWAL, P
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 
 _MONTH = re.compile(
-    r"(?:\b(\d\d|(?<=\ble )\d) )?"  # a lone digit is the rank of the cheque
-    r"\b(janv?|janvier|fevr?|fevrier|mars|avr|avril|mai|juin|juil|juillet|aout|sept?|septembre|oct|octobre|nov|novembre"
-    r"|dec|decembre)\b\.?(?: (20\d\d))?"
+    r"(?:\b(?P<day>\d\d|(?<=\ble )\d) )?"  # a lone digit is the rank of the cheque
+    r"\b(?P<month>janv?|janvier|fevr?|fevrier|mars|avr|avril|mai|juin|juil|juillet|aout|sept?|septembre|oct|octobre"
+    r"|nov|novembre|dec|decembre)\b\.?(?: (?P<year>20\d\d))?"
 )
-_DAY = re.compile(r"\b(\d\d?)/(0\d|1[012])(?:/(\d\d|20\d\d))?\b")  # « 1/3 » is the first of three
+# The month needs two digits, since « 1/3 » is the first of three.
+_DAY = re.compile(r"\b(?P<day>\d\d?)/(?P<month>0\d|1[012])(?:/(?P<year>\d\d|20\d\d))?\b")
 _TO_DEPOSIT = re.compile(r"\ba (?:encaisser|deposer)\b")
 
 
@@ -48,6 +49,7 @@ class PlannedDates:
 
         if is_to_deposit and entry.method is PaymentMethod.UNKNOWN and not entry.other_means:
             entry = replace(entry, method=PaymentMethod.CHEQUE)
+
         is_to_come = day > self._today or (is_to_deposit and day >= self._today.replace(day=1))
         if not is_to_come:
             return entry if entry.paid_on else replace(entry, planned_on=day)

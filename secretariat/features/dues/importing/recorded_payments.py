@@ -27,6 +27,7 @@ def compute_new_amounts(
     """
     new = [entry.amount or ZERO for entry in entries]
     unmatched = [payment.amount for payment in payments]
+
     likenesses = {
         (entry_index, payment_index): _compare(entry, payment)
         for entry_index, entry in enumerate(entries)
@@ -46,7 +47,7 @@ def compute_new_amounts(
 
 
 def _compare(entry: ParsedDuesEntry, payment: RecordedPayment) -> tuple[bool, ...]:
-    """Return what an entry and a payment have in common, the most telling first."""
+    """Return what an entry and a payment have in common, as a sort key: the strongest sign first."""
     method = PaymentMethod.VOUCHER if entry.other_means else entry.method
     is_same_amount = entry.amount == payment.amount
     return (
