@@ -127,7 +127,7 @@ class ShortMinutesAutosaver(QObject):
         if self._when_saved is not None and not self.page.is_started:
             return True
 
-        # Changing only the date or another heading does not create a meeting.
+        # Changing only the committee, date, hour or place does not create a meeting.
         content = self.content
         stored = self.page.content
         is_written = (

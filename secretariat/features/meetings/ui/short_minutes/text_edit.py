@@ -14,7 +14,9 @@ from secretariat.features.meetings.short_minutes.rules import DECISION_MARK, fin
 from secretariat.ui.widgets.rich_text_blocks import get_block_format, get_char_format, get_list_depth, get_list_number
 from secretariat.ui.widgets.rich_text_edit import RichTextEdit
 
-_TYPED_NUMBER = re.compile(r"(\d{1,2})[.)]")
+_TYPED_NUMBER = re.compile(r"(?P<number>\d{1,2})[.)]")
+_NUMBERED_START = re.compile(r"\d{1,2}\s?[.)/–-]\s")
+_TOPIC_LEVEL = 2
 
 
 class ShortMinutesEdit(RichTextEdit):
@@ -47,8 +49,9 @@ class ShortMinutesEdit(RichTextEdit):
         if is_editable and event.text() == " " and not cursor.currentList() and not cursor.hasSelection():
             match = _TYPED_NUMBER.fullmatch(block.text()[: cursor.positionInBlock()])
             # Under a topic, « 1. » starts a numbered list.
-            if match and (int(match[1]) > 1 or not self._find_topic_above(block)):
-                self.set_heading(2)
+            if match and (int(match["number"]) > 1 or not self._find_topic_above(block)):
+                self.set_heading(_TOPIC_LEVEL)
+
         super().keyPressEvent(event)
         if is_editable and event.text() == ":":
             self._mark_line(self.textCursor().block())
@@ -59,12 +62,14 @@ class ShortMinutesEdit(RichTextEdit):
         edit = self.textCursor()
         edit.beginEditBlock()
         super().insertFromMimeData(source)
+
         end = self.textCursor()
         blocks = list(self._iter_blocks(start, end.position()))
         for block, number in self._find_topics(blocks):
             self._make_topic(block, number)
         for block in blocks:
             self._mark_line(block)
+
         edit.endEditBlock()
         self.setTextCursor(end)
 
@@ -78,33 +83,37 @@ class ShortMinutesEdit(RichTextEdit):
     def _find_topics(self, blocks: list[QTextBlock]) -> list[tuple[QTextBlock, int]]:
         """Find the short numbered lines whose numbers rise, leaving alone a list that starts again under a topic."""
         topics = []
-        last = self._find_topic_above(blocks[0]) if blocks else 0
+        last_number = self._find_topic_above(blocks[0]) if blocks else 0
         list_number = 0
+
         for block in blocks:
-            item = get_list_number(block)
-            if item is not None and get_list_depth(block):
+            item_number = get_list_number(block)
+            if item_number is not None and get_list_depth(block):
                 continue
-            number = read_topic_number(f"{item}. {block.text()}" if item else block.text()) or 0
-            if number > last and not (list_number and item == list_number + 1):
+            number = read_topic_number(f"{item_number}. {block.text()}" if item_number else block.text()) or 0
+            continues_list = bool(list_number) and item_number == list_number + 1
+            if number > last_number and not continues_list:
                 topics.append((block, number))
-                last = number
+                last_number = number
                 list_number = 0
             else:
-                list_number = item or 0
+                list_number = item_number or 0
         return topics
 
     def _find_topic_above(self, block: QTextBlock) -> int:
         """Return the number of the nearest numbered heading above a paragraph, or 0."""
-        while (block := block.previous()).isValid():
+        block = block.previous()
+        while block.isValid():
             if block.blockFormat().headingLevel() and (match := _TYPED_NUMBER.match(block.text())):
-                return int(match[1])
+                return int(match["number"])
+            block = block.previous()
         return 0
 
     def _make_topic(self, block: QTextBlock, number: int) -> None:
         self.setTextCursor(QTextCursor(block))
-        self.set_heading(2)
-        if not re.match(r"\d{1,2}\s?[.)/–-]\s", block.text()):
-            QTextCursor(block).insertText(f"{number}. ", get_char_format(heading=2))
+        self.set_heading(_TOPIC_LEVEL)
+        if not _NUMBERED_START.match(block.text()):
+            QTextCursor(block).insertText(f"{number}. ", get_char_format(heading=_TOPIC_LEVEL))
         self.moveCursor(QTextCursor.MoveOperation.EndOfBlock)
 
     def _start_paragraph(self) -> None:
@@ -119,7 +128,8 @@ class ShortMinutesEdit(RichTextEdit):
 
     def _mark_line(self, block: QTextBlock) -> None:
         text = block.text()
-        if (mark := find_line_mark(text)) and text[0].isalpha() and not block.blockFormat().headingLevel():
+        mark = find_line_mark(text)
+        if mark and text[0].isalpha() and not block.blockFormat().headingLevel():
             label = text[: text.index(":") + 1]
             cursor = QTextCursor(block)
             cursor.setPosition(block.position() + len(label), QTextCursor.MoveMode.KeepAnchor)

@@ -31,8 +31,10 @@ def _make_heading(text: str) -> QWidget:
 
 
 def _make_box(text: str) -> QCheckBox:
-    box = QCheckBox((text if len(text) <= _MAX_BOX_TEXT else f"{text[:_MAX_BOX_TEXT]}…").replace("&", "&&"))
-    box.setToolTip(text if len(text) > _MAX_BOX_TEXT else "")
+    is_long = len(text) > _MAX_BOX_TEXT
+    shown_text = f"{text[:_MAX_BOX_TEXT]}…" if is_long else text
+    box = QCheckBox(shown_text.replace("&", "&&"))
+    box.setToolTip(text if is_long else "")
     return box
 
 
@@ -45,6 +47,7 @@ class PersonTick(QWidget):
         super().__init__()
         self._person = person
         self._has_holders = bool(holders) and not person.is_guest
+
         detail = pgettext("attendance", "guest") if person.is_guest else format_office(person)
         self.present = _make_box(", ".join(filter(None, (person.name, detail))))
         self.excused = _make_box(pgettext("attendance", "excused"))
@@ -53,6 +56,7 @@ class PersonTick(QWidget):
         self.holder = with_accessible_name(ComboField([("", _("no proxy")), *options]), _("Represented by"))
         self.holder.setSizeAdjustPolicy(ComboField.SizeAdjustPolicy.AdjustToContents)
         self.setLayout(row(self.present, self.excused, self.holder, spacing=6, margins=(0, 0, 10, 0)))
+
         self.present.clicked.connect(self._emit)
         self.excused.clicked.connect(self._emit)
         self.holder.activated.connect(self._emit)
@@ -66,12 +70,17 @@ class PersonTick(QWidget):
         self.holder.setHidden(person.is_present or not self._has_holders)
 
     def _emit(self) -> None:
-        holder = "" if self.present.isChecked() else self.holder.value() or ""
-        away = AttendanceStatus.EXCUSED if self.excused.isChecked() else AttendanceStatus.ABSENT
-        presence = AttendanceStatus.PRESENT if self.present.isChecked() else away
-        self.edited.emit(
-            replace(self._person, presence=AttendanceStatus.REPRESENTED if holder else presence, represented_by=holder)
-        )
+        holder = ""
+        if self.present.isChecked():
+            presence = AttendanceStatus.PRESENT
+        elif self.holder.value():
+            presence = AttendanceStatus.REPRESENTED
+            holder = self.holder.value()
+        elif self.excused.isChecked():
+            presence = AttendanceStatus.EXCUSED
+        else:
+            presence = AttendanceStatus.ABSENT
+        self.edited.emit(replace(self._person, presence=presence, represented_by=holder))
 
 
 class _GuestField(NamePicker[CommitteePersonChoice]):
@@ -101,6 +110,7 @@ class AttendanceTicks(QWidget):
         for widget in (_make_heading(_("People present:")), self.add_guest, self.guest):
             self._flow.addWidget(widget)
         self.guest.hide()
+
         self.guest.editingFinished.connect(self._add_guest)
         self.guest.value_changed.connect(self._add_guest)
         self.guest.cancelled.connect(self._close_guest)
@@ -114,6 +124,7 @@ class AttendanceTicks(QWidget):
                 self._flow.removeWidget(tick)
                 tick.hide()
                 tick.deleteLater()
+
             self._shape = shape
             self.ticks = [PersonTick(person, holders) for person in people]
             previous = self.add_guest.previousInFocusChain() or self
@@ -124,13 +135,16 @@ class AttendanceTicks(QWidget):
                 for control in (tick.present, tick.excused, tick.holder):
                     QWidget.setTabOrder(previous, control)
                     previous = control
+
         for tick, person in zip(self.ticks, people, strict=True):
             tick.show_person(person)
 
     def _on_tick(self, edited: ListedPerson) -> None:
-        others = (person for person in self._people if person.key != edited.key)
-        people = (edited if person.key == edited.key else person for person in self._people)
-        self.edited.emit(tuple(others if edited.is_guest and not edited.is_present else people))
+        if edited.is_guest and not edited.is_present:
+            people = [person for person in self._people if person.key != edited.key]
+        else:
+            people = [edited if person.key == edited.key else person for person in self._people]
+        self.edited.emit(tuple(people))
 
     def _ask_guest(self) -> None:
         self.guest.show()
@@ -150,6 +164,7 @@ class AttendanceTicks(QWidget):
         name = self.guest.outsider()
         if choice is None and not name:
             return
+
         guest = ListedPerson(name=name, is_guest=True)
         if choice is not None:
             guest = replace(guest, name=choice.name, party_id=choice.person_id)
@@ -180,6 +195,7 @@ class FollowedTaskTicks(QWidget):
                     widget.show()
             for index, box in enumerate(self.boxes):
                 box.clicked.connect(partial(self._on_tick, index))
+
         self._tasks = tasks
         for box, task in zip(self.boxes, tasks, strict=True):
             box.setChecked(task.is_done)

@@ -9,7 +9,7 @@ from typing import Any
 
 from PySide6.QtCore import Signal
 from PySide6.QtGui import QHideEvent, QResizeEvent, QTextCursor
-from PySide6.QtWidgets import QBoxLayout, QMenu
+from PySide6.QtWidgets import QBoxLayout, QMenu, QPushButton
 
 from secretariat.application import Application
 from secretariat.core.date_parsing import DateTense
@@ -25,7 +25,7 @@ from secretariat.features.committees.ui.shared.person_choices import describe_pe
 from secretariat.features.meetings.routes import MinuteBookRoute, SendShortMinutesRoute
 from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.short_minutes.documents import format_document_title, format_file_stem
-from secretariat.features.meetings.short_minutes.rows import MinutesBody, ShortMinutesPage
+from secretariat.features.meetings.short_minutes.rows import MinutesBody, ShortMinutes, ShortMinutesPage
 from secretariat.features.meetings.short_minutes.rules import DECISION_MARK, TODO_MARK, TodoLine, read_todos
 from secretariat.features.meetings.ui.election_dialog import open_election_dialog
 from secretariat.features.meetings.ui.minutes.finishing import MinutesWorkflow, confirm_discarding_correction
@@ -85,7 +85,7 @@ class ShortMinutesView(Page):
         self._app = context.opened
         self.saver: ShortMinutesAutosaver | None = None
         self.meeting_id: int | None = None
-        self._shown: dict[str, Any] = {}
+        self._shown: dict[str, Any] = {}  # what the fields hold, by field of the content
         self._field_error = ""
         self._query = LiveQuery(self, context)
         self._meeting_query = LiveQuery(self, context)
@@ -101,24 +101,26 @@ class ShortMinutesView(Page):
         self.hour.setPlaceholderText(_("Time"))
         self.place = make_placeholder_edit(_("Place"))
         self.more = icon_button("more", _("Other actions"), on=self._open_menu, kind="secondary")
+
         self.question = ResultStrip("info")
         self.warning = ResultStrip("warn")
         self.name_members = button(_("Enter their names"), on=self._ask_members)
         self.question.add_action(self.name_members)
+
         self.people = AttendanceTicks()
         self.followed = FollowedTaskTicks()
         self.proxy_strip = VoidProxyStrip(self.context)
         self.quorum = label("", "small", wrap=True)
         self.todos = label("", "small", wrap=True)
+
         self.text = with_accessible_name(ShortMinutesEdit(), _("Meeting notes"))
         self.text.setPlaceholderText(_("Type “1. Concert” to start a topic, or paste your notes."))
         self.conflict_strip = TextConflictStrip(self.context, self.text)
         self.conflict_strip.resolved.connect(self._resolve_conflict)
         self.topic = button(pgettext("notes", "Topic"), icon="plus", compact=True, on=self.text.add_topic)
-        self.decision, self.todo = (
-            button(f"{mark} {name}", compact=True, on=lambda mark=mark: self.text.add_marked_line(mark))
-            for mark, name in ((DECISION_MARK, _("Decision")), (TODO_MARK, _("To do")))
-        )
+        self.decision = self._build_mark_button(DECISION_MARK, _("Decision"))
+        self.todo = self._build_mark_button(TODO_MARK, _("To do"))
+
         self.status = ElidedLabel("", "muted")
         self.send = button(
             _("Send for review"), icon="send", on=lambda: self._when_saved(self._compose), needs=Permission.SECRETARIAT
@@ -134,8 +136,12 @@ class ShortMinutesView(Page):
         )
         self.finish.setToolTip(_("Add the notes to the minute book"))
         self.correct = button(pgettext("notes", "Correct"), icon="edit", on=self._start_correction)
+
         workflow = MinutesWorkflow(self.context, self, self.keep_draft)
         self.next_steps = FinishedMinutesPanel(self.context, workflow, offers_sending=False)
+
+    def _build_mark_button(self, mark: str, name: str) -> QPushButton:
+        return button(f"{mark} {name}", compact=True, on=lambda: self.text.add_marked_line(mark))
 
     def _lay_out(self) -> None:
         self._tools = wrap_layout(row(self.topic, self.decision, self.todo, (RichTextToolbar(self.text), 1), spacing=4))
@@ -185,6 +191,7 @@ class ShortMinutesView(Page):
             self.saver.changed.disconnect(self._refresh)
             if not self.saver.is_busy:
                 self.saver.deleteLater()
+
         self.saver = ShortMinutesAutosaver(self.context, page, self)
         self.meeting_id = page.meeting_id
         self.saver.changed.connect(self._refresh)
@@ -214,46 +221,56 @@ class ShortMinutesView(Page):
         saver = self.saver
         page = self.saver.page
         content = self.saver.content
+
         if self.meeting_id is None and page.meeting_id is not None:
             self.meeting_id = page.meeting_id
             self.created.emit(page.meeting_id)
-        if self._shown.get("bodies") != page.bodies:
-            self.body.set_options([(index, title) for index, (_body, title) in enumerate(page.bodies)])
-        bodies = [body for body, _title in page.bodies]
-        self.body.set_value(bodies.index(content.body) if content.body in bodies else 0)
-        setters: dict[str, Callable[[Any], object]] = {
-            "held_on": self.day.set_value,
-            "starts": self.hour.set_value,
-            "place": self.place.setText,
-            "text": self._set_text,
-        }
-        for name, set_value in setters.items():
-            if name not in self._shown or self._shown[name] != getattr(content, name):
-                set_value(getattr(content, name))
-        self._shown = {name: getattr(content, name) for name in setters} | {"bodies": page.bodies}
+
+        self._show_fields(page, content)
         self.people.show_people(content.people, allows_proxies=page.allows_proxies)
         if page.void_proxies and not page.is_finished:
             self.proxy_strip.show_proxy(*page.void_proxies[0])
         else:
             self.proxy_strip.set_result("warn", "")
         self.followed.show_tasks(content)
+
         is_locked = page.is_finished and not saver.is_correcting
         has_members = not page.lists_only_officers and any(not person.is_guest for person in content.people)
         question = format_members_question(self._get_committee_kind())
         self.question.set_result("info", "" if has_members or page.versions else question)
         self.warning.set_result("warn", self._field_error or saver.problem)
         self.conflict_strip.show_conflict(saver.has_conflict)
+
         todos = [] if is_locked else read_todos(content)
         # One line for each elected person would leave no room for the text.
         elections = [text.replace("\n\n- ", " ").replace("\n- ", ", ").replace("\n\n", "\n") for text in page.elections]
         for widget, text in (
             (self.quorum, " ".join((page.quorum, *elections)).strip()),
-            (self.todos, "   ".join(map(_format_todo, todos))),
+            (self.todos, "   ".join(_format_todo(todo) for todo in todos)),
         ):
             widget.setText(text)
             widget.setVisible(bool(text))
+
         self._show_state(page, is_locked=is_locked)
         self._show_next_steps(page.meeting_id if is_locked and page.elections else None)
+
+    def _show_fields(self, page: ShortMinutesPage, content: ShortMinutes) -> None:
+        """Fill the fields, leaving alone those that already hold their value."""
+        if self._shown.get("bodies") != page.bodies:
+            self.body.set_options([(index, title) for index, (_body, title) in enumerate(page.bodies)])
+        bodies = [body for body, _title in page.bodies]
+        self.body.set_value(bodies.index(content.body) if content.body in bodies else 0)
+
+        fields: tuple[tuple[str, Any, Callable[[Any], object]], ...] = (
+            ("held_on", content.held_on, self.day.set_value),
+            ("starts", content.starts, self.hour.set_value),
+            ("place", content.place, self.place.setText),
+            ("text", content.text, self._set_text),
+        )
+        for name, value, set_value in fields:
+            if name not in self._shown or self._shown[name] != value:
+                set_value(value)
+        self._shown = {name: value for name, value, _set_value in fields} | {"bodies": page.bodies}
 
     def _show_next_steps(self, meeting_id: int | None) -> None:
         """Offer the papers for the prefecture and the bank after a meeting's election, or hide them."""
@@ -273,6 +290,7 @@ class ShortMinutesView(Page):
             # setReadOnly would keep the former background
             set_prop(field, readOnly=is_locked or not self.context.can_write(Permission.SECRETARIAT))
         restrict(Permission.SECRETARIAT, self.people, self.followed, self.body, self._tools)
+
         self.people.setEnabled(not is_locked)
         self.followed.setEnabled(not is_locked)
         self.body.setEnabled(not page.versions and not (page.is_planned and page.is_started))
@@ -280,6 +298,7 @@ class ShortMinutesView(Page):
         self.finish.setVisible(not is_locked)
         self.correct.setVisible(is_locked)
         self.send.setText(_("Send") if page.is_finished else _("Send for review"))
+
         if is_locked:
             last = page.versions[-1]
             status = _(
@@ -326,6 +345,7 @@ class ShortMinutesView(Page):
             day = None
             hour = None
             self._field_error = str(error)
+
         if day is not None:
             is_other_day = day != self.saver.content.held_on
             self._edit(held_on=day, starts=hour)
@@ -336,7 +356,7 @@ class ShortMinutesView(Page):
 
     def _on_body_chosen(self, index: int) -> None:
         assert self.saver is not None
-        body = self.saver.page.bodies[index][0]
+        body, _title = self.saver.page.bodies[index]
         if self.saver.is_busy or self.saver.page.is_started:
             self._propose_again(body)
         else:
@@ -357,8 +377,10 @@ class ShortMinutesView(Page):
                 members[key] = replace(
                     members[key], presence=known[key].presence, represented_by=known[key].represented_by
                 )
+
             guests = (person for person in content.people if person.is_guest and person.key not in members)
             people = (*members.values(), *guests) if members or body != content.body else content.people
+
             is_untouched = (
                 content.people == saver.page.content.people and content.followed == saver.page.content.followed
             )
@@ -460,6 +482,7 @@ class ShortMinutesView(Page):
             menu.addAction(
                 _("Write formal minutes"), lambda: self._when_saved(self._choose_formal), needs=Permission.SECRETARIAT
             )
+
         is_editable = not page.is_finished or self.saver.is_correcting
         if is_editable and page.content.body.kind is not MeetingKind.COMMISSION:
             menu.addAction(

@@ -58,6 +58,7 @@ class HighlightedStatutesText(QWidget):
     def _build_text_layout(self, width: int) -> QTextLayout:
         look = theme.current()
         layout = QTextLayout(self.text(), look.font("body"))
+
         marks = []
         offset = 0
         for piece, is_marked in self._pieces:
@@ -74,6 +75,7 @@ class HighlightedStatutesText(QWidget):
                 mark.format = style
                 marks.append(mark)
             offset += length
+
         layout.setFormats(marks)
         layout.beginLayout()
         top = 0.0

@@ -59,6 +59,7 @@ class StatutesSection(SettingsSection):
         )
         self._rows: Sequence[StatuteRow] | None = None
         self._latest: dict[str, StatuteRow] = {}
+
         self.kind = ComboField(list_meeting_kinds(context.features))
         self.kind.setMinimumContentsLength(24)
         self.kind.setAccessibleName(_("Kind of meeting"))
@@ -82,15 +83,17 @@ class StatutesSection(SettingsSection):
             self._show_form()
 
     def _list_rules(self) -> list[StatuteParameterSpec]:
-        hidden = (
-            *(() if "evoting" in self.context.features else _ADVANCE_VOTE_RULES),
-            *(() if self.context.member_kind.has_organisations else _ORGANISATION_RULES),
-        )
+        hidden: list[str] = []
+        if "evoting" not in self.context.features:
+            hidden += _ADVANCE_VOTE_RULES
+        if not self.context.member_kind.has_organisations:
+            hidden += _ORGANISATION_RULES
         return [parameter for parameter in list_other_rules(self.kind.value()) if parameter.name not in hidden]
 
     def _show_form(self) -> None:
         if self._rows is None:
             return
+
         kind: MeetingKind = self.kind.value()
         self._latest = select_rules_in_force(self._rows, kind, date.max)
         form = FormWidget(self.context)
@@ -102,16 +105,19 @@ class StatutesSection(SettingsSection):
             span=7,
             help=_("Leave empty, unless an assembly has changed the rule."),
         )
+
         values: dict[str, Any] = {}
         for group, parameters in groupby(self._list_rules(), lambda parameter: parameter.group):
             form.add_section(_(group.label))
             for parameter in parameters:
+                # The default is the value that would apply if this rule were not recorded.
                 key = (get_storage_kind(kind, parameter.name), parameter.name)
                 others = [rule for rule in self._rows if (rule.meeting_kind, rule.name) != key]
                 default = getattr(resolve_statutes(others, kind, date.max), parameter.name)
                 values |= self._add_rule(form, parameter, default)
         form.set_values(values)
         form.submitted.connect(self.save)
+
         self.form = form
         clear_layout(self._form_layout)
         fill_layout(self._form_layout, form)
@@ -123,8 +129,9 @@ class StatutesSection(SettingsSection):
         """Add the fields of a rule, and return their recorded values by key."""
         rule = self._latest.get(parameter.name)
         value, article = _read_rule(rule)
-        article_key = f"{parameter.name}:article"
+        article_key = _name_article_field(parameter.name)
         day = format_short_date(rule.effective_on) if rule and rule.effective_on != SINCE_ALWAYS else ""
+
         control = build_statute_control(parameter, value, default)
         form.add(parameter.name, _(parameter.label), control, 9, help=_("from {day} on", day=day) if day else "")
         form.add(article_key, _("Article"), QLineEdit(), 2)
@@ -138,10 +145,15 @@ class StatutesSection(SettingsSection):
 
     def _build_commands(self, values: dict[str, Any]) -> list[SetStatute]:
         commands = []
-        for name in (parameter.name for parameter in self._list_rules() if parameter.name in values):
-            typed = (values[name], values[f"{name}:article"])
-            if typed != _read_rule(self._latest.get(name)):
-                commands.append(self._build_command(name, *typed, values["effective_on"]))
+        for parameter in self._list_rules():
+            name = parameter.name
+            if name not in values:
+                continue
+            value = values[name]
+            article = values[_name_article_field(name)]
+            if (value, article) != _read_rule(self._latest.get(name)):
+                commands.append(self._build_command(name, value, article, values["effective_on"]))
+
         if not commands:
             raise UserError(N_("No rule was changed."))
         return commands
@@ -152,6 +164,7 @@ class StatutesSection(SettingsSection):
         if changed_on is not None and changed_on < since:
             message = N_("Other statutes have been in force since {day}. Choose another date.")
             raise ValidationError({"effective_on": UserError(message, day=format_short_date(since))})
+
         try:
             return SetStatute(
                 meeting_kind=self.kind.value(),
@@ -188,6 +201,10 @@ class StatutesSection(SettingsSection):
     @needs(Permission.SECRETARIAT)
     def _remove(self, rule_id: int) -> None:
         self.run_change(lambda app: app.association.remove_statute(rule_id))
+
+
+def _name_article_field(rule_name: str) -> str:
+    return f"{rule_name}:article"
 
 
 def _read_rule(rule: StatuteRow | None) -> tuple[Any, str]:

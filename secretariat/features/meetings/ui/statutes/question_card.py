@@ -54,6 +54,8 @@ from secretariat.ui.widgets.flow_layout import FlowLayout
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel
 
+SILENCE_KEY = "Alt+N"
+_TOP = Qt.AlignmentFlag.AlignTop
 _ALT = Qt.KeyboardModifier.AltModifier
 _MAX_CLAUSE_LENGTH = 300  # The clause must fit in a box on every convocation.
 
@@ -63,7 +65,7 @@ class BlankField(ComboField):
 
     def __init__(self, blank: SentenceBlank, value: BlankValue) -> None:
         self._values = blank.options if value in blank.options else (value, *blank.options)
-        super().__init__(list(enumerate(map(blank.format_value, self._values))))
+        super().__init__([(index, blank.format_value(option)) for index, option in enumerate(self._values)])
         self.setProperty("weight", "strong")
         self.set_blank_value(value)
         self._proposed = self.currentIndex()
@@ -124,6 +126,7 @@ class FillInBlanksEdit(QWidget):
         self._shape: list[str] = []
         self._words: list[QWidget] = []
         self.blanks: dict[str, BlankField | QLineEdit] = {}
+
         for key, blank in line.blanks.items():
             field: BlankField | QLineEdit
             if blank.options:
@@ -163,16 +166,21 @@ class FillInBlanksEdit(QWidget):
         sentence = "".join("…" if self.blanks.get(name) in empty else words for words, name in pieces)
         for number, field in enumerate(self.fields(), start=1):
             field.setAccessibleName(_("{sentence} Blank {number}", sentence=sentence, number=number))
+
         shape = [name or words for words, name in pieces]
-        if shape == self._shape:
-            return
-        self._shape = shape
+        if shape != self._shape:
+            self._shape = shape
+            self._rebuild_flow(pieces)
+
+    def _rebuild_flow(self, pieces: Sequence[tuple[str, str]]) -> None:
+        """Lay out the fields and the words between them; each piece is ``(words, name of the blank or "")``."""
         while self._flow.count():
             self._flow.takeAt(0)
         for word in self._words:
             word.hide()
             word.deleteLater()
         self._words = []
+
         for key, field in self.blanks.items():
             field.setVisible(any(name == key for _words, name in pieces))
         for words, name in pieces:
@@ -181,9 +189,11 @@ class FillInBlanksEdit(QWidget):
                 continue
             # The full stop after a field would stand alone.
             for word_text in filter(None, words.removeprefix(",").removesuffix(".").split(" ")):
-                self._words.append(label(word_text))
-                self._words[-1].setFixedHeight(theme.current().px(32))
-                self._flow.addWidget(self._words[-1])
+                word = label(word_text)
+                word.setFixedHeight(theme.current().px(32))
+                self._words.append(word)
+                self._flow.addWidget(word)
+
         if self.isVisible():
             show_added_widgets(self._flow)
         self._flow.invalidate()
@@ -220,6 +230,7 @@ class RuleChangeFooter(QWidget):
         self._question = question
         self._since = interview.answers[question.key].since
         self.is_correction = self._since is None and meeting_id is None  # A first answer holds since always.
+
         day = suggest_effective_date(interview, self._since or date.min, meeting_id)
         self.day = with_accessible_name(
             DateEdit(DateTense.ENTRY, day, today=lambda: interview.today), _("From"), width=132
@@ -227,6 +238,7 @@ class RuleChangeFooter(QWidget):
         self.day.textChanged.connect(self._update_labels)
         self.hint_label = label("", "small", wrap=True)
         self._date_row = wrap_layout(row(label(_("From")), self.day))
+
         self.correct = button("", "link", icon="edit", compact=True, on=self._toggle_correction)
         self.save = button("", "primary", icon="check", on=on_save)
         cancel = button(_("Close"), on=on_cancel)
@@ -257,11 +269,13 @@ class RuleChangeFooter(QWidget):
         is_correction = self.is_correction
         day = self.day.value()
         self._date_row.setVisible(not is_correction)
+
         if self._since is None:
             self.correct.setText(_("Change from a date") if is_correction else _("Apply without a start date"))
         else:
             self.correct.setText(_("Change from a date") if is_correction else _("Correct without changing the date"))
         self.save.setText(_("Correct the rule") if is_correction and self._since else _("Save the new rule"))
+
         if is_correction:
             hint = self._format_affected_meetings()
         elif day:
@@ -283,20 +297,16 @@ class RuleChangeFooter(QWidget):
     def _format_affected_meetings(self) -> str:
         if self._since is None:
             return ""
-        is_of_assemblies = self._question.main.kind in ASSEMBLIES
+
+        kinds = ASSEMBLIES if self._question.main.kind in ASSEMBLIES else (MeetingKind.BOARD, MeetingKind.BUREAU)
         affected = ", ".join(
             _("{meeting} of {date}", meeting=title, date=format_date(day))
             for title, day, kind in self._interview.drafts
-            if day >= self._since
-            and (kind in ASSEMBLIES if is_of_assemblies else kind in (MeetingKind.BOARD, MeetingKind.BUREAU))
+            if day >= self._since and kind in kinds
         )
         if not affected:
             return _("Meetings already convened keep their rules.")
         return _("The correction applies to: {meetings}.", meetings=affected)
-
-
-SILENCE_KEY = "Alt+N"
-_TOP = Qt.AlignmentFlag.AlignTop
 
 
 class QuestionCard(CardPanel):
@@ -323,24 +333,20 @@ class QuestionCard(CardPanel):
         self.setProperty("chosen", True)
         self.question = question
         self._board = board
-        self.is_edited = self._is_narrow = False
+        self.is_edited = False
+        self._is_narrow = False
         self.sentences: dict[str, FillInBlanksEdit] = {}
         self.articles: dict[str, QLineEdit] = {}
         self._rows: dict[str, QWidget] = {}
+
         main = question.main
         filled = dict(answer.lines.get(main.key) or build_initial_values(main, board))
         article = answer.articles.get(main.key, "")
         if passage is not None and answer.since is None:
             filled = passage.fill_blanks(main, filled)
             article = prefix_article_number(passage.article)
-        extracted = passage.blanks if passage is not None else {}
-        is_new = was_read and answer.since is None
-        doubtful = passage.doubtful if passage is not None else ()
-        unread = [
-            key
-            for key, value in filled.items()
-            if is_new and key not in extracted and (value != (UNSPECIFIED,) or key in doubtful)
-        ]
+        unread = _list_unread_blanks(filled, passage) if was_read and answer.since is None else []
+
         self.missing_blanks_label = label("", tone="warn", wrap=True)
         self.position_label = label("", "small")
         self.note = label("", "muted", wrap=True)
@@ -354,11 +360,13 @@ class QuestionCard(CardPanel):
             tuple(keys): button(_(text), "link", icon="plus", compact=True, on=partial(self._on_link_clicked, keys))
             for text, keys in question.links
         }
+
         self.more = button(_("Add a detail…"), "link", icon="plus", compact=True, on=self._show_more_menu)
         self.effect = label("", tone="ok", wrap=True)
         self.error_label = label("", tone="bad", wrap=True)
         self.effect.hide()
         self.error_label.hide()
+
         self.silent = QCheckBox(_("Our statutes do not mention it"))
         self.silent.setAccessibleDescription(_(question.silence))
         self.silent.setChecked(answer.since is not None and main.key not in answer.lines)
@@ -367,18 +375,23 @@ class QuestionCard(CardPanel):
         self.foot = column(spacing=10)
         law = row(26, (label(_(question.silence), "small", wrap=True), 1), spacing=0)
         silence = column(row(self.silent, KeyCap(SILENCE_KEY), None), law, spacing=2)
+
         self.add(self._sentences, self.missing_blanks_label, row(*self.links.values(), self.more, None, spacing=12))
         self.add(self.effect, divider_line())
         self.add(row((silence, 1), self.button_row), self.error_label, self.foot)
-        for optional_line in question.lines[1:]:
-            if passage is not None and answer.since is None and optional_line.key in passage.added:
-                self._add_sentence_row(optional_line, passage.added[optional_line.key], "")
-            elif optional_line.key in answer.lines:
-                line_article = answer.articles.get(optional_line.key, "")
-                self._add_sentence_row(
-                    optional_line, answer.lines[optional_line.key], "" if line_article == article else line_article
-                )
+        self._add_optional_sentences(answer, passage, article)
         self._update_widgets()
+
+    def _add_optional_sentences(
+        self, answer: StatuteAnswer, passage: StatutesPassage | None, main_article: str
+    ) -> None:
+        """Add the sentences that the PDF suggests for a first answer, or that the recorded answer has."""
+        for line in self.question.lines[1:]:
+            if passage is not None and answer.since is None and line.key in passage.added:
+                self._add_sentence_row(line, passage.added[line.key], "")
+            elif line.key in answer.lines:
+                article = answer.articles.get(line.key, "")
+                self._add_sentence_row(line, answer.lines[line.key], "" if article == main_article else article)
 
     def current_answer(self) -> StatuteAnswer:
         """Return the answer as currently entered, with a placeholder effective date."""
@@ -454,12 +467,14 @@ class QuestionCard(CardPanel):
     def _build_sentence_edit(
         self, question_line: FillInSentence, filled: FilledBlanks, unread: Sequence[str] = ()
     ) -> FillInBlanksEdit:
-        editor = self.sentences[question_line.key] = FillInBlanksEdit(question_line, filled, unread)
+        editor = FillInBlanksEdit(question_line, filled, unread)
+        self.sentences[question_line.key] = editor
         editor.changed.connect(self._on_edited)
         return editor
 
     def _build_article_field(self, question_line: FillInSentence, text: str) -> QLineEdit:
-        field = self.articles[question_line.key] = make_placeholder_edit(_("Article"), width=104)
+        field = make_placeholder_edit(_("Article"), width=104)
+        self.articles[question_line.key] = field
         field.setText(text)
         field.setCursorPosition(0)
         field.textEdited.connect(self._on_edited)
@@ -470,9 +485,11 @@ class QuestionCard(CardPanel):
         caption = _("In your statutes")
         if passage.article:
             caption = _("In your statutes, article {number}", number=passage.article)
+
         self.passage = HighlightedStatutesText("accent_soft")
-        before, after = _("“{text}”", text="\0").split("\0")
-        self.passage.set_pieces(((before, False), *_split_at_highlights(passage), (after, False)))
+        opening_quote, closing_quote = _("“{text}”", text="\0").split("\0")
+        self.passage.set_pieces(((opening_quote, False), *_split_at_highlights(passage), (closing_quote, False)))
+
         page = button(_("Open the page"), "link", compact=True, on=partial(self.page_requested.emit, passage.page))
         box = Panel("soft", margins=(12, 4, 8, 10), spacing=4)
         box.add(row(ThemedIcon("file"), label(caption, "small"), None, page), self.passage)
@@ -514,6 +531,7 @@ class QuestionCard(CardPanel):
         if self.silent.isChecked() and main.isAncestorOf(self.focusWidget() or self):
             self.silent.setFocus()
         main.setEnabled(not self.silent.isChecked())
+
         count = len(self.empty_fields())
         message = ngettext(
             "One value was not found in your PDF. Fill in the empty box.",
@@ -522,8 +540,19 @@ class QuestionCard(CardPanel):
         )
         self.missing_blanks_label.setText(message if count else "")
         set_shown(self.missing_blanks_label, bool(count))
+
         for keys, link in self.links.items():
-            set_shown(link, not self._is_narrow and not self.sentences.keys() >= set(keys))
+            has_unused_line = any(key not in self.sentences for key in keys)
+            set_shown(link, not self._is_narrow and has_unused_line)
+
+
+def _list_unread_blanks(filled: FilledBlanks, passage: StatutesPassage | None) -> list[str]:
+    """Return the keys of the blanks that the PDF did not fill, except those left unspecified without any doubt."""
+    extracted = passage.blanks if passage is not None else {}
+    doubtful = passage.doubtful if passage is not None else ()
+    return [
+        key for key, value in filled.items() if key not in extracted and (value != (UNSPECIFIED,) or key in doubtful)
+    ]
 
 
 def _split_at_highlights(passage: StatutesPassage) -> Iterator[tuple[str, bool]]:
