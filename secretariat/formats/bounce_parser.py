@@ -31,13 +31,15 @@ _BOUNCE_HEADER = re.compile(
 )
 # A reply goes on in indented lines, or in lines that repeat its code.
 _REPLY = re.compile(r"(?<![\w.-])([45]\d\d)[ -][^\r\n]*(?:\r?\n(?:[ \t]+\S|\1[ -])[^\r\n]*)*|#5\.\d+\.\d+")
-_DIAGNOSTIC = re.compile(r"^Diagnostic-Code:(?:\s*[\w-]+;)?(.*(?:\n[ \t].*)*)", re.IGNORECASE | re.MULTILINE)
+_DIAGNOSTIC = re.compile(r"^Diagnostic-Code:(?:\s*[\w-]+;)?(?P<text>.*(?:\n[ \t].*)*)", re.IGNORECASE | re.MULTILINE)
+_STATUS = re.compile(r"^Status:\s*(?P<code>[45]\.\d+\.\d+)", re.IGNORECASE | re.MULTILINE)
 _MAX_REPLY_LENGTH = 500
 _SENDER_STEP = re.compile(r"(in\s+reply\s+to|after)\s+(pipelined\s+)?MAIL\s+FROM", re.IGNORECASE)
 _RECIPIENT_FIELD = re.compile(r"^(?:Original|Final)-Recipient:[^;\n]*;\s*<?([^\s>]+)", re.IGNORECASE | re.MULTILINE)
+_DELAY = re.compile(r"warning (message )?only|be(ing)? retried|will (keep|continue) trying", re.IGNORECASE)
+
 FORWARDED_NOTE = "(after forwarding)"
 """Ends the reply of a bounce report that is about another address than the one written to."""
-_DELAY = re.compile(r"warning (message )?only|be(ing)? retried|will (keep|continue) trying", re.IGNORECASE)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -71,6 +73,7 @@ def parse_reply_headers(messages: Sequence[bytes]) -> list[ReplyHeaders]:
             for sender, subject, on in results:
                 replies.append(ReplyHeaders(sender=sender, subject=subject, on=date.fromisoformat(on) if on else None))
         except WorkerDiedError:
+            # The worker stopped on the next message; start again after it.
             replies.append(ReplyHeaders(sender="", subject="", on=None))
     return replies[: len(messages)]
 
@@ -90,11 +93,13 @@ def _parse_headers(message: Message) -> tuple[str, str, date | None]:
         subject = str(make_header(decode_header(subject)))
     except (LookupError, ValueError, MessageError):  # unknown character set
         subject = collapse_spaces(subject)
+
     try:
         on = parsedate_to_datetime(str(message["Date"])).date()
     except ValueError:
         on = None
-    return parseaddr(str(message["From"]))[1], subject, on
+    _name, sender = parseaddr(str(message["From"]))
+    return sender, subject, on
 
 
 def may_be_bounce(head: bytes) -> bool:
@@ -116,22 +121,28 @@ def stream_bounce(content: bytes) -> Iterator[tuple[tuple[str, ...], str]]:
     fields = [part for part in message.walk() if part.get_content_type() == "message/delivery-status"]
     if not fields and not _DAEMON.search(str(message["From"])):
         return
-    quoted = tuple(dict.fromkeys(number for part in message.walk() for number in _find_message_ids(part, message)))
-    report_text = "\n".join(map(str, fields)) if fields else "\n".join(map(_get_plain_text, message.walk()))
+
+    quoted: dict[str, None] = {}
+    for part in message.walk():
+        quoted |= dict.fromkeys(_find_message_ids(part, message))
+
     if fields:
+        report_text = "\n".join(map(str, fields))
         has_failed = re.search(r"^Action:\s*failed", report_text, re.IGNORECASE | re.MULTILINE) is not None
     else:
+        report_text = "\n".join(map(_get_plain_text, message.walk()))
         has_failed = _REPLY.search(report_text) is not None and _DELAY.search(report_text) is None
-    if quoted and has_failed:
-        reply = _extract_server_reply(report_text)
-        # Only the text for people names the refused command.
-        if any(_SENDER_STEP.search(_get_plain_text(part)) for part in message.walk()) and not _SENDER_STEP.search(
-            reply
-        ):
-            reply += " (in reply to MAIL FROM command)"
-        elif len({address.lower() for address in _RECIPIENT_FIELD.findall(report_text)}) > 1:
-            reply += f" {FORWARDED_NOTE}"
-        yield quoted[:_MAX_MESSAGE_IDS], reply
+    if not (quoted and has_failed):
+        return
+
+    reply = _extract_server_reply(report_text)
+    # Only the text for people names the refused command.
+    refuses_sender = any(_SENDER_STEP.search(_get_plain_text(part)) for part in message.walk())
+    if refuses_sender and not _SENDER_STEP.search(reply):
+        reply += " (in reply to MAIL FROM command)"
+    elif len({address.lower() for address in _RECIPIENT_FIELD.findall(report_text)}) > 1:
+        reply += f" {FORWARDED_NOTE}"
+    yield tuple(quoted)[:_MAX_MESSAGE_IDS], reply
 
 
 def _find_message_ids(part: Message, report: Message) -> list[str]:
@@ -154,14 +165,17 @@ def _decode_payload(part: Message) -> str:
 
 def _extract_server_reply(report_text: str) -> str:
     """Return the server's reply, such as « 550 5.1.1 … », or else the report's status code and diagnostic."""
-    status = re.search(r"^Status:\s*([45]\.\d+\.\d+)", report_text, re.IGNORECASE | re.MULTILINE)
+    status = _STATUS.search(report_text)
     diagnostic = re.split(r"^Diagnostic-Code:", report_text, maxsplit=1, flags=re.IGNORECASE | re.MULTILINE)[-1]
     match = _REPLY.search(diagnostic)
 
-    answered = ""
+    reply = ""
     if match:
-        answered = match[0]
+        reply = match.group()
     elif explanation := _DIAGNOSTIC.search(report_text):
-        answered = explanation[1]  # no server replied, for example because the domain does not exist
-    answered = " ".join(answered.split())[:_MAX_REPLY_LENGTH]
-    return answered if status is None or status[1] in answered else f"{status[1]} {answered}".strip()
+        reply = explanation["text"]  # no server replied, for example because the domain does not exist
+    reply = " ".join(reply.split())[:_MAX_REPLY_LENGTH]
+
+    if status is None or status["code"] in reply:
+        return reply
+    return f"{status['code']} {reply}".strip()

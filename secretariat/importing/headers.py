@@ -7,6 +7,7 @@ import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
+from operator import itemgetter
 from typing import NamedTuple
 
 from secretariat.core.i18n import document_language
@@ -22,8 +23,11 @@ from secretariat.importing.header_words import (
 
 _INFLECTION = re.compile(r"[(·.]\s?(?:e|s|es|ne|trice|euse)\s?(?:[)·]s?)?(?=\W|$)")  # « Né(e) »
 _WORD_BOUNDARY = re.compile(r"(?<=[A-Z])(?=[A-Z][a-z]{2})|(?<=[^\W\d])(?=\d)")  # « POCity », « Ligne1 »
-_PREFIX = re.compile(r"(.+?(?: [-–>/] |\s?:\s?)|\w{4,}\.(?=[A-Za-z]{2})|[A-Za-z]{1,3}_|\w+ Address )(.+)", re.DOTALL)
-_SUFFIX = re.compile(r"(.+?)(\s?[(\[][^()]{3,}[)\]]| [-–] .+)", re.DOTALL)
+_PREFIX = re.compile(
+    r"(?P<affix>.+?(?: [-–>/] |\s?:\s?)|\w{4,}\.(?=[A-Za-z]{2})|[A-Za-z]{1,3}_|\w+ Address )(?P<label>.+)", re.DOTALL
+)
+_SUFFIX = re.compile(r"(?P<label>.+?)(?P<affix>\s?[(\[][^()]{3,}[)\]]| [-–] .+)", re.DOTALL)
+_AFFIX_REACH = 2  # columns on each side in which the same affix is looked for
 _MAX_HEADER_WORDS = 8  # a longer header is a sentence, in which only keywords count
 
 
@@ -55,30 +59,35 @@ def normalize_header(header: str) -> str:
 
 def find_header_year(header: str) -> int:
     """Return the year mentioned in a header, or 0."""
-    return int(match[0]) if (match := re.search(r"\b(?:19|20)\d\d\b", header)) else 0
+    match = re.search(r"\b(?:19|20)\d\d\b", header)
+    return int(match.group()) if match else 0
 
 
 def split_shared_affixes(headers: Sequence[str]) -> list[tuple[str, str]]:
     """Return ``(label, affix)`` per header; the affix is a prefix or suffix that a neighbouring column also has."""
     parts = [(header, "") for header in headers]
-    for pattern, label_group, affix_group in ((_SUFFIX, 1, 2), (_PREFIX, 2, 1)):
+    for pattern in (_SUFFIX, _PREFIX):
         matches = [pattern.fullmatch(header) for header in headers]
-        affixes = [match[affix_group] if match else "" for match in matches]
+        affixes = [match["affix"] if match else "" for match in matches]
         for index, match in enumerate(matches):
-            if match and affixes[max(index - 2, 0) : index + 3].count(affixes[index]) > 1:
-                parts[index] = match[label_group], match[affix_group]
+            nearby = affixes[max(index - _AFFIX_REACH, 0) : index + _AFFIX_REACH + 1]
+            if match and nearby.count(match["affix"]) > 1:
+                parts[index] = match["label"], match["affix"]
     return parts
 
 
 def find_label_columns(headers: Sequence[str]) -> dict[int, int]:
     """Map the position of each « Phone 1 - Value » to that of its « Phone 1 - Label »."""
     positions = {split_header_words(header): index for index, header in enumerate(headers)}
-    return {
-        index: positions[(*words[:-1], label)]
-        for words, index in positions.items()
-        for label in ("label", "type", "libelle")
-        if words[-1:] in (("value",), ("valeur",), ("street",)) and words[1:] and (*words[:-1], label) in positions
-    }
+    labels = {}
+    for words, index in positions.items():
+        if len(words) < 2 or words[-1] not in ("value", "valeur", "street"):
+            continue
+        for label_word in ("label", "type", "libelle"):
+            label_words = (*words[:-1], label_word)
+            if label_words in positions:
+                labels[index] = positions[label_words]
+    return labels
 
 
 def get_vocabulary(fields: Sequence[ImportField]) -> HeaderVocabulary:
@@ -100,9 +109,11 @@ class HeaderVocabulary:
         """Readings by normalized header, titles first."""
         self._phrases: list[tuple[tuple[str, ...], HeaderReading]] = []
         self._words_by_key: dict[str, set[str]] = defaultdict(set)
+
         for field in fields:
             for title in filter(None, field.titles):
                 self.exact[normalize_header(title)].append(HeaderReading(field, Evidence.EXACT))
+
         for field in fields:
             for position, header in enumerate((*field.headers, *field.vague_headers), start=1):
                 reading = HeaderReading(field, Evidence.EXACT if header in field.headers else Evidence.VAGUE, position)
@@ -110,6 +121,7 @@ class HeaderVocabulary:
                 if words := _keep_significant(split_header_words(header)):
                     self._phrases.append((words, reading))
                     self._words_by_key[field.key].update(words)
+
         self.words = frozenset().union(*self._words_by_key.values())
         self._known_words = self.words | FILLER_WORDS | SELF_WORDS | SUBJECT_BY_WORD.keys()
 
@@ -152,44 +164,51 @@ class HeaderVocabulary:
     def read(self, header: str) -> list[HeaderReading]:
         """Return the meanings of a header, the best first: the fewer words it leaves unexplained, the better."""
         words = self.split(header)
-        ranked = sorted(self._iter_readings(words), key=lambda pair: pair[0]) if len(words) <= _MAX_HEADER_WORDS else []
-        readings = [reading for _rank, reading in ranked]
+        readings = []
+        if len(words) <= _MAX_HEADER_WORDS:
+            readings = [reading for _rank, reading in sorted(self._iter_readings(words), key=itemgetter(0))]
         if all(reading.qualifier for reading in readings):
             readings = self._read_abbreviation(words) + readings
+
         exact = sorted(self.exact.get(normalize_header(header), ()), key=lambda reading: reading.evidence)
         return exact + [reading for reading in readings if not set(words) & set(reading.field.excluded_words)]
 
     def _iter_readings(self, words: Sequence[str]) -> Iterator[tuple[tuple[int, ...], HeaderReading]]:
-        for phrase, (field, evidence, position, *_rest) in self._phrases:
-            if phrase[0] in words and all(word in words for word in phrase):
-                qualifier = self.find_qualifier((word for word in words if word not in phrase), field.key)
-                evidence = max(evidence, Evidence.PARTIAL if qualifier else Evidence.UNDERSTOOD)
-                # « Adresse entreprise » is an address: a word such as « entreprise » names a field only when alone.
-                is_weak = SELF_WORDS.issuperset(phrase)
-                rank = len(qualifier), is_weak, -len(phrase), evidence, words.index(phrase[0])
-                if not is_weak or not qualifier:
-                    yield rank, HeaderReading(field, evidence, position, qualifier)
+        """Yield ``(sort key, reading)`` for each known header whose words are all among ``words``."""
+        for phrase, known in self._phrases:
+            if phrase[0] not in words or not all(word in words for word in phrase):
+                continue
+
+            qualifier = self.find_qualifier((word for word in words if word not in phrase), known.field.key)
+            # « Adresse entreprise » is an address: a word such as « entreprise » names a field only when alone.
+            is_weak = SELF_WORDS.issuperset(phrase)
+            if is_weak and qualifier:
+                continue
+
+            evidence = max(known.evidence, Evidence.PARTIAL if qualifier else Evidence.UNDERSTOOD)
+            rank = len(qualifier), is_weak, -len(phrase), evidence, words.index(phrase[0])
+            yield rank, HeaderReading(known.field, evidence, known.position, qualifier)
 
     def _read_abbreviation(self, words: Sequence[str]) -> list[HeaderReading]:
         """Read a header such as « Nb sal. » or « Raison soc. », if it can mean only one field."""
         short = [word for word in words if not word.isdecimal()]
         if sum(map(len, short)) < 3 or (FILLER_WORDS | SELF_WORDS | SUBJECT_BY_WORD.keys()).issuperset(short):
             return []
+
         fields = {
             reading.field.key: reading.field
             for phrase, reading in self._phrases
             if len(phrase) == len(short) and all(map(_is_abbreviation, short, phrase))
         }
-        return [
-            HeaderReading(field, Evidence.UNDERSTOOD, is_abbreviated=True)
-            for field in fields.values()
-            if len(fields) == 1 and not field.is_deciding
-        ]
+        if len(fields) != 1:
+            return []
+        (field,) = fields.values()
+        return [] if field.is_deciding else [HeaderReading(field, Evidence.UNDERSTOOD, is_abbreviated=True)]
 
 
 def _is_abbreviation(short: str, word: str) -> bool:
     """Return whether ``short`` begins ``word`` (« sal ») or is some of its consonants in order (« nb »)."""
-    letters = iter(word)
+    letters = iter(word)  # each search goes on from the previous letter found
     is_skeleton = len(short) < 5 and not set(short[1:]) & set("aeiouy") and all(letter in letters for letter in short)
     return word.startswith(short) or (word[0] == short[0] and is_skeleton)
 

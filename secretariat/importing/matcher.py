@@ -1,5 +1,7 @@
 """Match each column of a table with a field, from its header, its neighbours and its cells (decision 078)."""
 
+_MAX_TECHNICAL_HEADER_WORDS = 4
+
 from __future__ import annotations
 
 from collections import defaultdict
@@ -35,18 +37,23 @@ def match_columns(
     vocabulary = get_vocabulary(fields)
     fields_by_key = {field.key: field for field in fields}
     columns = _build_columns(headers, rows[:SAMPLE_ROW_COUNT], vocabulary)
+
     for column in columns:
         _guess_field(column, fields, vocabulary)
     _match_prefixes(columns, fields)
     assign_subjects(columns)
+
     for column in columns:
         if column.evidence is Evidence.PARTIAL and column.subject is Subject.SELF:
             field = fields_by_key[column.key]
-            column.key = "" if field.is_strict and not column.proves(field) else column.key
+            if field.is_strict and not column.proves(field):
+                column.key = ""
+
     for column in (*columns, *reversed(columns)):  # a neighbour may be on either side
         _guess_from_neighbours(column, columns, fields)
     if refine:
         refine(columns)
+
     keys = _choose_columns(columns, fields_by_key)
     return tuple(
         ColumnMatch(
@@ -64,7 +71,9 @@ def _build_columns(
     headers: Sequence[str], rows: Sequence[Sequence[str]], vocabulary: HeaderVocabulary
 ) -> list[ImportColumn]:
     data_rows = [row for row in rows if sum(map(bool, row)) > 1]  # a lone cell is a section title
-    rows = data_rows if len(data_rows) * 2 > len(rows) else rows
+    if len(data_rows) * 2 > len(rows):
+        rows = data_rows
+
     columns = []
     labels = find_label_columns(headers).values()
     for index, (header, (label, affix)) in enumerate(zip(headers, split_shared_affixes(headers), strict=True)):
@@ -72,11 +81,13 @@ def _build_columns(
         # A few letters before an underscore name a database table: « CT_VILLE ».
         qualifier = frozenset() if affix.endswith("_") else vocabulary.find_qualifier(vocabulary.split(affix))
         words = frozenset(() if index in labels else vocabulary.split(header))
+
         column = ImportColumn(
             index=index, header=header, label=label, words=words, cells=cells, is_full=len(cells) == len(rows)
         )
         column.qualifier = qualifier
-        column.is_technical = index in labels or (len(words) < 5 and bool(words & TECHNICAL_WORDS))
+        has_technical_word = len(words) <= _MAX_TECHNICAL_HEADER_WORDS and bool(words & TECHNICAL_WORDS)
+        column.is_technical = index in labels or has_technical_word
         columns.append(column)
     return columns
 
@@ -87,10 +98,12 @@ def _guess_field(column: ImportColumn, fields: Sequence[ImportField], vocabulary
     fitting = [reading for reading in readings if column.fits(reading.field)]
     if column.is_technical:
         fitting = [reading for reading in fitting if reading.qualifier <= {"contact"}]
+
     best = next(iter(fitting), None)
     if best and best.evidence is not Evidence.EXACT:  # the cells settle a tie: « Adresse 1 & 2 »
         rivals = [rival for rival in fitting if (rival.evidence, rival.qualifier) == (best.evidence, best.qualifier)]
         best = next((rival for rival in rivals if column.proves(rival.field)), best)
+
     proven = next((field for field in fields if field.proof and not field.neighbours and column.proves(field)), None)
     if proven and not column.is_technical and (best is None or _is_unproven(best, column)):
         qualifier = vocabulary.find_qualifier(column.words, proven.key)
@@ -99,6 +112,7 @@ def _guess_field(column: ImportColumn, fields: Sequence[ImportField], vocabulary
         # The cells of « Code postal » are reported one by one as invalid, rather than dropped together.
         best = readings[0]
         column.is_doubtful = True
+
     if best is None:
         column.qualifier = vocabulary.find_qualifier(column.words)
     else:
@@ -109,6 +123,7 @@ def _guess_field(column: ImportColumn, fields: Sequence[ImportField], vocabulary
 
 
 def _is_explicit(reading: HeaderReading, column: ImportColumn) -> bool:
+    """Return whether a header names a field clearly enough to keep it although the cells do not fit."""
     if reading.is_abbreviated:  # « Stand » is short for « standard » only above telephone numbers
         return False
     if reading.field.is_deciding and reading.field.shape and not any(map(reading.field.shape, column.cells)):
@@ -118,19 +133,19 @@ def _is_explicit(reading: HeaderReading, column: ImportColumn) -> bool:
 
 
 def _match_prefixes(columns: Sequence[ImportColumn], fields: Sequence[ImportField]) -> None:
-    keys = {
-        field.prefix + normalize_header(other.header): field.key
-        for field in fields
-        if field.prefix
-        for other in columns
-        if other.header
-    }
+    """Give its field to each column whose header is that field's prefix followed by another column's header."""
+    keys = {}
+    for field in fields:
+        if field.prefix:
+            keys |= {field.prefix + normalize_header(other.header): field.key for other in columns if other.header}
+
     for column in columns:
         if column.evidence is not Evidence.EXACT and (key := keys.get(normalize_header(column.header))):
             column.assign(key)
 
 
 def _is_unproven(reading: HeaderReading, column: ImportColumn) -> bool:
+    """Return whether a header has unknown words, and nothing in the cells supports the field that it suggests."""
     is_partial = reading.evidence is Evidence.PARTIAL and not reading.qualifier <= SUBJECT_BY_WORD.keys()
     return is_partial and reading.field.shape is None and not column.proves(reading.field)
 
@@ -150,14 +165,17 @@ def _list_readings(
             if column.words.isdisjoint(reading.field.excluded_words)
         ]
         readings = sorted(of_label + readings, key=lambda reading: len(reading.qualifier))
+
     if "/" in column.label and all(reading.qualifier for reading in readings):
         readings = _read_alternatives(column, vocabulary) + readings
+
     asked = [
         HeaderReading(field, Evidence.KEYWORD if field.shape or field.column_shape else Evidence.VAGUE)
         for field in fields
         if any(_has_keyword(column, keyword) for keyword in field.keywords)
         and column.words.isdisjoint(field.excluded_words)
     ]
+
     explained = [reading for reading in readings if reading.qualifier <= SUBJECT_BY_WORD.keys()]
     return explained + asked + [reading for reading in readings if not reading.qualifier <= SUBJECT_BY_WORD.keys()]
 
@@ -172,6 +190,7 @@ def _read_alternatives(column: ImportColumn, vocabulary: HeaderVocabulary) -> li
     # What says whose the column is applies to every side: « Nom / téléphone du voisin ».
     if column.qualifier or not column.words.isdisjoint(SUBJECT_BY_WORD) or (sides[-1] and sides[-1][0].qualifier):
         return []
+
     evidence = Evidence.UNDERSTOOD if all(sides) else Evidence.VAGUE
     return [
         reading._replace(evidence=max(evidence, reading.evidence))
@@ -188,9 +207,12 @@ def _guess_from_neighbours(
     if column.key or column.subject is not Subject.SELF or column.is_technical:
         return
     keys = set(list_neighbour_keys(columns, column))
-    for field in (field for field in fields if field.neighbours):
-        is_enclosed = len(keys.intersection(field.neighbours)) > 1 and field.shape and column.fits(field)
-        if column.cells and keys.intersection(field.neighbours) and (is_enclosed or column.proves(field)):
+    for field in fields:
+        neighbours = keys.intersection(field.neighbours)
+        if not neighbours or not column.cells:
+            continue
+        is_enclosed = len(neighbours) > 1 and field.shape and column.fits(field)
+        if is_enclosed or column.proves(field):
             column.assign(field.key, Evidence.CELLS)
             return
 
@@ -202,6 +224,7 @@ def _choose_columns(columns: Sequence[ImportColumn], fields: Mapping[str, Import
         key = column.key if column.subject is Subject.SELF else f"{column.subject.value}.{column.key}"
         if key in fields:
             rivals[key].append(column)
+
     keys = {}
     for key, candidates in rivals.items():
         best = min(candidates, key=_rank_column)

@@ -49,6 +49,8 @@ _HEADERLESS_TESTS = {
 _MIN_CONSTANT_LINES = 6  # fewer lines with one address may be a family
 _MAX_SHARED_NUMBERS = 1 / 20  # a long list may have a few typing errors
 _MAX_USUAL_CONTACTS = 3  # a firm seldom has more contacts in a list
+_MIN_HEADERLESS_SHARE = 4 / 5  # of the cells that must fit a field when no header names it
+_MIN_CONSTANT_NAME_LINES = 11  # one organisation on this many lines is not taken as the member
 
 
 class MemberListRules:
@@ -64,20 +66,25 @@ class MemberListRules:
         """Apply every rule; each relies on those before it."""
         if not any(column.header for column in self._columns):
             self._guess_without_headers()
+
         self._read_ambiguous_headers()
         self._read_parent_header()
         self._read_role_headers()
+
         if not self._has_only_persons and not self._find("name"):
             self._find_club()
         if not self._has_only_persons and not self._find("name"):
             self._find_organisation()
+
         self._pair_lone_names()
-        self._tell_names_apart()
+        self._classify_name_columns()
         self._ensure_name()
+
         self._drop_shared_values()
         self._choose_member()
         self._check_numbers()
         self._choose_joining_column()
+
         if self._find("name", "kind", *_FIRM_FACTS) and not self._has_only_persons:
             self._number_contacts()
         if self._member_kind.has_persons and not self._find("name"):
@@ -88,6 +95,10 @@ class MemberListRules:
     def _find(self, *keys: str) -> list[ImportColumn]:
         return find_own_columns(self._columns, *keys)
 
+    def _find_with_qualifier(self, key: str, qualifier: frozenset[str]) -> list[ImportColumn]:
+        """Return the columns of a field that are about the person whom ``qualifier`` designates."""
+        return [column for column in self._columns if column.key == key and column.qualifier == qualifier]
+
     def _list_free_texts(self) -> list[ImportColumn]:
         free = [column for column in self._columns if not column.key and not column.is_technical]
         return [column for column in free if column.subject is Subject.SELF and are_mostly(cells.is_text, column.cells)]
@@ -95,21 +106,31 @@ class MemberListRules:
     def _guess_without_headers(self) -> None:
         """Guess what cells do not prove alone: the address, the dates, and the name in the most varied text."""
         for key, test in _HEADERLESS_TESTS.items():
-            column = next((c for c in self._columns if not c.key and compute_share(test, c.cells) >= 4 / 5), None)
-            if column and not self._find(key):
-                column.key = key
-        for column in self._find("phone")[1:2]:
-            column.key = "mobile"
+            free = (column for column in self._columns if not column.key)
+            fitting = next(
+                (column for column in free if compute_share(test, column.cells) >= _MIN_HEADERLESS_SHARE), None
+            )
+            if fitting and not self._find(key):
+                fitting.key = key
+
+        phones = self._find("phone")
+        if len(phones) > 1:
+            phones[1].key = "mobile"
+
+        # The town follows the postcode and the street precedes it. The first text is left for the name.
         texts = self._list_free_texts()
         for column in self._find("postcode"):
             for offset, key in ((1, "city"), (-1, "street")):
                 for other in texts[1:]:
                     if other.index == column.index + offset and not self._find(key):
                         other.key = key
+
         if texts := self._list_free_texts():
             self._guess_names_without_headers(texts)
         for column in self._list_free_texts():
-            column.key = "city" if compute_share(cells.is_town, column.cells) >= 4 / 5 else ""
+            if compute_share(cells.is_town, column.cells) >= _MIN_HEADERLESS_SHARE:
+                column.key = "city"
+
         numbers = [column for column in self._columns if not column.key and are_mostly(str.isdecimal, column.cells)]
         if len(numbers) == 1 and 1 < len(numbers[0].cells) == len(set(numbers[0].cells)):
             numbers[0].key = "number"
@@ -119,6 +140,7 @@ class MemberListRules:
         beside_first_name = [column for column in texts if "first_name" in list_neighbour_keys(self._columns, column)]
         following = next((column for column in texts if column.index == name.index + 1), None)
         third = next((column for column in texts if column.index == name.index + 2), None)
+
         if beside_first_name:
             beside_first_name[0].key = "last_name"
             if name.index < beside_first_name[0].index:  # a firm, followed by its representative
@@ -140,6 +162,7 @@ class MemberListRules:
         # A club's own sheet may have a « Formule » too, but it gives no status of an order.
         lists_orders = bool(headers & _ORDER_HEADERS) or {"formule", "statut"} <= headers
         lists_firms = any(column.cells for column in self._find(*_FIRM_FACTS)) and not self._find("first_name")
+
         for column in self._columns:
             header = normalize_header(column.label)
             if lists_orders and header in _ORDER_KEYS:
@@ -188,10 +211,12 @@ class MemberListRules:
         """Read « Club » as the member if the lines are about clubs, and not about the players of several clubs."""
         titled = (column for column in self._columns if column.words & _CLUB_WORDS)
         club = next((column for column in titled if column.words - _CLUB_WORDS <= {"nom"}), None)
+
         if club is None or not (club.is_full and are_distinct(club.cells) and are_mostly(cells.is_text, club.cells)):
             return
         if self._find("born_on") or any("licence" in column.words for column in self._columns):
             return
+
         reaching = [column for column in self._columns if column.key in (*ADDRESS_KEYS, *_PHONES, "email", "number")]
         details = [column for column in reaching if column.words & _CLUB_WORDS]
         has_contact = any(column.words & _CONTACT_WORDS for column in self._columns)
@@ -200,6 +225,7 @@ class MemberListRules:
         is_expected = self._member_kind is MemberKind.ORGANISATIONS
         if not is_first or not (details or has_contact or is_numbered or is_expected):
             return
+
         club.assign("name", Evidence.UNDERSTOOD if details else Evidence.VAGUE)
         for column in details:
             if column.qualifier <= _CLUB_WORDS:
@@ -215,6 +241,7 @@ class MemberListRules:
             return
         if has_own_name and not self._find("first_name"):  # then « Nom » is the organisation
             return
+
         for column in self._columns:
             is_unknown = column.qualifier and column.qualifier.isdisjoint(SUBJECT_BY_WORD)
             if column.key != "last_name" or not is_unknown or column.qualifier in people:
@@ -222,22 +249,28 @@ class MemberListRules:
             is_expected = is_of_firms or self._member_kind is MemberKind.ORGANISATIONS
             if is_expected and len(set(column.cells)) * 3 > len(column.cells) and not are_people(column.cells):
                 column.assign("name", Evidence.UNDERSTOOD if is_of_firms and not has_own_name else Evidence.VAGUE)
-                for contact in (contact for contact in contacts if contact.subject is Subject.SELF):
-                    contact.subject = Subject.CONTACT
-                    contact.qualifier = contact.words & _CONTACT_WORDS
+                for contact in contacts:
+                    if contact.subject is Subject.SELF:
+                        contact.subject = Subject.CONTACT
+                        contact.qualifier = contact.words & _CONTACT_WORDS
                 return
 
     def _pair_lone_names(self) -> None:
         """Join a first name and the family name beside it if only one says whose: « Prénom, Nom du contact »."""
-        for first in (column for column in self._columns if column.key == "first_name"):
+        for first in self._columns:
+            if first.key != "first_name":
+                continue
+
             families = [column for column in self._columns if column.key in _PERSON_NAMES]
             named = {column.qualifier for column in self._columns if column.key == "first_name"}
             beside = [column for column in families if abs(column.index - first.index) == 1]
             if not beside or beside[0].qualifier == first.qualifier or beside[0].qualifier in named:
                 continue
+
             family = beside[0]
             if first.qualifier and any(column.qualifier == first.qualifier for column in families):
                 continue
+
             if family.subject is Subject.CONTACT:
                 family.key = "last_name"
                 first.qualifier = family.qualifier
@@ -246,11 +279,11 @@ class MemberListRules:
                 first.assign("first_name", Evidence.VAGUE)
                 family.assign("last_name", Evidence.VAGUE)
 
-    def _tell_names_apart(self) -> None:
+    def _classify_name_columns(self) -> None:
         """Decide whether each « Nom » holds family names, whole names or organisations."""
         expects_people = bool(self._find("born_on", "function", "profession", "nationality"))
         for column in [column for column in self._columns if column.key in ("name", "last_name")]:
-            firsts = [c for c in self._columns if c.key == "first_name" and c.qualifier == column.qualifier]
+            firsts = self._find_with_qualifier("first_name", column.qualifier)
             if column.key == "name":
                 if firsts and column.words == {"name"} and not self._find("last_name"):
                     column.key = "last_name"
@@ -264,11 +297,13 @@ class MemberListRules:
                 column.key = "" if any(name.header == column.header for name in self._find("name")) else "name"
 
     def _check_family_name(self, column: ImportColumn, first: ImportColumn) -> None:
-        rivals = [c for c in self._columns if c.key == "last_name" and c.qualifier == column.qualifier]
+        """Keep a column as the family name of ``first``, unless it holds something else or has a better rival."""
+        rivals = self._find_with_qualifier("last_name", column.qualifier)
         twins = [rival for rival in rivals if rival.header == column.header]
         # On a tie take the later column: the earlier one is Outlook's display name.
         nearest = min(twins, key=lambda twin: (abs(twin.index - first.index), -twin.index))
         first_names = set(first.cells)
+
         if column is not nearest:
             holds_persons = are_people(column.cells) or len({*column.cells} & {*nearest.cells}) > 1
             is_far = abs(column.index - first.index) > 1
@@ -287,13 +322,19 @@ class MemberListRules:
                     column.assign("full_name" if are_people(column.cells) else "name", Evidence.VAGUE)
         if self._find(*_NAMES, "contact.1.last_name"):
             return
+
         people = [column for column in texts if are_people(column.cells, are_expected=True)]
-        contacts = [c for c in self._columns if c.key in _PERSON_NAMES and c.subject is Subject.CONTACT]
-        named = [c for c in self._columns if c.key in _NAMES and c.qualifier.isdisjoint(SUBJECT_BY_WORD)]
+        contacts = [
+            column for column in self._columns if column.key in _PERSON_NAMES and column.subject is Subject.CONTACT
+        ]
+        named = [
+            column for column in self._columns if column.key in _NAMES and column.qualifier.isdisjoint(SUBJECT_BY_WORD)
+        ]
+
         if self._find("first_name"):
             beside = [column for column in texts if "first_name" in list_neighbour_keys(self._columns, column)]
-            for column in (named + beside)[:1]:
-                column.assign("last_name", Evidence.CELLS)
+            if candidates := named + beside:
+                candidates[0].assign("last_name", Evidence.CELLS)
         elif people and not contacts:
             people[0].assign("full_name", Evidence.CELLS)
         elif texts and texts[0] not in people and len(texts[0].cells) > 1 and (contacts or self._find(*_FIRM_FACTS)):
@@ -312,19 +353,29 @@ class MemberListRules:
         persons = self._find(*_PERSON_NAMES)
         has_personal_ids = self._find("born_on") or any(are_distinct(column.cells) for column in self._find("number"))
         for column in self._find("name"):
-            count = len(column.cells)
-            are_clubs = count >= 2 * _MAX_USUAL_CONTACTS and len(set(column.cells)) * _MAX_USUAL_CONTACTS < count
-            are_clubs = are_clubs or (are_constant(column.cells) and bool(self._find("born_on")))
-            are_clubs = are_clubs and bool(has_personal_ids) and not self._find("siret")
-            if persons and (self._has_only_persons or are_clubs or are_constant(column.cells, 11)):
+            are_clubs = has_personal_ids and self._lists_clubs_of_members(column)
+            if persons and (
+                self._has_only_persons or are_clubs or are_constant(column.cells, _MIN_CONSTANT_NAME_LINES)
+            ):
                 column.key = ""
             elif self._has_only_persons:
                 column.key = "last_name" if self._find("first_name") else "listed_name"
                 persons = [column]
+
         contacts = [column for column in self._columns if column.subject is Subject.CONTACT and column.key]
         if not self._find(*_NAMES, *_FIRM_FACTS):  # a « responsable » who is named alone
             for column in [column for column in contacts if column.qualifier == contacts[0].qualifier]:
                 column.assign(column.key)
+
+    def _lists_clubs_of_members(self, column: ImportColumn) -> bool:
+        """Return whether the organisations of a column are repeated too often for the persons to be their contacts."""
+        if self._find("siret"):
+            return False
+
+        count = len(column.cells)
+        if count >= 2 * _MAX_USUAL_CONTACTS and len(set(column.cells)) * _MAX_USUAL_CONTACTS < count:
+            return True
+        return are_constant(column.cells) and bool(self._find("born_on"))
 
     def _check_numbers(self) -> None:
         """Drop a guessed member number that is a contact's, or that different members share as with shirt numbers."""
@@ -332,12 +383,15 @@ class MemberListRules:
         for column in self._find("number"):
             if column.evidence < Evidence.VAGUE:
                 continue
+
             if self._find("name") and self._find(*_PERSON_NAMES) and column.words & _PERSON_WORDS:
                 rest = column.words - _PERSON_WORDS  # « Organisation - ID » beside « Personne - ID »
-                own = [c for c in self._columns if c.words > rest and c.words - ORGANISATION_WORDS == rest]
-                if own or not are_distinct(names[0].cells):
+                organisation_ids = [
+                    other for other in self._columns if other.words > rest and other.words - ORGANISATION_WORDS == rest
+                ]
+                if organisation_ids or not are_distinct(names[0].cells):
                     column.key = ""
-                for other in own:
+                for other in organisation_ids:
                     other.assign("number", Evidence.VAGUE)
             elif column.is_full and all(map(str.isdecimal, column.cells)):
                 owners = set(zip(column.cells, *(name.cells for name in names if name.is_full), strict=True))
@@ -369,86 +423,97 @@ class MemberListRules:
         ]
         people = list(dict.fromkeys(people))
         split_names = [column.qualifier for column in self._columns if column.key == "last_name"]
+
         for column in self._columns:
             if column.key == "full_name" and column.qualifier in split_names:
                 continue
+
             # « E-mail de contact » is how the organisation is reached, unlike « E-mail du contact ».
             is_general = normalize_header(column.header).endswith("decontact") and column.qualifier not in people
             if is_general and column.key in ("email", *_PHONES) and not self._find(column.key):
                 column.assign(column.key)
                 continue
+
             if column.qualifier in people:
                 rank = people.index(column.qualifier) + 1
             elif column.subject is Subject.CONTACT and (len(people) < 2 or column.qualifier == {"contact"}):
                 rank = 1
             else:
                 continue
+
             rank = next((int(word) for word in column.qualifier if word.isdecimal() and len(word) < 3), rank)
             if column.key in (*_CONTACT_KEYS, "name", "nationality"):
                 key = "name" if column.key in ("full_name", "listed_name") else column.key
-                column.assign(
-                    f"contact.{rank}.{key}", Evidence.VAGUE if column.subject is Subject.OTHER else Evidence.UNDERSTOOD
-                )
+                evidence = Evidence.VAGUE if column.subject is Subject.OTHER else Evidence.UNDERSTOOD
+                column.assign(f"contact.{rank}.{key}", evidence)
 
     def _is_contact(self, name: ImportColumn) -> bool:
         if name.subject is Subject.CONTACT:
             return True
         if self._find(*_PERSON_NAMES) or are_mostly(is_organisation_name, name.cells):
             return False
-        has_first_name = any(c.key == "first_name" and c.qualifier == name.qualifier for c in self._columns)
+        has_first_name = bool(self._find_with_qualifier("first_name", name.qualifier))
         is_unknown = name.qualifier.isdisjoint(SUBJECT_BY_WORD) and has_first_name and not name.is_technical
         return "legal" in name.qualifier or (is_unknown and are_distinct(name.cells))
 
     def _choose_guardian(self) -> None:
         """Give the guardian's fields to the first guardian named. Unnamed, a parent is how the child is reached."""
-        parent: frozenset[str] = frozenset()
-        chosen = []
+        chosen = self._select_guardian_columns()
+        is_named = any(column.key in _NAMES for column in chosen)
+        for column in chosen:
+            key = column.key
+            member_columns = []  # where the member's own e-mail or phone is
+            if key in _NAMES:
+                key = "name"
+            elif key in _PHONES:
+                key = "phone"
+                member_columns = self._find(*_PHONES)
+            elif key == "email":
+                member_columns = self._find("email")
+
+            has_own = any(other not in chosen and len(other.cells) >= len(column.cells) for other in member_columns)
+            if is_named or has_own:
+                column.assign(f"guardian.{key}")
+            elif self._has_only_persons and key in ("email", "phone"):
+                column.assign(key)
+
+    def _select_guardian_columns(self) -> list[ImportColumn]:
+        """Return the filled columns of the first guardian, and mark those of a second one as somebody else's."""
         words = {"responsable", "resp"}
         named = [column for column in self._columns if column.key in _NAMES]
         has_guardian = any(column.subject is Subject.GUARDIAN or column.qualifier & words for column in named)
         has_contact = any(column.subject is Subject.CONTACT and "contact" in column.qualifier for column in named)
         if self._has_only_persons and self._find("born_on") and has_contact and not has_guardian:
             words.add("contact")  # the birth date of each line then decides: an adult gets no guardian
+
+        first_parent: frozenset[str] = frozenset()
+        chosen = []
         for column in self._columns:
             if column.subject is Subject.CONTACT and column.qualifier & words:
                 column.subject = Subject.GUARDIAN
             if column.subject is Subject.GUARDIAN and column.key and column.cells:
-                own_parent = column.qualifier & PARENT_WORDS
-                parent = parent or own_parent
-                if "2" in column.words or own_parent - parent:
+                parent = column.qualifier & PARENT_WORDS
+                first_parent = first_parent or parent
+                if "2" in column.words or parent - first_parent:
                     column.subject = Subject.OTHER
                 else:
                     chosen.append(column)
-        is_named = any(column.key in _NAMES for column in chosen)
-        for column in chosen:
-            if column.key in _NAMES:
-                key = "name"
-            elif column.key in _PHONES:
-                key = "phone"
-            else:
-                key = column.key
-            if key == "phone":
-                own = self._find(*_PHONES)
-            elif key == "email":
-                own = self._find("email")
-            else:
-                own = []
-            if is_named or any(other not in chosen and len(other.cells) >= len(column.cells) for other in own):
-                column.assign(f"guardian.{key}")
-            elif self._has_only_persons and key in ("email", "phone"):
-                column.assign(key)
+        return chosen
 
     def _choose_rate_column(self) -> None:
         """Give the category to the column whose cells name the rates, else to one whose header does."""
         categories = self._find("category")
         if categories and not (self._has_only_persons and self._is_rate):
             return
+
         free = [column for column in self._columns if not column.key and column.subject is Subject.SELF]
         scores = {column: self._score_rates(column) for column in (*categories, *free)}
         for column in categories:  # « Catégorie : Poussin » is no rate
             column.key = ""
-        best = max(scores, key=scores.__getitem__, default=None)
-        if best and scores[best] > (0 if self._has_only_persons else 1):
+
+        best = max(scores, key=lambda column: scores[column], default=None)
+        min_score = 0 if self._has_only_persons else 1
+        if best and scores[best] > min_score:
             best.assign("category")
 
     def _score_rates(self, column: ImportColumn) -> float:
@@ -457,22 +522,24 @@ class MemberListRules:
             return 0
         share = compute_share(self._is_rate, column.cells) if self._is_rate else 0
         is_titled = bool(column.words & RATE_WORDS) and compute_share(cells.is_label, column.cells) > 2 / 3
-        if share >= 1 / 2 or (share and is_titled):
-            return 1 + share + is_titled
-        return is_titled / 2
+        if is_titled:
+            return 2 + share if share else 1 / 2
+        return 1 + share if share >= 1 / 2 else 0
 
     def _borrow_missing_details(self) -> None:
         """Use the address, e-mail or telephone of the invoice, a contact or the payer if the member has none."""
+        address_keys = [key for key in ADDRESS_KEYS if key != "country"]
         for column in self._columns:
-            if column.key.startswith("postal.") and not self._find(*ADDRESS_KEYS[:-1]):
+            if column.key.startswith("postal.") and not self._find(*address_keys):
                 column.key = column.key.removeprefix("postal.")
                 column.subject = Subject.BILLING
+
         for keys in (ADDRESS_KEYS, ("email",), _PHONES, ("number",), ("kind",)):
             for subject in (Subject.BILLING, Subject.CONTACT, Subject.PAYER):
                 if any(column.cells and column.key != "country" for column in self._find(*keys)):
                     break
                 for column in self._columns:
-                    is_named = any(c.key in _NAMES and c.qualifier == column.qualifier for c in self._columns)
+                    is_named = any(self._find_with_qualifier(key, column.qualifier) for key in _NAMES)
                     is_other_person = subject is Subject.CONTACT and is_named and keys is not ADDRESS_KEYS
                     if column.subject is subject and column.key in keys and not is_other_person:
                         column.assign(column.key, Evidence.VAGUE)

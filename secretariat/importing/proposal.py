@@ -19,6 +19,7 @@ PointedColumns = Mapping[str, str]
 
 # These change the meaning of an amount, and would be lost with the accents and the punctuation.
 _REVERSING_MARKS = re.compile(r"%|\bdû\b|\bN ?- ?\d\b", re.IGNORECASE)
+_MAX_NAMED_COLUMNS = 12
 
 
 class UnclearColumnsError(UserError):
@@ -51,11 +52,13 @@ class ColumnProposal(NamedTuple):
         """
         keys = [match.key for match in self.matches]
         labels = {field.key: field.label for field in self.fields}
-        columns = ", ".join(filter(None, self.headers[:12])) or f"1–{len(keys)}"
+        columns = ", ".join(filter(None, self.headers[:_MAX_NAMED_COLUMNS])) or f"1–{len(keys)}"
+
         for header, match in zip(self.headers, self.matches, strict=True):
             if match.key in sure and not match.is_sure:
                 message = N_("Check the column “{header}”: it may not hold “{field}” (columns: {columns}).")
                 raise UnclearColumnsError(message, header=header, field=labels[match.key], columns=columns)
+
         for group in needed:
             if set(group).isdisjoint(keys):
                 message = N_("Choose the column that holds “{field}” (columns: {columns}).")

@@ -15,9 +15,8 @@ from secretariat.importing.member_lists import ADDRESS_KEYS
 
 Qualifier = frozenset[str]
 _POSSESSIVE = re.compile(r"\b(?:du|des|de (?:l|la|votre|vos|ton|ta|son|sa))\b|['’]s\b", re.IGNORECASE)
-_PERSON_NOUN = re.compile(
-    r"\w{3,}(?:eur|euse|rice|[^r]ier|iere|ien|ienne|iste|ant|ante|able|ller|llere)"
-)  # « entraîneur »
+# Endings of nouns such as « entraîneur ».
+_PERSON_NOUN = re.compile(r"\w{3,}(?:eur|euse|rice|[^r]ier|iere|ien|ienne|iste|ant|ante|able|ller|llere)")
 _HOUSEHOLD_WORDS = frozenset(("famille", "family", "foyer"))
 _LOCAL_ADDRESS_KEYS = frozenset(ADDRESS_KEYS) - {"country"}
 _TO_PAY = re.compile(r"\b[aà] payer", re.IGNORECASE)
@@ -32,18 +31,20 @@ def assign_subjects(columns: Sequence[ImportColumn]) -> None:
         column.subject = Subject.SELF if _TO_PAY.search(column.header) else _find_named_subject(column.qualifier)
         if column.key:
             groups[column.qualifier].append(column)
-    own = _find_own_qualifier(groups)
+
+    own_qualifier = _find_own_qualifier(groups)
     plain = groups.pop(frozenset(), [])
-    own_keys = {column.key for column in groups.get(own, plain)}
-    if own and _names_person(plain):  # « Nom de l'élève, Prénom de l'élève, Nom, Prénom »
+    own_keys = {column.key for column in groups.get(own_qualifier, plain)}
+    if own_qualifier and _names_person(plain):  # « Nom de l'élève, Prénom de l'élève, Nom, Prénom »
         for column in plain:
             column.subject = Subject.OTHER if column.key in own_keys else Subject.SELF
-    people = [qualifier for qualifier, group in groups.items() if qualifier != own and _names_person(group)]
+
+    people = [qualifier for qualifier, group in groups.items() if qualifier != own_qualifier and _names_person(group)]
     for qualifier, group in groups.items():
         keys = {column.key for column in group}
         is_other = any(person <= qualifier for person in people) or _is_about_somebody_else(group, own_keys)
         for column in group:
-            if qualifier == own:
+            if qualifier == own_qualifier:
                 column.assign(column.key)
             elif column.subject is Subject.SELF and is_other:
                 column.subject = Subject.OTHER
@@ -64,10 +65,12 @@ def _qualify_second_person(columns: Sequence[ImportColumn]) -> None:
     first_names = [column for column in plain if column.key == "first_name"]
     if len(first_names) < 2 or first_names[0].header != first_names[1].header:
         return
+
     start = plain.index(first_names[1])
     for key in ("last_name", "civility"):
         if plain[start - 1].key == key and any(column.key == key for column in plain[: start - 1]):
             start -= 1
+
     earlier_keys = {column.key for column in plain[:start]}
     for column in plain[start:]:
         if column.key in earlier_keys:
@@ -84,12 +87,16 @@ def _find_own_qualifier(groups: dict[Qualifier, list[ImportColumn]]) -> Qualifie
     plain = groups.get(frozenset(), [])
     if not _names_person(plain) and any(column.key.endswith("name") and column.key != "first_name" for column in plain):
         return frozenset()
+
     named = [group for group in groups.values() if _names_person(group)]
     named.sort(key=lambda group: min(column.index for column in group if column.key.endswith("name")))
-    for subjects in ((Subject.SELF,) if _names_person(plain) else (Subject.SELF, Subject.CONTACT), tuple(Subject)):
+
+    preferred = (Subject.SELF,) if _names_person(plain) else (Subject.SELF, Subject.CONTACT)
+    for subjects in (preferred, tuple(Subject)):
         for group in named:
             if group[0].subject in subjects:
                 return group[0].qualifier
+
     for qualifier, group in groups.items():  # « Nom du club, Ville du club »
         is_named = any(column.key.endswith("name") and are_distinct(column.cells) for column in group)
         if is_named and group[0].subject is Subject.SELF:
@@ -101,17 +108,20 @@ def _is_about_somebody_else(group: Sequence[ImportColumn], own_keys: Collection[
     """Return whether columns that share unknown words name or reach somebody other than the line's subject."""
     if any(column.key.endswith("name") for column in group):
         return True
+
     reaching = [
         column for column in group if are_mostly(is_email, column.cells) or are_mostly(is_full_phone, column.cells)
     ]
     qualifier = group[0].qualifier
     is_named = any(map(_PERSON_NOUN.fullmatch, qualifier)) or any(_POSSESSIVE.search(column.header) for column in group)
     keys = {column.key for column in group}
+
     # « Ville de l'agence » neither completes an address nor says where a person lives.
     is_lone_town = "street" not in keys and "first_name" in own_keys and "name" not in own_keys
     is_site_street = keys == {"street"} and "name" in own_keys and "street" not in own_keys  # « Adresse du site »
     has_own_address = not _LOCAL_ADDRESS_KEYS.isdisjoint(own_keys) and not is_site_street
     is_elsewhere = keys <= _LOCAL_ADDRESS_KEYS and (is_lone_town or has_own_address)
+
     if (reaching or is_elsewhere) and is_named and not qualifier <= _HOUSEHOLD_WORDS:
         return True
     return any(column.key in own_keys or are_constant(column.cells) for column in reaching)

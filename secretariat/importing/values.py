@@ -94,7 +94,11 @@ def parse_value_answers(questions: Sequence[ValueQuestion], options: Iterable[st
 
     Raises a ``UserError`` that lists the questions left.
     """
-    keys = {normalize_value(value): key for value, _sign, key in (option.rpartition("=") for option in options)}
+    keys = {}
+    for option in options:
+        value, _sign, key = option.rpartition("=")
+        keys[normalize_value(value)] = key
+
     answers = {}
     unanswered = []
     for question in questions:
@@ -105,6 +109,7 @@ def parse_value_answers(questions: Sequence[ValueQuestion], options: Iterable[st
         else:
             choices = ", ".join(f"{choice.key} ({_(choice.title)})" for choice in question.choices)
             unanswered.append(f'{question.text}\n  --value "{numbered}=…"  {choices}')
+
     if unanswered:
         message = N_("Nothing was imported. Say what these values mean with --value:\n{questions}")
         raise UserError(message, questions="\n".join(unanswered))

@@ -36,6 +36,7 @@ class ColumnReviewDialog(ModalDialog):
         self._send = send
         self._on_done = on_done
         self._has_warned = False
+
         self.problem = ResultStrip("warn")
         self.review = ColumnReview()
         self.review.set_table(*proposal)

@@ -127,6 +127,7 @@ class ValueQuestionList(Panel):
         """Show the questions. One that was already shown keeps its answer; ``restored`` come from a draft."""
         if tuple(questions) == self._questions:
             return
+
         answers = {**(restored or {}), **self.answers()}
         self._questions = tuple(questions)
         self.choosers = {}
@@ -178,6 +179,7 @@ class ColumnReview(QWidget):
         self._list = _RowList()
         self.questions = ValueQuestionList()
         self.questions.answers_changed.connect(self.answers_changed)
+
         target = label(_("Import as"), "small")
         target.setFixedWidth(theme.current().px(_CHOOSER_WIDTH))
         heading = row(12, (label(_("Column of the file"), "small"), 2), (label(_("Examples"), "small"), 3))
@@ -196,9 +198,10 @@ class ColumnReview(QWidget):
         self._choices = _ChoiceModel(self, [FieldChoice("", _("— not imported —")), *fields])
         self.choosers = []
         self.marks = []
+
         rows = []
         for position, (header, match) in enumerate(zip(headers, matches, strict=True)):
-            cells = [cells[position] for cells in sample_rows if position < len(cells)]
+            cells = [sample[position] for sample in sample_rows if position < len(sample)]
             rows.append(self._build_row(format_column_title(header, position), cells, match))
         self._list.show_rows(rows)
         previous.deleteLater()
@@ -213,19 +216,23 @@ class ColumnReview(QWidget):
         mark.setFixedWidth(theme.current().px(_MARK_WIDTH))
         self.choosers.append(chooser)
         self.marks.append(mark)
-        texts = ElidedLabel(title, "strong"), _SampleCells(cells)
-        for text in texts:
+
+        title_label = ElidedLabel(title, "strong")
+        sample = _SampleCells(cells)
+        for text in (title_label, sample):
             text.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
-        return wrap_layout(row((texts[0], 2), (texts[1], 3), mark, chooser, margins=(12, 0)))
+        return wrap_layout(row((title_label, 2), (sample, 3), mark, chooser, margins=(12, 0)))
 
     def _on_field_chosen(self, index: int) -> None:
         chooser = self.sender()
         assert isinstance(chooser, ImportChooser)
         position = self.choosers.index(chooser)
+
         if not self._choices.choices[index].is_repeatable:
             for other in self.choosers:
                 if other is not chooser and other.key() == chooser.key():
                     other.choose("")
+
         self.marks[position].setText("")
         self.field_chosen.emit(position)
         self.mapping_changed.emit()
@@ -242,9 +249,9 @@ class ColumnReview(QWidget):
     def take_focus(self) -> None:
         """Focus the first column to check, or else the first column."""
         doubtful = [chooser for chooser, mark in zip(self.choosers, self.marks, strict=True) if mark.text()]
-        for chooser in (doubtful or self.choosers)[:1]:
-            chooser.setFocus()
-            self._list.ensureWidgetVisible(chooser)
+        if choosers := doubtful or self.choosers:
+            choosers[0].setFocus()
+            self._list.ensureWidgetVisible(choosers[0])
 
     def set_questions(self, questions: Sequence[ValueQuestion]) -> None:
         self.questions.set_questions(questions)
