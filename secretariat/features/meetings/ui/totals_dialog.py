@@ -23,7 +23,12 @@ from secretariat.ui.widgets.value_edits import CountEdit
 _WIDTH = 640
 _BASE_HEIGHT = 210
 _LINE_HEIGHT = 95
-_LINES = (("present", "represented"), ("votes", "proxy_votes"), ("members", "member_votes"), ("includes_represented",))
+_LINES = (  # the keys of the fields that share each line of the form
+    ("present", "represented"),
+    ("votes", "proxy_votes"),
+    ("members", "member_votes"),
+    ("includes_represented",),
+)
 
 
 class AttendanceTotalsDialog(FactDialog):
@@ -77,7 +82,8 @@ class AttendanceTotalsDialog(FactDialog):
     def _add_fields(self) -> None:
         required = self._data.required
         proxies = ngettext("{count} proxy is recorded.", "{count} proxies are recorded.", self._data.proxy_count)
-        members = member_votes = ""
+        members = ""
+        member_votes = ""
         if required.needs_members and required.roll_members:
             members = _("If empty: {count}, from the electoral roll", count=required.roll_members)
             member_votes = _("If empty: {count}, from the electoral roll", count=sum(required.roll_votes))
@@ -86,6 +92,7 @@ class AttendanceTotalsDialog(FactDialog):
         may_differ = required.is_weighted or required.roll_members > len(required.roll_votes)
         votes = "" if required.is_weighted else _("If empty, one vote each")
         remote = _("Add the remote members, if your statutes count them.") if self._data.shows_remote else ""
+
         fields = (
             ("present", pgettext("total", "Present"), remote, True),
             (
@@ -104,6 +111,7 @@ class AttendanceTotalsDialog(FactDialog):
                 required.is_weighted and required.needs_member_votes,
             ),
         )
+
         for key, title, help_text, is_shown in fields:
             is_required = key == "present" or (key == "votes" and required.is_weighted)
             field = self.form.add(

@@ -19,7 +19,7 @@ from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPo
 from secretariat.features.meetings.ui.live_meeting.resolution_card import shorten_to_first_line, strip_markdown_marks
 from secretariat.features.meetings.ui.live_meeting.vote_count_boxes import CHOICE_COLORS
 from secretariat.features.meetings.ui.live_meeting.vote_view import VoteView
-from secretariat.features.meetings.ui.shared.vote_text import build_quorum_segments, format_quorum_margin
+from secretariat.features.meetings.ui.shared.vote_text import MAIN_CHOICES, build_quorum_segments, format_quorum_margin
 from secretariat.features.meetings.voting.rows import ElectionRow
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
@@ -31,7 +31,6 @@ from secretariat.ui.widgets.basic_controls import clear_layout, column, label, r
 from secretariat.ui.widgets.charts import Gauge, Legend
 
 FIGURE_PX = 96
-_MAIN_CHOICES = (BallotChoice.FOR, BallotChoice.AGAINST, BallotChoice.ABSTENTION)
 _ROWS_PER_COLUMN = 5
 _MAX_COLUMNS = 3
 _LONG_TEXT_LENGTH = 90
@@ -65,7 +64,7 @@ class ProjectorWindow(QWidget):
         self.text = label("", "title", wrap=True)
         self.state = label("", "hero", wrap=True)
 
-        self.figures = {choice: QLabel("0") for choice in _MAIN_CHOICES}
+        self.figures = {choice: QLabel("0") for choice in MAIN_CHOICES}
         self._counts = QWidget()
         counts = row(spacing=48)
         self._counts.setLayout(counts)

@@ -18,7 +18,7 @@ from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import
     VoteCountEntryModel,
     VoteResultPreview,
 )
-from secretariat.features.meetings.ui.shared.vote_text import format_tally
+from secretariat.features.meetings.ui.shared.vote_text import BLANK_AND_NULL, format_tally
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.ui import theme
 from secretariat.ui.indicator_painting import BarPart
@@ -55,7 +55,6 @@ CHOICE_KEYS = {
 SHORTCUT_LETTERS = "".join(map(chr, CHOICE_KEYS)) + "SM"
 """The shortcut letters that may be followed by a digit during a vote."""
 
-_BLANK_AND_NULL = (BallotChoice.BLANK, BallotChoice.NULL)
 _CHANNEL_ICONS = {
     VoteChannel.ROOM: ("user", "ok"),
     VoteChannel.REMOTE: ("video", "info"),
@@ -206,7 +205,7 @@ class CountsPanel(QWidget):
         self._main = row(spacing=12)
         blank_and_null = row(spacing=12)
         for key, choice in CHOICE_KEYS.items():
-            is_line = choice in _BLANK_AND_NULL
+            is_line = choice in BLANK_AND_NULL
             box = VoteCountBox(choice, chr(key), is_line=is_line)
             box.typed.connect(self.typed)
             box.entered.connect(self.entered)
@@ -233,7 +232,7 @@ class CountsPanel(QWidget):
         for choice, box in self.boxes.items():
             votes = tally.get_votes(choice)
             advance_count = advance_tally.get_votes(choice)
-            caption = "" if choice in _BLANK_AND_NULL else captions.format_vote_share(votes, tally)
+            caption = "" if choice in BLANK_AND_NULL else captions.format_vote_share(votes, tally)
             if choice is BallotChoice.ABSTENTION:
                 caption = _("not among the votes cast")
             # The statutes may count abstentions or absent members, and the share shown must be the one that decides.
@@ -243,7 +242,7 @@ class CountsPanel(QWidget):
                 caption = join_clauses((caption, _("{count} cast in advance", count=advance_count)))
             box.set_value(votes, caption, advance_count)
             box.set_locked(is_locked)
-            if choice in _BLANK_AND_NULL:
+            if choice in BLANK_AND_NULL:
                 box.setVisible(has_ballots or bool(tally.blank_count or tally.null_count))
 
         self.counted.setText(
@@ -313,7 +312,7 @@ class VoteBreakdownTable(CardPanel):
 
     def show_entry(self, entry: VoteCountEntryModel, *, is_locked: bool, has_ballots: bool) -> None:
         """Show the counts of a vote, reusing the cells if possible so that typing is not interrupted."""
-        choices = tuple(choice for choice in BallotChoice if has_ballots or choice not in _BLANK_AND_NULL)
+        choices = tuple(choice for choice in BallotChoice if has_ballots or choice not in BLANK_AND_NULL)
         groups = _list_groups(entry)
         layout_key = (groups, choices, is_locked)
         if layout_key != self._layout_key:

@@ -36,7 +36,7 @@ from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import
 )
 from secretariat.features.meetings.ui.live_meeting.vote_prompts import build_vote_method_menu
 from secretariat.features.meetings.ui.live_meeting.voter_checklist_card import VoterChecklistCard
-from secretariat.features.meetings.ui.shared.vote_text import format_tally
+from secretariat.features.meetings.ui.shared.vote_text import MAIN_CHOICES, format_tally
 from secretariat.features.meetings.voting.rows import ElectionRow, ResolutionRow, VoteDetail
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.text import VoteResult, format_outcome_title
@@ -333,8 +333,7 @@ class VoteView(QWidget):
         if self.voters.is_roll_call and self.is_running:
             return self.voters.record_choice(choice)
 
-        is_main_choice = choice not in (BallotChoice.BLANK, BallotChoice.NULL)
-        if entry.detail.resolution.state is ResolutionState.PENDING and is_main_choice:
+        if entry.detail.resolution.state is ResolutionState.PENDING and choice in MAIN_CHOICES:
             self._current_choice = choice
             self.open_requested.emit(entry.detail.resolution.id)
             return True

@@ -19,7 +19,8 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
 )
 from secretariat.features.meetings.minutes.rules.paragraphs import split_paragraphs
 from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKind
-from secretariat.features.meetings.rules.vote_enums import BallotChoice, ResolutionState
+from secretariat.features.meetings.rules.vote_enums import ResolutionState
+from secretariat.features.meetings.ui.shared.vote_text import MAIN_CHOICES
 from secretariat.ui.widgets.rich_text_blocks import RichLineStyle
 
 _TONES: dict[ResolutionState, Tone] = {ResolutionState.ADOPTED: "ok", ResolutionState.REJECTED: "bad"}
@@ -31,7 +32,6 @@ _ICONS = {
     MinutesEntryKind.OFFICES: "usercheck",
     MinutesEntryKind.ROLL: "usercheck",
 }
-_MAIN_CHOICES = (BallotChoice.FOR, BallotChoice.AGAINST, BallotChoice.ABSTENTION)
 _CARD_PADDING = 22
 
 StyledLines = list[tuple[MarkdownLine | MarkdownTable, RichLineStyle]]
@@ -98,7 +98,7 @@ def _build_empty_boxes_card(entry: MinutesEntry, fact: AwaitedFact | ResolutionF
         names = [candidate.text for candidate in election.candidates] if election else []
         labels = names or [_("Candidates"), _("Votes")]
     else:
-        labels = [capitalise_first(_(choice.label)) for choice in _MAIN_CHOICES]
+        labels = [capitalise_first(_(choice.label)) for choice in MAIN_CHOICES]
 
     title = _("Election") if is_election else _("Vote")
     heading = MarkdownLine(

@@ -34,6 +34,7 @@ from secretariat.features.meetings.ui.agenda_item_fields import format_majority_
 from secretariat.features.meetings.ui.minutes.fact_dialogs import MinutesLocation
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.resolution_editor import AS_STATUTES, list_majority_options, parse_majority_key
+from secretariat.features.meetings.ui.shared.vote_text import BLANK_AND_NULL, MAIN_CHOICES
 from secretariat.features.meetings.voting.commands import RecordRound
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule, Verdict, VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
@@ -51,8 +52,6 @@ Correction = tuple[str, Callable[[MinutesLocation], object]]
 _OUTCOMES = (ResolutionState.ADOPTED, ResolutionState.REJECTED, ResolutionState.WITHDRAWN, ResolutionState.NOT_PUT)
 _CASTING_BY_VERDICT = {Verdict.CASTING_FOR: BallotChoice.FOR.value, Verdict.CASTING_AGAINST: BallotChoice.AGAINST.value}
 _CASTING_CHOICES = (BallotChoice.FOR, BallotChoice.AGAINST)
-_MAIN_CHOICES = (BallotChoice.FOR, BallotChoice.AGAINST, BallotChoice.ABSTENTION)
-_BLANK_AND_NULL = (BallotChoice.BLANK, BallotChoice.NULL)
 _MAX_HEIGHT = 620
 
 
@@ -296,7 +295,7 @@ def _get_stated_values(fact: ResolutionFact) -> dict[str, Any]:
 def _hide_rare_fields(dialog: FactDialog, tallies: Mapping[str, VoteTally]) -> None:
     """Put the majority and the blank and null votes behind a link, unless they are filled or the ballot is written."""
     form = dialog.form
-    keys = [_name_count_field(choice, rank) for choice in _BLANK_AND_NULL for rank in range(len(tallies))]
+    keys = [_name_count_field(choice, rank) for choice in BLANK_AND_NULL for rank in range(len(tallies))]
     link_text = _("More options")
     if "majority" in form.fields:
         keys.insert(0, "majority")
@@ -435,7 +434,7 @@ def _add_count_fields(
             dialog.form.add_section(college, rule=False)
         for choice in BallotChoice:
             field_name = _name_count_field(choice, rank)
-            span = 6 if choice in _BLANK_AND_NULL else 4
+            span = 6 if choice in BLANK_AND_NULL else 4
             dialog.form.add(field_name, _(choice.label).capitalize(), _build_count_field(), span)
             is_known = tally.total and fact is not None and choice not in fact.empty_boxes
             values[field_name] = tally.get_votes(choice) if is_known else None
@@ -536,7 +535,7 @@ def open_roll_call_dialog(location: MinutesLocation, fact: ResolutionFact) -> Fa
 
     answers = {party_id: choice.value for party_id, _who, choice in fact.roll_call}
     who = ComboField([(party_id, f"{name.text} · {_(choice.label)}") for party_id, name, choice in fact.roll_call])
-    answer = ComboField([(choice.value, capitalise_first(_(choice.label))) for choice in _MAIN_CHOICES])
+    answer = ComboField([(choice.value, capitalise_first(_(choice.label))) for choice in MAIN_CHOICES])
     dialog.form.add("party_id", _("Who"), who, 8)
     dialog.form.add("choice", _("Answered"), answer, 4)
     who.activated.connect(lambda _index: answer.set_value(answers[who.value()]))

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from datetime import date, timedelta
 from functools import partial
-from typing import Any
+from typing import Any, NamedTuple
 
 from PySide6.QtCore import QEvent, QPoint, QSize, Qt, QTimer
 from PySide6.QtGui import QKeyEvent, QKeySequence, QResizeEvent, QShortcut, QShowEvent
@@ -71,6 +71,8 @@ from secretariat.ui.widgets.table_column import TableColumn
 _SIZE = QSize(1224, 720)
 _NARROW_WIDTH = 1000
 _SIDE_WIDTH = 330
+_DOUBLE_PRESS_MS = 300  # A double press of Enter must not confirm a question that was not seen.
+_MAX_FILE_NAME_LENGTH = 32
 
 
 class StatutesDialogBase(ModalDialog):
@@ -87,14 +89,17 @@ class StatutesDialogBase(ModalDialog):
         self.is_read_only = not context.can_write(Permission.SECRETARIAT)
         self._today = context.today()
         self._tab_key = TabKeyWatcher(self)
+
         self.file = button("", icon="file", on=self.attach_pdf)
         self.since = with_accessible_name(DateEdit(DateTense.ENTRY, today=self.today), _("In force since"), width=132)
         self._since_row = wrap_layout(row(label(_("In force since"), "small"), self.since, spacing=10))
         self._interview_tools = wrap_layout(row(self.file, self._since_row, spacing=10))
+
         self._questions = list_questions(context.member_kind)
         self._keys = tuple(self._questions)
         self.list = QuestionList(self._questions.values())
         self.effects = StatuteEffectsPanel(self._keys)
+
         self.search = SearchField(_("Quorum, proxies…"), key="Ctrl+F", scope=self, widths=(220, 220))
         self.search.setAccessibleName(_("Find a rule"))
         self.search.searched.connect(self.list.filter_questions)
@@ -104,6 +109,7 @@ class StatutesDialogBase(ModalDialog):
         )
         self.head.insertWidget(1, self._interview_tools)
         self.head.insertWidget(2, self._review_tools)
+
         self.strip = ResultStrip("info")
         self.scroller = ScrollColumn(self.list)
         self._side = ScrollColumn(self.effects)
@@ -111,12 +117,14 @@ class StatutesDialogBase(ModalDialog):
         set_layout_spacing(self.body, spacing=0)
         sides = row((self.scroller, 1), self._edge, self._side, spacing=0)
         self.body.addLayout(column(divider_line(), self.strip, (sides, 1), spacing=0))
+
         self.progress = StackBar(thickness=8)
         self.status_label = label("", "small")
         self.progress.setFixedWidth(160)
         self.resume_button = button(_("Go through the questions again"), "link", compact=True, on=self.resume_interview)
         # On the left, notices would hide them.
         fill_layout(self.footer, self.progress, self.status_label, self.resume_button, 8)
+
         self.effects_toggle = button(_("Effect of your rules"), icon="list", on=self._update_layout)
         self.effects_toggle.setCheckable(True)
         self.next = button(_("Next question"), "primary", icon="down", on=self.save_and_continue)
@@ -124,6 +132,7 @@ class StatutesDialogBase(ModalDialog):
         self.save = button("", "primary", icon="check", on=self.save_and_continue)
         self.save.hide()
         fill_layout(self.footer, self.effects_toggle, self.close_button, self.next, self.save)
+
         for widget in (
             self._interview_tools,
             self._review_tools,
@@ -165,9 +174,9 @@ class StatutesDialogBase(ModalDialog):
     def focusNextPrevChild(self, is_forward: bool) -> bool:
         """Move the focus in reading order when Tab was pressed."""
         # Cards and sentences are created on the fly, so Tab follows reading order, not creation order.
-        return (self._tab_key.consume_press() and focus_next_tab_stop(self, is_forward)) or super().focusNextPrevChild(
-            is_forward
-        )
+        if self._tab_key.consume_press() and focus_next_tab_stop(self, is_forward):
+            return True
+        return super().focusNextPrevChild(is_forward)
 
     def today(self) -> date:
         return self._today
@@ -211,44 +220,50 @@ class StatutesDialogBase(ModalDialog):
 
     def show_progress(self, interview: StatutesInterview, unanswered_count: int) -> None:
         """Show the progress of the interview and the buttons of the current mode."""
-        count = len(interview.answers)
-        done = count - unanswered_count
-        from_statutes = sum(bool(answer.lines) for answer in interview.answers.values())
         is_asking = self.is_asking
         is_narrow = self.is_narrow
         if is_asking:
-            silence = _("If your statutes say nothing, the default rule applies.")
-            intro = _("{count} questions.", count=count)
-            self.set_subtitle(silence if is_narrow else f"{intro} {silence}")
-            progress_text = ngettext("{count} answer of {all}", "{count} answers of {all}", done, all=count)
-            self.status_label.setText(_("{at} of {count}", at=done, count=count) if is_narrow else progress_text)
-            self.progress.set_parts(
-                [BarPart(value=done, token="accent", text=progress_text)], total=count, sentence=progress_text
-            )
+            self._show_interview_progress(len(interview.answers), unanswered_count)
         else:
-            rules = ngettext(
-                "{count} rule comes from your statutes. Default rules: {law}.",
-                "{count} rules come from your statutes. Default rules: {law}.",
-                from_statutes,
-                law=count - from_statutes,
-            )
-            hide_hints = is_narrow or self.is_read_only
-            self.set_subtitle(rules if hide_hints else rules + " " + _("Click a sentence to change it."))
-            rewritten = _("If your statutes were completely rewritten, go through the questions again.")
-            remaining_text = format_unanswered_count(unanswered_count)
-            if hide_hints:
-                status = ""
-            elif unanswered_count:
-                status = remaining_text
-            else:
-                status = rewritten
-            self.status_label.setText(status)
+            self._show_review_summary(interview, unanswered_count)
+
         self.next.setVisible(is_asking and is_narrow)
         self.resume_button.setVisible(not is_asking and not self.is_read_only and self.save.isHidden())
         self._review_tools.setVisible(not is_asking)
         self._interview_tools.setVisible(is_asking)
         self.progress.setVisible(is_asking)
         self._update_layout()
+
+    def _show_interview_progress(self, count: int, unanswered_count: int) -> None:
+        silence = _("If your statutes say nothing, the default rule applies.")
+        intro = _("{count} questions.", count=count)
+        self.set_subtitle(silence if self.is_narrow else f"{intro} {silence}")
+
+        answered = count - unanswered_count
+        progress_text = ngettext("{count} answer of {all}", "{count} answers of {all}", answered, all=count)
+        self.status_label.setText(_("{at} of {count}", at=answered, count=count) if self.is_narrow else progress_text)
+        self.progress.set_parts(
+            [BarPart(value=answered, token="accent", text=progress_text)], total=count, sentence=progress_text
+        )
+
+    def _show_review_summary(self, interview: StatutesInterview, unanswered_count: int) -> None:
+        from_statutes = sum(bool(answer.lines) for answer in interview.answers.values())
+        rules = ngettext(
+            "{count} rule comes from your statutes. Default rules: {law}.",
+            "{count} rules come from your statutes. Default rules: {law}.",
+            from_statutes,
+            law=len(interview.answers) - from_statutes,
+        )
+        hide_hints = self.is_narrow or self.is_read_only
+        self.set_subtitle(rules if hide_hints else rules + " " + _("Click a sentence to change it."))
+
+        if hide_hints:
+            status = ""
+        elif unanswered_count:
+            status = format_unanswered_count(unanswered_count)
+        else:
+            status = _("If your statutes were completely rewritten, go through the questions again.")
+        self.status_label.setText(status)
 
     def _update_layout(self) -> None:
         is_narrow = self.is_narrow
@@ -300,6 +315,12 @@ def print_rules(context: UiContext, owner: QWidget, interview: StatutesInterview
     preview_list_print(context, owner, _build_rule_list(context, interview))
 
 
+class _PrintedRule(NamedTuple):
+    question: str
+    rule: str
+    source: str
+
+
 @document_language()
 def _build_rule_list(context: UiContext, interview: StatutesInterview) -> ExportableList:
     rows = []
@@ -308,17 +329,14 @@ def _build_rule_list(context: UiContext, interview: StatutesInterview) -> Export
         articles = ", ".join(dict.fromkeys(filter(None, answer.articles.values())))
         source = (articles or _("the statutes")) if answer.lines else _("by default")
         rule_text = format_answer(question, answer) if answer.since else _("No answer yet.") + " " + _(question.silence)
-        if answer.since is not None or question.key not in interview.useless:
+        if answer.since is not None or question.key not in interview.inapplicable:
             rows.append((_(question.title), rule_text, source))
     columns = (
-        TableColumn(key="question", title=lambda: _("Question"), text=lambda row: row[0], width=150),
-        TableColumn(key="rule", title=lambda: _("Rule"), text=lambda row: row[1], width=420),
-        TableColumn(key="source", title=lambda: _("Source"), text=lambda row: row[2], width=80),
+        TableColumn(key="question", title=lambda: _("Question"), text=lambda row: row.question, width=150),
+        TableColumn(key="rule", title=lambda: _("Rule"), text=lambda row: row.rule, width=420),
+        TableColumn(key="source", title=lambda: _("Source"), text=lambda row: row.source, width=80),
     )
     return ExportableList(title=_("Rules of the statutes"), columns=columns, rows=rows)
-
-
-_DOUBLE_PRESS_MS = 300  # A double press of Enter must not confirm a question that was not seen.
 
 
 class StatutesDialog(StatutesDialogBase):
@@ -333,15 +351,18 @@ class StatutesDialog(StatutesDialogBase):
         self.card: QuestionCard | None = None
         self.change: RuleChangeFooter | None = None
         self._text: StatutesText | None = None
-        self._since = self._asked_since = date.min  # Effective date; older answers are asked again.
+        self._since = date.min  # the effective date of the answers
+        self._asked_since = date.min  # Older answers are asked again.
         self._unsaved_answers: dict[str, StatuteAnswer] = {}
         self._is_recording = False
+
         self._double_press_timer = QTimer(self, singleShot=True, interval=_DOUBLE_PRESS_MS)
         self._live = LiveQuery(self, context)
         self._outcome = LiveQuery(self, context)
         self._passages = LiveQuery(self, context)
         self._passages.set_query(lambda app: app.statutes.text(), self._show_text)
         self._live.set_query(lambda app: app.statutes.interview(), self._show_interview)
+
         self.list.chosen.connect(self.select_question)
         self.effects.delete_requested.connect(self._delete_answer)
         self.since.editingFinished.connect(self._on_effective_date_edited)
@@ -357,6 +378,7 @@ class StatutesDialog(StatutesDialogBase):
             self.is_asking = (
                 bool(interview.unanswered_keys()) and self._route == StatutesRoute() and not self.is_read_only
             )
+
         self._show_answers()
         if before is None:
             self._open_first_question(interview)
@@ -389,7 +411,7 @@ class StatutesDialog(StatutesDialogBase):
 
     def _show_text(self, text: StatutesText | None) -> None:
         self._text = text
-        self.file.setText(text.file_name[-32:] if text else _("Attach the PDF of the statutes…"))
+        self.file.setText(text.file_name[-_MAX_FILE_NAME_LENGTH:] if text else _("Attach the PDF of the statutes…"))
         if text is not None and not text.has_text and self.is_asking:
             self.show_message(
                 _("The program cannot read this PDF, because it is a scan. Refer to it as you answer the questions."),
@@ -403,6 +425,7 @@ class StatutesDialog(StatutesDialogBase):
         card = self.card
         if self.is_read_only:
             return
+
         if card is not None and card.is_edited and self.is_asking and not card.empty_fields():
             self._save_answer(partial(self._open_question, key))
             return
@@ -415,15 +438,18 @@ class StatutesDialog(StatutesDialogBase):
         previous_card = self.card
         self.card = None
         self.change = None
+
         if key and not self.is_read_only:
             self.card = self._make_card(self.interview, key)
         self.list.open_card(key if self.card else "", self.card)
         self._show_answers()
+
         if self.card is not None:
             self.card.focus_first()
             QTimer.singleShot(0, self.card, self._scroll_to_current_card)
         else:
             self.list.lines[previous_card.question.key if previous_card else self._keys[0]].setFocus()
+
         self._adapt_to_width()
         self._request_outcome()
 
@@ -431,25 +457,24 @@ class StatutesDialog(StatutesDialogBase):
         question = self._questions[key]
         answer = interview.answers[key]
         passage = self._text.passages.get(key) if self._text and self.is_asking else None
-        if key == "board_meeting" and "vacancy" in interview.useless:  # There is no board.
+        if key == "board_meeting" and "vacancy" in interview.inapplicable:  # There is no board.
             question = BUREAU_MEETING_QUESTION
             passage = None
+
         initial_answer = self._unsaved_answers.get(key, answer)
         is_former = (answer.since or date.min) < self._asked_since
         was_read = self.is_asking and self._text is not None and self._text.has_text
         if was_read and is_former:
             initial_answer = replace(initial_answer, since=None)  # The new PDF overrides the former answer.
+
         card = QuestionCard(question, initial_answer, interview.board, passage, was_read=was_read)
         card.is_edited = self._unsaved_answers.pop(key, None) is not None
         card.changed.connect(self._request_outcome)
         card.page_requested.connect(self.open_pdf_page)
         card.other_rules_requested.connect(self._open_other_rules)
+
         if self.is_asking:
-            card.position_label.setText(_("{at} of {count}", at=self._keys.index(key) + 1, count=len(self._keys)))
-            self._next = wrap_layout(
-                row(KeyCap("Return"), button(_("Next question"), "primary", icon="down", on=self.save_and_continue))
-            )
-            card.button_row.addWidget(self._next)
+            self._add_interview_controls(card, key)
             if passage is None and was_read and initial_answer.since is None:
                 card.note.setText(
                     _(
@@ -458,20 +483,32 @@ class StatutesDialog(StatutesDialogBase):
                     )
                 )
                 card.note.show()
-            return card
+        else:
+            self._add_change_controls(card, interview, answer)
+        return card
+
+    def _add_interview_controls(self, card: QuestionCard, key: str) -> None:
+        card.position_label.setText(_("{at} of {count}", at=self._keys.index(key) + 1, count=len(self._keys)))
+        self._next = wrap_layout(
+            row(KeyCap("Return"), button(_("Next question"), "primary", icon="down", on=self.save_and_continue))
+        )
+        card.button_row.addWidget(self._next)
+
+    def _add_change_controls(self, card: QuestionCard, interview: StatutesInterview, answer: StatuteAnswer) -> None:
+        """Recall the rule in force on a card, and add the footer that dates and saves its change."""
         if answer.since is not None:
-            rule = format_answer(question, answer)
+            rule = format_answer(card.question, answer)
             if answer.since != SINCE_ALWAYS:
                 rule = _("Since {day}: {rule}", day=format_date(answer.since), rule=rule)
             card.note.setText(rule)
             card.note.show()
+
         self.change = RuleChangeFooter(
-            interview, question, self._route.meeting_id, on_save=self.save_and_continue, on_cancel=self.cancel
+            interview, card.question, self._route.meeting_id, on_save=self.save_and_continue, on_cancel=self.cancel
         )
         self.change.changed.connect(self._request_outcome)
         self.change.changed.connect(self._adapt_to_width)
         card.foot.addWidget(self.change)
-        return card
 
     def _scroll_to_current_card(self) -> None:
         if self.card is not None:
@@ -496,9 +533,11 @@ class StatutesDialog(StatutesDialogBase):
         later = [
             later_key
             for later_key in self._keys[self._keys.index(key) + 1 :]
-            if later_key not in self.interview.useless
+            if later_key not in self.interview.inapplicable
         ]
         waiting = self.interview.unanswered_keys(self._asked_since)
+
+        # Go on in order while a later question is unanswered; then go back to those that were skipped.
         next_key = next(iter(waiting if set(later).isdisjoint(waiting) else later), "")
         self.is_asking = bool(next_key)
         self._open_question(next_key)
@@ -508,7 +547,7 @@ class StatutesDialog(StatutesDialogBase):
         """Open the previous question that applies, if any."""
         if self.card is not None and self.interview is not None:
             before = self._keys[: self._keys.index(self.card.question.key)]
-            if applicable := [key for key in before if key not in self.interview.useless]:
+            if applicable := [key for key in before if key not in self.interview.inapplicable]:
                 self.select_question(applicable[-1])
 
     def toggle_statutes_silent(self) -> None:
@@ -541,6 +580,7 @@ class StatutesDialog(StatutesDialogBase):
             card.show_error(_("Complete the sentence, or tick “Our statutes do not mention it”."))
             card.focus_first()
             return
+
         try:
             command = card.build_command(self._get_effective_date())
         except UserError as error:
@@ -551,7 +591,7 @@ class StatutesDialog(StatutesDialogBase):
             app.statutes.record_answer(command)
             return app.statutes.interview()
 
-        def done(interview: StatutesInterview) -> None:
+        def on_recorded(interview: StatutesInterview) -> None:
             self._is_recording = False
             card.is_edited = False
             self.interview = interview
@@ -559,7 +599,9 @@ class StatutesDialog(StatutesDialogBase):
             on_saved()
 
         self._is_recording = True
-        job = act(self._context, work, on_done=done, on_refused=self.show_error, owner=self, is_quiet=self.is_asking)
+        job = act(
+            self._context, work, on_done=on_recorded, on_refused=self.show_error, owner=self, is_quiet=self.is_asking
+        )
         job.ended.connect(self._on_save_ended)
 
     def _on_save_ended(self) -> None:
@@ -572,6 +614,7 @@ class StatutesDialog(StatutesDialogBase):
         except UserError as error:
             self.show_error(error)
             return
+
         before = self._since
         app = self._context.opened
         if day is None or day == before or self.interview is None:
@@ -616,13 +659,16 @@ class StatutesDialog(StatutesDialogBase):
         """Resume the unanswered questions or, if there are none, ask all again for rewritten statutes."""
         if self.interview is None or self.is_read_only:
             return
+
         needs_date = False
         if not self.interview.unanswered_keys():
             day = suggest_effective_date(self.interview, self.interview.since, self._route.meeting_id)
             # Until a date is typed, any day after the present answers serves to ask them all again.
-            self._since = self._asked_since = day or max(self.today(), self.interview.since + timedelta(days=1))
+            self._since = day or max(self.today(), self.interview.since + timedelta(days=1))
+            self._asked_since = self._since
             needs_date = day is None
             self._show_since(day)
+
         self.search.clear()
         self.is_asking = True
         self._open_question(next(iter(self.interview.unanswered_keys(self._asked_since)), self._keys[0]))
@@ -652,6 +698,7 @@ class StatutesDialog(StatutesDialogBase):
         else:
             self.effects.show_effects(outcome, card.question.effect if card else "")
             self.scroll_to_effect()
+
         if card is not None:
             effect = outcome.after[card.question.effect]
             text = ", ".join(filter(None, (effect.value, effect.detail)))
@@ -685,14 +732,13 @@ class StatutesDialog(StatutesDialogBase):
         is_edited = self.card is not None and self.card.is_edited and not self.card.empty_fields()
         if is_edited and self.is_asking:
             self._save_answer(self.accept)
-        elif not (is_edited or self._unsaved_answers) or self._context.ask(
-            self,
-            _("Leave without saving the new rule?"),
-            _("Your changes will be lost."),
-            verb=_("Leave"),
-            safe=_("Back"),
-        ):
-            self.accept()
+            return
+
+        if is_edited or self._unsaved_answers:
+            title = _("Leave without saving the new rule?")
+            if not self._context.ask(self, title, _("Your changes will be lost."), verb=_("Leave"), safe=_("Back")):
+                return
+        self.accept()
 
     def reject(self) -> None:
         """Ask to close, dropping an interview answer that shows an error."""
@@ -702,12 +748,16 @@ class StatutesDialog(StatutesDialogBase):
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Save and continue on Enter, go back on Shift+Enter, and cancel a rule change on Escape."""
-        if event.key() not in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
-            if event.key() == Qt.Key.Key_Escape and self.change is not None:
-                self.cancel()
-            else:
-                super().keyPressEvent(event)
-        elif (line := as_navigation_button(self.focusWidget())) is not None:
+        if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
+            self._on_enter(event)
+        elif event.key() == Qt.Key.Key_Escape and self.change is not None:
+            self.cancel()
+        else:
+            super().keyPressEvent(event)
+
+    def _on_enter(self, event: QKeyEvent) -> None:
+        line = as_navigation_button(self.focusWidget())
+        if line is not None:
             if not event.isAutoRepeat() and not self._double_press_timer.isActive():
                 self._double_press_timer.start()
                 line.click()

@@ -27,6 +27,7 @@ def build_statute_control(parameter: StatuteParameterSpec, value: Any, default: 
         edit = WholeNumberEdit(may_be_none=True)
         edit.setPlaceholderText(hint)
         return edit
+
     choices = list(parameter.words or _CHOICES[parameter.type])
     if value is not None and value not in choices:
         choices.append(value)

@@ -51,6 +51,7 @@ class AnswerLine(QAbstractButton):
         self.summary = HighlightedStatutesText()
         self.article = label("", "small")
         self.pill = Pill(small=True)
+
         self.setLayout(
             row(
                 self._sign, self._number, (self.summary, 1), self.article, self.pill, spacing=10, margins=(26, 8, 16, 8)
@@ -71,20 +72,25 @@ class AnswerLine(QAbstractButton):
         answer = interview.answers[question.key]
         title = _(question.title)
         is_in_statutes = question.is_covered_by(answer)
-        is_inapplicable = question.key in interview.useless and not answer.lines
+        is_inapplicable = question.key in interview.inapplicable and not answer.lines
         if is_inapplicable:
-            self.summary.set_pieces([(f"{title}. {_(interview.useless[question.key])}", False)], "text2")
+            self.summary.set_pieces([(f"{title}. {_(interview.inapplicable[question.key])}", False)], "text2")
         elif answer.since is None:
             self.summary.set_pieces([(title, False)], "text2")
         else:
             self.summary.set_pieces(iter_answer_pieces(question, answer), "text" if is_in_statutes else "text2")
-        self._sign.set_picture(*(("check", "ok") if is_in_statutes else ("minus", "text2")))
+
+        if is_in_statutes:
+            self._sign.set_picture("check", "ok")
+        else:
+            self._sign.set_picture("minus", "text2")
         self._sign.setVisible(not is_open)
         self._number.setVisible(is_open)
         self.article.setText(", ".join(dict.fromkeys(filter(None, answer.articles.values()))))
+
         if is_typed:
             self.pill.set_state(_("not recorded"), "warn")
-        elif (answer.since or date.min) > interview.today and answer.since is not None:
+        elif answer.since is not None and answer.since > interview.today:
             self.pill.set_state(_("applies from {day}", day=format_date(answer.since)), "info")
         else:
             self.pill.set_state("" if is_in_statutes or is_open or is_inapplicable else _("by default"))
@@ -115,14 +121,18 @@ class QuestionList(Panel):
         self._holder: QWidget | None = None
         self._open_key = ""
         self._query = ""
+
         for number, question in enumerate(questions, start=1):
             if question.chapter not in self._chapters:
-                chapter = self._chapters[question.chapter] = Panel("sunken", margins=(26, 6, 16, 6))
+                chapter = Panel("sunken", margins=(26, 6, 16, 6))
+                self._chapters[question.chapter] = chapter
                 chapter.add(label(_(question.chapter), "group"))
                 self.add(chapter)
-            line = self.lines[question.key] = AnswerLine(question, number)
+            line = AnswerLine(question, number)
+            self.lines[question.key] = line
             line.clicked.connect(partial(self._on_line_clicked, question.key))
             self.add(line)
+
         self.no_match_label = label(_("No rule contains these words."), "muted")
         self.no_match_label.hide()
         self.add(row(self.no_match_label, margins=(26, 12, 16, 12)), None)
@@ -138,6 +148,7 @@ class QuestionList(Panel):
             self._holder.deleteLater()
         self._open_key = key
         self._holder = None
+
         if card is not None:
             self._holder = wrap_layout(column(card, margins=(10, 8, 10, 8)))
             self.content.insertWidget(self.content.indexOf(self.lines[key]), self._holder)
@@ -179,10 +190,15 @@ class StatuteEffectsPanel(Panel):
             effect.key: _build_effect_entry(effect, self._numbers[effect.question], highlighted_key)
             for effect in effects
         }
-        for index, (key, entry) in enumerate(widgets.items()):
-            card.add(
-                *([divider_line()] if index and highlighted_key not in (key, effects[index - 1].key) else []), entry
-            )
+
+        previous_key = None
+        for key, entry in widgets.items():
+            # The highlighted entry has no divider on either side.
+            if previous_key is not None and highlighted_key not in (key, previous_key):
+                card.add(divider_line())
+            card.add(entry)
+            previous_key = key
+
         self._show_cards(card, highlighted=widgets.get(highlighted_key))
 
     def show_change(
@@ -191,6 +207,7 @@ class StatuteEffectsPanel(Panel):
         """Show a rule's effect before and after a change, the unaffected assembly and the rule's history."""
         before = outcome.before[question.effect]
         after = outcome.after[question.effect]
+
         change = _build_card(_("Effect of the change"))
         value = after.value if before.value == after.value else f"{before.value} → {after.value}"
         detail = join_details(after.title, after.detail)
@@ -199,15 +216,16 @@ class StatuteEffectsPanel(Panel):
             title = _("Assembly of {day}", day=format_date(outcome.frozen_held_on))
             unchanged_note = _("keeps the rules in force when it was convened")
             change.add(divider_line(), _build_entry(title, outcome.frozen[question.effect].value, unchanged_note))
+
+        self._show_cards(change, self._build_history_card(question, history))
+
+    def _build_history_card(self, question: StatuteQuestion, history: Sequence[StatuteAnswer]) -> CardPanel:
+        """List the successive answers to a question, from the latest back to the default that came before them."""
         history_card = _build_card(_("History of this rule"))
         until = None
         for answer in history:
             assert answer.since is not None
-            when = _("from {day} on", day=format_date(answer.since))
-            if answer.since == SINCE_ALWAYS:
-                when = _("until {date}", date=format_date(until)) if until else _("from the start")
-            elif until is not None:
-                when = _("from {first} to {last}", first=format_date(answer.since), last=format_date(until))
+            when = _format_period(answer.since, until)
             line = next((line for line in question.lines if line.key in answer.lines), question.main)
             filled = answer.lines[line.key] if question.is_covered_by(answer) else None
             values = [text for text, name in line.iter_pieces(filled) if name] if filled else []
@@ -215,15 +233,16 @@ class StatuteEffectsPanel(Panel):
             entry = _build_entry(when, first, ", ".join(rest))
             history_card.add(row((entry, 1), self._build_delete_button(answer.since), spacing=0), divider_line())
             until = answer.since - timedelta(days=1) if answer.since > date.min else date.min
+
         if until is None or until >= SINCE_ALWAYS:
             when = _("before {day}", day=format_date(until + timedelta(days=1))) if until else _("until now")
             history_card.add(_build_entry(when, _("by default"), _(question.silence)))
-        self._show_cards(change, history_card)
+        return history_card
 
     def _build_delete_button(self, day: date) -> QWidget:
-        name = (
-            _("Remove the first value") if day == SINCE_ALWAYS else _("Remove the value of {day}", day=format_date(day))
-        )
+        name = _("Remove the first value")
+        if day != SINCE_ALWAYS:
+            name = _("Remove the value of {day}", day=format_date(day))
         return icon_button(
             "trash", name, on=partial(self.delete_requested.emit, day), compact=True, needs=Permission.SECRETARIAT
         )
@@ -242,6 +261,14 @@ def format_assembly_caption(outcome: StatuteEffectsPreview) -> str:
     """
     day = format_date(outcome.held_on)
     return _("for the assembly of {day}", day=day) if outcome.title else _("if an assembly met on {day}", day=day)
+
+
+def _format_period(since: date, until: date | None) -> str:
+    if since == SINCE_ALWAYS:
+        return _("until {date}", date=format_date(until)) if until else _("from the start")
+    if until is None:
+        return _("from {day} on", day=format_date(since))
+    return _("from {first} to {last}", first=format_date(since), last=format_date(until))
 
 
 def _build_card(title: str, subtitle: str = "") -> CardPanel:
@@ -265,7 +292,9 @@ def _build_effect_entry(effect: StatuteEffect, question_number: int, highlighted
 def _build_entry(title: str, value: str, detail: str, *more: LayoutItem, pill: str = "") -> QFrame:
     frame = QFrame()
     frame.setProperty("hit", True)
-    head = row((label(title, "small", wrap=True), 1), *([Pill(pill, small=True)] if pill else []))
+    head = row((label(title, "small", wrap=True), 1))
+    if pill:
+        head.addWidget(Pill(pill, small=True))
     detail_labels = [label(detail, "small", wrap=True)] if detail else []
     frame.setLayout(
         column(head, label(value, "sub", wrap=True), *more, *detail_labels, spacing=2, margins=(12, 8, 8, 8))
