@@ -7,7 +7,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.models.voting import Resolution
-from secretariat.features.meetings.planning.rules import AgendaSuggestionKind
+from secretariat.features.meetings.planning.rules import parse_approved_meeting_id
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.rules.vote_enums import ResolutionState
@@ -20,11 +20,12 @@ def find_meeting_approved_by(session: Session, item: MeetingAgendaItem) -> Meeti
 
     This is the meeting that the item was suggested for, else the committee's previous one.
     """
-    kind, _colon, meeting_id = item.about.partition(":")
-    if kind == AgendaSuggestionKind.APPROVAL.value:
-        return session.get(Meeting, int(meeting_id))
+    meeting_id = parse_approved_meeting_id(item.about)
+    if meeting_id is not None:
+        return session.get(Meeting, meeting_id)
     if item.subject is not AgendaSubject.MINUTES:
         return None
+
     voting = session.get_one(Meeting, item.meeting_id)
     query = select(Meeting).where(
         Meeting.body_id == voting.body_id, Meeting.held_on < voting.held_on, Meeting.state.not_in(NO_DECISION_STATES)

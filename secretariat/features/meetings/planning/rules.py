@@ -285,6 +285,20 @@ class AgendaSuggestionKind(TextChoices):
 SUGGESTION_LABELS = get_choice_labels(AgendaSuggestionKind)
 
 
+def build_suggestion_key(kind: AgendaSuggestionKind, record_id: int) -> str:
+    """Build the key of a suggestion about a meeting, an item or a mandate. Agenda items store it in ``about``."""
+    return f"{kind.value}:{record_id}"
+
+
+def parse_approved_meeting_id(about: str) -> int | None:
+    """Return the id of the meeting that an agenda item was suggested to approve; None for any other item.
+
+    The item's ``about`` column, which holds the key of its suggestion, is the only stored link to that meeting.
+    """
+    kind, _colon, record_id = about.partition(":")
+    return int(record_id) if kind == AgendaSuggestionKind.APPROVAL.value else None
+
+
 def _build_items(part: AssemblyPart, *specs: _ItemSpec) -> tuple[DefaultAgendaItem, ...]:
     return tuple(
         DefaultAgendaItem(title=title, ballot=ballot, subject=subject, part=part) for title, ballot, subject in specs

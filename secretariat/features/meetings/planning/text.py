@@ -51,12 +51,14 @@ def format_late_warning(deadline: MeetingDeadline) -> str:
         return ""
     if deadline.step is PlanningStep.CANDIDACIES:
         return _("Under the statutes, the deadline for candidacies is {date}.", date=format_date(deadline.ruled_on))
+
     actual_notice = ngettext("{count} day", "{count} days", deadline.notice_given)
     required = ngettext("{count} month", "{count} months", deadline.months) if deadline.months else deadline.days
     if deadline.article:
         requirement = _("{article} requires {days}", article=format_article(deadline.article), days=required)
     else:
         requirement = _("the statutes require {days}", days=required)
+
     if deadline.status is DeadlineStatus.DONE:
         return _(
             "The convocation was sent too late. The notice was {given}, but {asks}.",
@@ -80,6 +82,7 @@ def format_deadline_rule(deadline: MeetingDeadline, held_on: date) -> str:
         return ""
     if deadline.is_chosen:
         return _("Date chosen for this meeting")
+
     days = _format_days(deadline.days, is_clear=deadline.is_clear)
     days = append_safety_day(days, deadline.is_cautious)
     text = _("{days} before {date}", days=days, date=format_date(held_on))
@@ -89,6 +92,7 @@ def format_deadline_rule(deadline: MeetingDeadline, held_on: date) -> str:
             text=text,
             date=format_short_day_month(deadline.raw_on),
         )
+
     if deadline.is_advisory and not deadline.article:
         return _("{text} (recommended)", text=text)
     return f"{text} ({deadline.article})" if deadline.article else text
@@ -118,6 +122,7 @@ def format_second_meeting_dates(second: SecondMeetingWindow) -> str:
             "Your statutes set no waiting period before a second meeting. The notice period is the same as for "
             "the first."
         )
+
     days = _format_days(second.gap_days, is_clear=second.is_clear)
     text = _(
         "{days} after {date}, that is from {earliest}",

@@ -31,6 +31,8 @@ _SIGNING_OFFICES = (
     MandateFunction.LEADER,
     MandateFunction.SECRETARY,
 )
+_DAY_MONTH_LENGTH = len("31/12")
+_DAYS_IN_YEAR = 365
 
 
 def build_short_minutes_document(
@@ -42,9 +44,11 @@ def build_short_minutes_document(
     if page.is_finished:
         signed_on = earlier[-1].signed_on
         earlier = earlier[:-1]
+
     parts = [*_iter_attendance_lines(page), page.quorum, *_iter_followed_lines(content), content.text.strip()]
     if page.elections:
         parts += ["## " + _("Election of officers"), *map(escape_markdown_paragraphs, page.elections)]
+
     state = _("Draft for review")
     signers = []
     if signed_on is not None:
@@ -54,15 +58,8 @@ def build_short_minutes_document(
             parts.append(_("Written in {city}, on {date}.", city=escape_markdown_inline(association.city), date=day))
         else:
             parts.append(_("Written on {date}.", date=day))
-        signers = [
-            DocumentSignatory(role=person.title, name=person.name)
-            for person in content.people
-            if person.is_present
-            and person.party_id is not None
-            and page.offices.get(person.party_id) in _SIGNING_OFFICES
-        ]
-        if not signers:
-            signers = [DocumentSignatory(role=_("Name and position of the signatory:"), name="", must_sign=True)]
+        signers = _list_signatories(page)
+
     return MinutesContent(
         letterhead=build_letterhead(association, logo),
         title=format_document_title(page),
@@ -72,6 +69,16 @@ def build_short_minutes_document(
         body="\n\n".join(filter(None, parts)) + "\n",
         signatories=tuple(signers),
     )
+
+
+def _list_signatories(page: ShortMinutesPage) -> list[DocumentSignatory]:
+    """List the presidents, leaders and secretaries who were present, or else one line to fill in by hand."""
+    signers = []
+    for person in page.content.people:
+        office = None if person.party_id is None else page.offices.get(person.party_id)
+        if person.is_present and office in _SIGNING_OFFICES:
+            signers.append(DocumentSignatory(role=person.title, name=person.name))
+    return signers or [DocumentSignatory(role=_("Name and position of the signatory:"), name="", must_sign=True)]
 
 
 def build_quotable_notes(document: MinutesContent, reference: str, page: ShortMinutesPage) -> QuotableMinutes:
@@ -104,7 +111,9 @@ def format_file_stem(page: ShortMinutesPage) -> str:
 def format_followed_heading(content: ShortMinutes) -> str:
     since = min(task.since for task in content.followed)
     day = format_short_date(since)
-    return _("Tasks to follow up since {date}", date=day[:5] if (content.held_on - since).days < 365 else day)
+    if (content.held_on - since).days < _DAYS_IN_YEAR:
+        day = day[:_DAY_MONTH_LENGTH]
+    return _("Tasks to follow up since {date}", date=day)
 
 
 def format_office(person: ListedPerson) -> str:
@@ -127,6 +136,7 @@ def _iter_attendance_lines(page: ShortMinutesPage) -> Iterator[str]:
             listed.append(replace(person, presence=AttendanceStatus.ABSENT, represented_by=""))
         else:
             listed.append(person)
+
     members = [person for person in listed if not person.is_guest]
     present = [person for person in members if person.is_present]
     guests = [person for person in listed if person.is_guest and person.is_present]
@@ -134,6 +144,7 @@ def _iter_attendance_lines(page: ShortMinutesPage) -> Iterator[str]:
     def select(presence: AttendanceStatus) -> list[ListedPerson]:
         return [person for person in listed if person.presence is presence]
 
+    # If no member is present, the guests are listed as the people present.
     for label, people in (
         (_("People present:"), present or guests),
         (_("People represented:"), select(AttendanceStatus.REPRESENTED)),
@@ -143,6 +154,7 @@ def _iter_attendance_lines(page: ShortMinutesPage) -> Iterator[str]:
     ):
         if people:
             yield f"**{label}** " + escape_markdown_inline(", ".join(map(_format_person, people)))
+
     for name, proxy in page.proxies:
         if proxy.waived is not None:
             yield escape_markdown_inline(format_overruled_proxy(name, _(WAIVABLE_DEFECTS[proxy.waived])))

@@ -23,12 +23,14 @@ def sync_linked_rows(
 ) -> None:
     """Add, change and delete rows after an edit. A row changed or deleted elsewhere stays so until its line changes."""
     links = minutes.links or {"decisions": [], "tasks": []}
+
     was_done = {task.id: task.is_done for task in old.followed}
     for followed in new.followed:
-        if followed.is_done != was_done.get(followed.id, followed.is_done) and (
-            task := unit.session.get(Task, followed.id)
-        ):
+        if followed.is_done == was_done.get(followed.id, followed.is_done):
+            continue
+        if task := unit.session.get(Task, followed.id):
             task.done_at = (task.done_at or unit.now) if followed.is_done else None
+
     minutes.links = {
         "decisions": list(_sync_decisions(unit, meeting, links["decisions"], old, new)),
         "tasks": list(_sync_tasks(unit, meeting, links["tasks"], old, new)),
@@ -39,16 +41,23 @@ def sync_linked_rows(
 def _sync_decisions(
     unit: WriteUnit, meeting: Meeting, ids: Sequence[int], old: ShortMinutes, new: ShortMinutes
 ) -> Iterator[int]:
+    """Store the decisions of the new text and yield their ids. ``ids`` are those of the old text, line by line."""
     before = read_decisions(old.text)[: len(ids)]
     after = read_decisions(new.text)
     pairs = pair_lines(before, after)
     series = format_decision_series(meeting.kind, meeting.held_on)
+
     for index, text in enumerate(after):
-        decision = unit.session.get(MeetingDecision, ids[pairs[index]]) if index in pairs else None
-        is_unchanged = index in pairs and before[pairs[index]] == text
-        if decision is None and is_unchanged:
-            yield ids[pairs[index]]
-            continue
+        old_index = pairs.get(index)
+        decision = None
+        is_unchanged = False
+        if old_index is not None:
+            decision = unit.session.get(MeetingDecision, ids[old_index])
+            is_unchanged = before[old_index] == text
+            if decision is None and is_unchanged:  # It was deleted elsewhere, and stays so.
+                yield ids[old_index]
+                continue
+
         decision = decision or MeetingDecision(meeting_id=meeting.id, body_id=meeting.body_id, reference="")
         if not is_unchanged:
             decision.text = text
@@ -57,6 +66,7 @@ def _sync_decisions(
         if not decision.reference.startswith(series):
             decision.reference = take_decision_reference(unit, meeting)
         yield unit.add(decision).id
+
     for index in set(range(len(ids))) - set(pairs.values()):
         if decision := unit.session.get(MeetingDecision, ids[index]):
             delete_decision(unit, decision)
@@ -65,18 +75,24 @@ def _sync_decisions(
 def _sync_tasks(
     unit: WriteUnit, meeting: Meeting, ids: Sequence[int], old: ShortMinutes, new: ShortMinutes
 ) -> Iterator[int]:
+    """Store the to-dos of the new text and yield their ids. ``ids`` are those of the old text, line by line."""
     before = read_todos(old)[: len(ids)]
     after = read_todos(new)
     pairs = pair_lines([line.text for line in before], [line.text for line in after])
+
     for index, line in enumerate(after):
-        if index in pairs and before[pairs[index]] == line:
-            yield ids[pairs[index]]
+        old_index = pairs.get(index)
+        if old_index is not None and before[old_index] == line:
+            yield ids[old_index]
             continue
-        task = (unit.session.get(Task, ids[pairs[index]]) if index in pairs else None) or Task(author=unit.actor)
+
+        task = None if old_index is None else unit.session.get(Task, ids[old_index])
+        task = task or Task(author=unit.actor)
         task.text = line.text
         task.assignee = line.person
         task.due_on = line.due_on
         task.meeting_id = meeting.id
         yield unit.add(task).id
+
     for index in set(range(len(ids))) - set(pairs.values()):
         delete_unless_used(unit, unit.session.get(Task, ids[index]))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, time, timedelta
-from typing import Any
+from typing import Any, NamedTuple
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -58,19 +58,23 @@ _KINDS = {CommitteeKind.BUREAU: MeetingKind.BUREAU, CommitteeKind.BOARD: Meeting
 _RECENT = timedelta(days=21)  # a meeting planned within this time is the one that the user comes to write up
 
 
+class _EarlierMeeting(NamedTuple):
+    meeting: Meeting
+    minutes: MeetingMinutes | None
+
+
 def load_bodies(session: Session) -> dict[MinutesBody, str]:
     """Load the committees with the title of their meetings, starting with the bureau and the board even if absent."""
     query = select(Committee).where(Committee.kind != CommitteeKind.ASSEMBLY).order_by(Committee.position, Committee.id)
     names = {
         MinutesBody(_KINDS.get(row.kind, MeetingKind.COMMISSION), row.id): row.name for row in session.scalars(query)
     }
-    usual = {
-        next((body for body in names if body.kind is kind), MinutesBody(kind, None)): title
-        for kind, title in (
-            (MeetingKind.BUREAU, _("Meeting of the bureau")),
-            (MeetingKind.BOARD, _("Meeting of the board")),
-        )
-    }
+
+    usual_titles = {MeetingKind.BUREAU: _("Meeting of the bureau"), MeetingKind.BOARD: _("Meeting of the board")}
+    usual = {}
+    for kind, title in usual_titles.items():
+        body = next((existing for existing in names if existing.kind is kind), MinutesBody(kind, None))
+        usual[body] = title
     return usual | {body: name for body, name in names.items() if body not in usual}
 
 
@@ -83,6 +87,7 @@ def load_new_page(session: Session, body: MinutesBody | None, day: date) -> Shor
         body = next((other for other in bodies if body_id and other.id == body_id), bodies[0])
     elif body.id is None:
         body = next(other for other in bodies if other.kind is body.kind)
+
     blank = Meeting(kind=body.kind, body_id=body.id or 0, held_on=day, rank=1, room="", street="", city="")
     return load_page(session, blank)
 
@@ -105,29 +110,33 @@ def load_page(session: Session, meeting: Meeting) -> ShortMinutesPage:
     versions = () if is_new else load_signed_document_rows(session, meeting)
     agenda = [] if is_new else load_agenda_records(session, meeting.id)
     earlier = _load_earlier_meetings(session, meeting)
-    seats = load_meeting_mandates(session, meeting)
+    mandates = load_meeting_mandates(session, meeting)
     last, last_minutes = earlier[-1] if earlier else (None, None)
-    model = last if is_new and last is not None else meeting
-    body = MinutesBody(meeting.kind, meeting.body_id or None)
+
     people = _load_or_propose_people(
-        session, meeting, seats, last, is_started=minutes is not None, is_signed=bool(versions)
+        session, meeting, mandates, last, is_started=minutes is not None, is_signed=bool(versions)
     )
     proxies = {} if is_new else _load_proxies(session, meeting)
     names = {person.party_id: person.name for person in people}
     people = [_add_holder(session, person, proxies.get(person.party_id), names) for person in people]
+
     if minutes and versions:
         followed = read_followed_tasks(minutes)
     else:
         followed = _load_followed_tasks(session, meeting, earlier)
+
+    body = MinutesBody(meeting.kind, meeting.body_id or None)
+    source = last if is_new and last is not None else meeting  # A new meeting takes the hour and place of the last.
     content = ShortMinutes(
         body=body,
         held_on=meeting.held_on,
-        starts=model.starts,
-        place=format_place(model),
+        starts=source.starts,
+        place=format_place(source),
         people=tuple(people),
         followed=followed,
         text=_format_agenda_headings(item.title for item in agenda) if minutes is None else minutes.body,
     )
+
     bodies = load_bodies(session)
     statutes = load_meeting_statutes(session, meeting)
     bodies.setdefault(body, meeting.title)
@@ -137,7 +146,7 @@ def load_page(session: Session, meeting: Meeting) -> ShortMinutesPage:
         content=content,
         bodies=tuple(bodies.items()),
         title=bodies[body],
-        offices={seat.person_id: seat.function for seat in reversed(seats)},
+        offices={mandate.person_id: mandate.function for mandate in reversed(mandates)},
         quorum=_format_quorum(session, meeting, people, proxies),
         proxies=tuple((names[giver_id], proxy) for giver_id, proxy in proxies.items() if giver_id in names),
         allows_proxies=statutes.sets_proxies or bool(proxies),
@@ -147,7 +156,7 @@ def load_page(session: Session, meeting: Meeting) -> ShortMinutesPage:
         versions=versions,
         has_former_identity=bool(versions) and has_association_changed(session, meeting.id),
         elections=tuple(elections.values()),
-        lists_only_officers=_is_board_of_officers(meeting, seats) and not earlier,
+        lists_only_officers=_is_board_of_officers(meeting, mandates) and not earlier,
         election_id=next(iter(elections), None),
         previous_text=last_minutes.body if last_minutes else "",
     )
@@ -156,7 +165,7 @@ def load_page(session: Session, meeting: Meeting) -> ShortMinutesPage:
 def _load_or_propose_people(
     session: Session,
     meeting: Meeting,
-    seats: list[MandateRow],
+    mandates: list[MandateRow],
     last: Meeting | None,
     *,
     is_started: bool,
@@ -165,7 +174,7 @@ def _load_or_propose_people(
     people = [] if meeting.id is None else _load_attendance(session, meeting)
     has_only_guests = all(person.is_guest for person in people)
     if not is_started or (has_only_guests and not is_signed):
-        return _propose_people(session, people, seats, last)
+        return _propose_people(session, people, mandates, last)
     return people
 
 
@@ -173,8 +182,8 @@ def _format_agenda_headings(titles: Iterable[str]) -> str:
     return "\n".join(f"## {rank}. {escape_markdown_inline(title)}\n" for rank, title in enumerate(titles, start=1))
 
 
-def _is_board_of_officers(meeting: Meeting, seats: Iterable[MandateRow]) -> bool:
-    return meeting.kind is MeetingKind.BOARD and {seat.body_kind for seat in seats} == {CommitteeKind.BUREAU}
+def _is_board_of_officers(meeting: Meeting, mandates: Iterable[MandateRow]) -> bool:
+    return meeting.kind is MeetingKind.BOARD and {mandate.body_kind for mandate in mandates} == {CommitteeKind.BUREAU}
 
 
 @document_language()
@@ -189,7 +198,7 @@ def format_place(meeting: Meeting) -> str:
     return ", ".join(part for part in (meeting.room, meeting.street, meeting.city) if part)
 
 
-def _load_earlier_meetings(session: Session, meeting: Meeting) -> list[tuple[Meeting, MeetingMinutes | None]]:
+def _load_earlier_meetings(session: Session, meeting: Meeting) -> list[_EarlierMeeting]:
     """Load the committee's meetings before this one with their minutes, oldest first."""
     query = (
         select(Meeting, MeetingMinutes)
@@ -199,7 +208,7 @@ def _load_earlier_meetings(session: Session, meeting: Meeting) -> list[tuple[Mee
         .order_by(Meeting.held_on, Meeting.id)
     )
     return [
-        (other, minutes)
+        _EarlierMeeting(other, minutes)
         for other, minutes in session.execute(query)
         if meeting.id is None or (other.held_on, other.id) < (meeting.held_on, meeting.id)
     ]
@@ -239,27 +248,28 @@ def _add_holder(
 
 
 def _propose_people(
-    session: Session, recorded: Sequence[ListedPerson], seats: Sequence[MandateRow], last: Meeting | None
+    session: Session, recorded: Sequence[ListedPerson], mandates: Sequence[MandateRow], last: Meeting | None
 ) -> list[ListedPerson]:
     """List the sitting members, or else the people of the last meeting, as present unless recorded otherwise."""
     expected = [
         ListedPerson(
-            name=seat.person,
-            party_id=seat.person_id,
-            title=neutralise_title(seat.title, session.get_one(Party, seat.person_id).civility),
+            name=mandate.person,
+            party_id=mandate.person_id,
+            title=neutralise_title(mandate.title, session.get_one(Party, mandate.person_id).civility),
         )
-        for seat in seats
+        for mandate in mandates
     ]
     if not expected and last is not None and not recorded:
         expected = [
             replace(
                 person,
-                party_id=person.party_id and resolve_merged_party_id(session, person.party_id),
+                party_id=resolve_merged_party_id(session, person.party_id) if person.party_id else None,
                 presence=AttendanceStatus.PRESENT,
                 represented_by="",
             )
             for person in _load_attendance(session, last)
         ]
+
     people: dict[int | str, ListedPerson] = {}
     for person in expected:
         people.setdefault(person.key, person)
@@ -271,20 +281,25 @@ def _propose_people(
 
 def read_followed_tasks(minutes: MeetingMinutes) -> tuple[FollowedTask, ...]:
     """Return the earlier to-dos as they stood when these minutes were last saved."""
+    return _parse_followed_tasks((minutes.links or {}).get("followed", ()))
+
+
+def _parse_followed_tasks(stored: Iterable[Sequence[Any]]) -> tuple[FollowedTask, ...]:
     return tuple(
         FollowedTask(id=id_, text=text, since=date.fromisoformat(since), is_done=is_done)
-        for id_, text, since, is_done in (minutes.links or {}).get("followed", ())
+        for id_, text, since, is_done in stored
     )
 
 
 def _load_followed_tasks(
-    session: Session, meeting: Meeting, earlier: Sequence[tuple[Meeting, MeetingMinutes | None]]
+    session: Session, meeting: Meeting, earlier: Sequence[_EarlierMeeting]
 ) -> tuple[FollowedTask, ...]:
     """Load the to-dos of earlier meetings, until one of them has reported them as done."""
-    reported = {
-        task.id for _other, minutes in earlier if minutes for task in read_followed_tasks(minutes) if task.is_done
-    }
-    last_held_on = earlier[-1][0].held_on if earlier else date.min
+    reported: set[int] = set()
+    for _meeting, minutes in earlier:
+        if minutes:
+            reported.update(task.id for task in read_followed_tasks(minutes) if task.is_done)
+    last_held_on = earlier[-1].meeting.held_on if earlier else date.min
 
     def is_settled(task: Task) -> bool:
         if task.done_at is None:
@@ -306,6 +321,7 @@ def _format_quorum(
     figures = compute_quorum_figures(build_roll_entries(members), load_meeting_statutes(session, meeting))
     if figures.threshold is None or not members:
         return ""
+
     by_id = {person.party_id: person for person in members if person.party_id is not None}
     present = {party_id: ParticipationMode.ROOM for party_id, person in by_id.items() if person.is_present}
     holders = {proxy.giver_id: proxy.holder_id for proxy in proxies.values() if proxy.standing in VALID_PROXY_STATUSES}
@@ -313,6 +329,7 @@ def _format_quorum(
         names = {by_id[party_id].name for party_id in present}
         holders = {party_id: None for party_id, person in by_id.items() if person.represented_by in names}
     count = count_quorum(figures, dict.fromkeys(by_id, 1), present, holders)
+
     values = {"counted": count.counted, "base": count.base, "needed": count.threshold}
     if count.is_reached:
         return _("The quorum is reached: {counted} of {base} ({needed} required).", **values)
@@ -358,25 +375,24 @@ def load_last_version(session: Session, meeting: Meeting, body: MinutesBody) -> 
     """Load the content of short minutes as they were last finished."""
     signed = load_last_content(session, meeting.id)
     facts = signed["facts"]
+    people = tuple(
+        ListedPerson(
+            name=name,
+            party_id=id_,
+            title=title,
+            is_guest=is_guest,
+            presence=AttendanceStatus(presence),
+            represented_by=holder,
+        )
+        for id_, (name, title, is_guest, presence, holder) in zip(signed["party_ids"], facts["people"], strict=True)
+    )
+
     return ShortMinutes(
         body=body,
         held_on=date.fromisoformat(facts["held_on"]),
         starts=time.fromisoformat(facts["starts"]) if facts["starts"] else None,
         place=facts["place"],
-        people=tuple(
-            ListedPerson(
-                name=name,
-                party_id=id_,
-                title=title,
-                is_guest=is_guest,
-                presence=AttendanceStatus(presence),
-                represented_by=holder,
-            )
-            for id_, (name, title, is_guest, presence, holder) in zip(signed["party_ids"], facts["people"], strict=True)
-        ),
-        followed=tuple(
-            FollowedTask(id=id_, text=text, since=date.fromisoformat(since), is_done=is_done)
-            for id_, text, since, is_done in facts["followed"]
-        ),
+        people=people,
+        followed=_parse_followed_tasks(facts["followed"]),
         text=facts["minutes"]["body"],
     )

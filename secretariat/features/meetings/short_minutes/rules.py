@@ -18,9 +18,9 @@ from secretariat.features.tasks.rules.tasks import MAX_TASK_LENGTH
 DECISION_MARK = "✓"
 TODO_MARK = "→"
 _LABEL = re.compile(r"[✓✔→\s]*(?:(?P<decision>d[ée]cision)|[àa]\s+faire|to[\s-]do)\s*:\s*", re.IGNORECASE)
-_TOPIC = re.compile(r"(\d{1,2})\s?[.)/–-]\s+\D.{0,88}(?<![.,;])")
+_TOPIC = re.compile(r"(?P<number>\d{1,2})\s?[.)/–-]\s+\D.{0,88}(?<![.,;])")
 _BULLET = re.compile(r"^\s*(?:[-+*]|\d+[.)])\s+")
-_INLINE_MARKUP = re.compile(r"\\(.)|\[([^\]]*)\]\([^)]*\)|[*_]+")
+_INLINE_MARKUP = re.compile(r"\\(?P<escaped>.)|\[(?P<link_text>[^\]]*)\]\([^)]*\)|[*_]+")
 _DUE = re.compile(
     r"[,\s]*\b(?:avant|pour|d['’]ici|by|before)\s+(?:(?:le|au)\s+)?"
     r"(?P<day>(?:[^\W\d]+\s+)?\d{1,2}(?:/\d{1,2}(?:/\d{2,4})?|(?:er)?\s+[^\W\d]{3,}\.?(?:\s+\d{4})?))[\s.]*$",
@@ -51,14 +51,22 @@ def find_line_mark(line: str) -> str:
 def read_topic_number(line: str) -> int | None:
     """Return the number of a plain line such as « 1. Concert », or None for any other line, a sentence included."""
     match = _TOPIC.fullmatch(line.strip())
-    return int(match[1]) if match else None
+    return int(match["number"]) if match else None
 
 
 def _iter_marked_lines(markdown: str, mark: str) -> Iterator[str]:
     for line in markdown.splitlines():
-        plain = _INLINE_MARKUP.sub(lambda match: match[1] or match[2] or "", _BULLET.sub("", line)).rstrip("\\")
-        if find_line_mark(plain) == mark and (text := collapse_spaces(_LABEL.sub("", plain, count=1))):
+        plain = _strip_markup(line)
+        if find_line_mark(plain) != mark:
+            continue
+        if text := collapse_spaces(_LABEL.sub("", plain, count=1)):
             yield text
+
+
+def _strip_markup(line: str) -> str:
+    without_bullet = _BULLET.sub("", line)
+    plain = _INLINE_MARKUP.sub(lambda match: match["escaped"] or match["link_text"] or "", without_bullet)
+    return plain.rstrip("\\")
 
 
 def read_decisions(markdown: str) -> list[str]:
@@ -72,12 +80,14 @@ def read_todos(content: ShortMinutes) -> list[TodoLine]:
 
 def _read_todo(text: str, content: ShortMinutes) -> TodoLine:
     due_on = None
-    if (match := _DUE.search(text)) and match.start():
+    match = _DUE.search(text)
+    if match and match.start() > 0:
         try:
             due_on = parse_date(match["day"], DateTense.COMING, content.held_on)
             text = text[: match.start()]
         except UserError:
             due_on = None
+
     text = text.rstrip(". ") or text
     text = text if len(text) <= MAX_TASK_LENGTH else f"{text[: MAX_TASK_LENGTH - 1]}…"
     return TodoLine(text[0].upper() + text[1:], _find_person(text, content.people), due_on)
@@ -89,12 +99,17 @@ def _find_person(text: str, people: Sequence[ListedPerson]) -> str:
     for with_family_name in (True, False):
         names = []
         for person in people:
-            name = re.escape(normalize(person.name if with_family_name else person.name.partition(" ")[0]))
-            if re.search(rf"^{name}(?![\w-])(?!\s*(?:et |ou |and |or |[,&/]))|\({name}\)$", line):
+            given_name, _space, _family_name = person.name.partition(" ")
+            name = re.escape(normalize(person.name if with_family_name else given_name))
+            alone_at_start = rf"^{name}(?![\w-])(?!\s*(?:et |ou |and |or |[,&/]))"
+            in_brackets_at_end = rf"\({name}\)$"
+            if re.search(f"{alone_at_start}|{in_brackets_at_end}", line):
                 names.append(person.name)
+
         if names:
             # « Catherine Roux » is not the Catherine of the list.
-            is_namesake = not with_family_name and not line.endswith(")") and "".join(text.split()[1:2]).istitle()
+            second_word = "".join(text.split()[1:2])
+            is_namesake = not with_family_name and not line.endswith(")") and second_word.istitle()
             return names[0] if len(names) == 1 and not is_namesake else ""
     return ""
 
@@ -106,14 +121,17 @@ def pair_lines(old: Sequence[str], new: Sequence[str]) -> dict[int, int]:
         ratio = SequenceMatcher(None, before, after, autojunk=False).ratio()
         return max(ratio, _MIN_SIMILARITY) if after.startswith(before) or before.startswith(after) else ratio
 
-    scores = (
-        (-compute_similarity(before, after), new_index, old_index)
-        for new_index, after in enumerate(new)
-        for old_index, before in enumerate(old)
-    )
+    candidates = []
+    for new_index, after in enumerate(new):
+        for old_index, before in enumerate(old):
+            similarity = compute_similarity(before, after)
+            if similarity >= _MIN_SIMILARITY:
+                candidates.append((-similarity, new_index, old_index))
+
+    # The most similar lines are paired first.
     pairs: dict[int, int] = {}
-    for score, new_index, old_index in sorted(scores):
-        if -score >= _MIN_SIMILARITY and new_index not in pairs and old_index not in pairs.values():
+    for _order, new_index, old_index in sorted(candidates):
+        if new_index not in pairs and old_index not in pairs.values():
             pairs[new_index] = old_index
     return pairs
 

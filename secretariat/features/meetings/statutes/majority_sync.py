@@ -22,31 +22,37 @@ def build_rules_notices(unit: WriteUnit) -> Iterator[str]:
     Yields a notice for each resolution that keeps its majority, changes its result or now needs a secret ballot.
     """
     session = unit.session
-    for item_id, (before, _after) in unit.find_changed_rows(
-        MeetingAgendaItem, MeetingAgendaItem.subject.key, MeetingAgendaItem.part.key
-    ).items():
+    changed = unit.find_changed_rows(MeetingAgendaItem, MeetingAgendaItem.subject.key, MeetingAgendaItem.part.key)
+    for item_id, (before, _after) in changed.items():
         if not before:
             continue
+
         from secretariat.features.meetings.voting.service.resolution_setup import set_majority_rule
         from secretariat.features.meetings.voting.service.vote_recalculation import decide_typed_up_vote_again
 
         item = unit.get(MeetingAgendaItem, item_id)
         meeting = unit.get(Meeting, item.meeting_id)
-        subject = AgendaSubject(before.get("subject", item.subject))
+        former_subject = AgendaSubject(before.get("subject", item.subject))
         for resolution in load_resolutions(session, meeting.id):
             if resolution.agenda_item_id != item_id or resolution.subject is not item.subject:
                 continue
-            former = build_majority_rule(load_statutes_for_subject(session, meeting, resolution.part, subject))
+
+            former_rule = build_majority_rule(
+                load_statutes_for_subject(session, meeting, resolution.part, former_subject)
+            )
             follows_item = not resolution.is_recorded_live and not resolution.result_text
             was_in_part = resolution.part is AssemblyPart(before.get("part", item.part))
             if follows_item and was_in_part and meeting.kind is MeetingKind.MIXED:
                 resolution.part = item.part
+
             statutes = load_statutes_for_subject(session, meeting, resolution.part, item.subject)
-            if follows_item and get_resolution_rule(resolution) == former:
-                set_majority_rule(resolution, build_majority_rule(statutes))
+            new_rule = build_majority_rule(statutes)
+            if follows_item and get_resolution_rule(resolution) == former_rule:
+                set_majority_rule(resolution, new_rule)
                 yield from decide_typed_up_vote_again(unit, meeting, resolution)
-            elif former != build_majority_rule(statutes) != get_resolution_rule(resolution):
+            elif new_rule not in (former_rule, get_resolution_rule(resolution)):
                 yield _("The majority of resolution {number} was not changed. Check it.", number=resolution.number)
+
             wants_secret = statutes.statutes_vote_secret and item.subject is AgendaSubject.STATUTES
             is_pending = resolution.state is ResolutionState.PENDING
             if wants_secret and is_pending and resolution.method is not VoteProcedure.SECRET:
@@ -54,4 +60,5 @@ def build_rules_notices(unit: WriteUnit) -> Iterator[str]:
                     "The statutes require a secret ballot for resolution {number}. Change its voting method.",
                     number=resolution.number,
                 )
+
     session.flush()

@@ -35,6 +35,7 @@ from secretariat.features.meetings.rules.states import LOCKED_MINUTES, AssemblyP
 from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
 from secretariat.features.meetings.statutes.rows import (
+    DraftMeeting,
     StatuteEffect,
     StatuteEffectsPreview,
     StatutesAdoption,
@@ -66,6 +67,7 @@ def load_interview(session: Session, today: date) -> StatutesInterview:
     recorded = association_queries.load_statute_rows(session)
     body = find_committee_by_kind(session, CommitteeKind.BOARD)
     board = {name: getattr(body, name) for name in BOARD.names if name not in PARAMETERS_BY_NAME} if body else {}
+
     histories = {}
     for question in QUESTIONS:
         question_rules = filter_question_rules(question, recorded)
@@ -73,21 +75,24 @@ def load_interview(session: Session, today: date) -> StatutesInterview:
         histories[question.key] = tuple(
             replace(build_answer(question, question_rules, day, board), since=day) for day in days
         )
+
     answer_dates = [rule.effective_on for rule in recorded if (rule.meeting_kind, rule.name) in INTERVIEW_RULE_KEYS]
     questions = list_questions(association_queries.load_member_kind(session))
     answers = {key: build_answer(question, recorded, date.max, board) for key, question in questions.items()}
     ordinary, extra, board_rules = (resolve_statutes(recorded, kind, date.max) for kind in _KINDS)
+    answered_keys = [key for key, answer in answers.items() if answer.since]
+
     return StatutesInterview(
         today=today,
         since=max(answer_dates, default=SINCE_ALWAYS),
         answers=answers,
         histories=histories,
-        useless=find_inapplicable_questions(
-            ordinary, extra, board_rules, [key for key, answer in answers.items() if answer.since]
-        ),
+        inapplicable=find_inapplicable_questions(ordinary, extra, board_rules, answered_keys),
         board=board,
         adoptions=_load_adoptions(session),
-        drafts=tuple((meeting.title, meeting.held_on, meeting.kind) for meeting in load_unfrozen_meetings(session)),
+        drafts=tuple(
+            DraftMeeting(meeting.title, meeting.held_on, meeting.kind) for meeting in load_unfrozen_meetings(session)
+        ),
     )
 
 
@@ -134,6 +139,7 @@ def load_meetings_before_statutes(session: Session, first_on: date) -> list[Meet
         first = resolve_statutes(recorded, meeting.kind, first_on)
         if meeting.held_on < first_on:
             return first != resolve_statutes(recorded, meeting.kind, meeting.held_on)
+
         if first_on != SINCE_ALWAYS or meeting.statutes is None or meeting.state is MeetingState.CLOSED:
             return False
         frozen = Statutes.from_json(meeting.statutes)
@@ -157,10 +163,12 @@ def _load_adoptions(session: Session) -> tuple[StatutesAdoption, ...]:
         if resolution.subject is AgendaSubject.STATUTES:
             numbers.setdefault(resolution.meeting_id, resolution.number)
 
-    held = select(Meeting.id, Meeting.held_on).order_by(Meeting.held_on.desc(), Meeting.id.desc())
-    held = held.where(Meeting.kind.in_(ASSEMBLIES), Meeting.state.in_((MeetingState.OPEN, MeetingState.CLOSED)))
+    assemblies = select(Meeting.id, Meeting.held_on).order_by(Meeting.held_on.desc(), Meeting.id.desc())
+    assemblies = assemblies.where(
+        Meeting.kind.in_(ASSEMBLIES), Meeting.state.in_((MeetingState.OPEN, MeetingState.CLOSED))
+    )
     return tuple(
-        StatutesAdoption(meeting_id=id_, held_on=on, number=numbers.get(id_)) for id_, on in session.execute(held)
+        StatutesAdoption(meeting_id=id_, held_on=on, number=numbers.get(id_)) for id_, on in session.execute(assemblies)
     )
 
 
@@ -170,9 +178,10 @@ def load_statutes_passages(session: Session) -> StatutesText | None:
     if text is None:
         return None
     sentences = split_statutes_sentences(text.pages)
-    passages = {
-        question.key: passage for question in QUESTIONS if (passage := find_statutes_passage(question, sentences))
-    }
+    passages = {}
+    for question in QUESTIONS:
+        if passage := find_statutes_passage(question, sentences):
+            passages[question.key] = passage
     return StatutesText(file_name=text.file_name, has_text=bool(sentences), passages=passages)
 
 
@@ -184,22 +193,23 @@ def preview_answer_effects(
     A past ``since`` counts as today. If no assembly is planned, one is assumed 45 days later.
     """
     recorded = association_queries.load_statute_rows(session)
-    coming = (
-        draft
-        for draft in load_unfrozen_meetings(session)
-        if draft.kind in ASSEMBLIES and draft.held_on >= max(today, since)
-    )
-    meeting = next(coming, None)
-    held_on = meeting.held_on if meeting else max(today, since) + _ASSUMED_DELAY
+    earliest_on = max(today, since)
+    drafts = load_unfrozen_meetings(session)
+    meeting = next((draft for draft in drafts if draft.kind in ASSEMBLIES and draft.held_on >= earliest_on), None)
+    held_on = meeting.held_on if meeting else earliest_on + _ASSUMED_DELAY
+
     calculator = _EffectsCalculator(session, today)
     before = calculator.compute_for_rules(recorded, held_on, meeting)
+
     assemblies = select(Meeting).where(Meeting.kind.in_(ASSEMBLIES), Meeting.state != MeetingState.CANCELLED)
     latest = session.scalars(assemblies.order_by(Meeting.held_on.desc())).all()
     last = next((assembly for assembly in latest if assembly.statutes is not None), None)
+
     if answer is None:
         after = before
     else:
         after = calculator.compute_for_rules((*recorded, *answer.iter_rule_commands()), held_on, meeting)
+
     return StatuteEffectsPreview(
         title=meeting.title if meeting else "",
         held_on=held_on,
@@ -230,11 +240,10 @@ class _EffectsCalculator:
 
     def compute_for_meeting(self, meeting: Meeting) -> dict[str, StatuteEffect]:
         """Compute the effects of the rules frozen in a convened assembly."""
-        own = load_meeting_statutes(self._session, meeting)
+        ordinary = load_meeting_statutes(self._session, meeting)
         board = association_queries.load_statutes_on(self._session, MeetingKind.BOARD, meeting.held_on)
-        return self._compute_effects(
-            meeting, own, load_statutes_for_part(self._session, meeting, AssemblyPart.EXTRAORDINARY), board
-        )
+        extra = load_statutes_for_part(self._session, meeting, AssemblyPart.EXTRAORDINARY)
+        return self._compute_effects(meeting, ordinary, extra, board)
 
     def _compute_effects(
         self, meeting: Meeting, ordinary: Statutes, extra: Statutes, board: Statutes

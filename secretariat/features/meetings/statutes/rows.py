@@ -6,7 +6,7 @@ import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date
-from typing import Any
+from typing import Any, NamedTuple
 
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.statutes.rules.interview import StatuteAnswer
@@ -22,11 +22,19 @@ class StatutesAdoption:
     number: int | None
 
 
+class DraftMeeting(NamedTuple):
+    """Describe a meeting that has no snapshot of the statutes yet."""
+
+    title: str
+    held_on: date
+    kind: MeetingKind
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StatutesInterview:
     """Hold the answers by question key, with their ``histories``, latest first.
 
-    ``since`` is the default effective date of new answers. ``useless`` explains why a question needs no answer.
+    ``since`` is the default effective date of new answers. ``inapplicable`` explains why a question needs no answer.
     ``board`` holds the seats and term of the board. ``drafts`` lists the meetings that rule changes still affect.
     """
 
@@ -34,23 +42,25 @@ class StatutesInterview:
     since: date
     answers: Mapping[str, StatuteAnswer]
     histories: Mapping[str, tuple[StatuteAnswer, ...]]
-    useless: Mapping[str, str]
+    inapplicable: Mapping[str, str]
     board: Mapping[str, Any]
     adoptions: tuple[StatutesAdoption, ...]
-    drafts: tuple[tuple[str, date, MeetingKind], ...]
+    drafts: tuple[DraftMeeting, ...]
 
     def find_questions_citing(self, article: str) -> list[str]:
         """Return the keys of the questions whose answer cites an article, e.g. « 12 » or « art. 12 »."""
         number = re.sub(r"(?i)^art(?:icle|\.)?\s*", "", article.strip())
+        if not number:
+            return []
+
+        # Neither an article of the internal rules (« RI 12 ») nor a subdivision (« 3.12 »).
         cited = re.compile(rf"(?<!\w)(?<!RI )(?<!\d\.){re.escape(number)}(?!\w)")
-        return [
-            key for key, answer in self.answers.items() if number and any(map(cited.search, answer.articles.values()))
-        ]
+        return [key for key, answer in self.answers.items() if any(map(cited.search, answer.articles.values()))]
 
     def unanswered_keys(self, since: date = date.min) -> list[str]:
         """Return the keys of the relevant questions with no answer dated ``since`` or later."""
         waiting = (key for key, answer in self.answers.items() if answer.since is None or answer.since < since)
-        return [key for key in waiting if key not in self.useless]
+        return [key for key in waiting if key not in self.inapplicable]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

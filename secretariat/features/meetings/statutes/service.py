@@ -15,6 +15,7 @@ from secretariat.db.attachments import check_attachment_size, store_attachment
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import BaseService, query_method
+from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.models import StatuteParameter, StatuteText
 from secretariat.features.association.queries import load_today
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS, select_rules_in_force
@@ -54,7 +55,10 @@ class StatutesService(BaseService):
         """Return the latest PDF of the statutes, rewritten to be safe to display; empty if there is none."""
         with self._store.read() as unit:
             file = association_queries.load_statutes_file(unit.session, date.max)
-        return sanitize_pdf(file[1]) if file else b""
+        if not file:
+            return b""
+        _name, content = file
+        return sanitize_pdf(content)
 
     def interview(self) -> StatutesInterview:
         """Load every question about the statutes with its recorded answers."""
@@ -72,7 +76,7 @@ class StatutesService(BaseService):
     def record_answer(self, command: AnswerQuestion) -> None:
         """Record an answer about the statutes, replacing any answer with the same effective date.
 
-        Meetings already convened keep their rules.
+        Meetings already convened keep their rules. Raises ``ValidationError`` if a rule does not accept its value.
         """
         question = QUESTIONS_BY_KEY[command.question]
         with (
@@ -80,17 +84,16 @@ class StatutesService(BaseService):
             sync_resolution_rules(unit),
         ):
             recorded = association_queries.load_statute_rows(unit.session)
-            # An optional sentence that was never added need not be recorded as unspecified.
-            save_statute_rules(
-                unit,
-                (
-                    rule
-                    for rule in command.iter_rule_commands()
-                    if not rule.is_silent
-                    or (rule.meeting_kind is question.main.kind and rule.name in question.main.names)
-                    or rule.name in select_rules_in_force(recorded, rule.meeting_kind, command.effective_on)
-                ),
-            )
+
+            def must_record(rule: SetStatute) -> bool:
+                # An optional sentence that was never added need not be recorded as unspecified.
+                is_main = rule.meeting_kind is question.main.kind and rule.name in question.main.names
+                if is_main or not rule.is_silent:
+                    return True
+                return rule.name in select_rules_in_force(recorded, rule.meeting_kind, command.effective_on)
+
+            save_statute_rules(unit, filter(must_record, command.iter_rule_commands()))
+
             if board_values := command.board_values():
                 board = get_or_create_committee(unit, CommitteeKind.BOARD)
                 for name, value in board_values.items():
@@ -98,10 +101,10 @@ class StatutesService(BaseService):
 
     def delete_answer(self, question: str, effective_on: date) -> None:
         """Delete a question's answer of one date, so that the previous answer or the law applies again."""
-        slots = {(line.kind, name) for line in QUESTIONS_BY_KEY[question].lines for name in line.names}
+        rule_keys = QUESTIONS_BY_KEY[question].rule_keys
         with self._store.write(N_("Rule of the statutes removed")) as unit, sync_resolution_rules(unit):
             for row in _load_parameters(unit, effective_on):
-                if (row.meeting_kind, row.name) in slots:
+                if (row.meeting_kind, row.name) in rule_keys:
                     unit.delete(row)
 
     def change_effective_date(self, from_on: date, to_on: date) -> None:
@@ -116,15 +119,21 @@ class StatutesService(BaseService):
             moved = [
                 row for row in _load_parameters(unit, from_on) if (row.meeting_kind, row.name) in INTERVIEW_RULE_KEYS
             ]
-            slots = {(row.meeting_kind, row.name) for row in moved}
+
+            rule_keys = {(row.meeting_kind, row.name) for row in moved}
             first, last = sorted((from_on, to_on))
             for other in association_queries.load_statute_rows(unit.session):
                 other_date = other.effective_on
-                if (other.meeting_kind, other.name) in slots and first <= other_date <= last and other_date != from_on:
+                if (
+                    (other.meeting_kind, other.name) in rule_keys
+                    and first <= other_date <= last
+                    and other_date != from_on
+                ):
                     raise EffectiveDateConflictError(
                         N_("Other statutes have been in force since {day}. Choose another date."),
                         day=format_date(other_date),
                     )
+
             for row in moved:
                 row.effective_on = to_on
             text = _find_statute_text(unit, from_on)
@@ -134,18 +143,25 @@ class StatutesService(BaseService):
     def apply_since_always(self) -> None:
         """Make the first statutes and their PDF hold since always, for the earlier meetings not yet opened too."""
         with self._store.write(N_("Statutes applied to earlier meetings")) as unit:
-            if (first_on := queries.find_first_statutes_date(unit.session)) is None:
+            first_on = queries.find_first_statutes_date(unit.session)
+            if first_on is None:
                 return
+
             earlier = queries.load_meetings_before_statutes(unit.session, first_on)
             frozen = [meeting for meeting in earlier if meeting.statutes is not None]
+
             with sync_resolution_rules(unit, frozen):
                 query = select(StatuteParameter).where(StatuteParameter.effective_on <= first_on)
                 latest_first = unit.session.scalars(query.order_by(StatuteParameter.effective_on.desc()))
-                for row in {(row.meeting_kind, row.name): row for row in latest_first}.values():
+                # Later rows of the query replace earlier ones, which leaves the oldest row of each rule.
+                oldest = {(row.meeting_kind, row.name): row for row in latest_first}
+                for row in oldest.values():
                     row.effective_on = SINCE_ALWAYS
+
                 text = unit.session.scalar(select(StatuteText).order_by(StatuteText.effective_on).limit(1))
                 if text is not None and text.effective_on <= first_on:
                     text.effective_on = SINCE_ALWAYS
+
                 unit.session.flush()
                 for meeting in frozen:
                     meeting.statutes = None
@@ -189,14 +205,13 @@ def sync_resolution_rules(unit: WriteUnit, convened: Sequence[Meeting] = ()) -> 
 
     def load_default_rules() -> dict[Resolution, MajorityRule]:
         session = unit.session
-        return {
-            resolution: build_majority_rule(
-                load_statutes_for_subject(session, meeting, resolution.part, resolution.subject)
-            )
-            for meeting in (*queries.load_unfrozen_meetings(session), *convened)
-            for resolution in load_resolutions(session, meeting.id)
-            if resolution.state is ResolutionState.PENDING
-        }
+        rules = {}
+        for meeting in (*queries.load_unfrozen_meetings(session), *convened):
+            for resolution in load_resolutions(session, meeting.id):
+                if resolution.state is ResolutionState.PENDING:
+                    statutes = load_statutes_for_subject(session, meeting, resolution.part, resolution.subject)
+                    rules[resolution] = build_majority_rule(statutes)
+        return rules
 
     today = load_today(unit)
     past_statutes = {
@@ -206,9 +221,11 @@ def sync_resolution_rules(unit: WriteUnit, convened: Sequence[Meeting] = ()) -> 
     }
     before = load_default_rules()
     yield
+
     unit.session.flush()
     for resolution, rule in load_default_rules().items():
-        if get_resolution_rule(resolution) == before[resolution] != rule:
+        has_default_rule = get_resolution_rule(resolution) == before[resolution]
+        if has_default_rule and rule != before[resolution]:
             set_majority_rule(resolution, rule)
 
     for meeting, former in past_statutes.items():

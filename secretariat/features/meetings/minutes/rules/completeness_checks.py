@@ -9,7 +9,6 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from functools import partial
 from textwrap import shorten
-from typing import NamedTuple
 
 from secretariat.core.i18n import N_, Reason, _, for_document
 from secretariat.core.locale_formatting import format_date, format_time
@@ -117,7 +116,8 @@ class MinutesCheck:
         return capitalise_first(_(message, **values))
 
 
-class UndeclaredWinner(NamedTuple):
+@dataclass(frozen=True, slots=True)
+class UndeclaredWinner:
     """Name an elected person who lacks a detail that the prefecture requires, and the member whose record shows her."""
 
     member_id: int
@@ -125,7 +125,8 @@ class UndeclaredWinner(NamedTuple):
     person_id: int
 
 
-class IneligibleWinner(NamedTuple):
+@dataclass(frozen=True, slots=True)
+class IneligibleWinner:
     """Name an elected person who has eligibility warnings, and the member whose record shows her."""
 
     member_id: int
@@ -629,14 +630,14 @@ def _iter_winner_checks(
     if fact.is_secret:
         yield advised
 
-    for record_id, name, reasons in context.ineligible.get(fact.id, ()):
+    for winner in context.ineligible.get(fact.id, ()):
         yield replace(
             advised,
-            reason=(N_("the eligibility of {name}"), {"name": name}),
+            reason=(N_("the eligibility of {name}"), {"name": winner.name}),
             is_met=False,
             goal=MinutesFixTarget.PERSON,
-            subject_id=record_id,
-            hint=_format_item_hint(item, reasons),
+            subject_id=winner.member_id,
+            hint=_format_item_hint(item, winner.reasons),
         )
 
     if fact.elected:

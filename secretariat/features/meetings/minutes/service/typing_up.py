@@ -129,8 +129,8 @@ class TypedUpActions(MinutesTextActions):
     def remove_topic(self, item_id: int) -> None:
         """Delete an agenda item with the votes typed up under it. Its notes and typed text stay in the minutes.
 
-        Raises ``VoteStateError`` if one of its votes was recorded live or has imported ballots, and ``UserError`` if
-        the agenda can no longer change.
+        Raises ``VoteStateError`` if one of its votes was recorded live or has imported ballots, and
+        ``AgendaFixedError`` at a second meeting.
         """
         with self._store.write() as unit:
             meeting, item = _clear_item(unit, item_id, N_("Agenda item “{title}” removed"))

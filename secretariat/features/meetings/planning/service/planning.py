@@ -20,6 +20,7 @@ from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.association.rules.financial_years import FinancialYears
 from secretariat.features.committees.models import Mandate
 from secretariat.features.committees.queries.mandates import load_mandate_rows
+from secretariat.features.committees.rows import MandateRow
 from secretariat.features.committees.rules import CommitteeKind, MandateOrigin
 from secretariat.features.meetings.decisions.queries import load_earlier_tasks
 from secretariat.features.meetings.decisions.text import format_task_line
@@ -36,6 +37,7 @@ from secretariat.features.meetings.planning.rules import (
     DEFAULT_AGENDAS,
     PREVIOUS_MINUTES,
     AgendaSuggestionKind,
+    build_suggestion_key,
     compute_agenda_years,
 )
 from secretariat.features.meetings.planning.service.reconvene_after_failed_quorum import create_second_meeting
@@ -64,6 +66,7 @@ _UNAPPROVED_STATES = (MinutesState.DRAFT, MinutesState.SIGNED, MinutesState.SEAL
 _APPROVAL_DAYS = 2 * 366  # Older minutes are left alone, or entering the rule would put them all on the agenda.
 _UNDECIDED = frozenset({ResolutionState.PENDING, ResolutionState.OPEN, ResolutionState.NOT_PUT})
 _LOOKBACK_PERIOD = timedelta(days=3 * 366)
+_MAX_UPCOMING_MEETINGS = 12
 
 
 def load_agenda_suggestions(session: Session, meeting: Meeting) -> tuple[AgendaSuggestion, ...]:
@@ -80,10 +83,12 @@ def load_agenda_suggestions(session: Session, meeting: Meeting) -> tuple[AgendaS
 def apply_vote_results(unit: WriteUnit, meeting: Meeting) -> None:
     """Apply a meeting's votes to committees: close its elections and ratify adopted co-options."""
     end_started_elections(unit, meeting)
+
     adopted = load_adopted_item_keys(unit.session, meeting)
-    for suggestion in _suggest_ratifications(unit.session, meeting):
-        if adopted & {suggestion.about, suggestion.title}:
-            unit.get(Mandate, int(suggestion.key.rpartition(":")[2])).ratified_on = meeting.held_on
+    for mandate in _load_co_options_to_ratify(unit.session, meeting):
+        suggestion = _build_ratification_suggestion(meeting, mandate)
+        if suggestion.about in adopted or suggestion.title in adopted:
+            unit.get(Mandate, mandate.id).ratified_on = meeting.held_on
 
 
 def load_adopted_item_keys(session: Session, meeting: Meeting) -> set[str]:
@@ -101,34 +106,42 @@ def load_adopted_item_keys(session: Session, meeting: Meeting) -> set[str]:
 
 def _suggest_approvals(session: Session, meeting: Meeting) -> list[AgendaSuggestion]:
     """Suggest approving the committee's pending minutes, including unwritten ones of its last meeting."""
-    earlier_meetings = _load_earlier_meetings(session, meeting)
-    waiting = [
-        earlier
-        for rank, earlier in enumerate(earlier_meetings)
-        if (earlier.minutes_state in _UNAPPROVED_STATES or (rank == 0 and earlier.minutes_state is MinutesState.NONE))
-        and (rank == 0 or (meeting.held_on - earlier.held_on).days <= _APPROVAL_DAYS)
-        and requires_minutes_approval(session, earlier, meeting.held_on)
-        and find_approving_meeting(session, earlier) is None
-        and session.scalar(select(MeetingMinutes.approved_on).where(MeetingMinutes.meeting_id == earlier.id)) is None
-    ]
-    return [
-        AgendaSuggestion(
-            key=f"{AgendaSuggestionKind.APPROVAL.value}:{earlier.id}",
-            kind=AgendaSuggestionKind.APPROVAL,
-            title=_(
-                "Approval of the minutes {of_meeting} of {date}",
-                of_meeting=_(OF_MEETING[earlier.kind]),
-                date=format_date(earlier.held_on),
-            ),
-            subject=AgendaSubject.MINUTES,
-            about=f"{AgendaSuggestionKind.APPROVAL.value}:{earlier.id}",
-            details=get_standard_resolution_text(AgendaSubject.MINUTES, meeting.kind),
-            why=earlier.title,
-            ballot=Ballot.OPEN,
-            part=AssemblyPart.ORDINARY,
-        )
-        for earlier in reversed(waiting)
-    ]
+    waiting = []
+    for rank, earlier in enumerate(_load_earlier_meetings(session, meeting)):
+        is_last = rank == 0
+        is_unwritten = earlier.minutes_state is MinutesState.NONE
+        has_minutes_due = earlier.minutes_state in _UNAPPROVED_STATES or (is_last and is_unwritten)
+        is_recent = is_last or (meeting.held_on - earlier.held_on).days <= _APPROVAL_DAYS
+        if has_minutes_due and is_recent and _awaits_approval(session, earlier, meeting.held_on):
+            waiting.append(earlier)
+
+    return [_build_approval_suggestion(meeting, earlier) for earlier in reversed(waiting)]
+
+
+def _awaits_approval(session: Session, meeting: Meeting, on: date) -> bool:
+    """Return whether a meeting's minutes need an approval that was neither voted nor recorded by hand."""
+    if not requires_minutes_approval(session, meeting, on) or find_approving_meeting(session, meeting) is not None:
+        return False
+    return session.scalar(select(MeetingMinutes.approved_on).where(MeetingMinutes.meeting_id == meeting.id)) is None
+
+
+def _build_approval_suggestion(meeting: Meeting, earlier: Meeting) -> AgendaSuggestion:
+    key = build_suggestion_key(AgendaSuggestionKind.APPROVAL, earlier.id)
+    return AgendaSuggestion(
+        key=key,
+        kind=AgendaSuggestionKind.APPROVAL,
+        title=_(
+            "Approval of the minutes {of_meeting} of {date}",
+            of_meeting=_(OF_MEETING[earlier.kind]),
+            date=format_date(earlier.held_on),
+        ),
+        subject=AgendaSubject.MINUTES,
+        about=key,
+        details=get_standard_resolution_text(AgendaSubject.MINUTES, meeting.kind),
+        why=earlier.title,
+        ballot=Ballot.OPEN,
+        part=AssemblyPart.ORDINARY,
+    )
 
 
 def _load_earlier_meetings(session: Session, meeting: Meeting) -> list[Meeting]:
@@ -166,31 +179,34 @@ def _suggest_unvoted_items(session: Session, meeting: Meeting) -> list[AgendaSug
     last = next(iter(_load_earlier_meetings(session, meeting)), None)
     if last is None:
         return []
+
     states: dict[int | None, list[ResolutionState]] = {}
     query = select(Resolution.agenda_item_id, Resolution.state).where(Resolution.meeting_id == last.id)
     for item_id, state in session.execute(query):
         states.setdefault(item_id, []).append(state)
-    decided = any(state not in _UNDECIDED for item_states in states.values() for state in item_states)
+    has_decided_vote = any(state not in _UNDECIDED for item_states in states.values() for state in item_states)
+
     elections = dict(
         session.execute(select(Election.agenda_item_id, Election.is_closed).where(Election.meeting_id == last.id)).all()
     )
     carried_ids = set(
         session.scalars(select(MeetingAgendaItem.carried_from_id).where(MeetingAgendaItem.carried_from_id.is_not(None)))
     )
+
     suggestions = []
     for item in load_agenda_records(session, last.id):
-        voted = states.get(item.id)
-        if voted:
-            is_left = all(state in _UNDECIDED for state in voted)
+        vote_states = states.get(item.id)
+        if vote_states:
+            is_left = all(state in _UNDECIDED for state in vote_states)
         else:
             # If no vote of that meeting was recorded, unvoted items cannot be identified.
-            is_left = decided and item.ballot is not Ballot.NONE and not elections.get(item.id, False)
+            is_left = has_decided_vote and item.ballot is not Ballot.NONE and not elections.get(item.id, False)
         if is_left and item.id not in carried_ids:
             suggestions.append(
                 copy_fields(
                     AgendaSuggestion,
                     item,
-                    key=f"{AgendaSuggestionKind.CARRIED.value}:{item.id}",
+                    key=build_suggestion_key(AgendaSuggestionKind.CARRIED, item.id),
                     kind=AgendaSuggestionKind.CARRIED,
                     why=_("not voted on {date}", date=format_date(last.held_on)),
                     part=item.part if meeting.kind is MeetingKind.MIXED else AssemblyPart.ORDINARY,
@@ -207,30 +223,36 @@ def _format_ratification_title(name: str, former: str) -> str:
 
 
 def _suggest_ratifications(session: Session, meeting: Meeting) -> list[AgendaSuggestion]:
-    """Suggest the board co-options that an ordinary assembly has to ratify (CA-4)."""
+    mandates = _load_co_options_to_ratify(session, meeting)
+    return [_build_ratification_suggestion(meeting, mandate) for mandate in mandates]
+
+
+def _load_co_options_to_ratify(session: Session, meeting: Meeting) -> list[MandateRow]:
+    """Load the board co-options that an ordinary assembly has to ratify, oldest first (CA-4)."""
     if meeting.kind not in (MeetingKind.ORDINARY, MeetingKind.MIXED):
         return []
-    return [
-        AgendaSuggestion(
-            key=f"{AgendaSuggestionKind.RATIFICATION.value}:{row.id}",
-            kind=AgendaSuggestionKind.RATIFICATION,
-            title=_format_ratification_title(row.person, row.replaces),
-            subject=AgendaSubject.RATIFICATION,
-            about=f"{AgendaSuggestionKind.RATIFICATION.value}:{row.id}",
-            details=get_standard_resolution_text(AgendaSubject.RATIFICATION, meeting.kind),
-            why=_("co-opted on {date}", date=format_date(row.starts_on)),
-            ballot=Ballot.OPEN,
-            part=AssemblyPart.ORDINARY,
-        )
-        for row in sorted(load_mandate_rows(session, meeting.held_on), key=lambda row: (row.starts_on, row.id))
-        if row.origin is MandateOrigin.CO_OPTED
-        and row.ratified_on is None
-        and row.body_kind is CommitteeKind.BOARD
-        and row.is_sitting
-    ]
+
+    co_options = []
+    for row in load_mandate_rows(session, meeting.held_on):
+        is_on_board = row.body_kind is CommitteeKind.BOARD and row.is_sitting
+        if is_on_board and row.origin is MandateOrigin.CO_OPTED and row.ratified_on is None:
+            co_options.append(row)
+    return sorted(co_options, key=lambda row: (row.starts_on, row.id))
 
 
-_MAX_UPCOMING_MEETINGS = 12
+def _build_ratification_suggestion(meeting: Meeting, mandate: MandateRow) -> AgendaSuggestion:
+    key = build_suggestion_key(AgendaSuggestionKind.RATIFICATION, mandate.id)
+    return AgendaSuggestion(
+        key=key,
+        kind=AgendaSuggestionKind.RATIFICATION,
+        title=_format_ratification_title(mandate.person, mandate.replaces),
+        subject=AgendaSubject.RATIFICATION,
+        about=key,
+        details=get_standard_resolution_text(AgendaSubject.RATIFICATION, meeting.kind),
+        why=_("co-opted on {date}", date=format_date(mandate.starts_on)),
+        ballot=Ballot.OPEN,
+        part=AssemblyPart.ORDINARY,
+    )
 
 
 class NoSuggestionError(UserError):
@@ -272,18 +294,16 @@ class MeetingPlanningService(BaseService):
                 meetings = queries.load_upcoming_meetings(unit.session, today, _MAX_UPCOMING_MEETINGS)
             else:
                 meetings = [unit.get(Meeting, meeting_id) for meeting_id in meeting_ids]
+
             association = association_queries.load_association_detail(unit.session)
-            entries = [
-                entry
-                for meeting in meetings
-                for entry in build_calendar_entries(
-                    meeting,
-                    queries.load_meeting_plan(unit.session, meeting, today),
-                    tuple(item.title for item in load_agenda_records(unit.session, meeting.id)),
-                    association_key=association.card_key,
-                    changed_at=self._store.clock.now(),
+            entries = []
+            for meeting in meetings:
+                plan = queries.load_meeting_plan(unit.session, meeting, today)
+                agenda = [item.title for item in load_agenda_records(unit.session, meeting.id)]
+                entries += build_calendar_entries(
+                    meeting, plan, agenda, association_key=association.card_key, changed_at=self._store.clock.now()
                 )
-            ]
+
         write_calendar(target, entries, name=association.name)
         return len(entries)
 
@@ -296,12 +316,14 @@ class MeetingPlanningService(BaseService):
     def accept_suggestions(self, command: AcceptAgendaSuggestions) -> int:
         """Insert the chosen suggestions into the agenda and return their number.
 
-        Raises ``NoSuggestionError`` if none of them is still suggested.
+        Raises ``NoSuggestionError`` if none of them is still suggested, and ``MeetingEndedError``,
+        ``MinutesLockedError`` or ``AgendaFixedError`` if the agenda can no longer change.
         """
         with self._store.write() as unit:
             meeting = unit.get(Meeting, command.meeting_id)
             check_meeting_editable(meeting)
             check_agenda_not_fixed(meeting)
+
             suggestions = load_agenda_suggestions(unit.session, meeting)
             chosen = [
                 suggestion
@@ -310,6 +332,7 @@ class MeetingPlanningService(BaseService):
             ]
             if not chosen:
                 raise NoSuggestionError(N_("These items are already on the agenda."))
+
             unit.label(
                 N_("Agenda item “{title}” added") if len(chosen) == 1 else N_("{count} agenda items added"),
                 title=chosen[0].title,
@@ -326,12 +349,14 @@ class MeetingPlanningService(BaseService):
     def call_second_meeting(self, command: CallSecondMeeting) -> int:
         """Create the second meeting after a failed quorum and return its id.
 
-        Raises ``NoSecondMeetingError`` or ``SecondMeetingTooEarlyError`` (AG-11).
+        Raises ``NoSecondMeetingError`` if the quorum did not fail or a second meeting exists, and
+        ``SecondMeetingTooEarlyError`` for a date earlier than the statutes allow (AG-11).
         """
         assert command.held_on is not None
         with self._store.write() as unit:
             first = unit.get(Meeting, command.meeting_id)
             unit.label(N_("{title}: second meeting created"), title=first.title)
+
             if first.state is not MeetingState.QUORUM_FAILED:
                 raise NoSecondMeetingError(
                     N_(
@@ -340,6 +365,7 @@ class MeetingPlanningService(BaseService):
                     ),
                     title=first.title,
                 )
+
             window = queries.load_second_meeting_window(unit.session, first, self._today(unit))
             if window.meeting_id is not None:
                 raise NoSecondMeetingError(N_("“{title}” has already been convened a second time."), title=first.title)
@@ -353,6 +379,7 @@ class MeetingPlanningService(BaseService):
                     date=format_long_date(window.earliest_on),
                     article=format_article(window.article),
                 )
+
             year = command.held_on.year
             number = unit.take_number(f"meeting-{year}-{SERIES[first.kind]}")
             reference = format_meeting_reference(first.kind, year, number)
@@ -365,36 +392,44 @@ def create_default_agenda(unit: WriteUnit, meeting: Meeting, today: date) -> Non
     association = association_queries.load_association_detail(unit.session)
     seasons = FinancialYears.from_settings(association.year_kind, association.year_start_month, ())
     suggestions = load_agenda_suggestions(unit.session, meeting)
+
     is_club = not association.member_kind.has_organisations
     default_items = list((CLUB_AGENDAS if is_club else DEFAULT_AGENDAS)[meeting.kind])
     if meeting.kind in ASSEMBLIES and meeting.held_on < today:
         # An item without a vote asks for nothing, so it would reach the minutes without anyone confirming it.
         default_items = [item for item in default_items if item.ballot is not Ballot.NONE]
-    is_first = not any(suggestion.kind is AgendaSuggestionKind.APPROVAL for suggestion in suggestions)
-    if (
-        is_first
-        and not is_club
-        and requires_minutes_approval(unit.session, meeting, meeting.held_on)
-        and meeting.kind in (MeetingKind.ORDINARY, MeetingKind.MIXED)
-        and not queries.has_earlier_meeting(unit.session, meeting)
-    ):
+
+    has_approval = any(suggestion.kind is AgendaSuggestionKind.APPROVAL for suggestion in suggestions)
+    if not has_approval and not is_club and _approves_unrecorded_minutes(unit.session, meeting):
         default_items.insert(0, PREVIOUS_MINUTES)
+
     is_secret = load_meeting_statutes(unit.session, meeting).elections_are_secret
     for position, item in enumerate(default_items, start=1):
         is_financial = item.subject in (AgendaSubject.ACCOUNTS, AgendaSubject.BUDGET)
         years = compute_agenda_years(association.financial_years if is_financial else seasons, meeting.held_on)
+        title = _(item.title, **years)
         unit.add(
             MeetingAgendaItem(
                 meeting_id=meeting.id,
                 position=position,
-                title=_(item.title, **years),
-                details=get_standard_resolution_text(item.subject, meeting.kind, _(item.title, **years)),
+                title=title,
+                details=get_standard_resolution_text(item.subject, meeting.kind, title),
                 ballot=get_default_ballot(item.subject, item.ballot, elections_are_secret=is_secret),
                 subject=item.subject,
                 part=item.part,
             )
         )
+
     _insert_suggestions(unit, meeting, suggestions, suggestions)
+
+
+def _approves_unrecorded_minutes(session: Session, meeting: Meeting) -> bool:
+    """Return whether an assembly must approve the minutes of a previous one, although none is recorded."""
+    return (
+        requires_minutes_approval(session, meeting, meeting.held_on)
+        and meeting.kind in (MeetingKind.ORDINARY, MeetingKind.MIXED)
+        and not queries.has_earlier_meeting(session, meeting)
+    )
 
 
 def _filter_not_on_agenda(
@@ -417,21 +452,22 @@ def _insert_suggestions(
 ) -> None:
     """Insert suggestions at the start of the agenda, and co-options just before the elections."""
     order = {kind: rank for rank, kind in enumerate(AgendaSuggestionKind)}
-    rank_by_key = {
-        name: order[entry.kind]
-        for entry in suggestions
-        if entry.kind is not AgendaSuggestionKind.RATIFICATION
-        for name in (entry.about, entry.title)
-    }
+    rank_by_key = {}
+    for suggestion in suggestions:
+        if suggestion.kind is not AgendaSuggestionKind.RATIFICATION:
+            rank_by_key[suggestion.about] = order[suggestion.kind]
+            rank_by_key[suggestion.title] = order[suggestion.kind]
+
     items = load_agenda_records(unit.session, meeting.id)
     for suggestion in sorted(chosen, key=lambda entry: order[entry.kind]):
-        same = next(
+        namesake = next(
             (existing for existing in items if existing.title == suggestion.title and existing.carried_from_id is None),
             None,
         )
-        if suggestion.item_id is not None and same is not None:  # A recurring item is already on the agenda.
-            same.carried_from_id = suggestion.item_id
+        if suggestion.item_id is not None and namesake is not None:  # A recurring item is already on the agenda.
+            namesake.carried_from_id = suggestion.item_id
             continue
+
         item = copy_fields(
             MeetingAgendaItem,
             suggestion,
@@ -440,9 +476,11 @@ def _insert_suggestions(
             carried_from_id=suggestion.item_id,
             is_late=meeting.state is not MeetingState.DRAFT,
         )
+
         if suggestion.kind is AgendaSuggestionKind.RATIFICATION:
             index = _find_ratification_index(items)
         else:
+            # It goes after the suggested items of its own kind and of earlier kinds.
             rank = order[suggestion.kind]
             index = sum(rank_by_key.get(existing.about or existing.title, len(order)) <= rank for existing in items)
         items.insert(index, item)
@@ -455,6 +493,7 @@ def _find_ratification_index(items: Sequence[MeetingAgendaItem]) -> int:
     for index, item in enumerate(items):
         if queries.is_election(item):
             return index
+
     ordinary = [
         index
         for index, item in enumerate(items)

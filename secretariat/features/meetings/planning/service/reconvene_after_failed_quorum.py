@@ -9,6 +9,7 @@ from sqlalchemy import select
 
 from secretariat.core.i18n import _
 from secretariat.db.model_base import Record
+from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.proxies import Proxy
@@ -20,6 +21,9 @@ from secretariat.features.meetings.queries.meetings import (
 )
 from secretariat.features.meetings.rules.vote_enums import ElectionKind, ResolutionState
 
+# The id of each copy by that of its original. None maps to None, for the records that refer to nothing.
+_NewIds = dict[int | None, int | None]
+
 
 def create_second_meeting(
     unit: WriteUnit, first: Meeting, reference: str, held_on: date, starts: time | None
@@ -28,10 +32,8 @@ def create_second_meeting(
 
     Proxies are copied unless the statutes forbid it. Attendance and results are not copied.
     """
-    announced = {name: getattr(first, name) for name in Meeting.list_announced_columns()} | {
-        "held_on": held_on,
-        "starts": starts,
-    }
+    announced = {name: getattr(first, name) for name in Meeting.list_announced_columns()}
+    announced.update(held_on=held_on, starts=starts)
     second = unit.add(
         Meeting(
             reference=reference,
@@ -46,52 +48,62 @@ def create_second_meeting(
             **announced,
         )
     )
-    new_item_ids: dict[int | None, int | None] = {None: None}
+
+    new_item_ids: _NewIds = {None: None}
     for item in load_agenda_records(unit.session, first.id):
         new_item_ids[item.id] = _copy_record(unit, item, meeting_id=second.id, is_late=False).id
     for document in load_document_records(unit.session, first.id):
         _copy_record(unit, document, meeting_id=second.id)
+
     if load_meeting_statutes(unit.session, first).keeps_proxies:
-        for proxy in _load_meeting_records(unit, Proxy, first.id):
+        for proxy in load_records_by(unit.session, Proxy.meeting_id, first.id):
             if proxy.withdrawn_at is None and not proxy.is_given_in_session:
                 _copy_record(unit, proxy, meeting_id=second.id, overruled_at=None)
-    new_slate_ids: dict[int | None, int | None] = {None: None}
-    for election in _load_meeting_records(unit, Election, first.id):
-        copied = _copy_record(
-            unit,
-            election,
-            meeting_id=second.id,
-            agenda_item_id=new_item_ids.get(election.agenda_item_id),
-            is_closed=False,
-        )
-        query = select(Candidate).where(Candidate.election_id == election.id, Candidate.withdrawn_at.is_(None))
-        for candidate in unit.session.scalars(query.order_by(Candidate.id)):
-            _copy_record(unit, candidate, election_id=copied.id, elected_in=None, mandate_id=None, drawn_rank=None)
-        if election.kind is ElectionKind.TOGETHER:
-            new_slate_ids[election.id] = copied.id
-    for resolution in _load_meeting_records(unit, Resolution, first.id):
-        if resolution.state is not ResolutionState.WITHDRAWN and resolution.election_id in new_slate_ids:
-            _copy_record(
-                unit,
-                resolution,
-                meeting_id=second.id,
-                agenda_item_id=new_item_ids.get(resolution.agenda_item_id),
-                text=resolution.own_text,
-                state=ResolutionState.PENDING,
-                opened_at=None,
-                closed_at=None,
-                figures=None,
-                explanation="",
-                is_late=False,
-                result_text="",
-                former_columns=None,
-                election_id=new_slate_ids[resolution.election_id],
-            )
+
+    new_slate_ids = _copy_elections(unit, first, second, new_item_ids)
+    _copy_resolutions(unit, first, second, new_item_ids, new_slate_ids)
     return second
 
 
-def _load_meeting_records(unit: WriteUnit, model: Any, meeting_id: int) -> Any:
-    return unit.session.scalars(select(model).where(model.meeting_id == meeting_id).order_by(model.id)).all()
+def _copy_elections(unit: WriteUnit, first: Meeting, second: Meeting, new_item_ids: _NewIds) -> _NewIds:
+    """Copy the elections with the candidates who did not withdraw, and return the new ids of the slate votes."""
+    new_slate_ids: _NewIds = {None: None}
+    for election in load_records_by(unit.session, Election.meeting_id, first.id):
+        item_id = new_item_ids.get(election.agenda_item_id)
+        copied = _copy_record(unit, election, meeting_id=second.id, agenda_item_id=item_id, is_closed=False)
+        if election.kind is ElectionKind.TOGETHER:
+            new_slate_ids[election.id] = copied.id
+
+        query = select(Candidate).where(Candidate.election_id == election.id, Candidate.withdrawn_at.is_(None))
+        for candidate in unit.session.scalars(query.order_by(Candidate.id)):
+            _copy_record(unit, candidate, election_id=copied.id, elected_in=None, mandate_id=None, drawn_rank=None)
+    return new_slate_ids
+
+
+def _copy_resolutions(
+    unit: WriteUnit, first: Meeting, second: Meeting, new_item_ids: _NewIds, new_slate_ids: _NewIds
+) -> None:
+    """Copy the resolutions that were not withdrawn, as still to be voted."""
+    for resolution in load_records_by(unit.session, Resolution.meeting_id, first.id):
+        if resolution.state is ResolutionState.WITHDRAWN or resolution.election_id not in new_slate_ids:
+            continue
+
+        _copy_record(
+            unit,
+            resolution,
+            meeting_id=second.id,
+            agenda_item_id=new_item_ids.get(resolution.agenda_item_id),
+            text=resolution.own_text,
+            state=ResolutionState.PENDING,
+            opened_at=None,
+            closed_at=None,
+            figures=None,
+            explanation="",
+            is_late=False,
+            result_text="",
+            former_columns=None,
+            election_id=new_slate_ids[resolution.election_id],
+        )
 
 
 def _copy_record(unit: WriteUnit, row: Record, **changes: Any) -> Any:

@@ -62,8 +62,8 @@ class FillInSentence:
 
     def iter_pieces(self, filled: FilledBlanks) -> Iterator[tuple[str, str]]:
         """Yield the sentence as ``(text, blank name)`` pieces; the name is empty for fixed text."""
-        text = _(self.otherwise.get(filled[next(iter(self.blanks))], self.text))
-        for index, piece in enumerate(_BLANK.split(text)):
+        # Splitting alternates fixed texts and the names of blanks.
+        for index, piece in enumerate(_BLANK.split(_(self._select_text(filled)))):
             if index % 2:
                 yield self.blanks[piece].format_value(filled[piece]), piece
             elif piece:
@@ -71,9 +71,16 @@ class FillInSentence:
 
     def to_rule_values(self, filled: FilledBlanks) -> dict[str, Any]:
         """Return the rule values that a filled sentence sets, by name. Hidden blanks set none."""
-        visible_keys = _BLANK.findall(self.otherwise.get(filled[next(iter(self.blanks))], self.text))
-        pairs = (pair for key in visible_keys for pair in zip(self.blanks[key].names, filled[key], strict=True))
-        return {name: value for name, value in pairs if value is not UNSPECIFIED}
+        values = {}
+        for key in _BLANK.findall(self._select_text(filled)):
+            for name, value in zip(self.blanks[key].names, filled[key], strict=True):
+                if value is not UNSPECIFIED:
+                    values[name] = value
+        return values
+
+    def _select_text(self, filled: FilledBlanks) -> str:
+        first_key = next(iter(self.blanks))
+        return self.otherwise.get(filled[first_key], self.text)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -104,6 +111,11 @@ class StatuteQuestion:
         """Return the first, mandatory sentence of the question."""
         return self.lines[0]
 
+    @property
+    def rule_keys(self) -> set[tuple[MeetingKind, str]]:
+        """Return the (meeting kind, rule name) pairs that the question records."""
+        return {(line.kind, name) for line in self.lines for name in line.names}
+
     def is_covered_by(self, answer: StatuteAnswer) -> bool:
         """Return whether an answer states a rule, rather than that the statutes are silent."""
         return self.main.key in answer.lines or (self.has_equal_lines and bool(answer.lines))
@@ -127,8 +139,8 @@ class StatuteAnswer:
 
 def filter_question_rules(question: StatuteQuestion, recorded: Sequence[DatedParameter]) -> list[DatedParameter]:
     """Return the recorded rules that belong to a question."""
-    slots = {(line.kind, name) for line in question.lines for name in line.names}
-    return [rule for rule in recorded if (rule.meeting_kind, rule.name) in slots]
+    rule_keys = question.rule_keys
+    return [rule for rule in recorded if (rule.meeting_kind, rule.name) in rule_keys]
 
 
 def build_answer(
@@ -139,27 +151,24 @@ def build_answer(
     articles = {}
     days = []
     question_rules = filter_question_rules(question, recorded)
+
     for line in question.lines:
-        current = {
-            name: rule
-            for name, rule in select_rules_in_force(question_rules, line.kind, on).items()
-            if name in line.names
-        }
+        in_force = select_rules_in_force(question_rules, line.kind, on)
+        current = {name: rule for name, rule in in_force.items() if name in line.names}
         values = {name: rule.value for name, rule in current.items() if not rule.is_silent}
         if line is question.main or values:
             days += [rule.effective_on for rule in current.values()]
-        if values:
-            all_values = {**board, **values}
-            lines[line.key] = {
-                key: _find_blank_value(blank, all_values, line.kind) for key, blank in line.blanks.items()
-            }
-            articles[line.key] = next(
-                (prefix_article_number(rule.article) for rule in current.values() if rule.article), ""
-            )
-    is_answered = any(
-        rule.name in question.main.names
-        for rule in select_rules_in_force(question_rules, question.main.kind, on).values()
-    )
+        if not values:
+            continue
+
+        all_values = {**board, **values}
+        lines[line.key] = {key: _find_blank_value(blank, all_values, line.kind) for key, blank in line.blanks.items()}
+        articles[line.key] = next(
+            (prefix_article_number(rule.article) for rule in current.values() if rule.article), ""
+        )
+
+    main_rules = select_rules_in_force(question_rules, question.main.kind, on)
+    is_answered = any(rule.name in question.main.names for rule in main_rules.values())
     return StatuteAnswer(lines=lines, articles=articles, since=max(days) if is_answered else None)
 
 
@@ -182,6 +191,7 @@ def _find_blank_value(blank: SentenceBlank, values: Mapping[str, Any], kind: Mee
     recorded = tuple(values.get(name, UNSPECIFIED) for name in blank.names)
     if recorded in blank.options:
         return recorded
+
     completed = tuple(
         PARAMETERS_BY_NAME[name].default_for(kind) if value is UNSPECIFIED and name in PARAMETERS_BY_NAME else value
         for name, value in zip(blank.names, recorded, strict=True)
@@ -189,4 +199,6 @@ def _find_blank_value(blank: SentenceBlank, values: Mapping[str, Any], kind: Mee
     plain = tuple(_to_plain_value(value) for value in completed)
     if plain in blank.options or not blank.is_closed:
         return plain
+
+    # The blank can show only its own options, so take the one that agrees on the first rule.
     return next((option for option in blank.options if option[0] == plain[0]), blank.default)

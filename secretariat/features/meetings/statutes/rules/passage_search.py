@@ -9,6 +9,7 @@ import re
 import unicodedata
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from typing import NamedTuple
 
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.statutes.rules.interview import (
@@ -25,10 +26,13 @@ from secretariat.features.meetings.statutes.rules.question_blanks import (
     REQUEST_PATTERN,
 )
 
-_HEADING = re.compile(r"\s*art(?:icle|\.)\s*(\d+(?:[.-]\d+)*(?: (?:bis|ter|quater))?|premier|[ivx]+)(?:er)?\b(.*)")
+_HEADING = re.compile(
+    r"\s*art(?:icle|\.)\s*(?P<number>\d+(?:[.-]\d+)*(?: (?:bis|ter|quater))?|premier|[ivx]+)(?:er)?\b(?P<rest>.*)"
+)
 _SENTENCE_END = re.compile(r"(?<=[.;!?])(?<!art\.)\s+(?=[A-ZÀ-ÖØ-Ý«•–-])")
 _MAX_TITLE_LENGTH = 70  # Longer text after an article number is body text, not a title.
 _MAX_SENTENCE_LENGTH = 600
+_MAX_PENDING_LENGTH = 4 * _MAX_SENTENCE_LENGTH
 _DECISION_PATTERN = "decision|decide|deliber|resolution|statu|preponderante"
 _DEMAND = re.compile(
     r"\b(?:a|sur) (?:la |l')?(?:demande|requete|proposition|initiative)\b"
@@ -43,6 +47,14 @@ _LARGER_NUMBER = re.compile(r"(?:\b(?:dix|vingt|trente|quarante|cinquante|soixan
 _QUALIFIER = re.compile(r"(?: \w+)? (?:ouvr|qualifi|renforc)|,? \(?y compris")
 _MORE_THAN = re.compile(r"\b(?:plus|superieure?)(?: de| d'| a)? ?$")
 _OTHER_FIGURE = re.compile(r"\+|%|\bplus (?:une?|1)\b|pour cent|\d/\d\b(?!/)|iemes\b|\bminimum de|\bau moins \d")
+
+
+class _OptionMatch(NamedTuple):
+    """Hold an option of a blank, and the offsets of the words that mention it."""
+
+    value: BlankValue
+    start: int
+    end: int
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -100,6 +112,7 @@ def split_statutes_sentences(pages: Sequence[str]) -> list[StatutesSentence]:
     pending_page = 1
 
     def flush(*, is_whole: bool) -> str:
+        """Add the sentences of the pending text, and return the unfinished one unless the text ``is_whole``."""
         parts = _SENTENCE_END.split(pending)
         rest = "" if is_whole else parts.pop()
         for part in filter(None, parts):
@@ -112,17 +125,22 @@ def split_statutes_sentences(pages: Sequence[str]) -> list[StatutesSentence]:
         head = _HEADING.match(lower_without_accents(line))
         if head and line[0] == "A":  # not « article 12 » at the beginning of a line in mid-sentence
             flush(is_whole=True)
-            is_title = len(head[2]) <= _MAX_TITLE_LENGTH
-            article = "1" if head[1] == "premier" else line[head.start(1) : head.end(1)]
-            heading = head[2] if is_title else ""
-            pending = "" if is_title else line[head.start(2) :]
+            is_title = len(head["rest"]) <= _MAX_TITLE_LENGTH
+            article = "1" if head["number"] == "premier" else line[head.start("number") : head.end("number")]
+            heading = head["rest"] if is_title else ""
+            pending = "" if is_title else line[head.start("rest") :]
             pending_page = page
             continue
-        pending_page = pending_page if pending else page
+
+        if not pending:
+            pending_page = page
         pending = f"{pending} {line}".strip()
-        count = len(sentences)
-        pending = flush(is_whole=False)[-4 * _MAX_SENTENCE_LENGTH :]
-        pending_page = page if len(sentences) > count else pending_page
+
+        count_before = len(sentences)
+        pending = flush(is_whole=False)[-_MAX_PENDING_LENGTH:]
+        if len(sentences) > count_before:  # What is left began on this page.
+            pending_page = page
+
     flush(is_whole=True)
     return sentences
 
@@ -148,16 +166,20 @@ def find_statutes_passage(question: StatuteQuestion, sentences: Sequence[Statute
     ]
     if question.key == "second":
         relevant = [sentence for sentence in relevant if not _concerns_extraordinary_assembly(sentence)] or relevant
+
     passages = [_parse_passage(question, sentence) for sentence in relevant]
     if question.key == "secret":
         passages = _filter_secret_ballot_values(passages)
+
     best = max(passages, key=lambda passage: len(passage.blanks) + len(passage.doubtful), default=None)
-    if best is not None:
-        related = passages if question.is_scattered else _iter_continuations(question, best, sentences)
-        for passage in related:
-            adds_values = passage.blanks.keys() - best.blanks.keys() or passage.added.keys() - best.added.keys()
-            if adds_values and passage.article == best.article:
-                best = _join_passages(best, passage)
+    if best is None:
+        return None
+
+    related = passages if question.is_scattered else _iter_continuations(question, best, sentences)
+    for passage in related:
+        adds_values = passage.blanks.keys() - best.blanks.keys() or passage.added.keys() - best.added.keys()
+        if adds_values and passage.article == best.article:
+            best = _join_passages(best, passage)
     return best
 
 
@@ -169,10 +191,10 @@ def _hide_demands(question: StatuteQuestion, text: str) -> str:
 
 def _keep_convening_clauses(text: str) -> str:
     """Blank out all but the clauses that say who convenes, since a sentence may also say who chairs or closes."""
-    kept = ""
+    clauses = ""
     for match in _CONVENING.finditer(text):
-        kept = kept.ljust(match.start()) + match[0]
-    return kept
+        clauses = clauses.ljust(match.start()) + match[0]
+    return clauses
 
 
 def _iter_continuations(
@@ -181,12 +203,12 @@ def _iter_continuations(
     """Yield the sentences that continue a passage (« Ils sont élus pour… ») on the same subject."""
     if not question.sequel:
         return
+
     is_near = False
     for sentence in sentences:
         text = lower_without_accents(sentence.text)
-        is_continuation = bool(
-            re.search(question.sequel, text) and (is_near or re.match("les? .*(?:admin|conseil)", text))
-        )
+        is_about_board = re.match("les? .*(?:admin|conseil)", text) is not None
+        is_continuation = re.search(question.sequel, text) is not None and (is_near or is_about_board)
         if is_continuation:
             yield _parse_passage(question, sentence)
         is_near = is_continuation or sentence.text == passage.text
@@ -200,9 +222,12 @@ def _filter_secret_ballot_values(candidates: Sequence[StatutesPassage]) -> list[
     with_request = [
         passage for passage in candidates if re.search(REQUEST_PATTERN, lower_without_accents(passage.text))
     ]
+    without_request = [passage for passage in candidates if passage not in with_request]
+
     passages = []
-    for passage in (*with_request, *(candidate for candidate in candidates if candidate not in with_request)):
-        is_valid = not with_request if NO_REQUESTERS in passage.blanks.values() else passage in with_request
+    for passage in (*with_request, *without_request):
+        says_nobody = NO_REQUESTERS in passage.blanks.values()
+        is_valid = not with_request if says_nobody else passage in with_request
         if is_valid:
             passages.append(passage)
         else:
@@ -226,24 +251,39 @@ def _concerns_extraordinary_assembly(sentence: StatutesSentence) -> bool:
     return bool(re.search("extraordinaire|modifi.*statuts|statuts.*modifi", text))
 
 
+def _concerns_board(heading: str, text: str) -> bool:
+    """Return whether a sentence is about the board or the bureau rather than an assembly."""
+    if "assemblee" in heading:
+        return False
+    if re.search("conseil|bureau|administrat", heading):
+        return True
+    return "assemblee" not in text and re.search("conseil|bureau", text) is not None
+
+
 def _is_relevant(question: StatuteQuestion, sentence: StatutesSentence) -> bool:
+    """Return whether a sentence is about the kind of meeting, and of decision, that a question asks about."""
     text = re.sub(f"{EXCEPT_ELECTIONS_PATTERN}[^,;]*", "", lower_without_accents(sentence.text))
     heading = sentence.heading
-    of_board = bool(re.search("conseil|bureau|administrat", heading)) and "assemblee" not in heading
-    of_board = of_board or ("assemblee" not in f"{heading} {text}" and bool(re.search("conseil|bureau", text)))
+    concerns_board = _concerns_board(heading, text)
+
     if question.main.kind is MeetingKind.BOARD:
         if question.key == "board_meeting":
-            return of_board and ("bureau" not in f"{heading} {text}" or "conseil" in f"{heading} {text}")
-        return of_board or "conseil" in text
-    is_extraordinary = _concerns_extraordinary_assembly(sentence)
-    is_second = bool(re.search("seconde|deuxieme|nouveau|cette fois|nouvelle assemblee|convoque une autre", text))
-    if of_board or ("dissol" in heading and "modifi" not in heading):
+            is_bureau_only = "bureau" in f"{heading} {text}" and "conseil" not in f"{heading} {text}"
+            return concerns_board and not is_bureau_only
+        return concerns_board or "conseil" in text
+
+    if concerns_board or ("dissol" in heading and "modifi" not in heading):
         return False
+
     is_about_election = re.search(r"\b(?:candidat|elue?s?\b|elit\b|elire|election)", text)
     if question.key in ("majority", "change", "tie") and is_about_election and not re.search(_DECISION_PATTERN, text):
         return False
+
+    is_second = re.search("seconde|deuxieme|nouveau|cette fois|nouvelle assemblee|convoque une autre", text)
     if question.key.endswith(("quorum", "notice")) and is_second:
         return False
+
+    is_extraordinary = _concerns_extraordinary_assembly(sentence)
     if question.main.kind is MeetingKind.EXTRAORDINARY:
         return is_extraordinary
     return not is_extraordinary or question.key == "second"
@@ -253,18 +293,22 @@ def _parse_passage(question: StatuteQuestion, sentence: StatutesSentence) -> Sta
     text = _hide_demands(question, sentence.text)
     if question.key == "convener":
         text = _keep_convening_clauses(text)
+
     doubtful = set()
     values_by_line: dict[str, dict[str, BlankValue]] = {}
     marks = []
     searched_lines = question.lines if question.is_scattered else (question.main,)
     for line in searched_lines:
         for key, blank in line.blanks.items():
-            if match := _match_option(blank, text):
-                if _is_understood(key, blank, text, match[1]):
-                    values_by_line.setdefault(line.key, {})[key] = match[0]
-                elif line is question.main:
-                    doubtful.add(key)
-                marks.append(match[1])
+            match = _match_option(blank, text)
+            if match is None:
+                continue
+            if _is_understood(key, blank, text, match):
+                values_by_line.setdefault(line.key, {})[key] = match.value
+            elif line is question.main:
+                doubtful.add(key)
+            marks.append((match.start, match.end))
+
     return StatutesPassage(
         text=sentence.text,
         page=sentence.page,
@@ -276,11 +320,12 @@ def _parse_passage(question: StatuteQuestion, sentence: StatutesSentence) -> Sta
     )
 
 
-def _is_understood(key: str, blank: SentenceBlank, text: str, span: tuple[int, int]) -> bool:
-    """Return whether the words at ``span`` say all about a blank: no other value, nothing that alters the figure."""
-    before = text[: span[0]]
-    after = text[span[1] :]
-    rest = before.ljust(span[1]) + after
+def _is_understood(key: str, blank: SentenceBlank, text: str, match: _OptionMatch) -> bool:
+    """Return whether the matched words say all about a blank: no other value, nothing that alters the figure."""
+    before = text[: match.start]
+    after = text[match.end :]
+    rest = before.ljust(match.end) + after
+
     if key in ("organ", "share", "delay", "count", "what") and _match_option(blank, rest):
         return False
     if blank.is_closed:
@@ -290,19 +335,20 @@ def _is_understood(key: str, blank: SentenceBlank, text: str, span: tuple[int, i
     return key != "share" or not (_MORE_THAN.search(before) or _OTHER_FIGURE.search(rest))
 
 
-def _match_option(blank: SentenceBlank, text: str) -> tuple[BlankValue, tuple[int, int]] | None:
-    """Return the option mentioned first in a text with its span, or None.
+def _match_option(blank: SentenceBlank, text: str) -> _OptionMatch | None:
+    """Return the option mentioned first in a text, or None.
 
     Among overlapping matches the longest wins: « deux tiers » over « tiers ».
     """
-    cues = ((value, blank.cue(value)) for value in blank.options)
-    matches = [
-        (value, match.span()) for value, cue in cues if cue and (match := re.search(rf"\b(?:{cue})(?!\w)", text))
-    ]
+    matches = []
+    for value in blank.options:
+        cue = blank.cue(value)
+        found = re.search(rf"\b(?:{cue})(?!\w)", text) if cue else None
+        if found:
+            matches.append(_OptionMatch(value, found.start(), found.end()))
     if not matches:
         return None
-    _start, first_end = min(span for _value, span in matches)
-    return max(
-        (candidate for candidate in matches if candidate[1][0] < first_end),
-        key=lambda candidate: candidate[1][1] - candidate[1][0],
-    )
+
+    first = min(matches, key=lambda match: (match.start, match.end))
+    overlapping = [match for match in matches if match.start < first.end]
+    return max(overlapping, key=lambda match: match.end - match.start)

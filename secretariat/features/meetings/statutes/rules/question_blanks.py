@@ -36,15 +36,26 @@ _PEOPLE = (*range(1, 101), *range(105, 501, 5), 1000)
 
 def build_choice_blank(names: str, options: Mapping[Any, tuple[str, str]]) -> SentenceBlank:
     """Build a blank from ``{value: (label, pattern)}``, default first; ``names`` is space-separated."""
-    by_value = {value if isinstance(value, tuple) else (value,): texts for value, texts in options.items()}
+    labels = {}
+    patterns = {}
+    for option, (label, pattern) in options.items():
+        value = option if isinstance(option, tuple) else (option,)
+        labels[value] = label
+        patterns[value] = pattern
+
     return SentenceBlank(
         names=tuple(names.split()),
-        options=tuple(by_value),
-        default=next(iter(by_value)),
+        options=tuple(labels),
+        default=next(iter(labels)),
         is_closed=True,
-        format_value=lambda value: _(by_value[value][0]),
-        cue=lambda value: by_value[value][1],
+        format_value=lambda value: _(labels[value]),
+        cue=lambda value: patterns[value],
     )
+
+
+def _list_options(values: Iterable[object]) -> list[BlankValue]:
+    """List the options of a blank that sets a single rule."""
+    return [(value,) for value in values]
 
 
 def _build_open_blank(
@@ -52,8 +63,9 @@ def _build_open_blank(
     options: Iterable[BlankValue],
     default: BlankValue,
     format_value: Callable[..., str],
-    cue: Callable[..., str],
+    cue: Callable[..., str] = lambda *_value: "",
 ) -> SentenceBlank:
+    """Build a blank whose functions take one argument per rule. Without ``cue``, it is not searched in statutes."""
     return SentenceBlank(
         names=tuple(names.split()),
         options=tuple(options),
@@ -67,13 +79,18 @@ def _build_number_pattern(count: Any, unit: str = "") -> str:
     """Build a pattern for « 15 », « quinze » or « quinze (15) » and a unit; empty for a non-number."""
     if not isinstance(count, int) or not count:
         return ""
-    return rf"(?:{count}|{_NUMBER_PATTERNS.get(count, count)})(?: \([\w -]+\))?" + (f" {unit}" if unit else "")
+    words = _NUMBER_PATTERNS.get(count, count)
+    pattern = rf"(?:{count}|{words})(?: \([\w -]+\))?"
+    return f"{pattern} {unit}" if unit else pattern
 
 
 def _build_days_pattern(count: Any) -> str:
     """Build a pattern for a period in days or weeks: « vingt et un jours », « trois semaines »."""
-    cue = _build_number_pattern(count, "jours?")
-    return f"(?:{cue}|{_build_number_pattern(count // 7, 'semaines?')})" if cue and not count % 7 else cue
+    in_days = _build_number_pattern(count, "jours?")
+    if not in_days or count % 7:
+        return in_days
+    in_weeks = _build_number_pattern(count // 7, "semaines?")
+    return f"(?:{in_days}|{in_weeks})"
 
 
 def _build_share_pattern(share: str | None) -> str:
@@ -94,6 +111,10 @@ def _format_months(count: int) -> str:
     return ngettext("{count} month", "{count} months", count)
 
 
+def _format_years(count: int) -> str:
+    return ngettext("{count} year", "{count} years", count)
+
+
 def build_delay_blank(names: str, default: int) -> SentenceBlank:
     """Build a blank for a period in days or months; ``names`` holds the two rule names."""
     return _build_open_blank(
@@ -107,45 +128,30 @@ def build_delay_blank(names: str, default: int) -> SentenceBlank:
 
 def build_days_blank(name: str, default: int) -> SentenceBlank:
     """Build a sentence blank that sets a rule to a number of days."""
-    return _build_open_blank(name, ((option,) for option in _DAYS), (default,), _format_days, _build_days_pattern)
+    return _build_open_blank(name, _list_options(_DAYS), (default,), _format_days, _build_days_pattern)
 
 
 def build_months_blank(name: str) -> SentenceBlank:
     """Build a sentence blank that sets a rule to a number of months."""
 
     def cue(count: int) -> str:
-        return _build_number_pattern(count, "mois") + (
-            "" if count % 12 else "|" + _build_number_pattern(count // 12, "(?:ans?|annees?)")
-        )
+        in_months = _build_number_pattern(count, "mois")
+        if count % 12:
+            return in_months
+        return in_months + "|" + _build_number_pattern(count // 12, "(?:ans?|annees?)")
 
-    return _build_open_blank(name, ((option,) for option in (*range(1, 25), 36, 48, 60)), (6,), _format_months, cue)
+    return _build_open_blank(name, _list_options((*range(1, 25), 36, 48, 60)), (6,), _format_months, cue)
 
 
-AGE = _build_open_blank(
-    "standing_age",
-    ((option,) for option in range(12, 26)),
-    (18,),
-    lambda count: ngettext("{count} year", "{count} years", count),
-    lambda _count: "",
-)
-VOTING_AGE = _build_open_blank(
-    "voting_age",
-    ((option,) for option in range(19)),
-    (16,),
-    lambda count: ngettext("{count} year", "{count} years", count),
-    lambda _count: "",
-)
-HELD_WITHIN = _build_open_blank(
-    "held_within_months", ((option,) for option in range(1, 13)), (6,), _format_months, lambda _count: ""
-)
+AGE = _build_open_blank("standing_age", _list_options(range(12, 26)), (18,), _format_years)
+VOTING_AGE = _build_open_blank("voting_age", _list_options(range(19)), (16,), _format_years)
+HELD_WITHIN = _build_open_blank("held_within_months", _list_options(range(1, 13)), (6,), _format_months)
 
 
 def build_bound_blank(name: str, default: int | None) -> SentenceBlank:
     """Build a sentence blank for a minimum or maximum number of people."""
-    options = ((option,) for option in (None, *_PEOPLE))
-    return _build_open_blank(
-        name, options, (default,), lambda count: _("none") if count is None else str(count), lambda _count: ""
-    )
+    options = _list_options((None, *_PEOPLE))
+    return _build_open_blank(name, options, (default,), lambda count: _("none") if count is None else str(count))
 
 
 def _format_quorum(share: str | None, is_strict: bool, is_plus_one: bool) -> str:
@@ -166,6 +172,7 @@ def _build_quorum_pattern(share: str | None, is_strict: bool, is_plus_one: bool)
     return "plus de (?:la moitie|50 ?%)" if is_strict else f"{_build_share_pattern(share)}(?: au moins)?"
 
 
+# A quorum is (share, whether it must be exceeded, whether it is worded « plus one »).
 NO_QUORUM = (None, False, False)
 _QUORUMS = (
     NO_QUORUM,
@@ -189,6 +196,7 @@ def build_quorum_blank(default: str) -> SentenceBlank:
 
 def build_share_blank(names: str, default: str) -> SentenceBlank:
     """Build a sentence blank for a fraction of the members, or half of them plus one."""
+    # These are the shares of a quorum, except none and « more than half ».
     options = (
         (option, is_plus_one) for option, is_strict, is_plus_one in _QUORUMS if option and is_strict == is_plus_one
     )
@@ -197,7 +205,6 @@ def build_share_blank(names: str, default: str) -> SentenceBlank:
         options,
         (default, False),
         lambda option, is_plus_one: _("half plus one") if is_plus_one else _format_share(option),
-        lambda *_value: "",
     )
 
 
@@ -221,11 +228,12 @@ def _build_majority_pattern(share: str | None, is_strict: bool) -> str:
         return f"majorite (?:simple|relative)|{MORE_FOR_PATTERN}"
     if share == "1/1":
         return "unanimite"
-    return (
-        "majorite(?: absolue)?" if is_strict else f"(?:majorite (?:qualifiee )?(?:de )?)?{_build_share_pattern(share)}"
-    )
+    if is_strict:
+        return "majorite(?: absolue)?"
+    return f"(?:majorite (?:qualifiee )?(?:de )?)?{_build_share_pattern(share)}"
 
 
+# A majority is (share, whether it must be exceeded).
 SIMPLE_MAJORITY = (None, True)
 _MAJORITIES = (("1/2", True), *((option, False) for option in ("3/5", "2/3", "3/4", "1/1", "1/4")))
 
@@ -266,14 +274,18 @@ def _format_second_delay(gap: int, within: int | None) -> str:
     return _("at least {days} later", days=_format_days(gap)) if gap else _("with no set time limit")
 
 
+def _build_second_delay_pattern(gap: int, within: int | None) -> str:
+    if within:
+        return f"dans (?:les|un delai de) {_build_days_pattern(within)}"
+    return _build_days_pattern(gap)
+
+
 SECOND_MEETING_DELAY = _build_open_blank(
     "second_gap_days second_within_days",
     ((0, None), *((option, None) for option in _DAYS), *((0, option) for option in _DAYS)),
     (15, None),
     _format_second_delay,
-    lambda gap, within: (
-        f"dans (?:les|un delai de) {_build_days_pattern(within)}" if within else _build_days_pattern(gap)
-    ),
+    _build_second_delay_pattern,
 )
 
 
@@ -288,11 +300,11 @@ SECOND_MEETING_QUORUM = _build_open_blank(
     ((True, None), *((False, option) for option in (*_USUAL_SHARES, None))),
     (True, None),
     _format_second_quorum,
-    lambda is_free, option: _build_quorum_pattern(None, False, False) if is_free else _build_share_pattern(option),
+    lambda is_free, share: _build_quorum_pattern(*NO_QUORUM) if is_free else _build_share_pattern(share),
 )
 PROXIES = _build_open_blank(
     "max_proxies",
-    ((option,) for option in (*range(1, 21), None)),
+    _list_options((*range(1, 21), None)),
     (2,),
     lambda count: _("without limit") if count is None else ngettext("{count} proxy", "{count} proxies", count),
     lambda count: _build_number_pattern(count, "(?:pouvoirs?|procurations?|mandats?)"),
@@ -310,7 +322,6 @@ COMMITTEE_PROXIES = _build_open_blank(
     (*((True, count) for count in (1, 2, 3, None)), (False, UNSPECIFIED)),
     (True, 1),
     _format_committee_proxies,
-    lambda *_value: "",
 )
 
 
@@ -344,17 +355,15 @@ SECRET_BALLOT_REQUESTERS = _build_open_blank(
 )
 PROPOSERS = _build_open_blank(
     "agenda_share",
-    ((option,) for option in (None, *_USUAL_SHARES)),
+    _list_options((None, *_USUAL_SHARES)),
     (None,),
     lambda option: _("any member") if option is None else _("{share} of the members", share=_format_share(option)),
-    lambda _option: "",
 )
 AGENDA_DEADLINE = _build_open_blank(
     "agenda_days",
-    ((option,) for option in range(31)),
+    _list_options(range(31)),
     (7,),
     lambda count: _("until {days} before", days=_format_days(count)) if count else _("with no set time limit"),
-    lambda _count: "",
 )
 
 
@@ -366,7 +375,7 @@ def _format_board_notice(count: Any) -> str:
 
 BOARD_NOTICE = _build_open_blank(
     "notice_days",
-    ((option,) for option in (UNSPECIFIED, *range(1, 31))),
+    _list_options((UNSPECIFIED, *range(1, 31))),
     (8,),
     _format_board_notice,
     _build_days_pattern,
@@ -379,14 +388,14 @@ def _build_seats_pattern(count: int | None, pattern: str) -> str:
 
 MIN_SEATS = _build_open_blank(
     "min_seats",
-    ((option,) for option in (None, *range(1, 61))),
+    _list_options((None, *range(1, 61))),
     (3,),
     lambda n: ngettext("{count} member at least", "{count} members at least", n) if n else _("some members"),
     lambda count: _build_seats_pattern(count, "(?<=de ){0}(?= a )|{0}(?: membres)? au moins|au moins {0}"),
 )
 MAX_SEATS = _build_open_blank(
     "seats",
-    ((option,) for option in (None, *range(1, 61))),
+    _list_options((None, *range(1, 61))),
     (None,),
     lambda count: _("{count} at most", count=count) if count else _("with no maximum"),
     lambda count: _build_seats_pattern(count, "(?<= a ){0}|{0}(?: membres)? au plus|au plus {0}"),
@@ -396,13 +405,13 @@ MAX_SEATS = _build_open_blank(
 def _format_term(count: int | None) -> str:
     if not count:
         return _("for no fixed term")
-    length = _format_months(count) if count % 12 else ngettext("{count} year", "{count} years", count // 12)
+    length = _format_months(count) if count % 12 else _format_years(count // 12)
     return _("for {length}", length=length)
 
 
 TERM = _build_open_blank(
     "term_months",
-    ((option,) for option in (12, 24, 36, 48, 60, 72, None)),
+    _list_options((12, 24, 36, 48, 60, 72, None)),
     (36,),
     _format_term,
     lambda count: _build_number_pattern(count // 12, "(?:ans?|annees?)") if count else "",
@@ -410,7 +419,7 @@ TERM = _build_open_blank(
 _LOTS = {2: N_("by halves"), 3: N_("by thirds"), 4: N_("by quarters"), None: N_("all at once")}
 LOTS = _build_open_blank(
     "lots",
-    ((option,) for option in (None, 2, 3, 4)),
+    _list_options((None, 2, 3, 4)),
     (None,),
     lambda count: _(_LOTS[count]) if count in _LOTS else _("in {count} groups", count=count),
     lambda count: {2: "par moitie", 3: "par tiers", 4: "par quart"}.get(count, ""),

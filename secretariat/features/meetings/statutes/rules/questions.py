@@ -8,7 +8,7 @@ from dataclasses import replace
 from secretariat.core.i18n import N_
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.rules import ASSEMBLIES, PARAMETERS, MeetingKind, StatuteParameterSpec, Statutes
-from secretariat.features.meetings.statutes.rules import fill_in_blank_sentences as s
+from secretariat.features.meetings.statutes.rules import fill_in_blank_sentences as sentences
 from secretariat.features.meetings.statutes.rules.fill_in_blank_sentences import build_extraordinary_variant
 from secretariat.features.meetings.statutes.rules.interview import StatuteQuestion
 from secretariat.features.meetings.statutes.rules.question_blanks import MORE_FOR_PATTERN, REQUEST_PATTERN
@@ -27,7 +27,7 @@ _QUORUM_PATTERN = (
 _SENIORITY_PATTERN = "anciennete|depuis (?:au moins|plus d)"
 _PROXY_PATTERN = "pouvoirs?|procurations?"
 _CASTING_VOTE = N_("Casting vote")
-_BUREAU_LINES = (s.BUREAU_QUORUM, s.BUREAU_PROXIES, s.BUREAU_TIE)
+_BUREAU_LINES = (sentences.BUREAU_QUORUM, sentences.BUREAU_PROXIES, sentences.BUREAU_TIE)
 
 QUESTIONS: tuple[StatuteQuestion, ...] = (
     StatuteQuestion(
@@ -38,16 +38,16 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         cue="convoqu|convocation",
         silence=N_("The president convenes the assembly."),
         lines=(
-            s.CONVENER,
-            build_extraordinary_variant(s.CONVENER, N_("The extraordinary assembly is convened by {organ}.")),
-            s.REQUEST,
-            s.EXTRAORDINARY_REQUEST,
-            s.AGENDA,
-            s.EXTRAORDINARY_AGENDA,
-            s.UNANNOUNCED,
-            s.WITHIN,
+            sentences.CONVENER,
+            build_extraordinary_variant(sentences.CONVENER, N_("The extraordinary assembly is convened by {organ}.")),
+            sentences.REQUEST,
+            sentences.EXTRAORDINARY_REQUEST,
+            sentences.AGENDA,
+            sentences.EXTRAORDINARY_AGENDA,
+            sentences.UNANNOUNCED,
+            sentences.WITHIN,
         ),
-        links=((s.REQUEST.add_label, ("request",)),),
+        links=((sentences.REQUEST.add_label, ("request",)),),
     ),
     StatuteQuestion(
         key="notice",
@@ -57,13 +57,13 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         cue="(?:convoqu|convocation).*avant|avant.*(?:convoqu|convocation)",
         silence=N_("Reasonable notice is enough. We recommend 15 days."),
         lines=(
-            s.NOTICE,
+            sentences.NOTICE,
             build_extraordinary_variant(
-                s.NOTICE,
+                sentences.NOTICE,
                 N_("For an extraordinary assembly, convocations are sent at least {delay} in advance, {mode}."),
             ),
-            s.CHANNEL,
-            s.CLAUSE,
+            sentences.CHANNEL,
+            sentences.CLAUSE,
         ),
     ),
     StatuteQuestion(
@@ -75,8 +75,8 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         silence=N_(
             "All members vote, whether they have paid or not. By custom, the legal guardian votes for a child under 16."
         ),
-        lines=(s.VOTERS, s.MINORS, s.LEGAL_PERSONS, s.ATTENDANCE),
-        links=((s.MINORS.add_label, ("minors",)),),
+        lines=(sentences.VOTERS, sentences.MINORS, sentences.LEGAL_PERSONS, sentences.ATTENDANCE),
+        links=((sentences.MINORS.add_label, ("minors",)),),
     ),
     StatuteQuestion(
         key="seniority",
@@ -85,7 +85,7 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         effect="voters",
         cue=f"(?:vot|assemblee).*(?:{_SENIORITY_PATTERN})|(?:{_SENIORITY_PATTERN}).*vot",
         silence=N_("New members vote too."),
-        lines=(s.SENIORITY,),
+        lines=(sentences.SENIORITY,),
     ),
     StatuteQuestion(
         key="votes",
@@ -95,8 +95,8 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         cue="une (?:seule )?voix",
         silence=N_("Each member has one vote, unless their category has more."),
         lines=(
-            s.VOTES,
-            build_extraordinary_variant(s.VOTES, N_("At an extraordinary assembly, each member has {votes}.")),
+            sentences.VOTES,
+            build_extraordinary_variant(sentences.VOTES, N_("At an extraordinary assembly, each member has {votes}.")),
         ),
     ),
     StatuteQuestion(
@@ -106,10 +106,16 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         effect="quorum",
         cue=_QUORUM_PATTERN,
         silence=N_("There is no quorum. The assembly may decide however many members are present."),
-        lines=(s.QUORUM, s.BOUNDS, s.HALVED, s.STATUTES_QUORUM, s.DISSOLUTION_QUORUM),
+        lines=(
+            sentences.QUORUM,
+            sentences.BOUNDS,
+            sentences.HALVED,
+            sentences.STATUTES_QUORUM,
+            sentences.DISSOLUTION_QUORUM,
+        ),
         links=(
             (N_("Special quorum for some votes"), ("statutes_quorum", "dissolution_quorum")),
-            (s.BOUNDS.add_label, ("bounds",)),
+            (sentences.BOUNDS.add_label, ("bounds",)),
         ),
     ),
     StatuteQuestion(
@@ -121,10 +127,10 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         "|convoquee? (?:de nouveau|a nouveau|une autre)",
         silence=N_("A second assembly needs the same quorum as the first."),
         lines=(
-            s.SECOND,
-            s.SECOND_BOUNDS,
-            build_extraordinary_variant(s.SECOND, N_("A second extraordinary assembly meets {gap}, {quorum}.")),
-            s.EXTRAORDINARY_SECOND_BOUNDS,
+            sentences.SECOND,
+            sentences.SECOND_BOUNDS,
+            build_extraordinary_variant(sentences.SECOND, N_("A second extraordinary assembly meets {gap}, {quorum}.")),
+            sentences.EXTRAORDINARY_SECOND_BOUNDS,
         ),
         links=((N_("Different rule for an extraordinary assembly"), ("extraordinary_second",)),),
     ),
@@ -136,9 +142,9 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         cue="visio|a distance",
         silence=N_("The chair decides whether members attending by video count towards the quorum."),
         lines=(
-            s.REMOTE,
+            sentences.REMOTE,
             build_extraordinary_variant(
-                s.REMOTE, N_("At an extraordinary assembly, members attending by video {count}.")
+                sentences.REMOTE, N_("At an extraordinary assembly, members attending by video {count}.")
             ),
         ),
     ),
@@ -153,12 +159,12 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         ),
         silence=N_("A member may be represented by anyone they choose."),
         lines=(
-            s.HOLDER,
+            sentences.HOLDER,
             build_extraordinary_variant(
-                s.HOLDER, N_("At an extraordinary assembly, a member may be represented by {holder}.")
+                sentences.HOLDER, N_("At an extraordinary assembly, a member may be represented by {holder}.")
             ),
-            s.PROXIES_DUE,
-            s.PROXY_CARRY_OVER,
+            sentences.PROXIES_DUE,
+            sentences.PROXY_CARRY_OVER,
         ),
     ),
     StatuteQuestion(
@@ -171,7 +177,7 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
             f"(?:{_PROXY_PATTERN}).*(?:maximum|limite|au plus)"
         ),
         silence=N_("A person may hold any number of proxies."),
-        lines=(s.CAP, s.PRESIDENT_CAP),
+        lines=(sentences.CAP, sentences.PRESIDENT_CAP),
     ),
     StatuteQuestion(
         key="blank",
@@ -180,7 +186,7 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         effect="proxies",
         cue=f"(?:{_PROXY_PATTERN}).*(?:en blanc|sans (?:nom|indication|mandataire))",
         silence=N_("A blank proxy is not counted."),
-        lines=(s.BLANK_PROXY,),
+        lines=(sentences.BLANK_PROXY,),
     ),
     StatuteQuestion(
         key="majority",
@@ -189,7 +195,7 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         effect="majority",
         cue=f"majorite|{MORE_FOR_PATTERN}",
         silence=N_("A decision needs more votes for than against."),
-        lines=(s.MAJORITY,),
+        lines=(sentences.MAJORITY,),
     ),
     StatuteQuestion(
         key="tie",
@@ -198,7 +204,7 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         effect="majority",
         cue="preponderante|en cas (?:de partage|d'egalite)",
         silence=N_("The proposal is rejected."),
-        lines=(s.TIE,),
+        lines=(sentences.TIE,),
     ),
     StatuteQuestion(
         key="secret",
@@ -208,8 +214,8 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         cue=rf"secrets?\b.*(?:{REQUEST_PATTERN})|(?:{REQUEST_PATTERN}).*secrets?\b|mains? levee",
         is_scattered=True,
         silence=N_("The chair chooses the voting method with the assembly."),
-        lines=(s.SECRET, s.SECRET_ELECTIONS, s.SECRET_STATUTES),
-        links=((s.SECRET_ELECTIONS.add_label, ("secret_elections",)),),
+        lines=(sentences.SECRET, sentences.SECRET_ELECTIONS, sentences.SECRET_STATUTES),
+        links=((sentences.SECRET_ELECTIONS.add_label, ("secret_elections",)),),
     ),
     StatuteQuestion(
         key="advance",
@@ -219,7 +225,7 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         cue="vot.*(?:electronique|en ligne|par internet|par correspondance)",
         is_scattered=True,
         silence=N_("Members vote only during the assembly."),
-        lines=(s.ADVANCE, s.ADVANCE_FOR),
+        lines=(sentences.ADVANCE, sentences.ADVANCE_FOR),
     ),
     StatuteQuestion(
         key="extraordinary_quorum",
@@ -228,8 +234,8 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         effect="extraordinary",
         cue=f"{_QUORUM_PATTERN}|doit (?:se composer|reunir)",
         silence=N_("The quorum is the same as for an ordinary assembly."),
-        lines=(s.EXTRAORDINARY_QUORUM, replace(s.BOUNDS, kind=MeetingKind.EXTRAORDINARY)),
-        links=((s.BOUNDS.add_label, ("bounds",)),),
+        lines=(sentences.EXTRAORDINARY_QUORUM, replace(sentences.BOUNDS, kind=MeetingKind.EXTRAORDINARY)),
+        links=((sentences.BOUNDS.add_label, ("bounds",)),),
     ),
     StatuteQuestion(
         key="change",
@@ -238,8 +244,8 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         effect="change",
         cue=f"majorite|{MORE_FOR_PATTERN}|deux.tiers|trois.quarts",
         silence=N_("The majority is the same as for other decisions."),
-        lines=(s.CHANGE, s.DISSOLUTION),
-        links=((s.DISSOLUTION.add_label, ("dissolution",)),),
+        lines=(sentences.CHANGE, sentences.DISSOLUTION),
+        links=((sentences.DISSOLUTION.add_label, ("dissolution",)),),
     ),
     StatuteQuestion(
         key="board",
@@ -250,8 +256,16 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         sequel="^(?:ils?|(?:les|ses) (?:administrateurs|membres(?: du conseil)?)|le conseil)(?: d'administration)?"
         " (?:sont|est) (?:(?:elu|nomme|designe)s? .*pour|renouvel)",
         silence=N_("The law does not require a board. If you have one, enter it with the committees."),
-        lines=(s.BOARD, s.ELECTION, s.TIE_BREAK, s.CANDIDATE_SENIORITY, s.AGE, s.CANDIDACIES, s.CANDIDATES_DUES),
-        links=((s.ELECTION.add_label, ("election",)),),
+        lines=(
+            sentences.BOARD,
+            sentences.ELECTION,
+            sentences.TIE_BREAK,
+            sentences.CANDIDATE_SENIORITY,
+            sentences.AGE,
+            sentences.CANDIDACIES,
+            sentences.CANDIDATES_DUES,
+        ),
+        links=((sentences.ELECTION.add_label, ("election",)),),
     ),
     StatuteQuestion(
         key="board_meeting",
@@ -260,7 +274,7 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         effect="board",
         cue=f"{_QUORUM_PATTERN}|presence d",
         silence=N_("There is no quorum, no proxy and no notice period."),
-        lines=(s.BOARD_MEETING, s.BOARD_PROXIES, s.BOARD_TIE, *_BUREAU_LINES),
+        lines=(sentences.BOARD_MEETING, sentences.BOARD_PROXIES, sentences.BOARD_TIE, *_BUREAU_LINES),
         links=(
             (_PROXIES, ("board_proxies",)),
             (_CASTING_VOTE, ("board_tie",)),
@@ -275,7 +289,7 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         effect="vacancy",
         cue="vacan|coopt",
         silence=N_("The seat stays vacant until the next assembly."),
-        lines=(s.VACANCY,),
+        lines=(sentences.VACANCY,),
     ),
 )
 QUESTIONS_BY_KEY: Mapping[str, StatuteQuestion] = {question.key: question for question in QUESTIONS}
@@ -286,9 +300,7 @@ BUREAU_MEETING_QUESTION = replace(
     links=((_PROXIES, ("bureau_proxies",)), (_CASTING_VOTE, ("bureau_tie",))),
 )
 """The question on the board's meetings, as it is asked of an association that has only a bureau."""
-INTERVIEW_RULE_KEYS = frozenset(
-    (line.kind, name) for question in QUESTIONS for line in question.lines for name in line.names
-)
+INTERVIEW_RULE_KEYS = frozenset(key for question in QUESTIONS for key in question.rule_keys)
 """The (meeting kind, rule name) pairs that the questions record."""
 _QUORUM_DETAILS = ("quorum_plus_one", "quorum_floor", "quorum_cap")
 _MAY_DIFFER_BY_ASSEMBLY = ("candidacies_days", "reference_day", "voting_seniority_months", "blank_proxies")
@@ -300,14 +312,15 @@ def list_other_rules(kind: MeetingKind) -> list[StatuteParameterSpec]:
     Most answers that concern only assemblies hold for all of them, so they are not offered again for each kind.
     """
     asked_once = {name for _kind, name in INTERVIEW_RULE_KEYS}.difference(_MAY_DIFFER_BY_ASSEMBLY)
-    return [
-        parameter
-        for parameter in PARAMETERS
-        if kind in parameter.kinds
-        and (kind, parameter.name) not in INTERVIEW_RULE_KEYS
-        and parameter.name not in _QUORUM_DETAILS
-        and not (parameter.kinds == ASSEMBLIES and parameter.name in asked_once)
-    ]
+    rules = []
+    for parameter in PARAMETERS:
+        is_asked = (kind, parameter.name) in INTERVIEW_RULE_KEYS
+        is_asked_for_all_assemblies = parameter.kinds == ASSEMBLIES and parameter.name in asked_once
+        if is_asked or is_asked_for_all_assemblies or parameter.name in _QUORUM_DETAILS:
+            continue
+        if kind in parameter.kinds:
+            rules.append(parameter)
+    return rules
 
 
 def list_questions(member_kind: MemberKind) -> dict[str, StatuteQuestion]:
@@ -316,11 +329,13 @@ def list_questions(member_kind: MemberKind) -> dict[str, StatuteQuestion]:
     voters = questions["voters"]
     if not member_kind.has_organisations:
         del questions["votes"]
-        questions["voters"] = replace(voters, lines=[line for line in voters.lines if line is not s.LEGAL_PERSONS])
+        questions["voters"] = replace(
+            voters, lines=[line for line in voters.lines if line is not sentences.LEGAL_PERSONS]
+        )
     elif not member_kind.has_persons:
         questions["voters"] = replace(
             voters,
-            lines=[line for line in voters.lines if line is not s.MINORS],
+            lines=[line for line in voters.lines if line is not sentences.MINORS],
             links=(),
             silence=N_("All members vote, whether they have paid or not."),
         )
