@@ -548,6 +548,11 @@ def _iter_import_notes(report: ImportReport, arguments: Namespace, paid_on: date
         if question.answer is None:
             yield _("The rate “{name}” does not exist yet. Use --rate to say what it is.", name=question.name)
 
+    yield from _iter_record_notes(report, arguments, paid_on)
+
+
+def _iter_record_notes(report: ImportReport, arguments: Namespace, paid_on: date) -> Iterator[str]:
+    """Yield the sentences on an import's family ties, new custom fields and payments."""
     for proposal in report.proposals:
         yield _("Line {line}: {reason}", line=proposal.line, reason=proposal.text)
     if report.proposals and not arguments.households:

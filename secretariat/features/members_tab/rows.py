@@ -84,7 +84,7 @@ class MemberRow:
     others: tuple[Any, ...]
     extra: Mapping[str, Any]
     missing_papers: tuple[MissingPaper, ...] = ()
-    accepts_image: bool | None = None  # None if she has not answered
+    accepts_image: bool | None = None  # None if the member has not answered
     household: str
     guardian_id: int | None
     guardian: str
@@ -115,7 +115,7 @@ class MemberRow:
 
     @property
     def is_listed(self) -> bool:
-        """Return whether lists show her without being asked for former members."""
+        """Return whether lists show the member without being asked for former members."""
         return self.took_part or not self.has_left
 
     @property

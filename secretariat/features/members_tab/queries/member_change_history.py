@@ -6,9 +6,9 @@ import json
 from collections.abc import Container, Iterator, Mapping, Sequence
 from datetime import date
 from functools import cache
-from typing import Any
+from typing import Any, NamedTuple
 
-from sqlalchemy import and_, or_, select
+from sqlalchemy import ColumnElement, and_, or_, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_, _
@@ -56,50 +56,31 @@ _CHILD_MODELS = {
 _ADDRESS_TITLES = {AddressKind.POSTAL: N_("Postal address"), AddressKind.BILLING: N_("Billing address")}
 
 
+class _RowChange(NamedTuple):
+    entry_id: int
+    table_name: str
+    row_id: int
+    operation: str
+
+
 def load_member_history(session: Session, party_id: int) -> tuple[MemberHistoryEntry, ...]:
     """Load the latest changes to a member and its child rows, newest first, leaving out undone ones."""
-    entry = journal_entry.c
-    change = journal_change.c
-    conditions = [
-        and_(change.table_name == Party.__tablename__, change.first_id <= party_id, change.last_id >= party_id)
-    ]
-    owned = (
-        (Membership, Membership.party_id),
-        (Headcount, Headcount.party_id),
-        (PartyAddress, PartyAddress.party_id),
-        (PartyDomain, PartyDomain.party_id),
-        (Consent, Consent.party_id),
-        (Contact, Contact.organisation_id),
-    )
-    for kind, owner in owned:
-        ids = select(kind.id).where(owner == party_id)
-        name = kind.__tablename__
-        conditions.append(and_(change.table_name == name, change.first_id == change.last_id, change.first_id.in_(ids)))
-    recent_query = (
-        select(change.entry_id)
-        .join(journal_entry, entry.id == change.entry_id)
-        .where(or_(*conditions), entry.kind == "do", entry.undone_by.is_(None), entry.message != "")
-        .group_by(change.entry_id)
-        .order_by(change.entry_id.desc())
-        .limit(_MAX_ENTRIES)
-    )
-    entry_ids = list(session.scalars(recent_query))
+    entry_ids = _load_recent_entry_ids(session, party_id)
     if not entry_ids:
         return ()
-    changes_query = select(change.entry_id, change.table_name, change.first_id, change.operation).order_by(change.id)
-    changes_query = changes_query.where(
-        or_(conditions[0], change.table_name == _MERGE_TABLE), change.entry_id.in_(entry_ids)
-    )
-    changes = session.execute(changes_query.where(change.operation.in_((*_INSERT_OPERATIONS, "delete")))).all()
-    inserts = [(id_, table) for id_, table, _row, operation in changes if operation in _INSERT_OPERATIONS]
-    merges = {id_ for id_, table in inserts if table == _MERGE_TABLE}
-    creation_entry_id = min((id_ for id_, table in inserts if table != _MERGE_TABLE), default=None)
-    details = _describe_entries(session, entry_ids, party_id, merges)
-    for id_ in _iter_reverted_merge_entries(
-        changes
-    ):  # a merge and its separation cancel out, so show only their labels
-        details.pop(id_, None)
-        merges.discard(id_)
+
+    changes = _load_insertions_or_deletions(session, entry_ids, party_id)
+    inserts = [change for change in changes if change.operation in _INSERT_OPERATIONS]
+    merge_entry_ids = {change.entry_id for change in inserts if change.table_name == _MERGE_TABLE}
+    creation_entry_id = min((change.entry_id for change in inserts if change.table_name != _MERGE_TABLE), default=None)
+    details = _describe_entries(session, entry_ids, party_id, merge_entry_ids)
+
+    # A merge and its separation cancel out, so show only their labels.
+    for entry_id in _iter_reverted_merge_entries(changes):
+        details.pop(entry_id, None)
+        merge_entry_ids.discard(entry_id)
+
+    entry = journal_entry.c
     query = select(*HISTORY_COLUMNS).where(entry.id.in_(entry_ids)).order_by(entry.id.desc())
     return tuple(
         MemberHistoryEntry(
@@ -109,20 +90,74 @@ def load_member_history(session: Session, party_id: int) -> tuple[MemberHistoryE
             label=_(row.message, **json.loads(row.message_values)),
             details=tuple(details.get(row.id, ())),
             is_creation=row.id == creation_entry_id,
-            is_merge=row.id in merges,
+            is_merge=row.id in merge_entry_ids,
         )
         for row in session.execute(query)
     )
 
 
-def _iter_reverted_merge_entries(changes: Sequence[Any]) -> Iterator[int]:
+def _is_party_change(party_id: int) -> ColumnElement[bool]:
+    """Build the condition that a journal change covers the party's own row."""
+    change = journal_change.c
+    return and_(change.table_name == Party.__tablename__, change.first_id <= party_id, change.last_id >= party_id)
+
+
+def _load_recent_entry_ids(session: Session, party_id: int) -> list[int]:
+    """Load the ids of the latest journal entries that changed the party or a row that belongs to it."""
+    entry = journal_entry.c
+    change = journal_change.c
+    owner_columns = (
+        (Membership, Membership.party_id),
+        (Headcount, Headcount.party_id),
+        (PartyAddress, PartyAddress.party_id),
+        (PartyDomain, PartyDomain.party_id),
+        (Consent, Consent.party_id),
+        (Contact, Contact.organisation_id),
+    )
+
+    conditions = [_is_party_change(party_id)]
+    for model, owner_column in owner_columns:
+        ids = select(model.id).where(owner_column == party_id)
+        name = model.__tablename__
+        conditions.append(and_(change.table_name == name, change.first_id == change.last_id, change.first_id.in_(ids)))
+
+    query = (
+        select(change.entry_id)
+        .join(journal_entry, entry.id == change.entry_id)
+        .where(or_(*conditions), entry.kind == "do", entry.undone_by.is_(None), entry.message != "")
+        .group_by(change.entry_id)
+        .order_by(change.entry_id.desc())
+        .limit(_MAX_ENTRIES)
+    )
+    return list(session.scalars(query))
+
+
+def _load_insertions_or_deletions(session: Session, entry_ids: list[int], party_id: int) -> list[_RowChange]:
+    """Load in order the changes of these entries that insert or delete the party or a merge."""
+    change = journal_change.c
+    query = (
+        select(change.entry_id, change.table_name, change.first_id, change.operation)
+        .where(
+            or_(_is_party_change(party_id), change.table_name == _MERGE_TABLE),
+            change.entry_id.in_(entry_ids),
+            change.operation.in_((*_INSERT_OPERATIONS, "delete")),
+        )
+        .order_by(change.id)
+    )
+    return [_RowChange(*row) for row in session.execute(query)]
+
+
+def _iter_reverted_merge_entries(changes: Sequence[_RowChange]) -> Iterator[int]:
     """Yield the entry ids of separations and of the merges that they reverted. ``changes`` must be in order."""
     entry_by_merge: dict[int, int] = {}
-    for id_, table, row_id, operation in changes:
-        if table == _MERGE_TABLE and operation in _INSERT_OPERATIONS:
-            entry_by_merge[row_id] = id_
-        elif table == _MERGE_TABLE:
-            yield from (id_, entry_by_merge.get(row_id, id_))
+    for change in changes:
+        if change.table_name != _MERGE_TABLE:
+            continue
+        if change.operation in _INSERT_OPERATIONS:
+            entry_by_merge[change.row_id] = change.entry_id
+        else:
+            yield change.entry_id
+            yield entry_by_merge.get(change.row_id, change.entry_id)
 
 
 def describe_party_changes(session: Session, entry_ids: list[int]) -> dict[int, list[str]]:
@@ -137,9 +172,11 @@ def describe_party_changes(session: Session, entry_ids: list[int]) -> dict[int, 
         )
         .order_by(change.id)
     )
+
     merges_query = select(change.entry_id).where(change.entry_id.in_(entry_ids), change.table_name == _MERGE_TABLE)
     merges = set(session.scalars(merges_query))
-    formatter = _ChangeFormatter(session, 0)
+
+    formatter = _ChangeFormatter(session, party_id=0)  # only child rows need a party
     descriptions: dict[int, list[str]] = {}
     for id_, before, after in session.execute(query).all():
         old = unpack_row_values(before) or {}
@@ -154,31 +191,25 @@ def _describe_entries(session: Session, entry_ids: list[int], party_id: int, mer
     """Describe each entry's changes to one party, skipping child rows that a merge only moved."""
     change = journal_change.c
     membership_ids = select(Membership.id).where(Membership.party_id == party_id)
+    is_party_row = and_(change.table_name == Party.__tablename__, change.first_id == party_id)
+    is_membership_row = and_(change.table_name == Membership.__tablename__, change.first_id.in_(membership_ids))
+    changes_fields = and_(change.operation == "update", or_(is_party_row, is_membership_row))
+    changes_child_row = and_(change.operation != "block", change.table_name.in_([*_CHILD_MODELS]))
     query = (
         select(change.entry_id, change.table_name, change.first_id, change.before, change.after)
-        .where(
-            change.entry_id.in_(entry_ids),
-            or_(
-                and_(
-                    change.operation == "update",
-                    or_(
-                        and_(change.table_name == Party.__tablename__, change.first_id == party_id),
-                        and_(change.table_name == Membership.__tablename__, change.first_id.in_(membership_ids)),
-                    ),
-                ),
-                and_(change.operation != "block", change.table_name.in_([*_CHILD_MODELS])),
-            ),
-        )
+        .where(change.entry_id.in_(entry_ids), or_(changes_fields, changes_child_row))
         .order_by(change.id)
     )
+
     formatter = _ChangeFormatter(session, party_id)
     details: dict[int, list[str]] = {}
     for entry_id, table, row_id, before, after in session.execute(query).all():
         old = unpack_row_values(before) or {}
         new = unpack_row_values(after) or {}
-        if table in _CHILD_MODELS and (entry_id in merges or (old and new and "party_id" in new)):
-            continue
         if table in _CHILD_MODELS:
+            changes_owner = bool(old) and "party_id" in new
+            if entry_id in merges or changes_owner:
+                continue
             lines = formatter.describe_child_row(_CHILD_MODELS[table], row_id, old, new)
         else:
             lines = formatter.describe_fields(old, new)
@@ -196,6 +227,7 @@ class _ChangeFormatter:
         self._name_in = cache(lambda table, id_: session.scalar(select(table.c.name).where(table.c.id == id_)))
         self._currency = cache(lambda: load_currency(session))
         self._season = cache(lambda year: load_year_starting_in(session, year))
+
         domains = select(CompetenceDomain.id, CompetenceDomain.name)
         self._domains = {row.id: row.name for row in session.execute(domains)}
         addresses = select(PartyAddress.id, PartyAddress.kind).where(PartyAddress.party_id == party_id)
@@ -211,16 +243,9 @@ class _ChangeFormatter:
         """Yield a text for each changed field. Computed columns (sort key, version) have no label and are skipped."""
         for name, value in new.items():
             if name == KEPT_AS_EXTRA:
-                before = old.get(name) or {}
-                after = value or {}
-                for title in [*after, *(key for key in before if key not in after)]:
-                    if before.get(title) != after.get(title):
-                        yield _format_change(
-                            get_extra_title(title),
-                            format_extra_value(before.get(title)),
-                            format_extra_value(after.get(title)),
-                        )
+                yield from _describe_custom_fields(old.get(name) or {}, value or {})
                 continue
+
             field = BY_KEY.get(name.removesuffix("_id"))
             if field is None:
                 continue
@@ -237,29 +262,37 @@ class _ChangeFormatter:
         self, kind: Any, row_id: int, old: Mapping[str, Any], new: Mapping[str, Any]
     ) -> Iterator[str]:
         """Yield the text for a change to one of the party's addresses, domains, activities, discounts or headcounts."""
-        owner = (new or old).get("party_id")
-        if owner != self._party_id and (owner is not None or row_id not in self._child_ids.get(kind, ())):
+        values = new or old
+        if not self._belongs_to_party(kind, row_id, values):
             return
+
         if kind is PartyDomain:
-            before, after = (self._domains.get(values.get("domain_id", 0), NOTHING) for values in (old, new))
-            yield _format_change(BY_KEY["domains"].label, before, after)
+            yield _format_change(BY_KEY["domains"].label, self._get_domain_name(old), self._get_domain_name(new))
         elif kind is MemberActivity:
-            name = self._name_in(Activity.__table__, (new or old)["activity_id"]) or NOTHING
+            name = self._name_in(Activity.__table__, values["activity_id"]) or NOTHING
             yield _("{name}: {value}", name=_("Activity added") if new else _("Activity removed"), value=name)
         elif kind is MemberDiscount:
             title = _("Discount added") if new else _("Discount removed")
-            yield _("{name}: {value}", name=title, value=self._format_discount(new or old))
+            yield _("{name}: {value}", name=title, value=self._format_discount(values))
         elif kind is Headcount:
             former_count = old.get("count") if old else self._find_former_headcount(row_id, new["counted_on"])
             yield _format_change(
                 BY_KEY["headcount"].label, _format_value("", former_count), _format_value("", new.get("count"))
             )
         else:
-            title = _ADDRESS_TITLES[AddressKind((new or old).get("kind") or self._addresses[row_id])]
-            before, after = (
-                ", ".join(str(values[part]) for part in ADDRESS_FACTS if values.get(part)) for values in (old, new)
-            )
-            yield _format_change(_(title), before or NOTHING, after or NOTHING)
+            title = _ADDRESS_TITLES[AddressKind(values.get("kind") or self._addresses[row_id])]
+            yield _format_change(_(title), _format_address(old), _format_address(new))
+
+    def _belongs_to_party(self, kind: Any, row_id: int, values: Mapping[str, Any]) -> bool:
+        """Return whether a child row is the party's. A change that does not name the owner is judged by its row."""
+        owner_id = values.get("party_id")
+        if owner_id is None:
+            return row_id in self._child_ids.get(kind, ())
+        return bool(owner_id == self._party_id)
+
+    def _get_domain_name(self, values: Mapping[str, Any]) -> str:
+        name: str = self._domains.get(values.get("domain_id", 0), NOTHING)
+        return name
 
     def _find_former_headcount(self, row_id: int, counted_on: str) -> int | None:
         """Return the count that a new row follows, among those entered before it; each date has its own row."""
@@ -280,6 +313,19 @@ class _ChangeFormatter:
         for key in column.foreign_keys:
             value = self._name_in(key.column.table, value) or value
         return _format_value(name, value)
+
+
+def _describe_custom_fields(before: Mapping[str, Any], after: Mapping[str, Any]) -> Iterator[str]:
+    removed_names = [name for name in before if name not in after]
+    for name in (*after, *removed_names):
+        if before.get(name) != after.get(name):
+            yield _format_change(
+                get_extra_title(name), format_extra_value(before.get(name)), format_extra_value(after.get(name))
+            )
+
+
+def _format_address(values: Mapping[str, Any]) -> str:
+    return ", ".join(str(values[part]) for part in ADDRESS_FACTS if values.get(part)) or NOTHING
 
 
 def _format_change(title: str, before: str, after: str) -> str:

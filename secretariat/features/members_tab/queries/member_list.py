@@ -8,7 +8,7 @@ from datetime import date
 from functools import cache, lru_cache
 from typing import Any, NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import Select, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.gc_control import pause_gc
@@ -57,6 +57,18 @@ from secretariat.features.members_tab.member_display_status import STATUS_LABELS
 from secretariat.features.members_tab.rows import OTHER_FIELDS, DepartementCount, MemberRow, MembershipCounts, SharedDue
 
 _FETCH_SIZE = 1_000
+_MAX_SHARED_VALUES = 8_000
+
+
+class ListedGuardian(NamedTuple):
+    """Hold what the member list shows of a child's legal guardian."""
+
+    party_id: int | None
+    name: str
+    email: str
+
+
+_NO_GUARDIAN = ListedGuardian(party_id=None, name="", email="")
 
 
 def load_member_rows(
@@ -91,35 +103,12 @@ def _load_listed_members(
     return listed
 
 
-def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool, today: date) -> list[MemberRow]:
-    is_over = is_past and on == load_period(session, on).ends_on
-    members = _load_listed_members(session, on, archived, is_past, is_over)
-    categories = load_rate_names(session)
-    colleges = dict(session.execute(select(College.id, College.name)).all())
-    counts = load_latest_headcounts(session, on)
-    representative_names = load_representative_names(session, on)
-    search_texts, extras = load_extra_search_data(session, on)
-    mailboxes = MemberEmailResolver(session, on)
-    tags = load_party_domains(session)
-    activity_names = load_activity_names(session)
-    dues_statuses = load_dues_statuses(session, on, known_members=members)
-    households = load_household_names(session)
-    guardians = load_guardians(session, today)
-    family_contacts = load_family_contacts(session, today, mailboxes)
-    shared_dues = _load_shared_dues(session, on)  # a paid due outlives its household
-    reached_ids = load_ids_reached_elsewhere(session, on)
-    missing_papers = load_missing_papers(session, today, listed_on=on)
-    image_answers = load_consent_states(session, Purpose.IMAGE)
-    folded = cache(normalize)
-    town = cache(lambda city: town_key(normalize(city)))
-    status = cache(compute_member_status)
-    # share repeated towns, dates and codes to save memory
-    intern = lru_cache(_FETCH_SIZE * 8, typed=True)(lambda value: value)
+def _select_listed_columns() -> Select[Any]:
+    """Select each party with its latest membership, in list order. The columns end with ``OTHER_FIELDS``."""
     # Plain columns: mapped attributes would double the time of this statement.
     party = Party.__table__.c
     membership = Membership.__table__.c
-    status_labels = {status: normalize(_(label)) for status, label in STATUS_LABELS.items()}
-    query = (
+    return (
         select_current_memberships(
             party.id,
             party.version,
@@ -151,11 +140,46 @@ def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool
         .join(Party.__table__, party.id == membership.party_id)
         .order_by(party.sort_key, party.id)
     )
-    rows: list[MemberRow] = []
+
+
+def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool, today: date) -> list[MemberRow]:
+    """Load each kind of data once for all members, then join it to each party in one pass."""
+    is_over = is_past and on == load_period(session, on).ends_on
+    members = _load_listed_members(session, on, archived, is_past, is_over)
+
+    categories = load_rate_names(session)
+    colleges = dict(session.execute(select(College.id, College.name)).all())
+    headcounts = load_latest_headcounts(session, on)
+    representative_names = load_representative_names(session, on)
+    search_texts, extras = load_extra_search_data(session, on)
+    mailboxes = MemberEmailResolver(session, on)
+    tags = load_party_domains(session)
+    activity_names = load_activity_names(session)
+    dues_statuses = load_dues_statuses(session, on, known_members=members)
+    households = load_household_names(session)
+    guardians = load_guardians(session, today)
+    family_contacts = load_family_contacts(session, today, mailboxes)
+    shared_dues = _load_shared_dues(session, on)  # a paid due outlives its household
+    reached_ids = load_ids_reached_elsewhere(session, on)
+    missing_papers = load_missing_papers(session, today, listed_on=on)
+    image_answers = load_consent_states(session, Purpose.IMAGE)
+
+    # Many members have the same values, so compute each result once.
+    folded = cache(normalize)
+    fold_town = cache(lambda city: town_key(normalize(city)))
+    compute_status = cache(compute_member_status)
+    status_labels = {status: normalize(_(label)) for status, label in STATUS_LABELS.items()}
+
+    # Rows share repeated towns, dates, codes and empty values, to save memory.
+    intern = lru_cache(_MAX_SHARED_VALUES, typed=True)(lambda value: value)
     no_representative = ("", "")
     no_extra: dict[str, Any] = {}
     no_activities: dict[int, str] = {}
     no_tags: tuple[tuple[str, ...], str] = ((), "")
+
+    rows: list[MemberRow] = []
+    # Fetching all rows at once would fragment memory.
+    records = session.execute(_select_listed_columns()).yield_per(_FETCH_SIZE)
     for (
         id_,
         version,
@@ -183,7 +207,7 @@ def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool
         latest_joined_on,
         latest_left_on,
         *others,
-    ) in session.execute(query).yield_per(_FETCH_SIZE):  # fetching all rows at once would fragment memory
+    ) in records:
         member = members.pop(id_, None)
         if member is None:
             continue
@@ -195,26 +219,31 @@ def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool
 
         state = member.state
         joined_on = member.joined_on
-        result = dues_statuses[id_]
-        member_status = status(state, result.standing)
-        representative, folded_representative = representative_names.pop(id_, no_representative)
-        contact_email = (mailboxes.get_person_email if kind is PartyKind.PERSON else mailboxes.get_organisation_email)(
-            id_, email
-        )
+        dues = dues_statuses[id_]
+        member_status = compute_status(state, dues.standing)
+
+        if kind is PartyKind.PERSON:
+            contact_email = mailboxes.get_person_email(id_, email)
+        else:
+            contact_email = mailboxes.get_organisation_email(id_, email)
         family_contact = family_contacts.get(id_, NO_FAMILY_CONTACT)
         is_reached = contact_email or (postcode and city) or id_ in reached_ids
         mails = email if contact_email == email else f"{email}\n{contact_email}"
+
+        representative, folded_representative = representative_names.pop(id_, no_representative)
         domains, folded_domains = tags.get(id_, no_tags)
         category = categories[member.category_id]
         college = colleges[college_id] if college_id is not None else ""
-        headcount = counts.get(id_)
+        headcount = headcounts.get(id_)
         activities = member.name_activities(activity_names) if member.activity_ids else no_activities
-        guardian_id, guardian, guardian_email = guardians.get(id_, (None, "", ""))
+        guardian_id, guardian, guardian_email = guardians.get(id_, _NO_GUARDIAN)
+
         # Equivalent to search_key(), but faster because most texts are already normalized.
         key = name_key_from_normalized(
-            f"{number}\n{folded_name}\n{folded(short_name)}\n{folded(legal_form)}\n{folded_representative}\n{town(city)}\n"
-            f"{postcode}\n{folded(departement)}\n{status_labels[member_status]}\n{folded(category)}\n{folded(college)}\n"
-            f"{siret}\n{ridet}\n{mails.lower()}\n{format_searchable_phone(phone)}\n{format_searchable_phone(mobile)}\n{folded_domains}\n"
+            f"{number}\n{folded_name}\n{folded(short_name)}\n{folded(legal_form)}\n{folded_representative}\n"
+            f"{fold_town(city)}\n{postcode}\n{folded(departement)}\n"
+            f"{status_labels[member_status]}\n{folded(category)}\n{folded(college)}\n{siret}\n{ridet}\n"
+            f"{mails.lower()}\n{format_searchable_phone(phone)}\n{format_searchable_phone(mobile)}\n{folded_domains}\n"
             f"{'' if headcount is None else headcount}\n{joined_on or ''}\n{search_texts.pop(id_, '')}\n"
             f"{folded(guardian)}\n{folded(' '.join(activities.values()))}"
         )
@@ -223,6 +252,7 @@ def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool
             key += name_key_from_normalized(
                 f"\n{guardian_email.lower()}\n{format_searchable_phone(family_contact.phone)}"
             )
+
         rows.append(
             MemberRow(
                 id=id_,
@@ -242,12 +272,12 @@ def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool
                 departement=intern(departement),
                 headcount=headcount,
                 state=state,
-                standing=result.standing,
+                standing=dues.standing,
                 status=member_status,
-                called=result.called,
-                paid=result.paid,
-                balance=result.unpaid,
-                held=result.held,
+                called=dues.called,
+                paid=dues.paid,
+                balance=dues.unpaid,
+                held=dues.held,
                 category_id=member.category_id,
                 category=category,
                 college_id=college_id,
@@ -272,14 +302,14 @@ def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool
                 parent_phone=family_contact.phone,
                 is_unreachable=state is State.ACTIVE and not is_reached,
                 is_enrolled=member.is_enrolled,
-                is_to_renew=result.is_to_renew,
+                is_to_renew=dues.is_to_renew,
                 took_part=is_over and member.is_enrolled,
                 activities=activities if member.is_enrolled else no_activities,
                 renewal_activities=no_activities if member.is_enrolled else activities,
                 discount=member.discount,
                 shared_dues=shared_dues.get(id_, ()),
-                renewal=result.renewal,
-                coming_year=result.coming_year,
+                renewal=dues.renewal,
+                coming_year=dues.coming_year,
                 search_key=key,
             )
         )
@@ -296,13 +326,14 @@ def _load_shared_dues(session: Session, on: date) -> dict[int, tuple[SharedDue, 
         .join(Enrolment, Enrolment.due_id == Due.id)
         .where(is_due_active(on), Due.called_on <= on, Due.starts_on <= on)
     )
+
     dues: dict[int, set[SharedDue]] = defaultdict(set)
     for due_id, holder_id, covered_id, amount, paid, cheques_total, ends_on in session.execute(query):
         held = min(cheques_total, max(amount - paid, ZERO))
+        called = amount if ends_on >= on else ZERO
+        shared_due = SharedDue(due_id, called=called, balance=amount - paid - held, holder_id=holder_id, held=held)
         for party_id in (holder_id, covered_id):
-            dues[party_id].add(
-                SharedDue(due_id, amount if ends_on >= on else ZERO, amount - paid - held, holder_id, held)
-            )
+            dues[party_id].add(shared_due)
     return {party_id: tuple(party_dues) for party_id, party_dues in dues.items()}
 
 
@@ -313,14 +344,6 @@ def load_household_names(session: Session) -> dict[int, str]:
     for household_id, party_id, name in session.execute(query.order_by(Party.sort_key)):
         households[household_id][party_id] = name
     return {party_id: ", ".join(names.values()) for names in households.values() for party_id in names}
-
-
-class ListedGuardian(NamedTuple):
-    """Hold what the member list shows of a child's legal guardian."""
-
-    party_id: int | None
-    name: str
-    email: str
 
 
 def load_guardians(session: Session, on: date) -> dict[int, ListedGuardian]:
@@ -369,33 +392,34 @@ def load_representative_names(session: Session, on: date) -> dict[int, tuple[str
 def load_member_counts(session: Session, on: date) -> MembershipCounts:
     """Compute the published membership figures as of a date: members, jobs, dues status, départements."""
     departements = dict(session.execute(select(Party.id, Party.departement)).all())
-    rows = [
-        (party_id, departements[party_id], member.state)
+    states = {
+        party_id: member.state
         for party_id, member in load_members_on(session, on).items()
         if not member.is_archived and (member.joined_on or date.min) <= on
-    ]
-    active = [(id_, departement) for id_, departement, state in rows if state is State.ACTIVE]
+    }
+    active_ids = [party_id for party_id, state in states.items() if state is State.ACTIVE]
+
     headcounts = load_latest_headcounts(session, on)
     dues_statuses = load_dues_statuses(session, on)
-    status_counts = Counter(dues_statuses[id_].standing for id_, _departement in active)
+    status_counts = Counter(dues_statuses[party_id].standing for party_id in active_ids)
     return MembershipCounts(
-        members=len(active),
-        jobs_represented=sum(headcounts.get(id_, 0) for id_, _departement in active),
-        counted=sum(id_ in headcounts for id_, _departement in active),
+        members=len(active_ids),
+        jobs_represented=sum(headcounts.get(party_id, 0) for party_id in active_ids),
+        counted=sum(party_id in headcounts for party_id in active_ids),
         up_to_date=sum(count for status, count in status_counts.items() if status.is_up_to_date),
         late=status_counts[DuesStatus.LATE],
-        candidates=sum(state is State.CANDIDATE for _id, _departement, state in rows),
-        departements=_count_by_departement(active, headcounts),
+        candidates=sum(state is State.CANDIDATE for state in states.values()),
+        departements=_count_by_departement(active_ids, departements, headcounts),
     )
 
 
 def _count_by_departement(
-    active: Iterable[tuple[int, str]], headcounts: dict[int, int]
+    party_ids: Iterable[int], departements: dict[int, str], headcounts: dict[int, int]
 ) -> tuple[DepartementCount, ...]:
     members: Counter[str] = Counter()
     jobs: Counter[str] = Counter()
-    for id_, departement in active:
-        if departement:
+    for party_id in party_ids:
+        if departement := departements[party_id]:
             members[departement] += 1
-            jobs[departement] += headcounts.get(id_, 0)
+            jobs[departement] += headcounts.get(party_id, 0)
     return tuple(DepartementCount(code=code, members=members[code], jobs=jobs[code]) for code in sorted(members))

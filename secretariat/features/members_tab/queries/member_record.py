@@ -46,13 +46,15 @@ from secretariat.features.tasks.rules.email_signature_phones import extract_sign
 def load_member_overview(session: Session, party_id: int, on: date, year: int | None = None) -> MemberOverview:
     """Load a member with its dues, attendance, mail and history, in a constant number of queries.
 
-    ``year`` names the season to show, if not that of the date. Raises a not-found error for an unknown party.
+    ``year`` is the starting year of the season to show, if not that of the date. Raises ``NotFoundError`` for an
+    unknown party.
     """
     detail = load_member_detail(session, party_id, on)
     day = load_listed_day(session, on, year)
     members = load_members_on(session, day, [party_id], with_coming=True)
     member = members.get(party_id)
     dues_status = load_dues_statuses(session, day, [party_id], known_members=members)[party_id]
+
     membership = detail.membership
     headcount = next((row for row in detail.headcounts if row.counted_on <= on), None)
     is_person = detail.kind is PartyKind.PERSON
@@ -77,6 +79,11 @@ def load_member_overview(session: Session, party_id: int, on: date, year: int | 
 
 def load_party_attendance(session: Session, party_id: int) -> tuple[AttendedRow, ...]:
     """Load the events and meetings of a member or a person, newest first."""
+    rows = [*_load_event_attendance(session, party_id), *_load_meeting_attendance(session, party_id)]
+    return tuple(sorted(rows, key=lambda row: row.held_on, reverse=True))
+
+
+def _load_event_attendance(session: Session, party_id: int) -> list[AttendedRow]:
     zone = ZoneInfo(load_time_zone(session))
     registrations = (
         select(
@@ -93,7 +100,8 @@ def load_party_attendance(session: Session, party_id: int) -> tuple[AttendedRow,
         .where(~Registration.is_walk_in | (Registration.state != RegistrationState.CANCELLED))  # ticked by mistake
         .order_by(Event.starts_at.desc(), Registration.id)
     )
-    rows = [
+
+    return [
         AttendedRow(
             occasion=GatheringKind.EVENT,
             id=id_,
@@ -106,13 +114,17 @@ def load_party_attendance(session: Session, party_id: int) -> tuple[AttendedRow,
         )
         for id_, title, starts_at, name, state, registered_at, arrived_at in session.execute(registrations)
     ]
+
+
+def _load_meeting_attendance(session: Session, party_id: int) -> list[AttendedRow]:
     attendances = (
         select(Meeting.id, Meeting.title, Meeting.held_on, Meeting.minutes_state, Attendance.name, Attendance.presence)
         .join(Meeting, Meeting.id == Attendance.meeting_id)
         .where(Attendance.party_id.in_(load_ids_with_absorbed(session, party_id)))
         .order_by(Meeting.held_on.desc(), Attendance.id)
     )
-    rows += [
+
+    return [
         AttendedRow(
             occasion=GatheringKind.MEETING,
             id=id_,
@@ -124,12 +136,13 @@ def load_party_attendance(session: Session, party_id: int) -> tuple[AttendedRow,
         )
         for id_, title, held_on, minutes, name, presence in session.execute(attendances)
     ]
-    rows.sort(key=lambda row: row.held_on, reverse=True)
-    return tuple(rows)
 
 
 def load_member_record(session: Session, party_id: int, on: date, year: int | None = None) -> FullMemberRecord:
-    """Load a member's overview, open tasks and journal as of a date, or raise a not-found error."""
+    """Load a member's overview, open tasks and journal as of a date.
+
+    ``year`` is the starting year of the season to show. Raises ``NotFoundError`` for an unknown party.
+    """
     overview = load_member_overview(session, party_id, on, year)
     association = session.scalars(select(Association)).one()
     zone = ZoneInfo(association.time_zone)
@@ -148,13 +161,16 @@ def _find_new_phone(
     lines: Sequence[MemberTimelineEntry], detail: MemberDetail, association: Association, on: date
 ) -> PhoneSuggestion | None:
     """Find a phone number in these e-mails' signatures that is not the member's, a contact's or the office's."""
-    known_numbers = {association.phone, detail.phone, detail.mobile}.union(
-        *((contact.phone, contact.mobile) for contact in detail.contacts)
-    )
+    known_numbers = {association.phone, detail.phone, detail.mobile}
+    for contact in detail.contacts:
+        known_numbers.update((contact.phone, contact.mobile))
     present = {contact.person_id: contact for contact in detail.contacts if contact.is_present(on)}
-    for note in (line.note for line in lines):
-        if note is not None and note.person_id in present:
-            for number in extract_signature_phones(note.text, association.territory.value):
-                if number not in known_numbers:
-                    return PhoneSuggestion(contact=present[note.person_id], number=number, is_mobile=is_mobile(number))
+
+    for line in lines:
+        note = line.note
+        if note is None or note.person_id not in present:
+            continue
+        for number in extract_signature_phones(note.text, association.territory.value):
+            if number not in known_numbers:
+                return PhoneSuggestion(contact=present[note.person_id], number=number, is_mobile=is_mobile(number))
     return None

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date
 from functools import cache, cached_property
@@ -39,6 +39,7 @@ from secretariat.features.mail.text.member_templates import (
 )
 from secretariat.features.mail.text.template_engine import (
     Placeholder,
+    TemplateType,
     find_custom_merge_fields,
     with_custom_merge_fields,
 )
@@ -94,6 +95,37 @@ def _load_extra_recipients(
     return recipients
 
 
+def _load_templates(session: Session, kind: str) -> tuple[TemplateType, tuple[TemplateType, ...]]:
+    """Return the template named ``kind`` (by default the plain letter), and all those that can be chosen."""
+    custom_fields = load_custom_fields(session)
+    built_in = list(TEMPLATES)
+    if kind == MISSING_PAPERS.name or any(field.validity for field in custom_fields):
+        built_in.append(MISSING_PAPERS)
+    templates = (*built_in, *list_custom_templates(load_customised_template_names(session)))
+
+    template = next((candidate for candidate in templates if candidate.name == kind), LETTER)
+    return with_custom_merge_fields(template, tuple(field.name for field in custom_fields)), templates
+
+
+def _build_addressees(
+    recipients: Iterable[MemberAddressee],
+    extra: Mapping[int, ExtraRecipient],
+    template: TemplateType,
+    missing_papers: Mapping[int, tuple[MissingPaper, ...]],
+) -> tuple[Addressee, ...]:
+    """Build the sorted addressees. The letter that asks for papers excludes those who lack none."""
+    addressees = []
+    for recipient in sorted(recipients, key=lambda recipient: recipient.sort_key):
+        addressee = build_addressee(recipient)
+        if recipient.party_id in extra:
+            addressee = replace(addressee, member_id=extra[recipient.party_id].member_id)
+        if template == MISSING_PAPERS and addressee.record_id not in missing_papers:
+            reason = N_("has no paper to provide today")
+            addressee = replace(addressee, exclusion_reason=(reason, {}), may_be_included=False)
+        addressees.append(addressee)
+    return tuple(addressees)
+
+
 @dataclass(frozen=True, kw_only=True)
 class MemberLetters(LetterCorrespondence):
     """Personalise a letter to members.
@@ -135,23 +167,28 @@ class MemberLetters(LetterCorrespondence):
         return LetterTable(titles=(_("For"), _("Required paper"), _("Situation")), rows=tuple(rows))
 
     def list_signer_choices(self) -> list[tuple[str, str]]:
-        """For a quick message, list its writer, each officer, the usual signatories together, and nobody."""
+        """List who may sign. For a quick message: its writer, each officer, the usual signatories together, nobody."""
         if self.officers is None:
             return super().list_signer_choices()
+
         writer = self.stationery.actor
-        usual_names = [officer.name for officer in self.officers if officer.is_default]
-        return [
+        choices = [
             ("", _("Me ({name})", name=writer) if writer else _("Nobody")),
             *((officer.name, f"{officer.title} ({officer.name})") for officer in self.officers),
-            *([(_USUAL_SIGNERS, format_list(usual_names))] if len(usual_names) > 1 else []),
-            *([(_NO_SIGNER, _("Nobody"))] if writer else []),
         ]
+        usual_names = [officer.name for officer in self.officers if officer.is_default]
+        if len(usual_names) > 1:
+            choices.append((_USUAL_SIGNERS, format_list(usual_names)))
+        if writer:
+            choices.append((_NO_SIGNER, _("Nobody")))
+        return choices
 
     def with_sole_signer(self, name: str) -> Self:
         if self.officers is None:
             return super().with_sole_signer(name)
         if name == _USUAL_SIGNERS:
             return self.with_signers(self.officers)
+
         signers = [replace(officer, is_default=True) for officer in self.officers if officer.name == name]
         if not signers and name != _NO_SIGNER and self.stationery.actor:
             signers = [build_signatory(self.stationery.actor)]
@@ -188,13 +225,13 @@ class MemberLetters(LetterCorrespondence):
     @document_language()
     def build_enclosures(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
         """Add the member's personal data export, as PDF or JSON, to the enclosures if requested."""
-        builders = (
-            make
-            for key, make in ((DATA_PDF_KEY, build_personal_data_pdf), (DATA_JSON_KEY, build_dossier_json))
-            if key in keys
-        )
-        files = (make(self.dossier(addressee.party_id), self.stationery) for make in builders if self.dossier)
-        return (*super().build_enclosures(addressee, keys), *files)
+        enclosures = list(super().build_enclosures(addressee, keys))
+        if self.dossier is not None:
+            if DATA_PDF_KEY in keys:
+                enclosures.append(build_personal_data_pdf(self.dossier(addressee.party_id), self.stationery))
+            if DATA_JSON_KEY in keys:
+                enclosures.append(build_dossier_json(self.dossier(addressee.party_id), self.stationery))
+        return tuple(enclosures)
 
 
 class MemberLettersService(LetterServiceBase):
@@ -215,16 +252,12 @@ class MemberLettersService(LetterServiceBase):
         """
         extra = {key: ExtraRecipient.from_text(text) for key, text in (people or {}).items() if key < 0}
         party_ids = [party_id for party_id in party_ids if party_id not in extra]
+
         with self._store.read() as unit:
             session = unit.session
             on = self._today(unit)
-            custom_fields = load_custom_fields(session)
-            built_in = list(TEMPLATES)
-            if kind == MISSING_PAPERS.name or any(field.validity for field in custom_fields):
-                built_in.append(MISSING_PAPERS)
-            kinds = (*built_in, *list_custom_templates(load_customised_template_names(session)))
-            template = next((candidate for candidate in kinds if candidate.name == kind), LETTER)
-            template = with_custom_merge_fields(template, tuple(field.name for field in custom_fields))
+            template, kinds = _load_templates(session, kind)
+
             contact_ids = find_contact_ids_by_name(session, on, people or {})
             recipients = load_addressees(
                 session,
@@ -235,36 +268,29 @@ class MemberLettersService(LetterServiceBase):
                 is_private=template == DATA_ANSWER,
             )
             since = load_joining_details(session, recipients, on)
+
             if template == DATA_ANSWER:
-                recipients, answer = self._prepare_data_answer(session, party_ids, recipients, on)
+                recipients, template_fields = self._prepare_data_answer(session, party_ids, recipients, on)
             else:
                 guest_keys = frozenset(key for key, recipient in extra.items() if recipient.member_id is None)
-                answer = {"strangers": guest_keys}
+                template_fields = {"strangers": guest_keys}
                 recipients |= _load_extra_recipients(session, on, extra, with_guests=template != CERTIFICATE)
-            frame = self._load_letter_fields(
+            common_fields = self._load_letter_fields(
                 unit, template, recipients.values(), attach_letter=template == CERTIFICATE, with_card=True
             )
 
             missing_papers = load_missing_papers(session, on) if template == MISSING_PAPERS else {}
-            addressees = []
-            for reader in sorted(recipients.values(), key=lambda reader: reader.sort_key):
-                addressee = build_addressee(reader)
-                if reader.party_id in extra:
-                    addressee = replace(addressee, member_id=extra[reader.party_id].member_id)
-                if template == MISSING_PAPERS and addressee.record_id not in missing_papers:
-                    reason = N_("has no paper to provide today")
-                    addressee = replace(addressee, exclusion_reason=(reason, {}), may_be_included=False)
-                addressees.append(addressee)
-
+            addressees = _build_addressees(recipients.values(), extra, template, missing_papers)
             letters = MemberLetters(
-                **frame | answer,
+                **common_fields | template_fields,
                 title=_(template.label),
                 kinds=kinds,
                 since=since,
                 missing_papers=missing_papers,
                 extras=load_extra_values(session),
-                addressees=tuple(addressees),
+                addressees=addressees,
             )
+
             # A saved text that opens with « Bonjour Prénom » was written as a quick message.
             if kind == LETTER.name or (kind.startswith(CUSTOM_TEMPLATE_PREFIX) and "{{ greeting }}" in letters.body):
                 letters = replace(letters, officers=_load_officers(session, letters.stationery)).with_sole_signer("")
@@ -293,17 +319,17 @@ class MemberLettersService(LetterServiceBase):
             with self._store.read() as unit:
                 return load_subject_files(unit.session, people[key])
 
-        # Unticked by default: a record's documents may mention other people and must be reviewed first.
-        documents = Enclosure(
-            key="documents", label=_("Documents attached to the record"), is_selected=False, make=load_record_files
-        )
-        enclosures = (
+        enclosures = [
             Enclosure(key=DATA_PDF_KEY, label=_("Stored data")),
             Enclosure(key=DATA_JSON_KEY, label=_("Data that another program can read"), is_printed=False),
-            *((documents,) if has_attached_files(session, people.values()) else ()),
-        )
+        ]
+        if has_attached_files(session, people.values()):
+            # Unticked by default: a record's documents may mention other people and must be reviewed first.
+            label = _("Documents attached to the record")
+            enclosures.append(Enclosure(key="documents", label=label, is_selected=False, make=load_record_files))
+
         recipients = {
             key: members.get(key) or build_subject_recipient(session, person, on) for key, person in people.items()
         }
         strangers = frozenset(key for key, person in people.items() if key not in members or person.tie)
-        return recipients, {"enclosures": enclosures, "dossier": load_cached_dossier, "strangers": strangers}
+        return recipients, {"enclosures": tuple(enclosures), "dossier": load_cached_dossier, "strangers": strangers}

@@ -26,25 +26,34 @@ R = TypeVar("R")
 
 
 class MemberOverviewService(BaseService):
-    """List, load, count and export members. Dates default to today, and a ``year`` names another season."""
+    """List, load, count and export members.
+
+    Dates default to today. A ``year`` is the starting year of a season, by default the running one.
+    """
 
     activities = query_method(load_activities)
     season_labels = query_method(load_season_labels)
 
     def rows(self, on: date | None = None, *, archived: bool = False, year: int | None = None) -> tuple[MemberRow, ...]:
-        """Return the members as of a date, sorted by name; with ``archived``, the archived ones instead."""
+        """Return the members as of a date, or of the season that starts in ``year``, sorted by name.
+
+        With ``archived``, return the archived members instead.
+        """
         with self._store.read() as unit:
             today = self._today(unit)
             day = on or load_listed_day(unit.session, today, year)
             return load_member_rows(unit.session, day, archived=archived, is_past=day < today, today=today)
 
     def detail(self, party_id: int, on: date | None = None) -> MemberOverview:
-        """Return a member with its dues, attendance, mail and history, or raise a not-found error."""
+        """Return a member with its dues, attendance, mail and history. Raises ``NotFoundError`` if unknown."""
         with self._store.read() as unit:
             return member_inspector_data.load_member_overview(unit.session, party_id, on or self._today(unit))
 
     def load_record(self, party_id: int, year: int | None = None) -> FullMemberRecord:
-        """Load a member's overview, open tasks and journal as of today, or raise a not-found error."""
+        """Load a member's overview, open tasks and journal as of today, for the season that starts in ``year``.
+
+        Raises ``NotFoundError`` for an unknown party.
+        """
         from secretariat.features.members_tab.queries.member_record import load_member_record
 
         with self._store.read() as unit:
@@ -61,7 +70,7 @@ class MemberOverviewService(BaseService):
             return load_member_counts(unit.session, on or self._today(unit))
 
     def totals_calculator(self, year: int | None = None) -> SeasonTotalsCalculator:
-        """Load a season, to total it for the listed members."""
+        """Load the season that starts in ``year``, to total it for the listed members."""
         with self._store.read() as unit:
             today = self._today(unit)
             return load_totals_calculator(unit.session, min(today, load_listed_day(unit.session, today, year)), year)
@@ -79,8 +88,11 @@ class MemberOverviewService(BaseService):
     ) -> MemberExportResult:
         """Export members as a re-importable table or as vCards (.vcf).
 
+        Raises ``UnknownExtensionError``, or ``InfrastructureError`` if the file cannot be written.
+
         Args:
             only: Party ids to export; by default all members that match ``search``.
+            year: The starting year of the season to export.
         """
         from secretariat.features.members_tab.member_export import export_members
 
@@ -105,7 +117,10 @@ class MemberOverviewService(BaseService):
         title: str = "",
         progress: Progress | None = None,
     ) -> int:
-        """Write the given columns and rows to a table file, in order, and return the row count."""
+        """Write the given columns and rows to a table file, in order, and return the row count.
+
+        Raises ``UnknownExtensionError``, or ``InfrastructureError`` if the file cannot be written.
+        """
         from secretariat.features.members_tab.member_export import export_rows
 
         return export_rows(target, columns, rows, title=title, progress=progress)

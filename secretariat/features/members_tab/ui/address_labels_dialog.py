@@ -91,10 +91,12 @@ def load_address_labels(app: Application, party_ids: Sequence[int], progress: Pr
     association = app.association.detail()
     addressees = app.members.addressees(party_ids)
     party_ids = [party_id for party_id in party_ids if party_id in addressees]
+
     families = {party_id: addressee.family for party_id, addressee in addressees.items() if addressee.family}
     by_home: defaultdict[HomeKey, list[FamilyMail]] = defaultdict(list)
     for member_family in families.values():
         by_home[member_family.home_key].append(member_family)
+
     labels: dict[tuple[str, int | HomeKey], AddressLabel] = {}
     missing = []
     for done, party_id in enumerate(party_ids, start=1):
@@ -110,6 +112,7 @@ def load_address_labels(app: Application, party_ids: Sequence[int], progress: Pr
         else:
             missing.append(addressees[party_id].name)
         progress.update(done, len(party_ids))
+
     return AddressLabelsDraft(
         labels=tuple(labels.values()),
         missing=tuple(missing),
