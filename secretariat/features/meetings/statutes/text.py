@@ -26,6 +26,9 @@ from secretariat.features.meetings.text.meeting_phrases import (
     join_clauses,
 )
 
+# Any other effect has the key of its question.
+_QUESTION_BY_EFFECT = {"proxies": "cap", "extraordinary": "extraordinary_quorum", "board": "board_meeting"}
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StatutesScenario:
@@ -45,6 +48,7 @@ def compute_statute_effects(scenario: StatutesScenario) -> dict[str, StatuteEffe
     """Compute the notice, quorums, majorities and other effects of the statutes, by effect key."""
     extra = scenario.extraordinary
     second = scenario.ordinary if scenario.ordinary.quorum else scenario.extraordinary
+
     effects = (
         _describe_convener(scenario),
         _mark_always_shown(_describe_notice(scenario)),
@@ -72,8 +76,12 @@ def _mark_always_shown(effect: StatuteEffect) -> StatuteEffect:
 def _build_effect(key: str, title: str, value: str, detail: str, rules: Statutes, *names: str) -> StatuteEffect:
     """Build an effect, citing the article of the first named rule that has one."""
     article = next((rules.articles[name] for name in names if name in rules.articles), "")
-    detail = f"{detail}{NO_BREAK}({article})" if detail and article else detail or article
-    question = {"proxies": "cap", "extraordinary": "extraordinary_quorum", "board": "board_meeting"}.get(key, key)
+    if detail and article:
+        detail = f"{detail}{NO_BREAK}({article})"
+    elif article:
+        detail = article
+
+    question = _QUESTION_BY_EFFECT.get(key, key)
     return StatuteEffect(
         key=key, title=title, value=value, detail=detail, question=question, is_law=not rules.specifies(*names)
     )
@@ -82,11 +90,13 @@ def _build_effect(key: str, title: str, value: str, detail: str, rules: Statutes
 def _describe_convener(scenario: StatutesScenario) -> StatuteEffect:
     rules = scenario.ordinary
     request_rules = next((statutes for statutes in (rules, scenario.extraordinary) if statutes.request_share), None)
+
     detail = ""
     if request_rules is not None and request_rules.request_share is not None:
         members = compute_quorum_figures(scenario.roll, rules).member_count
         count = compute_quorum_threshold(members, request_rules.request_share, request_rules.request_plus_one)
         detail = ngettext("{count} member may demand an assembly", "{count} members may demand an assembly", count)
+
     convener = CONVENER.blanks["organ"].format_value((rules.convening_organ,))
     return _build_effect("convener", _("Convened by"), convener, detail, rules, "convening_organ")
 
@@ -94,9 +104,10 @@ def _describe_convener(scenario: StatutesScenario) -> StatuteEffect:
 def _describe_notice(scenario: StatutesScenario) -> StatuteEffect:
     limit = compute_convocation_deadline(scenario.held_on, scenario.ordinary, scenario.territory, scenario.held_on)
     detail = _("{notice} before", notice=format_notice_period(limit))
-    detail = (
-        _("{text} (recommended)", text=detail) if limit.is_advised else append_safety_day(detail, limit.is_cautious)
-    )
+    if limit.is_advised:
+        detail = _("{text} (recommended)", text=detail)
+    else:
+        detail = append_safety_day(detail, limit.is_cautious)
     return _build_effect(
         "notice", _("Sending deadline"), _format_date(limit.last_on), detail, scenario.ordinary, "notice_days"
     )
@@ -114,6 +125,7 @@ def _describe_voters(scenario: StatutesScenario) -> StatuteEffect:
         )
     if figures.vote_count != figures.voter_count:
         detail = join_clauses((detail, ngettext("{count} vote", "{count} votes", figures.vote_count)))
+
     value = ngettext("{count} member", "{count} members", figures.voter_count)
     names = (
         "requires_up_to_date",
@@ -129,16 +141,20 @@ def _describe_quorum(key: str, title: str, roll: Sequence[RollEntry], rules: Sta
     figures = compute_quorum_figures(roll, rules)
     if figures.threshold is None or figures.fraction is None:
         return _build_effect(key, title, _("no quorum"), "", rules, "quorum")
+
     count = figures.threshold
     if figures.counts_votes:
         value = ngettext("{count} vote", "{count} votes", count)
     else:
         value = ngettext("{count} member", "{count} members", count)
+
     detail = _("{share}, of {count}", share=format_quorum_share(figures), count=figures.base)
+    is_fractional = figures.base * figures.fraction % 1 != 0
     if bounds := format_quorum_bounds(figures.floor, figures.cap):
         detail += bounds
-    elif figures.base * figures.fraction % 1 and not figures.is_strict:
+    elif is_fractional and not figures.is_strict:
         detail += ", " + _("rounded up")
+
     return replace(
         _build_effect(key, title, value, detail, rules, "quorum"), share=min(1, count / max(figures.base, 1))
     )
@@ -175,6 +191,7 @@ def _describe_board_quorum(scenario: StatutesScenario) -> StatuteEffect:
     if rules.quorum is None or not scenario.board_count:
         value = _("no quorum") if rules.quorum is None else _("no members entered yet")
         return _build_effect("board", title, value, "", rules, "quorum")
+
     count = compute_quorum_threshold(scenario.board_count, rules.quorum, rules.quorum_is_strict)
     value = ngettext("{count} member", "{count} members", count)
     return _build_effect("board", title, value, _("of {count} in office", count=scenario.board_count), rules, "quorum")
@@ -193,7 +210,12 @@ def _describe_secret_ballot(rules: Statutes) -> StatuteEffect:
 
 
 def _describe_advance_voting(rules: Statutes) -> StatuteEffect:
-    methods = [_("online")] * rules.electronic_vote_allowed + [_("by correspondence")] * rules.postal_vote_allowed
+    methods = []
+    if rules.electronic_vote_allowed:
+        methods.append(_("online"))
+    if rules.postal_vote_allowed:
+        methods.append(_("by correspondence"))
+
     names = ("electronic_vote_allowed", "postal_vote_allowed")
     value = format_list(methods) or _("not provided for")
     return _build_effect("advance", _("Voting before the meeting"), value, "", rules, *names)
@@ -215,6 +237,7 @@ def iter_answer_pieces(question: StatuteQuestion, answer: StatuteAnswer) -> Iter
         separator = " "
         silence_text = _("{title}: our statutes do not mention it.", title=_(question.title))
         yield f"{silence_text} {_(question.silence)}", False
+
     for line in question.lines:
         if line.key in answer.lines:
             if separator:

@@ -73,9 +73,8 @@ class FillInSentence:
         """Return the rule values that a filled sentence sets, by name. Hidden blanks set none."""
         values = {}
         for key in _BLANK.findall(self._select_text(filled)):
-            for name, value in zip(self.blanks[key].names, filled[key], strict=True):
-                if value is not UNSPECIFIED:
-                    values[name] = value
+            pairs = zip(self.blanks[key].names, filled[key], strict=True)
+            values.update({name: value for name, value in pairs if value is not UNSPECIFIED})
         return values
 
     def _select_text(self, filled: FilledBlanks) -> str:
