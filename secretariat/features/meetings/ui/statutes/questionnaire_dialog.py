@@ -330,7 +330,8 @@ def _build_rule_list(context: UiContext, interview: StatutesInterview) -> Export
         source = (articles or _("the statutes")) if answer.lines else _("by default")
         rule_text = format_answer(question, answer) if answer.since else _("No answer yet.") + " " + _(question.silence)
         if answer.since is not None or question.key not in interview.inapplicable:
-            rows.append((_(question.title), rule_text, source))
+            rows.append(_PrintedRule(_(question.title), rule_text, source))
+
     columns = (
         TableColumn(key="question", title=lambda: _("Question"), text=lambda row: row.question, width=150),
         TableColumn(key="rule", title=lambda: _("Rule"), text=lambda row: row.rule, width=420),

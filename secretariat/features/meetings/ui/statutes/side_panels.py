@@ -73,6 +73,7 @@ class AnswerLine(QAbstractButton):
         title = _(question.title)
         is_in_statutes = question.is_covered_by(answer)
         is_inapplicable = question.key in interview.inapplicable and not answer.lines
+
         if is_inapplicable:
             self.summary.set_pieces([(f"{title}. {_(interview.inapplicable[question.key])}", False)], "text2")
         elif answer.since is None:
