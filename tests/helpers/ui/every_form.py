@@ -13,7 +13,8 @@ from PySide6.QtWidgets import QComboBox, QLineEdit, QPlainTextEdit, QPushButton,
 import secretariat.features.bank.ui.line_match_pane
 import secretariat.features.events.ui.registration_forms
 import secretariat.features.meetings.ui.minutes.finishing
-import secretariat.features.members_tab.ui.contact_transfer_death_dialogs
+import secretariat.features.members_tab.ui.contact_death_dialog
+import secretariat.features.members_tab.ui.employer_change_dialog
 import secretariat.ui
 from secretariat.core.i18n import _, for_document, ngettext
 from secretariat.core.routes import CommitteesRoute, DuesRoute
@@ -90,12 +91,10 @@ from secretariat.features.members.rules.members import Channel, State
 from secretariat.features.members.ui.shared.consents import open_consent_dialog
 from secretariat.features.members_tab.rows import MemberRow
 from secretariat.features.members_tab.ui.bulk_edit_dialogs import AdmissionDialog, BulkEditDialog
+from secretariat.features.members_tab.ui.contact_death_dialog import open_death_dialog
 from secretariat.features.members_tab.ui.contact_dialog import open_contact_dialog
-from secretariat.features.members_tab.ui.contact_transfer_death_dialogs import (
-    open_death_dialog,
-    open_employer_change_dialog,
-)
 from secretariat.features.members_tab.ui.editor_form import MemberForm
+from secretariat.features.members_tab.ui.employer_change_dialog import open_employer_change_dialog
 from secretariat.features.members_tab.ui.family_fields import open_guardian_dialog
 from secretariat.features.members_tab.ui.filter_controller import open_saved_list_dialog
 from secretariat.features.members_tab.ui.headcount_dialog import open_headcount_dialog
@@ -466,14 +465,12 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     ],
     "members, lives": [
         (
-            secretariat.features.members_tab.ui.contact_transfer_death_dialogs._show_employer_change_dialog,
+            secretariat.features.members_tab.ui.employer_change_dialog._show_employer_change_dialog,
             a_change_of_firm,
         ),
         (open_saved_list_dialog, a_list),
     ],
-    "members, death": [
-        (secretariat.features.members_tab.ui.contact_transfer_death_dialogs._show_death_dialog, a_death)
-    ],
+    "members, death": [(secretariat.features.members_tab.ui.contact_death_dialog._show_death_dialog, a_death)],
     "dues, campaign": [
         (build_adjust_due_form, in_campaign(lambda page: page.edit_record())),
     ],

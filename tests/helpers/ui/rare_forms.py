@@ -50,7 +50,7 @@ from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.ledger.ui.shared.payment_means_picker import NewPaymentMeansDialog
 from secretariat.features.members.commands import AddMember
 from secretariat.features.members.rules.members import PartyKind
-from secretariat.features.members_tab.ui.contact_transfer_death_dialogs import open_become_contact_dialog
+from secretariat.features.members_tab.ui.become_contact_dialog import open_become_contact_dialog
 from secretariat.features.members_tab.ui.state_dialogs import open_readmission_dialog, open_state_change_dialog
 from secretariat.features.projects.models import Project
 from secretariat.features.projects.queries import load_conflicted_people

@@ -8,7 +8,7 @@ from datetime import date
 from typing import Any, Self
 
 from PySide6.QtCore import QSize
-from PySide6.QtWidgets import QLineEdit, QWidget
+from PySide6.QtWidgets import QLineEdit
 
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError, ValidationError
@@ -36,7 +36,10 @@ from secretariat.ui.widgets.tags_edit import TagsEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _DEBOUNCE_MS = 250
-_NONE = "none"
+_NO_COLLEGE = "none"
+_MAX_MEETINGS = 24
+_MAX_NAMES = 5
+_HELD_STATES = (MeetingState.OPEN, MeetingState.CLOSED, MeetingState.CONVENED)
 
 
 class BulkCommandDialog(ModalDialog):
@@ -64,8 +67,10 @@ class BulkCommandDialog(ModalDialog):
         self.form = form
         self._preview = preview
         self._execute = execute
+
         self.submit_button = self.add_form_buttons(verb, on=self.submit)
         self.submit_button.setEnabled(False)
+
         self._preview_timer = make_debounce_timer(self, _DEBOUNCE_MS, self.refresh_preview)
         form.changed.connect(lambda _key: self._preview_timer.start())
         form.submitted.connect(self.submit)
@@ -84,12 +89,14 @@ class BulkCommandDialog(ModalDialog):
         self.submit_button.setEnabled(False)
         for field in self.form.fields.values():
             field.set_state("")
+
         self._command = None
         try:
             self._command = command = self.build_command()
         except ValidationError as error:
             self.show_incomplete(error)
             return
+
         act(
             self.page.context,
             lambda _progress: self._preview(command),
@@ -103,6 +110,7 @@ class BulkCommandDialog(ModalDialog):
         if self._preview_timer.isActive() or not self.submit_button.isEnabled() or self._command is None:
             self.refresh_preview()
             return
+
         submit_form_command(
             self.page.context,
             self.form,
@@ -128,15 +136,11 @@ class BulkEditDialog(BulkCommandDialog):
 
     def __init__(self, page: BaseMembersPage, rows: Sequence[MemberRow], field: str) -> None:
         count = ngettext("{count} member", "{count} members", len(rows))
-        super().__init__(
-            page,
-            rows,
-            _("Change {members}", members=count),
-            "",
-            QSize(680, 560),
-        )
+        super().__init__(page, rows, _("Change {members}", members=count), "", QSize(680, 560))
+
         members = page.app.members
         self.set_up_form(self._build_form(), _("Change"), members.preview_bulk_change, members.bulk_change)
+
         holder = Panel("surface", margins=(0, 0, 8, 0))
         holder.add(self.form)
         fill_layout(self.body, (ScrollColumn(holder), 1), self.summary)
@@ -147,36 +151,41 @@ class BulkEditDialog(BulkCommandDialog):
         setting = self.page.setting
         no_change = (None, _("No change"))
         form = FormWidget()
+
         if setting.member_kind.has_organisations:
-            colleges = [no_change, *((college.id, college.name) for college in setting.colleges), (_NONE, _("None"))]
-            form.add("college_id", _("College"), _build_combo(colleges), 6)
-        form.add(
-            "channel",
-            _("Contact method"),
-            _build_combo([no_change, *((channel, _(CHANNEL_LABELS[channel])) for channel in Channel)]),
-            6,
-        )
+            colleges = [
+                no_change,
+                *((college.id, college.name) for college in setting.colleges),
+                (_NO_COLLEGE, _("None")),
+            ]
+            form.add("college_id", _("College"), ComboField(colleges), 6)
+        channels = [(channel, _(CHANNEL_LABELS[channel])) for channel in Channel]
+        form.add("channel", _("Contact method"), ComboField([no_change, *channels]), 6)
+
         if setting.member_kind.has_organisations:
             domain_names = [domain.name for domain in setting.domains]
             for key, title in (("add_domains", _("Domains to add")), ("remove_domains", _("Domains to remove"))):
                 form.add(
                     key, title, TagsEdit(suggestions=domain_names, is_closed=key == "remove_domains", name=title), 12
                 )
+
         if setting.custom_fields:
             titles = [no_change, *((field.name, field.title) for field in setting.custom_fields)]
-            form.add("custom_field", _("Custom field"), _build_combo(titles), 12)
+            form.add("custom_field", _("Custom field"), ComboField(titles), 12)
             names = [describe_member(row) for row in self.page.model.rows]
             for custom_field in setting.custom_fields:
                 control = build_extra_field_widget(custom_field, names, lambda: setting.today)
                 help_text = _("Leave empty to erase the current values.")
                 form.add(f"extra.{custom_field.name}", custom_field.title, control, 12, help=help_text).hide()
+
         states = [(state, _(STATE_LABELS[state])) for state in State if is_state_offered(state, setting.member_kind)]
-        form.add("state", _("State"), _build_combo([no_change, *states]), 6)
+        form.add("state", _("State"), ComboField([no_change, *states]), 6)
         self._state_fields = (  # asked for only once a state is chosen
             form.add("since", _("From"), DateEdit(DateTense.EITHER, today=lambda: setting.today), 6),
             form.add("decided_by", _("Decided by"), QLineEdit(), 6),
             form.add("reason", _("Reason"), QLineEdit(), 6),
         )
+
         form.finish()
         form.set_values({"since": setting.today})
         for field in self._state_fields:
@@ -195,6 +204,7 @@ class BulkEditDialog(BulkCommandDialog):
         """Build the bulk change from the fields that were filled in."""
         values = self.form.values()
         changes = {key: value for key, value in values.items() if value is not None and not key.startswith("extra.")}
+
         if name := changes.get("custom_field"):
             key = f"extra.{name}"
             if not self.form.validate(key):
@@ -203,7 +213,8 @@ class BulkEditDialog(BulkCommandDialog):
             if isinstance(value, date):
                 value = value.isoformat()
             changes["custom_value"] = None if value == "" else value
-        if changes.get("college_id") == _NONE:
+
+        if changes.get("college_id") == _NO_COLLEGE:
             changes["college_id"] = None
         return BulkChange(party_ids=self.ids, **changes)
 
@@ -240,24 +251,23 @@ class BulkEditDialog(BulkCommandDialog):
             else:
                 text = _("{label}: “{value}” – {count}", label=line.label, value=line.value, count=count)
             lines.append(text)
+
         if summary.refused:
-            names = ", ".join(summary.refused[:5]) + ("…" if len(summary.refused) > 5 else "")
+            names = _format_name_preview(summary.refused)
             lines.append(_("This status is not possible for {names}. Deselect them first.", names=names))
             self.summary.set_result("bad", "\n".join(lines))
             return
+
         title = ngettext("{count} member will change", "{count} members will change", summary.changed_count)
         self.summary.set_result("info" if summary.changed_count else "neutral", title, "\n".join(lines))
         self.submit_button.setText(ngettext("Change {count} member", "Change {count} members", summary.changed_count))
         self.submit_button.setEnabled(bool(summary.changed_count))
 
 
-def _build_combo(options: Sequence[tuple[Any, str]]) -> QWidget:
-    return ComboField(options)
-
-
-_MAX_MEETINGS = 24
-_MAX_NAMES = 5
-_HELD_STATES = (MeetingState.OPEN, MeetingState.CLOSED, MeetingState.CONVENED)
+def _format_name_preview(names: Sequence[str]) -> str:
+    """Join the first few names, with an ellipsis if there are more."""
+    text = ", ".join(names[:_MAX_NAMES])
+    return f"{text}…" if len(names) > _MAX_NAMES else text
 
 
 class AdmissionDialog(BulkCommandDialog):
@@ -274,6 +284,7 @@ class AdmissionDialog(BulkCommandDialog):
         )
         self._meetings: dict[int, MeetingRow] = {}
         self.meeting = ComboField([(None, "—")])
+
         form = FormWidget()
         members = page.app.members
         form.add("meeting", _("Meeting that approved the admission"), self.meeting)
@@ -282,6 +293,7 @@ class AdmissionDialog(BulkCommandDialog):
         )
         day = DateEdit(DateTense.ORIGIN, today=lambda: page.setting.today)
         form.add("admitted_on", _("Admitted on"), day, 4, required=True)
+
         self.set_up_form(form, _("Admit"), members.preview_admission, members.admit_members)
         fill_layout(self.body, form, self.summary, None)
         self.meeting.activated.connect(self._on_meeting_chosen)
@@ -299,18 +311,15 @@ class AdmissionDialog(BulkCommandDialog):
 
     def _set_meeting_options(self, meetings: Sequence[MeetingRow]) -> None:
         today = self.page.setting.today
-        held = [meeting for meeting in meetings if meeting.held_on <= today and meeting.state in _HELD_STATES]
-        held.sort(key=lambda meeting: meeting.sort_key, reverse=True)
-        self._meetings = {meeting.id: meeting for meeting in held[:_MAX_MEETINGS]}
-        self.meeting.set_options(
-            [
-                (None, "—"),
-                *(
-                    (meeting.id, f"{format_short_date(meeting.held_on)} · {meeting.title}")
-                    for meeting in self._meetings.values()
-                ),
-            ]
-        )
+        past_meetings = [meeting for meeting in meetings if meeting.held_on <= today and meeting.state in _HELD_STATES]
+        past_meetings.sort(key=lambda meeting: meeting.sort_key, reverse=True)
+        self._meetings = {meeting.id: meeting for meeting in past_meetings[:_MAX_MEETINGS]}
+
+        options = [
+            (meeting.id, f"{format_short_date(meeting.held_on)} · {meeting.title}")
+            for meeting in self._meetings.values()
+        ]
+        self.meeting.set_options([(None, "—"), *options])
         self.form.fields["meeting"].setVisible(bool(self._meetings))
 
     def _on_meeting_chosen(self, _index: int) -> None:
@@ -326,9 +335,10 @@ class AdmissionDialog(BulkCommandDialog):
     def show_preview(self, summary: AdmissionSummary) -> None:
         """Show how many candidates would be admitted, or name those who cannot be."""
         if summary.refused:
-            names = ", ".join(summary.refused[:_MAX_NAMES]) + ("…" if len(summary.refused) > _MAX_NAMES else "")
+            names = _format_name_preview(summary.refused)
             self.summary.set_result("bad", _("This decision cannot admit {names}. Deselect them first.", names=names))
             return
+
         lines = []
         if summary.completed_count:
             lines.append(
@@ -346,6 +356,7 @@ class AdmissionDialog(BulkCommandDialog):
                     summary.known_count,
                 )
             )
+
         title = ngettext(
             "{count} candidate becomes a member", "{count} candidates become members", summary.admitted_count
         )

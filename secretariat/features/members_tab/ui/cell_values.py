@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from decimal import Decimal
+from typing import NamedTuple
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext
@@ -12,6 +13,8 @@ from secretariat.core.tones import ForegroundColour, Tone
 from secretariat.features.members.rules.members import STATE_LABELS, ContactRoleKind, State
 from secretariat.features.members_tab.member_display_status import STATUS_LABELS, MemberStatus
 from secretariat.features.members_tab.rows import MemberRow
+
+_SORTED_NUMBER_WIDTH = 16
 
 # Tone and sign of the pill of each status.
 STATUS_STYLES: Mapping[MemberStatus, tuple[Tone, str]] = {
@@ -34,26 +37,36 @@ STATUS_STYLES: Mapping[MemberStatus, tuple[Tone, str]] = {
     MemberStatus.DECEASED: ("neutral", "none"),
 }
 
-_PAID: tuple[str, str, ForegroundColour] = ("{amount}", "checkcircle", "text")
-_SETTLED: tuple[str, str, ForegroundColour] = (N_("already settled"), "checkcircle", "text")
-_DUES: Mapping[MemberStatus, tuple[str, str, ForegroundColour]] = {
-    MemberStatus.CHEQUES_HELD: (N_("cheques handed in"), "clock", "text2"),
-    MemberStatus.PARTLY: (N_("{amount} left"), "clock", "warn"),
-    MemberStatus.DUE: (N_("{amount} to come"), "clock", "info"),
-    MemberStatus.LATE: (N_("{amount} left"), "alert", "bad"),
-    MemberStatus.NOT_CALLED: (N_("not requested"), "clock", "text2"),
-    MemberStatus.TO_RENEW: (N_("{amount} expected"), "clock", "text2"),
-    MemberStatus.NEXT_SEASON: (N_("nothing to pay"), "minus", "text2"),
-    MemberStatus.EXEMPT: (N_("nothing to pay"), "checkcircle", "text2"),
-    MemberStatus.PROSPECT: (N_("has not asked to join"), "minus", "text2"),
-    MemberStatus.CANDIDATE: (N_("after the board’s decision"), "clock", "text2"),
+
+class DuesCellStyle(NamedTuple):
+    """Hold how a member's cell in the dues column is shown. The template is not translated yet."""
+
+    template: str
+    icon: str
+    tone: ForegroundColour
+
+
+_EMPTY = DuesCellStyle("", "", "text")
+_PAID = DuesCellStyle("{amount}", "checkcircle", "text")
+_SETTLED = DuesCellStyle(N_("already settled"), "checkcircle", "text")
+_DUES: Mapping[MemberStatus, DuesCellStyle] = {
+    MemberStatus.CHEQUES_HELD: DuesCellStyle(N_("cheques handed in"), "clock", "text2"),
+    MemberStatus.PARTLY: DuesCellStyle(N_("{amount} left"), "clock", "warn"),
+    MemberStatus.DUE: DuesCellStyle(N_("{amount} to come"), "clock", "info"),
+    MemberStatus.LATE: DuesCellStyle(N_("{amount} left"), "alert", "bad"),
+    MemberStatus.NOT_CALLED: DuesCellStyle(N_("not requested"), "clock", "text2"),
+    MemberStatus.TO_RENEW: DuesCellStyle(N_("{amount} expected"), "clock", "text2"),
+    MemberStatus.NEXT_SEASON: DuesCellStyle(N_("nothing to pay"), "minus", "text2"),
+    MemberStatus.EXEMPT: DuesCellStyle(N_("nothing to pay"), "checkcircle", "text2"),
+    MemberStatus.PROSPECT: DuesCellStyle(N_("has not asked to join"), "minus", "text2"),
+    MemberStatus.CANDIDATE: DuesCellStyle(N_("after the board’s decision"), "clock", "text2"),
 }
 # The column is titled with the running year, so these name their own year and give no amount.
-_COMING_DUES: Mapping[MemberStatus, tuple[str, str, ForegroundColour]] = {
-    MemberStatus.NOT_CALLED: (N_("paid for {year}"), "checkcircle", "text"),
-    MemberStatus.DUE: (N_("to pay for {year}"), "clock", "info"),
-    MemberStatus.PARTLY: (N_("to pay for {year}"), "clock", "warn"),
-    MemberStatus.LATE: (N_("to pay for {year}"), "alert", "bad"),
+_COMING_DUES: Mapping[MemberStatus, DuesCellStyle] = {
+    MemberStatus.NOT_CALLED: DuesCellStyle(N_("paid for {year}"), "checkcircle", "text"),
+    MemberStatus.DUE: DuesCellStyle(N_("to pay for {year}"), "clock", "info"),
+    MemberStatus.PARTLY: DuesCellStyle(N_("to pay for {year}"), "clock", "warn"),
+    MemberStatus.LATE: DuesCellStyle(N_("to pay for {year}"), "alert", "bad"),
 }
 
 ROLE_TONES: Mapping[ContactRoleKind, Tone] = {
@@ -74,8 +87,8 @@ def format_status_cell(status: MemberStatus) -> str:
     return _(STATE_LABELS[State.ACTIVE]) if status is MemberStatus.NOT_CALLED else format_member_status(status)
 
 
-def get_dues_cell_style(row: MemberRow) -> tuple[str, str, ForegroundColour]:
-    """Return the ``(text template, icon name, tone)`` of a member's cell in the dues column."""
+def get_dues_cell_style(row: MemberRow) -> DuesCellStyle:
+    """Return the style of a member's cell in the dues column."""
     if row.coming_year and row.status in _COMING_DUES:
         return _COMING_DUES[row.status]
     if row.status in _DUES:
@@ -84,7 +97,7 @@ def get_dues_cell_style(row: MemberRow) -> tuple[str, str, ForegroundColour]:
         return _DUES[MemberStatus.LATE]
     if row.status is MemberStatus.UP_TO_DATE:
         return _PAID if row.called else _SETTLED
-    return ("", "", "text")
+    return _EMPTY
 
 
 def format_dues_cell(row: MemberRow, currency: str) -> str:
@@ -93,16 +106,18 @@ def format_dues_cell(row: MemberRow, currency: str) -> str:
     The column is titled with one year, so an amount that includes other years is marked as a total.
     """
     if row.coming_year and row.status in _COMING_DUES:
-        return _(_COMING_DUES[row.status][0], year=row.coming_year)
+        return _(_COMING_DUES[row.status].template, year=row.coming_year)
     if row.status is MemberStatus.TO_RENEW:
-        return _(_DUES[row.status][0], amount=locale_formatting.format_money(row.renewal, currency))
+        return _(_DUES[row.status].template, amount=locale_formatting.format_money(row.renewal, currency))
+
     if row.owes_other_years and row.status is not MemberStatus.DUE:
         template = N_("{amount} in total")
     else:
-        template = get_dues_cell_style(row)[0]
+        template = get_dues_cell_style(row).template
     if not template:
         return ""
-    amount = row.called if template == _PAID[0] else row.balance
+
+    amount = row.called if template == _PAID.template else row.balance
     return _(template, amount=locale_formatting.format_money(amount, currency))
 
 
@@ -122,9 +137,9 @@ def member_number_sort_key(row: MemberRow) -> str | None:
     """Return a key that sorts numeric member numbers by value, then other numbers, then missing ones."""
     number = row.number
     if number.isdecimal():
-        return number.zfill(16)
+        return number.zfill(_SORTED_NUMBER_WIDTH)
     if number:
-        return f"~{number}"
+        return f"~{number}"  # the tilde sorts after the digits
     return None
 
 

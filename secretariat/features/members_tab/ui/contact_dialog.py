@@ -8,15 +8,14 @@ from typing import TYPE_CHECKING, Any
 from PySide6.QtCore import QSize, Signal
 from PySide6.QtWidgets import QCheckBox, QWidget
 
-from secretariat.core import locale_formatting
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import ValidationError
 from secretariat.core.i18n import _
-from secretariat.core.identifier_validation import check_email, check_phone
+from secretariat.core.identifier_validation import check_email
 from secretariat.features.members.commands import AddContact, EditContact, NewContact
 from secretariat.features.members.rows import ContactRow
 from secretariat.features.members.rules.members import ROLE_LABELS, ContactRoleKind
-from secretariat.features.members.ui.shared.field_widgets import FormattedCodeEdit, OpenChoiceField
+from secretariat.features.members.ui.shared.field_widgets import FormattedCodeEdit, OpenChoiceField, build_phone_edit
 from secretariat.features.members_tab.ui.editor_form import CIVILITIES
 from secretariat.features.members_tab.ui.page_base import BaseMembersPage
 from secretariat.features.privacy.routes import PersonalDataRoute
@@ -48,6 +47,7 @@ class ContactRolesEdit(QWidget):
             box.toggled.connect(lambda _checked: self.value_changed.emit(self.value()))
             self._boxes[role] = box
             flow.addWidget(box)
+
         self.setFocusProxy(next(iter(self._boxes.values())))
         self.setMinimumHeight(56)
 
@@ -72,18 +72,16 @@ def open_contact_dialog(
     app = page.app
     territory = page.setting.territory
 
-    def build_phone_edit() -> FormattedCodeEdit:
-        return FormattedCodeEdit(lambda text: check_phone(text, territory.value), locale_formatting.format_phone)
-
     form = FormWidget()
     form.add("civility", _("Mr/Ms"), OpenChoiceField(CIVILITIES), 2)
     form.add_text("first_name", _("First name"), span=4)
     form.add_text("last_name", _("Family name"), span=6, required=True)
     form.add_text("function", _("Position"), span=6)
     form.add("email", _("E-mail"), FormattedCodeEdit(check_email), 6)
-    form.add("phone", _("Phone"), build_phone_edit(), 6)
-    form.add("mobile", _("Mobile"), build_phone_edit(), 6)
+    form.add("phone", _("Phone"), build_phone_edit(territory), 6)
+    form.add("mobile", _("Mobile"), build_phone_edit(territory), 6)
     form.add("roles", _("Roles"), ContactRolesEdit(), 12)
+
     form.add_section(_("Details required from officers"))
     form.add("born_on", _("Born on"), DateEdit(DateTense.ORIGIN, today=lambda: page.setting.today), 4)
     form.add_text("profession", _("Profession"), span=4)
@@ -115,44 +113,51 @@ def open_contact_dialog(
         then=then,
         draft_name=f"contact:new:{organisation_id}" if contact is None else f"contact:{contact.id}",
     )
-    if contact is not None:
-        contact_id = contact.id
 
-        def remove() -> None:
-            act(
-                page.context,
-                lambda _progress: app.members.remove_contact(contact_id),
-                on_done=dialog.finish,
-                on_refused=dialog.show_error,
-                owner=dialog,
-            )
-
-        def record_death() -> None:
-            from secretariat.features.members_tab.ui.contact_transfer_death_dialogs import open_death_dialog
-
-            dialog.reject()
-            open_death_dialog(page, contact_id, then)
-
-        def show_data() -> None:
-            dialog.reject()
-            page.context.go_to(PersonalDataRoute(contact.person_id))
-
-        dialog.footer.insertWidget(0, button(_("Personal data…"), "quiet", icon="lock", on=show_data))
-        dialog.footer.insertWidget(0, button(_("Remove the contact"), "quiet", icon="trash", on=remove))
-        if contact.until is None:
-            change_employer_button = button(
-                _("Change employer…"),
-                "quiet",
-                on=lambda: _switch_to_employer_change(page, dialog, contact_id, {}, then),
-            )
-            dialog.footer.insertWidget(1, change_employer_button)
-            dialog.footer.insertWidget(2, button(_("Death…"), "quiet", on=record_death))
-    else:
+    if contact is None:
         _watch_namesakes(page, dialog, organisation_id, then)
-    dialog.begin({key: getattr(contact, key) for key in form.fields} if contact is not None else {})
-    if contact is None and not form.value("first_name"):
-        form.focus("first_name")
+        dialog.begin({})
+        if not form.value("first_name"):
+            form.focus("first_name")
+    else:
+        _add_contact_buttons(page, dialog, contact, then)
+        dialog.begin({key: getattr(contact, key) for key in form.fields})
     return dialog
+
+
+def _add_contact_buttons(
+    page: BaseMembersPage, dialog: FormDialog, contact: ContactRow, then: Callable[[], Any] | None
+) -> None:
+    """Add the actions on an existing contact to the dialog's footer."""
+    app = page.app
+
+    def remove() -> None:
+        act(
+            page.context,
+            lambda _progress: app.members.remove_contact(contact.id),
+            on_done=dialog.finish,
+            on_refused=dialog.show_error,
+            owner=dialog,
+        )
+
+    def change_employer() -> None:
+        _switch_to_employer_change(page, dialog, contact.id, {}, then)
+
+    def record_death() -> None:
+        from secretariat.features.members_tab.ui.contact_death_dialog import open_death_dialog
+
+        dialog.reject()
+        open_death_dialog(page, contact.id, then)
+
+    def show_data() -> None:
+        dialog.reject()
+        page.context.go_to(PersonalDataRoute(contact.person_id))
+
+    dialog.footer.insertWidget(0, button(_("Personal data…"), "quiet", icon="lock", on=show_data))
+    dialog.footer.insertWidget(0, button(_("Remove the contact"), "quiet", icon="trash", on=remove))
+    if contact.until is None:
+        dialog.footer.insertWidget(1, button(_("Change employer…"), "quiet", on=change_employer))
+        dialog.footer.insertWidget(2, button(_("Death…"), "quiet", on=record_death))
 
 
 def _switch_to_employer_change(
@@ -166,7 +171,7 @@ def _switch_to_employer_change(
 
     The draft of a new contact is discarded.
     """
-    from secretariat.features.members_tab.ui.contact_transfer_death_dialogs import open_employer_change_dialog
+    from secretariat.features.members_tab.ui.employer_change_dialog import open_employer_change_dialog
 
     if initial_values:
         dialog.accept()
@@ -178,7 +183,7 @@ def _switch_to_employer_change(
 def _watch_namesakes(page: BaseMembersPage, dialog: FormDialog, firm_id: int, then: Callable[[], Any] | None) -> None:
     """Warn when a new contact's name exists at another organisation, and offer a change of employer."""
     form = dialog.form
-    namesakes = list["Namesake"]()
+    namesakes: list[Namesake] = []
 
     def change_employer() -> None:
         initial_values = {"organisation_id": firm_id, "function": form.value("function"), "email": form.value("email")}
@@ -195,7 +200,8 @@ def _watch_namesakes(page: BaseMembersPage, dialog: FormDialog, firm_id: int, th
         namesakes[:] = matches
         link.setVisible(bool(matches))
         if field.state != "error":
-            field.set_state(*(check_namesake() or ("", "")))
+            state, text = check_namesake() or ("", "")
+            field.set_state(state, text)
 
     def find_namesakes() -> None:
         name = f"{form.value('first_name')} {form.value('last_name')}"
@@ -212,5 +218,11 @@ def _watch_namesakes(page: BaseMembersPage, dialog: FormDialog, firm_id: int, th
     link.hide()
     field.add_action(link)
     form.set_check("last_name", check_namesake)
+
     timer = make_debounce_timer(dialog, _NAMESAKE_MS, find_namesakes)
-    form.changed.connect(lambda key: timer.start() if key.endswith("_name") else None)
+
+    def on_field_edited(key: str) -> None:
+        if key in ("first_name", "last_name"):
+            timer.start()
+
+    form.changed.connect(on_field_edited)

@@ -45,9 +45,18 @@ from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.form_panel import FormPanel
+from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _NOTES_KEY = "notes"
+_DUPLICATE_DEBOUNCE_MS = 350
+_MIN_DUPLICATE_NAME_LENGTH = 3
+
+
+def _show_hint(field: FieldRow, hint: tuple[str, str] | None) -> None:
+    """Show a (state, text) hint under a field, or clear its message."""
+    state, text = hint or ("", "")
+    field.set_state(state, text)
 
 
 class NoteTaskPreview:
@@ -64,6 +73,7 @@ class NoteTaskPreview:
         self._member_name = member_name
         self._today = today
         self._is_wanted = True
+
         self.dismiss_button = button(_("Do not create a task"), "link", compact=True, on=self._dismiss_tasks)
         self.dismiss_button.hide()
         form.fields[_NOTES_KEY].add_action(self.dismiss_button)
@@ -72,11 +82,15 @@ class NoteTaskPreview:
 
     def tasks(self) -> tuple[ParsedTask, ...]:
         """Return the new tasks detected in the notes, or none if the user dismissed them."""
-        typed, before = (
-            extract_tasks(text[:TASK_SCAN_LENGTH], self._today, self._member_name())
-            for text in (str(self._form.value(_NOTES_KEY)), self._saved_notes())
-        )
-        return tuple(task for task in typed if self._is_wanted and task not in before)[:MAX_TASKS_PER_NOTE]
+        if not self._is_wanted:
+            return ()
+
+        typed_tasks = self._extract_tasks(str(self._form.value(_NOTES_KEY)))
+        saved_tasks = self._extract_tasks(self._saved_notes())
+        return tuple(task for task in typed_tasks if task not in saved_tasks)[:MAX_TASKS_PER_NOTE]
+
+    def _extract_tasks(self, text: str) -> Sequence[ParsedTask]:
+        return extract_tasks(text[:TASK_SCAN_LENGTH], self._today, self._member_name())
 
     def refresh(self) -> None:
         """Update the task preview and the dismiss button from the typed notes."""
@@ -91,9 +105,6 @@ class NoteTaskPreview:
         self._is_wanted = False
         self._form.focus(_NOTES_KEY)
         self.refresh()
-
-
-_DUPLICATE_DEBOUNCE_MS = 350
 
 
 class MemberEditor(FormPanel):
@@ -130,18 +141,21 @@ class MemberEditor(FormPanel):
         self._context = context
         self._duplicate: SimilarRow | None = None
         self._duplicate_timer = make_debounce_timer(self, _DUPLICATE_DEBOUNCE_MS, self._find_duplicates)
+
         self._set_up_departement_hint("")
         self._set_up_departement_hint("postal_")
         self._set_up_departement_hint("billing_")
         if data.kind is PartyKind.ORGANISATION:
             self._set_up_dues_hint()
-        self._name_field = self.form.fields["name" if data.kind is PartyKind.ORGANISATION else "last_name"]
+
+        self._name_field = self.form.fields[self._name_key]
         self._duplicate_button = button(
             _("Open") if data.is_new else _("Compare"), "link", compact=True, on=self._on_duplicate_clicked
         )
         self._duplicate_button.hide()
         self._name_field.add_action(self._duplicate_button)
         self.member_form.set_check(self._name_key, self._compute_duplicate_warning)
+
         self.note_tasks = NoteTaskPreview(
             self.form, lambda: self.data.detail.notes if self.data.detail else "", self._typed_name, data.setting.today
         )
@@ -159,11 +173,13 @@ class MemberEditor(FormPanel):
         self.begin(values, subtitle=self._subtitle())
         if typed:
             self.form.restore_draft(typed)
+
         self.member_form.show_relevant_fields()
         self._update_departement_hint("")
         self._update_dues_hint()
         self._update_titles()
         self.note_tasks.refresh()
+
         if (enrolment := self.member_form.enrolment) is not None:
             self.add_summary(enrolment.total)
             enrolment.start(self._context, self._build_quoted_member)
@@ -180,17 +196,15 @@ class MemberEditor(FormPanel):
         """Label a new record as a prospect or a member, according to the chosen state."""
         if not self.data.is_new:
             return
+
         if self.form.value("state") == State.PROSPECT:
-            texts = (
-                _("New prospect"),
-                _("A prospect gets no dues request and no convocation"),
-                _("Create the prospect"),
-            )
+            self.title.setText(_("New prospect"))
+            self.subtitle.setText(_("A prospect gets no dues request and no convocation"))
+            self.record.setText(_("Create the prospect"))
         else:
-            texts = self._title(), self._subtitle(), _("Create the member")
-        self.title.setText(texts[0])
-        self.subtitle.setText(texts[1])
-        self.record.setText(texts[2])
+            self.title.setText(self._title())
+            self.subtitle.setText(self._subtitle())
+            self.record.setText(_("Create the member"))
 
     def _title(self) -> str:
         return _("New member") if self.data.detail is None else self.data.detail.name
@@ -229,7 +243,7 @@ class MemberEditor(FormPanel):
         field = self.form.fields[f"{prefix}city"]
         self.form.validate(f"{prefix}city")
         if not field.state:
-            field.set_state(*(self._compute_departement_hint(prefix) or ("", "")))
+            _show_hint(field, self._compute_departement_hint(prefix))
 
     def _set_up_dues_hint(self) -> None:
         self.member_form.set_check("headcount", lambda _value: self._compute_dues_hint())
@@ -244,7 +258,7 @@ class MemberEditor(FormPanel):
     def _update_dues_hint(self) -> None:
         field = self.form.fields.get("headcount")
         if field is not None and field.state != "error":
-            field.set_state(*(self._compute_dues_hint() or ("", "")))
+            _show_hint(field, self._compute_dues_hint())
 
     def _on_field_edited(self, key: str) -> None:
         if key == "state":
@@ -269,12 +283,14 @@ class MemberEditor(FormPanel):
 
     def _typed_name(self) -> str:
         form = self.form
-        person = self.data.kind is PartyKind.PERSON
-        return f"{form.value('first_name')} {form.value('last_name')}".strip() if person else str(form.value("name"))
+        if self.data.kind is PartyKind.PERSON:
+            return f"{form.value('first_name')} {form.value('last_name')}".strip()
+        return str(form.value("name"))
 
     def _find_duplicates(self) -> None:
         if self._context.app is None:  # the association was closed during the pause in typing
             return
+
         app = self._app
         form = self.form
         name = self._typed_name()
@@ -282,7 +298,8 @@ class MemberEditor(FormPanel):
         postcode = str(form.value("postcode"))
         email = str(form.value("email"))
         except_id = self.data.detail.id if self.data.detail is not None else None
-        if len(name) < 3 and not siret:
+
+        if len(name) < _MIN_DUPLICATE_NAME_LENGTH and not siret:
             self._show_duplicates(())
             return
         act(
@@ -296,7 +313,7 @@ class MemberEditor(FormPanel):
         self._duplicate = duplicates[0] if duplicates else None
         self._duplicate_button.setVisible(self._duplicate is not None)
         if self._name_field.state != "error":
-            self._name_field.set_state(*(self._compute_duplicate_warning("") or ("", "")))
+            _show_hint(self._name_field, self._compute_duplicate_warning(""))
 
     def _compute_duplicate_warning(self, _value: Any) -> tuple[str, str] | None:
         if self._duplicate is None:
@@ -306,8 +323,12 @@ class MemberEditor(FormPanel):
         )
 
     def _on_duplicate_clicked(self) -> None:
-        if self._duplicate is not None:
-            (self.duplicate_requested if self.data.is_new else self.merge_requested).emit(self._duplicate.party_id)
+        if self._duplicate is None:
+            return
+        if self.data.is_new:
+            self.duplicate_requested.emit(self._duplicate.party_id)
+        else:
+            self.merge_requested.emit(self._duplicate.party_id)
 
     # Saving
 

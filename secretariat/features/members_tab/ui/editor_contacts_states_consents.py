@@ -24,6 +24,8 @@ from secretariat.ui.widgets.basic_controls import button, label, row
 from secretariat.ui.widgets.inspector_items import EntryList, ListEntry
 from secretariat.ui.widgets.layout_containers import SectionTitle
 
+_MAX_STATES_SHOWN = 4
+
 
 class _EditorSection(QWidget):
     def __init__(self, page: BaseMembersPage, on_saved: Callable[[], None]) -> None:
@@ -43,24 +45,12 @@ class ContactsBox(_EditorSection):
         self._detail = detail
         title = SectionTitle(_("Contacts"), link=_("Add"), icon="plus", on_link=self._add, role="sub")
         self.box.addWidget(title)
+
         self._contacts = [person for person in detail.contacts if person.is_present(page.setting.today)]
         entries = EntryList()
-        entries.set_entries(
-            [
-                ListEntry(
-                    title=person.name,
-                    detail=person.function or person.email,
-                    avatar=True,
-                    tip=_("Open the contact"),
-                    pills=tuple(
-                        PillSpec(text=_(ROLE_LABELS[role]), tone=cell_values.ROLE_TONES[role]) for role in person.roles
-                    ),
-                )
-                for person in self._contacts
-            ]
-        )
+        entries.set_entries([_build_contact_entry(contact) for contact in self._contacts])
         for line, contact in zip(entries.lines(), self._contacts, strict=True):
-            line.clicked.connect(lambda _checked=False, contact=contact: self._open(contact))
+            line.clicked.connect(lambda _checked=False, contact=contact: self._open_contact_dialog(contact))
         self.box.addWidget(entries)
         if not self._contacts:
             self.box.addWidget(label(_("Nobody yet."), "small"))
@@ -68,13 +58,20 @@ class ContactsBox(_EditorSection):
     def _add(self) -> None:
         self._open_contact_dialog(None)
 
-    def _open(self, contact: ContactRow) -> None:
-        self._open_contact_dialog(contact)
-
     def _open_contact_dialog(self, contact: ContactRow | None) -> None:
         from secretariat.features.members_tab.ui.contact_dialog import open_contact_dialog
 
         open_contact_dialog(self.page, self._detail.id, self._detail.name, contact, then=self._on_saved)
+
+
+def _build_contact_entry(contact: ContactRow) -> ListEntry:
+    return ListEntry(
+        title=contact.name,
+        detail=contact.function or contact.email,
+        avatar=True,
+        tip=_("Open the contact"),
+        pills=tuple(PillSpec(text=_(ROLE_LABELS[role]), tone=cell_values.ROLE_TONES[role]) for role in contact.roles),
+    )
 
 
 class MemberStatesBox(_EditorSection):
@@ -86,16 +83,18 @@ class MemberStatesBox(_EditorSection):
         membership = detail.membership
         if membership is None:
             return
+
         ended = membership.state in ENDED
         change = button(
             _("Readmit…") if ended else _("Change status…"), icon="usercheck", compact=True, on=self._change_state
         )
         self.box.addLayout(row(label(_("State"), "field"), None, change))
-        for state in membership.states[:4]:
+
+        for state in membership.states[:_MAX_STATES_SHOWN]:
             day = locale_formatting.format_short_date(state.since)
             since = _("from {date}", date=day) if state is membership.scheduled_state else _("since {date}", date=day)
-            parts = (since, state.decided_by, state.reason)
-            text = f"{_(STATE_LABELS[state.state])} – {' · '.join(part for part in parts if part)}"
+            details = locale_formatting.join_details(since, state.decided_by, state.reason)
+            text = f"{_(STATE_LABELS[state.state])} – {details}"
             self.box.addWidget(label(text, "small", wrap=True))
 
     @needs(Permission.COMMON)

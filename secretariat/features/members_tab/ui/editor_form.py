@@ -96,24 +96,14 @@ class MemberForm(FormWidget):
         self._rare_widgets: list[QWidget] = []
         self.enrolment = None if data.enrolment is None else EnrolmentFields(self, data.enrolment)
         is_person = data.kind is PartyKind.PERSON
-        self._add_extra_widget("kinds")
         self._has_prospect_section = data.is_prospect and not is_person
+
+        self._add_extra_widget("kinds")
         if is_person:
             self._add_everyday_person_fields(members)
             self._add_rare_person_fields()
-            return
-        if self._has_prospect_section:
-            self._add_prospect_section()
-        self._add_organisation_section(names)
-        self._add_contact_details_section()  # near the top: these fields are corrected most often
-        self._add_main_address_section()
-        self._add_contacts_section()
-        self._add_membership_section()
-        if data.setting.custom_fields:
-            self.add_section(_("Custom fields"))
-            self._add_extra_fields(data.setting.custom_fields)
-        self._add_other_address_sections()
-        self._add_notes_and_consents()
+        else:
+            self._add_organisation_fields(names)
 
     def show_relevant_fields(self) -> None:
         """Show the guardian fields if they apply, and the fields under « Plus » if a draft changed one of them."""
@@ -146,6 +136,20 @@ class MemberForm(FormWidget):
             self.focus("name")
 
     # Sections
+
+    def _add_organisation_fields(self, names: Sequence[NameChoice[int]]) -> None:
+        if self._has_prospect_section:
+            self._add_prospect_section()
+        self._add_organisation_section(names)
+        self._add_contact_details_section()  # near the top: these fields are corrected most often
+        self._add_main_address_section()
+        self._add_contacts_section()
+        self._add_membership_section()
+        if self.data.setting.custom_fields:
+            self.add_section(_("Custom fields"))
+            self._add_extra_fields(self.data.setting.custom_fields)
+        self._add_other_address_sections()
+        self._add_notes_and_consents()
 
     def _add_prospect_section(self) -> None:
         """Add the few fields that can be filled in after a prospect's first phone call."""
@@ -191,10 +195,12 @@ class MemberForm(FormWidget):
         self.add_text("first_name", _("First name"), span=3)
         self.add_text("last_name", _("Family name"), span=4, required=True)
         self.add("born_on", BY_KEY["born_on"].label, DateEdit(DateTense.ORIGIN, today=lambda: setting.today), 3)
+
         self.add("phone", _("Phone"), self._build_phone_edit(), 3)
         self.add("mobile", _("Mobile"), self._build_phone_edit(), 3)
         self.add("email", _("E-mail"), FormattedCodeEdit(check_email), 6)
         self._add_street_and_town("")
+
         if self.enrolment is not None:
             self.enrolment.add_season()
         self._add_category_field(4)
@@ -205,6 +211,7 @@ class MemberForm(FormWidget):
             if setting.has_discounts:
                 self.enrolment.add_discount()
             self.enrolment.add_amount(4)
+
         self._next_line()
         self._add_extra_fields(setting.custom_fields, span=3)
 
@@ -214,6 +221,7 @@ class MemberForm(FormWidget):
         )
         self._more_row = wrap_layout(row(self.more, None))
         self.add_widget(self._more_row)
+
         everyday_widgets = set(self._list_child_widgets())
         if self.enrolment is not None and "discount" not in self.fields:
             self.enrolment.add_discount()
@@ -228,6 +236,8 @@ class MemberForm(FormWidget):
         self._add_membership_section()
         self._add_other_address_sections()
         self._add_notes_and_consents()
+
+        # Every widget that was added after the « Plus » button starts hidden.
         self._rare_widgets = [widget for widget in self._list_child_widgets() if widget not in everyday_widgets]
         for widget in self._rare_widgets:
             widget.hide()
@@ -239,11 +249,13 @@ class MemberForm(FormWidget):
         """Add the declared fields of a group that need no special layout, three per line."""
         for field in BY_KEY.values():
             if field.group == group and field.form is self.data.kind and field.key not in self.fields:
-                control: QWidget = (
-                    QLineEdit() if field.read is collapse_spaces else FormattedCodeEdit(field.read, field.write)
-                )
+                control: QWidget
                 if field.tense is not None:
                     control = DateEdit(field.tense, today=lambda: self.data.setting.today)
+                elif field.read is collapse_spaces:
+                    control = QLineEdit()
+                else:
+                    control = FormattedCodeEdit(field.read, field.write)
                 self.add(field.key, field.label, control, 4)
 
     def _add_college_field(self, span: int) -> None:
@@ -294,31 +306,27 @@ class MemberForm(FormWidget):
             self._add_category_field(5)
         if data.is_new:
             states = (State.ACTIVE, State.CANDIDATE, State.PROSPECT)
-            self.add(
-                "state",
-                _("State"),
-                ComboField(
-                    [
-                        (state, _(STATE_LABELS[state]))
-                        for state in states
-                        if is_state_offered(state, data.setting.member_kind)
-                    ]
-                ),
-                4,
-            )
+            options = [
+                (state, _(STATE_LABELS[state])) for state in states if is_state_offered(state, data.setting.member_kind)
+            ]
+            self.add("state", _("State"), ComboField(options), 4)
+
         self.add("joined_on", _("Member since"), DateEdit(DateTense.ENTRY, today=lambda: data.setting.today), 4)
         self.add_text("admitted_by", _("Admitted by"), span=8, help=_("For example: board meeting of 12 March"))
         self.add("admitted_on", _("Admitted on"), DateEdit(DateTense.ORIGIN, today=lambda: data.setting.today), 4)
         self._add_declared_fields(MEMBERSHIP)
+
         if data.kind is PartyKind.ORGANISATION and self.enrolment is not None:
             self.enrolment.add_season()
             self.enrolment.add_activities()
             self.enrolment.add_discount()
             self.enrolment.add_amount(4)
+
         self._add_extra_fields([SPONSOR])
         if not data.is_new:
             self.add("former_names", _("Formerly called"), TagsEdit(name=_("Formerly called")), 12)
         self._add_extra_widget("states")
+
         if self._has_organisations:
             self.add_section(_("Areas of expertise"))
             domain_names = [domain.name for domain in data.setting.domains]
@@ -343,8 +351,8 @@ class MemberForm(FormWidget):
         """Add inputs for extra fields, which have no database column. Without a ``span``, texts get a long one."""
         for field in fields:
             control = build_extra_field_widget(field, self._names, lambda: self.data.setting.today)
-            is_long = field.kind in (ExtraKind.TEXT, ExtraKind.MEMBER)
-            self.add(f"extra.{field.name}", field.title, control, span or (8 if is_long else 4))
+            default_span = 8 if field.kind in (ExtraKind.TEXT, ExtraKind.MEMBER) else 4
+            self.add(f"extra.{field.name}", field.title, control, span or default_span)
 
     def _add_contact_details_section(self) -> None:
         self.add_section(_("Contact details"))
@@ -380,6 +388,7 @@ class MemberForm(FormWidget):
         if not self._has_prospect_section:
             self.add_section(_("Notes"))
             self.add_paragraphs("notes", _("Notes"), span=12)
+
         self.add_section(_("Consents"))
         if self.data.is_new:
             purposes = {Purpose.NEWSLETTER: _("Newsletter"), Purpose.PUBLICATION: _("Publication")}
@@ -405,11 +414,12 @@ class MemberForm(FormWidget):
         self.add(f"{prefix}country", _("Country"), QLineEdit(), 4)
 
     def _build_postcode_check(self, prefix: str) -> Any:
+        validate = make_field_validator(partial(check_postcode, territory=self._territory))
+
         def check(text: str) -> Any:
             is_abroad = str(self.value(f"{prefix}country") or "FR").upper() not in ("FR", "NC")
-            return None if is_abroad else make_field_validator(partial(check_postcode, territory=territory))(text)
+            return None if is_abroad else validate(text)
 
-        territory = self.data.setting.territory.value
         return check
 
     def _build_phone_edit(self) -> FormattedCodeEdit:

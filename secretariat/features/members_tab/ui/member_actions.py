@@ -188,10 +188,8 @@ class MemberActions(QObject):
         menu.addAction(_("Copy for Excel"), self.page.view.copy_selection)
 
     def _add_contact_submenus(self, menu: QMenu, row: MemberRow) -> None:
-        from secretariat.features.members_tab.ui.contact_transfer_death_dialogs import (
-            open_death_dialog,
-            open_employer_change_dialog,
-        )
+        from secretariat.features.members_tab.ui.contact_death_dialog import open_death_dialog
+        from secretariat.features.members_tab.ui.employer_change_dialog import open_employer_change_dialog
 
         page = self.page
         today = self.page.context.today()
@@ -411,7 +409,7 @@ class MemberActions(QObject):
     @needs(Permission.COMMON)
     def convert_to_contact(self, row: MemberRow) -> None:
         """Open the dialog that turns an individual member into the contact of an organisation."""
-        from secretariat.features.members_tab.ui.contact_transfer_death_dialogs import open_become_contact_dialog
+        from secretariat.features.members_tab.ui.become_contact_dialog import open_become_contact_dialog
 
         open_become_contact_dialog(self.page, row)
 

@@ -460,7 +460,7 @@ def open_merge_dialog(
     context = page.context
 
     def attach() -> None:
-        from secretariat.features.members_tab.ui.contact_transfer_death_dialogs import open_become_contact_dialog
+        from secretariat.features.members_tab.ui.become_contact_dialog import open_become_contact_dialog
 
         both = (row for row in page.model.rows if row.id in (one_id, other_id))
         person, firm = sorted(both, key=lambda row: row.kind is not PartyKind.PERSON)

@@ -15,7 +15,7 @@ from secretariat.features.members.rules.members import PartyKind
 from secretariat.features.members_tab.routes import DuplicatesRoute, UnmergeRoute
 from secretariat.features.members_tab.rows import MemberRow
 from secretariat.features.members_tab.ui.contact_dialog import open_contact_dialog
-from secretariat.features.members_tab.ui.contact_transfer_death_dialogs import open_employer_change_dialog
+from secretariat.features.members_tab.ui.employer_change_dialog import open_employer_change_dialog
 from secretariat.features.members_tab.ui.merge_dialogs import MergeDialog, open_merge_dialog
 from secretariat.features.members_tab.ui.page import MembersPage
 from tests.helpers.ui.layout_checks import assert_no_cut_text, assert_within_reach
