@@ -34,6 +34,11 @@ _GUARDIAN_DETAIL_KEYS = ("guardian_email", "guardian_phone")
 _SECOND_EMAIL_KEY = f"extra.{SECOND_EMAIL.name}"
 
 
+def _is_changed_by_user(picker: NamePicker[int], proposed_id: int | None) -> bool:
+    """Return whether a picker holds a text other than the name that was proposed in it."""
+    return bool(picker.text()) and (picker.value() is None or picker.value() != proposed_id)
+
+
 class HouseholdAndGuardianFields(QObject):
     """Add a person's household and guardian fields to the member form, and show those that apply."""
 
@@ -64,6 +69,7 @@ class HouseholdAndGuardianFields(QObject):
             housemate.add_choice(NameChoice(detail.household[0].party_id, detail.household[0].name))
         if detail is not None and detail.guardian is not None:
             guardian.add_choice(NameChoice(detail.guardian.party_id, detail.guardian.name))
+
         housemate.setClearButtonEnabled(True)
         form.add("housemate_id", _("Same household as…"), housemate, 8, check=self._describe_household)
         form.add("guardian", _("Legal guardian"), guardian, 5, check=self._describe_guardian)
@@ -71,6 +77,7 @@ class HouseholdAndGuardianFields(QObject):
         form.add("guardian_phone", _("Guardian’s phone"), build_phone_edit(data.setting.territory), 3)
         for key in ("guardian", *_GUARDIAN_DETAIL_KEYS):
             form.fields[key].hide()
+
         housemate.textChanged.connect(self._on_housemate_changed)
         self._housemate = housemate
         self._guardian = guardian
@@ -123,8 +130,8 @@ class HouseholdAndGuardianFields(QObject):
         relative = min(relatives, key=lambda row: row.has_left, default=None)
         self._propose_housemate(relative)
 
-        is_whole = self._guardian.text() in self._guardian.choices
-        if relative is not None and is_whole and self._housemate.value() == relative.id:
+        is_full_name = self._guardian.text() in self._guardian.choices
+        if relative is not None and is_full_name and self._housemate.value() == relative.id:
             self._propose_address(relative)
 
     def _propose_children_household(self) -> None:
@@ -136,11 +143,10 @@ class HouseholdAndGuardianFields(QObject):
     def _propose_housemate(self, relative: MemberRow | None) -> None:
         """Fill the household field or take back the last proposal, unless the user has changed that field."""
         relative_id = relative.id if relative else None
-        control = self._housemate
-        is_typed = control.text() and (control.value() is None or control.value() != self._proposed_housemate_id)
+        is_typed = _is_changed_by_user(self._housemate, self._proposed_housemate_id)
         if not is_typed and relative_id != self._proposed_housemate_id:
             self._proposed_housemate_id = relative_id
-            control.set_value(relative_id)
+            self._housemate.set_value(relative_id)
 
     def _propose_second_parent(self) -> None:
         """Propose the second e-mail address of the guardian's other children."""
@@ -165,8 +171,9 @@ class HouseholdAndGuardianFields(QObject):
         control = form.fields["guardian"].control
         housemate = self._persons.get(form.value("housemate_id"))
         assert isinstance(control, NamePicker)
-        if control.text() and (control.value() is None or control.value() != self._proposed_guardian_id):
+        if _is_changed_by_user(control, self._proposed_guardian_id):
             return
+
         guardian_id = None
         if housemate is not None and is_minor(form.value("born_on"), today):
             is_child = is_minor(housemate.get_other("born_on") or None, today)
@@ -185,6 +192,7 @@ class HouseholdAndGuardianFields(QObject):
         set_shown(guardian, is_needed or is_typed or guardian.control.hasFocus())
         for key in _GUARDIAN_DETAIL_KEYS:
             set_shown(form.fields[key], form.value("guardian") is not None)
+
         if is_needed and not is_typed:
             guardian.set_state("help", _("This member is a minor. Enter the adult who receives the mail."))
         elif form.value("guardian") is not None:
@@ -198,28 +206,35 @@ class HouseholdAndGuardianFields(QObject):
         field = form.fields["housemate_id"]
         housemate = self._persons.get(form.value("housemate_id"))
         field.set_state("")
+
         # A name that is still being typed may yet become somebody else's.
-        is_whole = self._housemate.text() in self._housemate.choices
-        if housemate is None or not is_whole or not field.control.hasFocus():
+        is_full_name = self._housemate.text() in self._housemate.choices
+        if housemate is None or not is_full_name or not field.control.hasFocus():
             return
+
         form.validate("housemate_id")
         self._propose_guardian()
         self._propose_address(housemate)
 
     def _propose_address(self, housemate: MemberRow) -> None:
+        """Copy the housemate's address into the form, unless an address is being typed."""
         form = self._form
-        if not any(form.value(key) for key in LOCATION_FACTS):
-            address = {
-                "street": housemate.get_other("street"),
-                "building": housemate.get_other("building"),
-                "locality": housemate.get_other("locality"),
-                "country": housemate.get_other("country"),
-                "postcode": housemate.postcode,
-                "city": housemate.city,
-            }
-            for key, value in address.items():
-                if not form.value(key) and (key, value) != ("country", "FR"):
-                    set_control_value(form.fields[key].control, value)
+        if any(form.value(key) for key in LOCATION_FACTS):
+            return
+
+        address = {
+            "street": housemate.get_other("street"),
+            "building": housemate.get_other("building"),
+            "locality": housemate.get_other("locality"),
+            "country": housemate.get_other("country"),
+            "postcode": housemate.postcode,
+            "city": housemate.city,
+        }
+        if address["country"] == "FR":
+            del address["country"]  # the form shows France as an empty field
+        for key, value in address.items():
+            if not form.value(key):
+                set_control_value(form.fields[key].control, value)
 
     def _describe_household(self, housemate_id: int) -> tuple[str, str] | None:
         """Name the whole household if it has more persons than the chosen one."""
@@ -247,6 +262,7 @@ def open_guardian_dialog(page: BaseMembersPage, guardian: MemberDetail) -> FormD
     form.add_text("street", _("Address"), span=6)
     form.add_text("postcode", _("Postcode"), span=2)
     form.add_text("city", _("Town"), span=4)
+
     dialog = FormDialog(
         page,
         form,
@@ -258,5 +274,6 @@ def open_guardian_dialog(page: BaseMembersPage, guardian: MemberDetail) -> FormD
         send=page.app.members.edit_member,
         draft_name=f"guardian:{guardian.id}",
     )
+
     dialog.begin({key: getattr(guardian, key) for key in form.fields})
     return dialog

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
-from typing import Any
+from typing import Any, NamedTuple
 
 from PySide6.QtCore import QObject, QSize, Signal
 from PySide6.QtWidgets import QLineEdit, QMenu, QWidget
@@ -71,8 +71,16 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
-CriterionInput = tuple[str, str, str]
 _COUNT_MS = 150
+_CRITERIA_FILTER_KEY = "list"
+
+
+class CriterionInput(NamedTuple):
+    """Hold a criterion as the user entered it, before it is parsed."""
+
+    field_key: str
+    test: str = ""
+    text: str = ""
 
 
 class CriterionLine(QWidget):
@@ -91,6 +99,7 @@ class CriterionLine(QWidget):
         if not filtering.page.setting.activities:
             for unused_key in {ACTIVITY, ACTIVITY_OR_RENEWAL} - {key}:
                 del self._subjects[unused_key]
+
         self.field = with_accessible_name(
             ComboField([(subject.key, subject.title) for subject in self._subjects.values()]), _("Field")
         )
@@ -99,8 +108,10 @@ class CriterionLine(QWidget):
         self.text = with_accessible_name(QLineEdit(text), _("Value"))
         drop = icon_button("x", _("Remove this criterion"), on=lambda: remove(self))
         self.setLayout(row((self.field, 4), (self.test, 4), (row(self.choice, self.text, spacing=0), 4), drop))
+
         self.field.set_value(key)
         self._update_options(test, text)
+
         self.field.activated.connect(lambda _index: self._update_options())
         self.test.activated.connect(lambda _index: self._update_value_input())
         for signal in (self.field.activated, self.test.activated, self.choice.activated, self.text.textEdited):
@@ -111,32 +122,33 @@ class CriterionLine(QWidget):
         return self._subjects[self.field.value()]
 
     def raw_input(self) -> CriterionInput:
-        """Return the unparsed criterion as ``(field key, comparison, value)``."""
         text = (self.choice.value() or "") if self.subject.field_type is FilterFieldType.WORD else self.text.text()
-        return self.subject.key, str(self.test.value()), text
+        return CriterionInput(self.subject.key, str(self.test.value()), text)
 
     def _update_options(self, test: str = "", text: str = "") -> None:
         subject = self.subject
         self.test.set_options([(relation, _(relation.label)) for relation in subject.field_type.value])
         self.test.set_value(test if test in subject.field_type.value else subject.field_type.value[0])
-        choices = (
-            _build_value_choices(subject, self._filtering.page) if subject.field_type is FilterFieldType.WORD else {}
-        )
-        # keep a saved value that no member has today
-        choices |= {text: text} if text and text not in choices else {}
+
+        choices = {}
+        if subject.field_type is FilterFieldType.WORD:
+            choices = _build_value_choices(subject, self._filtering.page)
+        if text and text not in choices:
+            choices[text] = text  # keep a saved value that no member has today
         self.choice.set_options([("", _("Choose…")), *choices.items()])
         self.choice.set_value(text)
         self.text.setText(text)
         self._update_value_input()
 
     def _update_value_input(self) -> None:
-        sort = self.subject.field_type
+        field_type = self.subject.field_type
         test = self.test.value()
-        set_shown(self.choice, sort is FilterFieldType.WORD)
-        set_shown(self.text, sort is not FilterFieldType.WORD)
+        set_shown(self.choice, field_type is FilterFieldType.WORD)
+        set_shown(self.text, field_type is not FilterFieldType.WORD)
         for widget in (self.choice, self.text):
             widget.setEnabled(test not in (CriterionOperator.EMPTY, CriterionOperator.FILLED))
-        self.text.setPlaceholderText(_("dd/mm/yyyy") if sort is FilterFieldType.DAY and not test.takes_duration else "")
+        asks_for_date = field_type is FilterFieldType.DAY and not test.takes_duration
+        self.text.setPlaceholderText(_("dd/mm/yyyy") if asks_for_date else "")
 
 
 class CriteriaEdit(QWidget):
@@ -162,7 +174,7 @@ class CriteriaEdit(QWidget):
         """Return the parsed criteria. Raises ``UserError`` for the first invalid line."""
         today = self._page.setting.today
         return tuple(
-            parse_criterion(line.subject, line.test.value(), line.raw_input()[2], today) for line in self.lines
+            parse_criterion(line.subject, line.test.value(), line.raw_input().text, today) for line in self.lines
         )
 
     def set_value(self, typed: Sequence[Sequence[str]]) -> None:
@@ -184,8 +196,13 @@ class CriteriaEdit(QWidget):
         return line
 
     def _add_blank_line(self) -> None:
-        second_key = "departement" if self._page.setting.member_kind.has_organisations else "category"
-        self._add((second_key if self.lines else GROUP, "", "")).field.setFocus()
+        if not self.lines:
+            field_key = GROUP
+        elif self._page.setting.member_kind.has_organisations:
+            field_key = "departement"
+        else:
+            field_key = "category"
+        self._add(CriterionInput(field_key)).field.setFocus()
         self._on_changed()
 
     def _remove(self, line: CriterionLine) -> None:
@@ -227,10 +244,16 @@ def _build_value_choices(subject: MemberFilterField, page: BaseMembersPage) -> d
         choices_by_key[f"extra.{field.name}"] = {
             to_criterion_value(choice): format_extra_value(choice) for choice in field.choices or (True, False)
         }
+
     if subject.key in choices_by_key:
         return choices_by_key[subject.key]
     key = ACTIVITY if subject.key == ACTIVITY_OR_RENEWAL else subject.key
     return {choice.value: choice.text for choice in page.toolbar.filters[key].choices}
+
+
+def _to_criterion_input(criterion: Criterion, fields: Mapping[str, MemberFilterField]) -> CriterionInput:
+    text = format_criterion_value(criterion, get_filter_field(criterion.field, fields))
+    return CriterionInput(criterion.field, criterion.test, text)
 
 
 def open_saved_list_dialog(filtering: MemberFilterController, saved: SavedListRow | None = None) -> FormDialog:
@@ -239,6 +262,7 @@ def open_saved_list_dialog(filtering: MemberFilterController, saved: SavedListRo
     form = FormWidget()
     edit = CriteriaEdit(filtering)
     members = page.app.members
+
     form.add(
         "criteria",
         _("Criteria"),
@@ -249,6 +273,7 @@ def open_saved_list_dialog(filtering: MemberFilterController, saved: SavedListRo
     name = QLineEdit()
     name.setPlaceholderText(_("For example: Summer fair volunteers"))
     form.add("name", _("Name of the list"), name, missing=_("Give the list a name, or show it without saving."))
+
     saved_ids: list[int] = []
 
     def build_command(values: dict[str, Any]) -> SaveList:
@@ -259,6 +284,13 @@ def open_saved_list_dialog(filtering: MemberFilterController, saved: SavedListRo
         if form.validate("criteria"):
             filtering.show_criteria(edit.checked_value())
             dialog.accept()
+
+    def save(command: SaveList) -> None:
+        saved_ids.append(members.save_list(command))
+
+    def show_saved_list() -> None:
+        if saved_ids:
+            filtering.reload_and_show_list(saved_ids[-1])
 
     def remove(list_id: int) -> None:
         act(
@@ -276,34 +308,25 @@ def open_saved_list_dialog(filtering: MemberFilterController, saved: SavedListRo
         verb=_("Save the list"),
         subtitle=_("The list updates automatically from your criteria."),
         make=build_command,
-        send=lambda command: saved_ids.append(members.save_list(command)),
-        then=lambda: filtering.reload_and_show_list(saved_ids[-1]) if saved_ids else None,
+        send=save,
+        then=show_saved_list,
         size=QSize(800, 480),
         draft_name=f"list:{saved.id if saved else 'new'}",
     )
+
     dialog.add_button(_("Show without saving"), on=show)
     restrict(Permission.COMMON, dialog.record)
     if saved is not None:
         dialog.footer.insertWidget(
             0, button(_("Delete the list"), "quiet", icon="trash", on=lambda: remove(saved.id), needs=Permission.COMMON)
         )
+
     criteria = saved.criteria if saved else filtering.collect_active_criteria()
-    subjects = filtering.subjects
-    typed = [
-        (
-            criterion.field,
-            criterion.test,
-            format_criterion_value(criterion, get_filter_field(criterion.field, subjects)),
-        )
-        for criterion in criteria
-    ]
-    dialog.begin({"name": saved.name if saved else "", "criteria": typed or [(GROUP, "", "")]})
+    typed = [_to_criterion_input(criterion, filtering.subjects) for criterion in criteria]
+    dialog.begin({"name": saved.name if saved else "", "criteria": typed or [CriterionInput(GROUP)]})
     if not criteria:
         form.focus("criteria")
     return dialog
-
-
-_LIST = "list"
 
 
 class MemberFilterController(QObject):
@@ -327,13 +350,15 @@ class MemberFilterController(QObject):
             page.setting.extra_fields, page.setting.date_fields, page.setting.member_kind
         )
         filters = build_field_filters(rows, page.setting)
-        # a custom field was removed or renamed
+
+        # Drop the filters of custom fields that were removed or renamed.
         for removed in page.toolbar.values.keys() - filters.keys():
             self.set_field_filter(removed, "")
         page.toolbar.set_filters(filters)
         if missing := page.toolbar.values.get(MISSING):
             self.set_field_filter(MISSING, missing)  # dropped if the season on screen no longer offers it
         self.refresh_activity_filter()
+
         wanted = self._wanted_id
         self._wanted_id = None
         if wanted is not None:
@@ -380,18 +405,21 @@ class MemberFilterController(QObject):
         toolbar = self.page.toolbar
         state = toolbar.chips.current()
         typed = toolbar.search.text().strip()
-        return (
-            *([Criterion(GROUP, CriterionOperator.IS, state)] if state != ALL else []),
-            *self.criteria,
-            *(criterion for choice in self._active_choices() for criterion in choice.criteria),
-            *([Criterion(SEARCH, CriterionOperator.CONTAINS, typed)] if typed else []),
-        )
+
+        criteria = []
+        if state != ALL:
+            criteria.append(Criterion(GROUP, CriterionOperator.IS, state))
+        criteria += self.criteria
+        for choice in self._active_choices():
+            criteria += choice.criteria
+        if typed:
+            criteria.append(Criterion(SEARCH, CriterionOperator.CONTAINS, typed))
+        return tuple(criteria)
 
     def count_list_members(self, saved: SavedListRow) -> int:
         """Count the members that match a saved list today."""
-        return sum(
-            map(build_list_predicate(saved.criteria, self.subjects, self.page.setting.today), self.page.model.rows)
-        )
+        predicate = build_list_predicate(saved.criteria, self.subjects, self.page.setting.today)
+        return sum(map(predicate, self.page.model.rows))
 
     def _find_saved_list(self, list_id: int) -> SavedListRow | None:
         return next((saved_list for saved_list in self.page.setting.lists if saved_list.id == list_id), None)
@@ -401,17 +429,19 @@ class MemberFilterController(QObject):
         had_criteria = bool(self.criteria)
         self.criteria = criteria
         self.saved = saved
+
         count_text = ngettext("{count} criterion", "{count} criteria", len(criteria)) if criteria else ""
         page.toolbar.set_list_name(saved.name if saved else count_text)
         page.model.set_filter(
-            _LIST, build_list_predicate(criteria, self.subjects, page.setting.today) if criteria else None
+            _CRITERIA_FILTER_KEY,
+            build_list_predicate(criteria, self.subjects, page.setting.today) if criteria else None,
         )
         if had_criteria != bool(criteria):
             self.choose_state(page.toolbar.chips.current())
 
     def _active_choices(self) -> list[MemberFilterChoice]:
-        toolbar = self.page.toolbar
-        return [*filter(None, (self._find_choice(key, value) for key, value in toolbar.values.items()))]
+        choices = (self._find_choice(key, value) for key, value in self.page.toolbar.values.items())
+        return [choice for choice in choices if choice is not None]
 
     def _find_choice(self, key: str, value: str) -> MemberFilterChoice | None:
         """Return a filter's choice. An activity includes its former pupils when those to renew are asked for."""
@@ -462,9 +492,10 @@ class MemberFilterController(QObject):
             values[key] = value
         toolbar.set_values(values)
         self._show_renewal_count()
-        predicate = (
-            None if choice is None else build_member_predicate(choice.criteria, self.subjects, self.page.setting.today)
-        )
+
+        predicate = None
+        if choice is not None:
+            predicate = build_member_predicate(choice.criteria, self.subjects, self.page.setting.today)
         self.page.model.set_filter(key, predicate)
 
     def format_active_filters(self, *extra_labels: str) -> str:
@@ -505,14 +536,15 @@ class MemberFilterController(QObject):
 
     def add_saved_list_actions(self, menu: QMenu) -> None:
         """Add the saved lists with their counts to the filter menu, and actions to edit or create one."""
-
         if self.is_archived:
             return
+
         for saved_list in self.page.setting.lists:
             action = menu.addAction(f"{saved_list.name} ({format_number(self.count_list_members(saved_list))})")
             action.setCheckable(True)
             action.setChecked(self.saved is not None and self.saved.id == saved_list.id)
             action.triggered.connect(lambda on, id_=saved_list.id: self.show_list(id_) if on else self.clear_criteria())
+
         if self.saved is not None:
             menu.addAction(_("Change this list…"), lambda: open_saved_list_dialog(self, self.saved))
         action_text = _("Save as a list, or add criteria…") if self.collect_active_criteria() else _("New custom list…")

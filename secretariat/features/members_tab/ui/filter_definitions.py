@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
@@ -16,7 +16,7 @@ from secretariat.features.members.rules.field_definitions import OrganisationFie
 from secretariat.features.members.rules.filter_criteria import Criterion, CriterionOperator
 from secretariat.features.members.rules.members import CHANNEL_LABELS, get_category_title
 from secretariat.features.members.text import format_image_answer
-from secretariat.features.members_tab.member_display_status import STATUS_LABELS
+from secretariat.features.members_tab.member_display_status import STATUS_LABELS, MemberStatus
 from secretariat.features.members_tab.member_filter_evaluation import (
     ACTIVITY,
     ALL,
@@ -101,7 +101,8 @@ def count_states(rows: Iterable[MemberRow]) -> dict[str, int]:
     for row in rows:
         for state in list_member_groups(row):
             counts[state] += 1
-        counts[ALL] += row.is_listed
+        if row.is_listed:
+            counts[ALL] += 1
     return counts
 
 
@@ -109,7 +110,6 @@ def build_field_filters(rows: Iterable[MemberRow], setting: MemberPageSettings) 
     """Build all field filters by key, with the choices that are relevant to ``rows``."""
     all_rows = tuple(rows)
     subject_by_key = build_filter_fields(setting.extra_fields)
-    has_organisations = setting.member_kind.has_organisations
 
     def used_values(key: str) -> set[Any]:
         return set(map(subject_by_key[key].get_value, all_rows))
@@ -125,80 +125,81 @@ def build_field_filters(rows: Iterable[MemberRow], setting: MemberPageSettings) 
         used_ids = used_values(key)
         return [(group.id, group.name) for group in candidates if group.id in used_ids]
 
-    def list_activities() -> Iterable[tuple[int, str]]:
-        """List the activities on offer, then those that have ended but still have pupils."""
-        names = dict(setting.activities)
-        for row in all_rows:
-            names.update(row.activities)
-        return names.items()
+    def list_departements() -> list[tuple[str, str]]:
+        return [(code, departement_label(code)) for code in sorted(used_values("departement") - {""})]
 
-    def list_missing_details() -> list[tuple[str, str]]:
-        choices = [
-            ("email", _("Without e-mail")),
-            ("address", _("Without address")),
-            ("address_and_email", _("Without address or e-mail")),
-            ("phone", _("Without phone")),
-        ]
-        if has_organisations:
-            choices += [("representative", _("Without representative")), ("founded_on", _("Without founding date"))]
-
-        # A record holds only its latest papers, which say nothing of a past season.
-        if setting.season.ends_on >= setting.today and any(field.validity for field in setting.custom_fields):
-            choices.insert(0, (PAPERS, _("Papers to provide")))
-        return choices
-
-    filters = (
-        build_filter(
-            "departement",
-            lambda: ((code, departement_label(code)) for code in sorted(used_values("departement") - {""})),
-        ),
+    filters = [
+        build_filter("departement", list_departements),
         build_filter("college", lambda: used_groups("college", setting.colleges)),
         build_filter("category", lambda: used_groups("category", setting.categories)),
-        build_filter(ACTIVITY, list_activities),
-        build_filter(
-            "status",
-            lambda: (
-                (status, _(label))
-                for status, label in STATUS_LABELS.items()
-                if any(row.status is status and not row.has_left for row in all_rows)
-            ),
-        ),
+        build_filter(ACTIVITY, lambda: _list_activities(all_rows, setting)),
+        build_filter("status", lambda: _list_current_statuses(all_rows)),
         build_filter("channel", lambda: ((channel, _(label)) for channel, label in CHANNEL_LABELS.items())),
-        build_filter(
-            "domain",
-            lambda: (
-                (name, name)
-                for name in sorted({domain for row in all_rows for domain in row.domains}, key=str.casefold)
-            ),
-        ),
-        FieldFilter(
-            key=_HEADCOUNT,
-            title=_("Headcount"),
-            find=lambda: (
-                *(_build_headcount_choice(low, high) for low, high in _HEADCOUNT_RANGES),
-                MemberFilterChoice(
-                    value="none", text=_("Not known"), criteria=(Criterion(_HEADCOUNT, CriterionOperator.EMPTY),)
-                ),
-            ),
-        ),
+        build_filter("domain", lambda: _list_domains(all_rows)),
+        FieldFilter(key=_HEADCOUNT, title=_("Headcount"), find=_list_headcount_choices),
         FieldFilter(key=IMAGE_RIGHTS, title=_("Image rights"), find=lambda: _list_image_choices(all_rows)),
-        build_filter(MISSING, list_missing_details),
-        *(
-            _build_column_filter(column, subject_by_key[column.key], all_rows)
-            for column in iter_optional_columns(setting.extra_fields)
-        ),
-    )
+        build_filter(MISSING, lambda: _list_missing_details(setting)),
+    ]
+    for column in iter_optional_columns(setting.extra_fields):
+        filters.append(_build_column_filter(column, subject_by_key[column.key], all_rows))
+
     filter_by_key = {field_filter.key: field_filter for field_filter in filters}
-    if has_organisations:
+    if setting.member_kind.has_organisations:
         return filter_by_key
+    return _select_person_filters(filter_by_key, setting)
+
+
+def _select_person_filters(filters: dict[str, FieldFilter], setting: MemberPageSettings) -> dict[str, FieldFilter]:
+    """Keep the filters that an association of persons uses, with activities, custom fields and rates first."""
     custom_keys = (f"extra.{field.name}" for field in setting.custom_fields)
-    hidden_keys = {
-        "status",
-        *OrganisationField,
-        *(column.key for column in iter_optional_columns(setting.extra_fields)),
-    }
-    other_keys = (key for key in reversed(filter_by_key) if key not in hidden_keys)
-    return {key: filter_by_key[key] for key in (ACTIVITY, *custom_keys, "category", *other_keys)}
+    column_keys = (column.key for column in iter_optional_columns(setting.extra_fields))
+    hidden_keys = {"status", *OrganisationField, *column_keys}
+    other_keys = (key for key in reversed(filters) if key not in hidden_keys)
+    return {key: filters[key] for key in (ACTIVITY, *custom_keys, "category", *other_keys)}
+
+
+def _list_activities(rows: Iterable[MemberRow], setting: MemberPageSettings) -> Iterable[tuple[int, str]]:
+    """List the activities on offer, then those that have ended but still have pupils."""
+    names = dict(setting.activities)
+    for row in rows:
+        names.update(row.activities)
+    return names.items()
+
+
+def _list_current_statuses(rows: Sequence[MemberRow]) -> list[tuple[MemberStatus, str]]:
+    """List the statuses that at least one current member has."""
+    return [
+        (status, _(label))
+        for status, label in STATUS_LABELS.items()
+        if any(row.status is status and not row.has_left for row in rows)
+    ]
+
+
+def _list_domains(rows: Iterable[MemberRow]) -> list[tuple[str, str]]:
+    names = {domain for row in rows for domain in row.domains}
+    return [(name, name) for name in sorted(names, key=str.casefold)]
+
+
+def _list_missing_details(setting: MemberPageSettings) -> list[tuple[str, str]]:
+    choices = [
+        ("email", _("Without e-mail")),
+        ("address", _("Without address")),
+        ("address_and_email", _("Without address or e-mail")),
+        ("phone", _("Without phone")),
+    ]
+    if setting.member_kind.has_organisations:
+        choices += [("representative", _("Without representative")), ("founded_on", _("Without founding date"))]
+
+    # A record holds only its latest papers, which say nothing of a past season.
+    if setting.season.ends_on >= setting.today and any(field.validity for field in setting.custom_fields):
+        choices.insert(0, (PAPERS, _("Papers to provide")))
+    return choices
+
+
+def _list_headcount_choices() -> list[MemberFilterChoice]:
+    choices = [_build_headcount_choice(low, high) for low, high in _HEADCOUNT_RANGES]
+    unknown = Criterion(_HEADCOUNT, CriterionOperator.EMPTY)
+    return [*choices, MemberFilterChoice(value="none", text=_("Not known"), criteria=(unknown,))]
 
 
 def _list_image_choices(rows: Iterable[MemberRow]) -> list[MemberFilterChoice]:
@@ -249,7 +250,10 @@ def _build_column_filter(column: TableColumn, subject: MemberFilterField, rows: 
             value_by_text[text] = to_criterion_value(value)
             if len(value_by_text) > _MAX_CHOICES:
                 return ()
-        texts = sorted(value_by_text, key=lambda text: (not text, normalize(text))) if len(value_by_text) > 1 else ()
+        if len(value_by_text) <= 1:
+            return ()
+
+        texts = sorted(value_by_text, key=lambda text: (not text, normalize(text)))  # the empty text comes last
         return (choice(text, value_by_text[text]) for text in texts)
 
     return FieldFilter(key=column.key, title=column.title(), find=find)

@@ -50,22 +50,27 @@ def build_member_form_values(data: MemberEditorData) -> dict[str, Any]:
     detail = data.detail
     assert detail is not None
     membership = detail.membership
+
     values: dict[str, Any] = {name: getattr(detail, name) for name in _PLAIN_FIELDS if hasattr(detail, name)}
     if membership is not None:
         values |= {name: getattr(membership, name) for name in MEMBERSHIP_FACTS if name in _PLAIN_FIELDS}
     values["country"] = "" if detail.country in ("", "FR") else detail.country
     values["departement"] = detail.departement if detail.is_departement_manual else ""
+
     values["housemate_id"] = detail.household[0].party_id if detail.household else None
     values["guardian"] = detail.guardian.party_id if detail.guardian else None
     values["guardian_email"] = detail.guardian.email if detail.guardian else ""
     values["guardian_phone"] = detail.guardian.phone if detail.guardian else ""
+
     latest = detail.headcounts[0] if detail.headcounts else None
     values["headcount"] = latest.count if latest else None
     values["headcount_on"] = latest.counted_on if latest else None
+
     for field in data.setting.extra_fields:
         is_date = field.kind is ExtraKind.DATE
         stored = detail.extra.get(field.name, None if is_date else "")
         values[f"{_EXTRA_PREFIX}{field.name}"] = convert_extra_to_cell(stored) if is_date else stored
+
     address_by_kind = {address.kind: address for address in detail.addresses}
     for kind in _ADDRESS_KINDS:
         for part in ADDRESS_FACTS:
@@ -93,35 +98,25 @@ def build_add_member_command(data: MemberEditorData, values: Mapping[str, Any]) 
 
     Raises ``ValidationError`` with errors keyed by form field.
     """
-    contacts = []
-    keys = []
-    for prefix, role in (("rep_", ContactRoleKind.REPRESENTATIVE), ("alt_", ContactRoleKind.ALTERNATE)):
-        parts = {key.removeprefix(prefix): value for key, value in values.items() if key.startswith(prefix)}
-        if any(value for key, value in parts.items() if key != "civility"):
-            contacts.append(NewContact(**parts, roles=(role,), since=values.get("joined_on")))
-            keys.append(prefix)
+    contacts = _build_new_contacts(values)
     addresses = tuple(address for address in _build_addresses(values) if address.street or address.city or address.name)
     today = data.setting.today
-    consents = tuple(
-        NewConsent(purpose=purpose, given_on=today, wording=for_document(_(consent_text)))
-        for purpose, consent_text in DEFAULT_CONSENT_TEXTS.items()
-        if values.get(purpose)
-    )
-    if values.get(Purpose.IMAGE) is False:
-        consents += (NewConsent(purpose=Purpose.IMAGE, given_on=today, withdrawn_on=today),)
+    consents = _build_consents(values, today)
+
     plain_values = {name: values[name] for name in (*_PLAIN_FIELDS, *_ENROLMENT_FIELDS) if name in values}
     plain_values["country"] = plain_values.get("country") or "FR"
     plain_values |= _build_parent_values(values)
     headcount_values = {}
     if values.get("headcount") is not None:
         headcount_values = {"headcount": values["headcount"], "headcount_on": values["headcount_on"] or today}
+
     try:
         return AddMember(
             kind=data.kind,
             territory=data.setting.territory,
             departement=values.get("departement", ""),
             state=values["state"],
-            contacts=tuple(contacts),
+            contacts=tuple(contacts.values()),
             addresses=addresses,
             consents=consents,
             extra=_merge_extra_values({}, values),
@@ -132,7 +127,30 @@ def build_add_member_command(data: MemberEditorData, values: Mapping[str, Any]) 
             **headcount_values,
         )
     except ValidationError as validation_error:
-        raise _map_errors_to_form_keys(validation_error, keys, [address.kind for address in addresses]) from None
+        address_kinds = [address.kind for address in addresses]
+        raise _map_errors_to_form_keys(validation_error, list(contacts), address_kinds) from None
+
+
+def _build_new_contacts(values: Mapping[str, Any]) -> dict[str, NewContact]:
+    """Build the representative and the alternate whose fields are filled in, by the prefix of their form keys."""
+    contacts = {}
+    for prefix, role in (("rep_", ContactRoleKind.REPRESENTATIVE), ("alt_", ContactRoleKind.ALTERNATE)):
+        parts = {key.removeprefix(prefix): value for key, value in values.items() if key.startswith(prefix)}
+        if any(value for key, value in parts.items() if key != "civility"):
+            contacts[prefix] = NewContact(**parts, roles=(role,), since=values.get("joined_on"))
+    return contacts
+
+
+def _build_consents(values: Mapping[str, Any], today: date) -> tuple[NewConsent, ...]:
+    """Build the consents given. Refused image rights are a consent that is withdrawn on the same day."""
+    consents = [
+        NewConsent(purpose=purpose, given_on=today, wording=for_document(_(consent_text)))
+        for purpose, consent_text in DEFAULT_CONSENT_TEXTS.items()
+        if values.get(purpose)
+    ]
+    if values.get(Purpose.IMAGE) is False:
+        consents.append(NewConsent(purpose=Purpose.IMAGE, given_on=today, withdrawn_on=today))
+    return tuple(consents)
 
 
 def _build_parent_values(values: Mapping[str, Any]) -> dict[str, Any]:
@@ -144,7 +162,10 @@ def _build_parent_values(values: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def build_quoted_member(data: MemberEditorData, values: Mapping[str, Any], year: int, edit: EnrolmentEdit) -> AddMember:
-    """Build a new member from only what her price depends on, so that an unfinished form has a total."""
+    """Build a new member from only what the price depends on, so that an unfinished form has a total.
+
+    ``year`` is the starting year of the season to price.
+    """
     return AddMember(
         kind=data.kind,
         name=_("New member"),
@@ -174,6 +195,7 @@ def build_edit_member_command(data: MemberEditorData, values: Mapping[str, Any])
     assert detail is not None
     before = build_member_form_values(data)
     values = {**before, **values}  # the fields that the form leaves out keep their values
+
     changed = {name: values[name] for name in _PLAIN_FIELDS if name in values and values[name] != before.get(name)}
     if "parent_id" in changed:
         changed |= _build_parent_values(values)
@@ -181,18 +203,21 @@ def build_edit_member_command(data: MemberEditorData, values: Mapping[str, Any])
         changed["country"] = changed["country"] or "FR"
     if values.get("departement", "") != before["departement"]:
         changed["departement"] = values["departement"]
+
     if values["housemate_id"] != before["housemate_id"]:
         changed["housemate_id"] = values["housemate_id"]
     if values["guardian"] != before["guardian"]:
         changed["guardian"] = _build_guardian(data, values)
     if guardian_details := _build_guardian_details(data, values):
         changed["guardian_details"] = guardian_details
+
     extra = _merge_extra_values(detail.extra, values)
     if extra != detail.extra:
         changed["extra"] = extra
     parts = [f"{kind.value}_{part}" for kind in _ADDRESS_KINDS for part in ADDRESS_FACTS]
     if any(values.get(part) != before[part] for part in parts):
         changed["addresses"] = _build_addresses(values)
+
     membership = detail.membership
     version = membership.version if membership is not None and set(changed) & {*MEMBERSHIP_FACTS} else None
     try:
@@ -216,6 +241,7 @@ def build_headcount_command(data: MemberEditorData, values: Mapping[str, Any]) -
     count = values.get("headcount")
     if detail is None or count is None or detail.kind is PartyKind.PERSON:
         return None
+
     day = values.get("headcount_on") or data.setting.today
     latest = detail.headcounts[0] if detail.headcounts else None
     if latest is not None and latest.count == count and latest.counted_on == day:
@@ -270,14 +296,16 @@ def _build_addresses(values: Mapping[str, Any]) -> tuple[NewAddress, ...]:
 def _merge_extra_values(before: Mapping[str, Any], values: Mapping[str, Any]) -> dict[str, Any]:
     """Return the extra field values to store. Values that the form does not show are kept."""
     typed = {key.removeprefix(_EXTRA_PREFIX): value for key, value in values.items() if key.startswith(_EXTRA_PREFIX)}
-    filled = {name: value for name, value in typed.items() if value is not None and value != ""}
-    return {name: value for name, value in before.items() if name not in typed} | {
-        name: value.isoformat() if isinstance(value, date) else value for name, value in filled.items()
-    }
+
+    merged = {name: value for name, value in before.items() if name not in typed}
+    for name, value in typed.items():
+        if value is not None and value != "":
+            merged[name] = value.isoformat() if isinstance(value, date) else value
+    return merged
 
 
 def _map_errors_to_form_keys(
-    validation_error: ValidationError, contacts: list[str], addresses: list[AddressKind]
+    validation_error: ValidationError, contact_prefixes: list[str], address_kinds: list[AddressKind]
 ) -> ValidationError:
     """Rename nested error keys to form keys, for example ``contacts.0.email`` to ``rep_email``."""
     errors = {}
@@ -285,7 +313,7 @@ def _map_errors_to_form_keys(
         part, _dot, rest = key.partition(".")
         if part in ("contacts", "addresses") and rest:
             index, _dot, name = rest.partition(".")
-            prefix = contacts[int(index)] if part == "contacts" else f"{addresses[int(index)].value}_"
+            prefix = contact_prefixes[int(index)] if part == "contacts" else f"{address_kinds[int(index)].value}_"
             errors[prefix + name] = error
         else:
             errors[key] = error

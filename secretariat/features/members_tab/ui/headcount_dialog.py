@@ -22,6 +22,7 @@ def open_headcount_dialog(page: BaseMembersPage, row: MemberRow) -> FormDialog:
     form.add("count", _("Headcount"), build_headcount_edit(), 6, required=True)
     form.add_date("counted_on", _("Headcount on"), today, tense=DateTense.PAST, span=6, required=True)
     subtitle = "" if row.headcount is None else _("Last known headcount: {count}", count=row.headcount)
+
     dialog = FormDialog(
         page,
         form,

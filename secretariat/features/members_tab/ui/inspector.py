@@ -74,6 +74,10 @@ _DOMAINS_SHOWN = 3
 _MESSAGES_SHOWN = 4
 _TASKS_SHOWN = 6
 
+# Positions in the layout of the columns, which has a separator line between them.
+_SECTIONS_COLUMN = 0
+_COMPOSER_COLUMN = 2
+
 
 class MemberInspector(Inspector):
     """Show a member and emit signals for the page to act on. ``set_record`` updates the widgets in place.
@@ -110,8 +114,9 @@ class MemberInspector(Inspector):
         self._contacts: tuple[ContactRow, ...] = ()
         self._relative_ids: list[int] = []
         self._attended: tuple[AttendedRow, ...] = ()
-        self._latest: Sequence[MemberTimelineEntry] = ()
+        self._recent_lines: Sequence[MemberTimelineEntry] = ()
         self._narrow_only_sections: list[QWidget] = []  # replaced by the journal when enlarged
+
         self._build_identity()
         self._build_contact_details()
         self._build_people()
@@ -146,20 +151,23 @@ class MemberInspector(Inspector):
         self.enrolment = button(
             _("Change the enrolment"), "link", on=self.enrolment_requested.emit, compact=True, needs=Permission.COMMON
         )
+
         self.name = self.identity.name
         self.unfinished = MemberDraftList()
         self.pinned_box = PinnedNoteBox(self._page)
         self.phone = PhoneSuggestionPanel(self.save_phone_requested.emit)
         self.missing_papers = label("", tone="warn", wrap=True)
-        self._first = wrap_layout(
+        self._notices = wrap_layout(
             column(self.unfinished, self.missing_papers, self.pinned_box, self.phone, margins=(16, 0, 16, 10))
         )
+
         self.tasks = TaskList(self._page, most=_TASKS_SHOWN)
         self._to_do = SidePanelSection(_("To do"), link=_("Add"), icon="plus", on_link=self._add_task)
         self._to_do.add(self.tasks)
         self._to_do.content.setContentsMargins(16, 0, 16, 10)
+
         enrolment_row = wrap_layout(row(self.enrolment, None, margins=(16, 0, 16, 0)))
-        self.panel.body.add(self.identity, enrolment_row, self._first, self._to_do)
+        self.panel.body.add(self.identity, enrolment_row, self._notices, self._to_do)
         self._to_do.hide()
         self.pinned_box.hide()
         self.missing_papers.hide()
@@ -170,6 +178,7 @@ class MemberInspector(Inspector):
         self._composer_row = row(self.composer)
         self._rule = divider_line()
         self._right = column(self._composer_row, spacing=8)
+
         self._columns_layout = QBoxLayout(QBoxLayout.Direction.TopToBottom)
         panel_layout = self.panel.layout()
         assert isinstance(panel_layout, QBoxLayout)
@@ -177,9 +186,11 @@ class MemberInspector(Inspector):
         panel_layout.insertLayout(1, self._band)
         panel_layout.insertLayout(2, self._columns_layout, 1)
         fill_layout(self._columns_layout, (self.panel.scroller, 1), self._rule, self._right)
+
         self._under_band = divider_line()
         self._band.addWidget(self._under_band)
         self._under_band.hide()
+
         with_accessible_name(self.panel, _("Member’s record")).setFocusPolicy(Qt.FocusPolicy.ClickFocus)
         self.panel.installEventFilter(self)
 
@@ -201,13 +212,23 @@ class MemberInspector(Inspector):
         self._parent_phone = FactButton("phone")
         self._identifier = FactButton("building")
         self._represents = FactButton("people")
-        for fact in (self._address, self._phone, self._mobile, self.identity.phone, self._identifier, self._website):
-            fact.clicked.connect(self._build_copy_handler(fact))
-        for fact in (self._own_mail, self._parent_phone):
+        self._birth_date = FactButton("calendar")
+
+        copyable_facts = (
+            self._address,
+            self._phone,
+            self._mobile,
+            self.identity.phone,
+            self._identifier,
+            self._website,
+            self._own_mail,
+            self._parent_phone,
+            self._birth_date,
+        )
+        for fact in copyable_facts:
             fact.clicked.connect(self._build_copy_handler(fact))
         self._mail.clicked.connect(lambda _checked=False: self.address_clicked.emit())
-        self._birth_date = FactButton("calendar")
-        self._birth_date.clicked.connect(self._build_copy_handler(self._birth_date))
+
         section = SidePanelSection(_("Contact details"))
         self._no_details = label(_("No address, phone or e-mail yet."), "small")
         self._phone.setSizePolicy(QSizePolicy.Policy.Minimum, QSizePolicy.Policy.Fixed)
@@ -235,6 +256,7 @@ class MemberInspector(Inspector):
         )
         contacts.add(self._people, self._no_contact)
         self.contacts_section = self._add_section(contacts)
+
         self.relatives = EntryList()
         family = SidePanelSection(_("Family"))
         self.no_guardian = button(
@@ -242,21 +264,25 @@ class MemberInspector(Inspector):
         )
         family.add(self.relatives, row(self.no_guardian, None))
         self._family_section = self._add_section(family)
+
         self.fields = CustomFieldValuesPanel()
         fields = SidePanelSection(
             _("Custom fields"), link=_("Choose"), on_link=lambda: self._page.context.go_to(CustomFieldsRoute())
         )
         fields.add(self.fields)
+
         self.history = EntryList()
         self._no_history = label(_("Nothing yet."), "small")
         history = SidePanelSection(_("History"), link=_("See all"), on_link=self.enlarge_requested.emit)
         history.add(self.history, self._no_history)
+
         if self.setting.member_kind.has_organisations:
             self._narrow_only_sections.append(self._add_section(history))
             self._fields_part = self._add_section(fields)
         else:
             self._fields_part = self._add_section(fields)
             self._narrow_only_sections.append(self._add_section(history))
+
         self._domains = PillFlow()
         domains = SidePanelSection(_("Areas of expertise"))
         domains.add(self._domains)
@@ -271,12 +297,14 @@ class MemberInspector(Inspector):
         self.discount = label("", "small", wrap=True)
         dues.add(self.discount, self._dues, self._no_due)
         self._add_section(dues)
+
         self.feature_sections = [
             FeatureSection(self, self._page.context, section)
             for section in MEMBER_RECORD_SECTIONS.enabled(self._page.context.features)
         ]
         for section in self.feature_sections:
             self.panel.add_section(section, rule=False)
+
         self._occasions = EntryList()
         self._no_occasion = label(_("No event or meeting yet."), "small")
         self._messages = EntryList()
@@ -285,6 +313,7 @@ class MemberInspector(Inspector):
         mail = SidePanelSection(_("Mail"), link=_("Write…"), icon="edit", on_link=self.email_requested.emit)
         mail.add(self._messages, self._no_message, row(self.all_messages_button, None))
         self._narrow_only_sections.append(self._add_section(mail))
+
         occasions = SidePanelSection(_("Meetings and events"))
         occasions.add(self._occasions, self._no_occasion)
         self._narrow_only_sections.append(self._add_section(occasions))
@@ -294,34 +323,49 @@ class MemberInspector(Inspector):
     def set_large(self, is_large: bool) -> None:
         """Switch between the narrow side panel and the two-column layout with the full history."""
         self.is_large = is_large
-        (self._band if is_large else self.panel.body.content).insertWidget(0, self.identity)
+        identity_layout = self._band if is_large else self.panel.body.content
+        identity_layout.insertWidget(0, self.identity)
         self.identity.lower()  # make it the first sibling: screen readers follow that order
         self.identity.set_large(is_large)
-        self._columns_layout.setDirection(
-            QBoxLayout.Direction.LeftToRight if is_large else QBoxLayout.Direction.TopToBottom
-        )
-        self._columns_layout.setStretch(0, int(not is_large))
-        self._columns_layout.setStretch(2, int(is_large))
-        set_prop(self._rule, line="v" if is_large else "h")
-        self._rule.setMaximumSize(*((1, _UNLIMITED_SIZE) if is_large else (_UNLIMITED_SIZE, 1)))
-        self.panel.scroller.setMinimumWidth(theme.current().px(_LEFT_COLUMN_WIDTH) if is_large else 0)
-        self.panel.scroller.setMaximumWidth(theme.current().px(_LEFT_COLUMN_WIDTH) if is_large else _UNLIMITED_SIZE)
-        margin = 12 if is_large else 0
-        self.panel.body.content.setContentsMargins(0, margin, 0, 0)
-        self._right.setContentsMargins(margin, margin, margin, margin)
-        self._composer_row.setContentsMargins(margin // 2, 0, margin // 2, 0)
-        self._phone_website_row.setDirection(
-            QBoxLayout.Direction.TopToBottom if is_large else QBoxLayout.Direction.LeftToRight
-        )
-        self._phone_website_row.setSpacing(4 if is_large else 20)
+        self._arrange_columns(is_large)
+
         self.composer.set_large(is_large)
         self.journal.set_compact(self.height() < theme.current().px(_LOW_HEIGHT))
         for part in (self._under_band, self._to_do, self.journal):
             part.setVisible(is_large)
         for section in self._narrow_only_sections:
             section.setVisible(not is_large)
+
         if self.record is not None:
             self.set_record(self.record, self.setting)
+
+    def _arrange_columns(self, is_large: bool) -> None:
+        """Put the sections and the composer side by side in the large layout, and one above the other otherwise."""
+        left_width = theme.current().px(_LEFT_COLUMN_WIDTH)
+        if is_large:
+            self._columns_layout.setDirection(QBoxLayout.Direction.LeftToRight)
+            self._columns_layout.setStretch(_SECTIONS_COLUMN, 0)
+            self._columns_layout.setStretch(_COMPOSER_COLUMN, 1)
+            set_prop(self._rule, line="v")
+            self._rule.setMaximumSize(1, _UNLIMITED_SIZE)
+        else:
+            self._columns_layout.setDirection(QBoxLayout.Direction.TopToBottom)
+            self._columns_layout.setStretch(_SECTIONS_COLUMN, 1)
+            self._columns_layout.setStretch(_COMPOSER_COLUMN, 0)
+            set_prop(self._rule, line="h")
+            self._rule.setMaximumSize(_UNLIMITED_SIZE, 1)
+        self.panel.scroller.setMinimumWidth(left_width if is_large else 0)
+        self.panel.scroller.setMaximumWidth(left_width if is_large else _UNLIMITED_SIZE)
+
+        margin = 12 if is_large else 0
+        self.panel.body.content.setContentsMargins(0, margin, 0, 0)
+        self._right.setContentsMargins(margin, margin, margin, margin)
+        self._composer_row.setContentsMargins(margin // 2, 0, margin // 2, 0)
+
+        self._phone_website_row.setDirection(
+            QBoxLayout.Direction.TopToBottom if is_large else QBoxLayout.Direction.LeftToRight
+        )
+        self._phone_website_row.setSpacing(4 if is_large else 20)
 
     def set_record(self, record: FullMemberRecord, setting: MemberPageSettings) -> None:
         """Show a member, keeping the scroll position."""
@@ -334,39 +378,23 @@ class MemberInspector(Inspector):
         self.record = record
         self.setting = setting
         self._contacts = tuple(contact for contact in detail.contacts if contact.is_present(today))
+
         self.composer.set_party(detail.id, detail.name, is_archived=detail.is_archived)
         self.composer.set_contacts(self._contacts)
-        self.identity.photo.set_photo(record.photo)
-        self.identity.set_member(member, setting, is_large=self.is_large)
-        has_to_pay = member.dues_status.standing in UNPAID_STATUSES or bool(member.dues_status.renewal)
-        can_settle = has_to_pay and not setting.member_kind.has_organisations
-        self.paid.setVisible(can_settle)
-        self.payment.setVisible(not can_settle)
+        self._show_identity(record)
         self._show_missing_papers(member)
         self.pinned_box.set_record(record, today, is_large=self.is_large)
         self.phone.set_suggestion(record.new_phone if self.composer.is_writable else None)
+
         self._show_contact_details(member)
-        self.contacts_section.setVisible(detail.kind is PartyKind.ORGANISATION)
-        self._people.set_entries([build_contact_entry(contact, today) for contact in self._contacts])
-        for index, entry_widget in enumerate(self._people.lines()):
-            _connect_click_once(entry_widget, self._build_contact_handler(index))
-        self._no_contact.setVisible(not self._contacts)
+        self._show_contacts(detail)
         self._show_relatives(detail)
-        field_texts = detail.format_extra_fields(setting.extra_fields)
-        if detail.accepts_image is not None:
-            field_texts[_("Image rights")] = format_image_answer(detail.accepts_image)
-        self.fields.set_values(field_texts)
-        self._fields_part.setVisible(self.is_large or bool(field_texts))
+        self._show_custom_fields(detail)
         self._show_domains(detail)
-        self._dues.set_entries([build_due_entry(due, setting) for due in member.dues[:_DUES_SHOWN]])
-        for entry_widget in self._dues.lines():
-            _connect_click_once(entry_widget, self.payment_requested.emit)
-        self._no_due.setVisible(not member.dues)
-        discount = format_discount(member.discount, setting.currency, setting.season)
-        self.discount.setText(_("{name}: {value}", name=_("Discount"), value=discount))
-        self.discount.setVisible(bool(discount))
+        self._show_dues(member)
         for section in self.feature_sections:
             section.show_party(detail.id)
+
         if self.is_large:
             self.tasks.set_tasks(record.tasks)
             self.journal.view.lines.year_start_month = self._page.context.year_start_month
@@ -375,6 +403,41 @@ class MemberInspector(Inspector):
             )
         else:
             self._show_recent_activity(record)
+
+    def _show_identity(self, record: FullMemberRecord) -> None:
+        member = record.overview
+        self.identity.photo.set_photo(record.photo)
+        self.identity.set_member(member, self.setting, is_large=self.is_large)
+
+        has_to_pay = member.dues_status.standing in UNPAID_STATUSES or bool(member.dues_status.renewal)
+        can_settle = has_to_pay and not self.setting.member_kind.has_organisations
+        self.paid.setVisible(can_settle)
+        self.payment.setVisible(not can_settle)
+
+    def _show_contacts(self, detail: MemberDetail) -> None:
+        self.contacts_section.setVisible(detail.kind is PartyKind.ORGANISATION)
+        self._people.set_entries([build_contact_entry(contact, self.setting.today) for contact in self._contacts])
+        for index, entry_widget in enumerate(self._people.lines()):
+            _connect_click_once(entry_widget, partial(self._on_contact_clicked, index))
+        self._no_contact.setVisible(not self._contacts)
+
+    def _show_custom_fields(self, detail: MemberDetail) -> None:
+        field_texts = detail.format_extra_fields(self.setting.extra_fields)
+        if detail.accepts_image is not None:
+            field_texts[_("Image rights")] = format_image_answer(detail.accepts_image)
+        self.fields.set_values(field_texts)
+        self._fields_part.setVisible(self.is_large or bool(field_texts))
+
+    def _show_dues(self, member: MemberOverview) -> None:
+        setting = self.setting
+        self._dues.set_entries([build_due_entry(due, setting) for due in member.dues[:_DUES_SHOWN]])
+        for entry_widget in self._dues.lines():
+            _connect_click_once(entry_widget, self.payment_requested.emit)
+        self._no_due.setVisible(not member.dues)
+
+        discount = format_discount(member.discount, setting.currency, setting.season)
+        self.discount.setText(_("{name}: {value}", name=_("Discount"), value=discount))
+        self.discount.setVisible(bool(discount))
 
     def _show_missing_papers(self, member: MemberOverview) -> None:
         lines = [_("{name}: {value}", name=paper.name, value=paper.format_state()) for paper in member.missing_papers]
@@ -387,6 +450,7 @@ class MemberInspector(Inspector):
         self.relatives.set_entries(list(entries.values()))
         for index, entry_widget in enumerate(self.relatives.lines()):
             _connect_click_once(entry_widget, partial(self._on_relative_clicked, index))
+
         lacks_guardian = detail.guardian is None and is_minor(detail.born_on, self.setting.today)
         self.no_guardian.setVisible(lacks_guardian)
         self._family_section.setVisible(self.setting.member_kind.has_persons and (bool(entries) or lacks_guardian))
@@ -394,11 +458,13 @@ class MemberInspector(Inspector):
     def _show_recent_activity(self, record: FullMemberRecord) -> None:
         member = record.overview
         today = self.setting.today
-        self._latest = add_delivery_status(select_recent_history(record), self.setting)
-        self.history.set_entries([build_history_entry(journal_line, today) for journal_line in self._latest])
+
+        self._recent_lines = add_delivery_status(select_recent_history(record), self.setting)
+        self.history.set_entries([build_history_entry(journal_line, today) for journal_line in self._recent_lines])
         for index, entry_widget in enumerate(self.history.lines()):
             _connect_click_once(entry_widget, partial(self._on_history_line_clicked, index))
-        self._no_history.setVisible(not self._latest)
+        self._no_history.setVisible(not self._recent_lines)
+
         self._messages.set_entries(
             [build_message_entry(message, self.setting) for message in member.messages[:_MESSAGES_SHOWN]]
         )
@@ -406,42 +472,50 @@ class MemberInspector(Inspector):
             _connect_click_once(entry_widget, partial(self._on_message_clicked, index))
         self._no_message.setVisible(not member.messages)
         self.all_messages_button.setVisible(len(member.messages) > _MESSAGES_SHOWN)
+
         self._attended = member.attended[:_ATTENDED_SHOWN]
         self._occasions.set_entries(
             [build_attendance_entry(attendance, member.detail.name, today) for attendance in self._attended]
         )
         for index, entry_widget in enumerate(self._occasions.lines()):
-            _connect_click_once(entry_widget, self._build_occasion_handler(index))
+            _connect_click_once(entry_widget, partial(self._on_occasion_clicked, index))
         self._no_occasion.setVisible(not self._attended)
 
     def _show_contact_details(self, member: MemberOverview) -> None:
         detail = member.detail
         copy = _("Click to copy")
+
         street = ", ".join(part for part in (detail.building, detail.street, detail.locality) if part)
         town = f"{detail.postcode} {detail.city}".strip()
         departement = cell_values.format_departement(detail.departement) if detail.departement else ""
-        second = join_details(town, departement)
-        self._address.set_fact(street or second, second if street else "", hint=copy)
+        town_line = join_details(town, departement)
+        self._address.set_fact(street or town_line, town_line if street else "", hint=copy)
+
         phone = detail.phone or detail.mobile
         self._show_phone(locale_formatting.format_phone(phone) if phone else "")
         mobile = locale_formatting.format_phone(detail.mobile) if detail.mobile not in ("", phone) else ""
         self._mobile.set_fact(mobile, hint=copy)
         self._website.set_fact(detail.website.removeprefix("https://").removeprefix("http://").rstrip("/"), hint=copy)
         self._show_email_and_parent_phone(member)
-        born_on = locale_formatting.format_short_date(detail.born_on) if detail.born_on else ""
-        self._birth_date.set_fact(born_on and _("Date of birth: {date}", date=born_on), hint=copy)
+
+        birth_text = ""
+        if detail.born_on:
+            birth_text = _("Date of birth: {date}", date=locale_formatting.format_short_date(detail.born_on))
+        self._birth_date.set_fact(birth_text, hint=copy)
+
         identifier = ""
         if detail.siret:
             identifier = f"SIRET{locale_formatting.NO_BREAK}{locale_formatting.format_siret(detail.siret)}"
         elif detail.ridet:
             identifier = f"RIDET{locale_formatting.NO_BREAK}{locale_formatting.format_ridet(detail.ridet)}"
         jobs = ""
-        if member.headcount is not None and (not self.is_large):
+        if member.headcount is not None and not self.is_large:
             jobs = cell_values.format_employee_count(member.headcount)
         self._identifier.set_fact("  ·  ".join(part for part in (identifier, jobs) if part), hint=copy)
+
         represented = ", ".join(contact.name for contact in detail.represents if contact.is_present(self.setting.today))
         self._represents.set_fact(represented, hint=copy)
-        facts = (street, second, phone, detail.website, detail.email, identifier, *member.family_contact)
+        facts = (street, town_line, phone, detail.website, detail.email, identifier, *member.family_contact)
         self._no_details.setVisible(not any(facts))
 
     def _show_email_and_parent_phone(self, member: MemberOverview) -> None:
@@ -484,11 +558,13 @@ class MemberInspector(Inspector):
 
         return copy
 
-    def _build_contact_handler(self, index: int) -> Callable[[], None]:
-        return lambda: self.contact_requested.emit(self._contacts[index]) if index < len(self._contacts) else None
+    def _on_contact_clicked(self, index: int) -> None:
+        if index < len(self._contacts):
+            self.contact_requested.emit(self._contacts[index])
 
-    def _build_occasion_handler(self, index: int) -> Callable[[], None]:
-        return lambda: self.occasion_requested.emit(self._attended[index]) if index < len(self._attended) else None
+    def _on_occasion_clicked(self, index: int) -> None:
+        if index < len(self._attended):
+            self.occasion_requested.emit(self._attended[index])
 
     def _on_relative_clicked(self, index: int) -> None:
         self.relative_requested.emit(self._relative_ids[index])
@@ -498,7 +574,7 @@ class MemberInspector(Inspector):
             self.message_requested.emit(self.record.overview.messages[index])
 
     def _on_history_line_clicked(self, index: int) -> None:
-        self.line_requested.emit(self._latest[index])
+        self.line_requested.emit(self._recent_lines[index])
 
     @needs(Permission.COMMON)
     def _add_task(self) -> None:
@@ -511,13 +587,16 @@ class MemberInspector(Inspector):
             self.journal.set_compact(self.panel.height() < theme.current().px(_LOW_HEIGHT))
         elif event.type() == QEvent.Type.Resize:
             self._show_phone(self._phone.text() or self.identity.phone.text())
+
         if event.type() != QEvent.Type.KeyPress or not isinstance(event, QKeyEvent):
             return False
         is_typing = self.composer.isAncestorOf(self.window().focusWidget() or self)
         if event.key() == Qt.Key.Key_Escape and (self.is_large or is_typing):
             self.back_requested.emit()
-        elif event.key() in (Qt.Key.Key_Up, Qt.Key.Key_Down) and self.panel.hasFocus():
-            (self.previous_requested if event.key() == Qt.Key.Key_Up else self.next_requested).emit()
+        elif event.key() == Qt.Key.Key_Up and self.panel.hasFocus():
+            self.previous_requested.emit()
+        elif event.key() == Qt.Key.Key_Down and self.panel.hasFocus():
+            self.next_requested.emit()
         else:
             return False
         return True
