@@ -69,7 +69,8 @@ def _iter_samples(app: Application, template: TemplateType) -> Iterator[Correspo
 
 def find_dues_field_route(field: MergeField, _text: Correspondence, party_id: int) -> Route | None:
     """Return the member's dues as the place to edit a merge field that comes from them."""
-    return MemberDuesRoute(party_id) if field.origin is MergeFieldOrigin.DUES and party_id > 0 else None
+    is_guest = party_id <= 0  # see ``build_guest_recipient``
+    return MemberDuesRoute(party_id) if field.origin is MergeFieldOrigin.DUES and not is_guest else None
 
 
 _declare = partial(LetterTemplate, group=N_("Dues"), iter_samples=_iter_samples, find_field_route=find_dues_field_route)

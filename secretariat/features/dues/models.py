@@ -54,7 +54,7 @@ class Scale(Record):
 
 
 class ScaleLine(Record):
-    """An amount for a category, between two headcounts (both included; no upper bound on the last one)."""
+    """Store an amount for a category, between two headcounts (both included; no upper bound on the last one)."""
 
     __tablename__ = "scale_line"
 
@@ -94,11 +94,11 @@ class Campaign(Record):
     """Store the dates and the scale of one season's dues; ``origin`` says whether they were called."""
 
     __tablename__ = "campaign"
-    # Whoever posts the calls notes that they were sent, and a season's first member creates it.
+    # Posting the calls marks the campaign as sent, and adding a season's first member creates the campaign.
     __caused_by__ = (Message, Membership, MembershipState)
     __extra__ = (UniqueConstraint("year"),)
 
-    year: Mapped[int]
+    year: Mapped[int]  # the season's starting year
     label: Mapped[str] = mapped_column(default="")
     starts_on: Mapped[date]
     ends_on: Mapped[date]
@@ -225,7 +225,7 @@ class OrderItem(Record):
     ordered_on: Mapped[date]
     method: Mapped[PaymentMethod] = mapped_column(EnumType(PaymentMethod))
     party_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), index=True, info=FOLLOWS_MERGE)
-    year: Mapped[int | None]
+    year: Mapped[int | None]  # the season's starting year, for a membership or a class
     amount: Mapped[Decimal] = mapped_column(Cents)
     payment_id: Mapped[int | None] = mapped_column(ForeignKey("payment.id"), index=True, default=None)
     awaited_until: Mapped[date | None] = mapped_column(default=None)

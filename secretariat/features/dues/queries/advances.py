@@ -77,9 +77,8 @@ def load_advance_holder_ids(
 
 def load_debtor_ids(session: Session, receivable_ids: Collection[int]) -> set[int]:
     """Load the parties who are asked to pay some debts."""
-    return set(
-        filter(None, session.scalars(select(Receivable.party_id).where(_is_among(Receivable.id, receivable_ids))))
-    )
+    query = select(Receivable.party_id).where(_is_among(Receivable.id, receivable_ids))
+    return set(filter(None, session.scalars(query)))
 
 
 def load_payments_to_resplit(session: Session, party_ids: Collection[int], since: date) -> list[Payment]:

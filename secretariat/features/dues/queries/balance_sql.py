@@ -43,6 +43,7 @@ def load_instalment_plans(
     )
     if conditions:
         query = query.where(Instalment.due_id.in_(select(Due.id).where(*conditions)))
+
     plans: dict[int, tuple[ScheduledInstalment, ...]] = {}
     for due_id, due_on, amount in session.execute(query):
         plans[due_id] = (*plans.get(due_id, ()), ScheduledInstalment(due_on=due_on, amount=amount))

@@ -34,7 +34,7 @@ def load_campaign_rows(session: Session) -> tuple[CampaignRow, ...]:
 
 
 def load_default_year(session: Session, on: date) -> int:
-    """Load the season to show when none is named: that of the last call if dues are called, else the running one."""
+    """Load the starting year of the season to show by default: that of the last call, or else the running one."""
     if not has_automatic_dues(session) and (campaigns := load_campaign_rows(session)):
         return campaigns[0].year
     return load_period(session, on).year
@@ -46,6 +46,7 @@ def compute_campaign_figures(rows: Iterable[DueRow]) -> CampaignFigures:
     held = ZERO
     called_count = settled_count = to_come_count = late_count = partly_count = 0
     overdue = DuesStatus.LATE  # looked up once
+
     for row in rows:
         if row.is_cancelled:
             continue
@@ -53,7 +54,9 @@ def compute_campaign_figures(rows: Iterable[DueRow]) -> CampaignFigures:
         collected += row.paid
         held += row.held
         called_count += 1
-        partly_count += row.paid > ZERO and row.unpaid > ZERO
+        if row.paid > ZERO and row.unpaid > ZERO:
+            partly_count += 1
+
         if row.standing is overdue:
             late += row.overdue
             to_come += row.balance - row.overdue
@@ -63,6 +66,7 @@ def compute_campaign_figures(rows: Iterable[DueRow]) -> CampaignFigures:
             to_come_count += 1
         else:
             settled_count += 1
+
     return CampaignFigures(
         called=DuesTotal(amount=called, count=called_count),
         collected=DuesTotal(amount=collected, count=settled_count),
@@ -74,7 +78,10 @@ def compute_campaign_figures(rows: Iterable[DueRow]) -> CampaignFigures:
 
 
 def load_campaign_detail(session: Session, year: int | None, on: date) -> CampaignDetail:
-    """Load a campaign and its dues as of a date; by default a club's running season or the last call."""
+    """Load a campaign and its dues as of a date; by default a club's running season or the last call.
+
+    ``year`` is the season's starting year.
+    """
     campaigns = load_campaign_rows(session)
     year = year or load_default_year(session, on)
     campaign = next((row for row in campaigns if row.year == year), None)
@@ -99,6 +106,7 @@ def count_uncalled_members(session: Session, campaign: CampaignRow | None, on: d
     """Count the active, non-exempt members that an open call has left out as of a date; 0 without such a call."""
     if campaign is None or not campaign.is_open or campaign.is_automatic:
         return 0
+
     query = (
         select(Membership.party_id)
         .join(Party, Party.id == Membership.party_id)
@@ -110,6 +118,7 @@ def count_uncalled_members(session: Session, campaign: CampaignRow | None, on: d
             is_not_enrolled(campaign.year),
         )
     )
+
     members = load_season_members(session, campaign.year, session.scalars(query).all())
     if not members:
         return 0

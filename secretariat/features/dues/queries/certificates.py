@@ -28,10 +28,12 @@ from secretariat.features.members.rules.members import PartyKind
 def load_certificates(
     session: Session, year: int, on: date, party_ids: Collection[int] = ()
 ) -> dict[int, DuesCertificate]:
-    """Load by party id the certificates of the given members, or of all for whom something was handed over."""
-    condition = Due.campaign_id.in_(select(Campaign.id).where(Campaign.year == year).correlate(None)) & is_due_active(
-        on
-    )
+    """Load by party id the certificates of the given members, or of all for whom something was handed over.
+
+    ``year`` is the season's starting year.
+    """
+    campaign_ids = select(Campaign.id).where(Campaign.year == year).correlate(None)
+    condition = Due.campaign_id.in_(campaign_ids) & is_due_active(on)
     if party_ids:
         condition &= is_due_of(party_ids)
     dues = {due.id: due for due in load_due_rows(session, on, condition)}
@@ -57,7 +59,7 @@ def load_certificates(
 
 
 def _mark_if_stopped(share: NamedShare, party_id: int, taken_ids: Collection[int]) -> NamedShare:
-    """Say of a member's line that she no longer takes its activity, since a certificate names the whole season."""
+    """Mark a line whose activity the member no longer takes, since a certificate names the whole season."""
     if share.party_id != party_id or share.activity_id is None or share.activity_id in taken_ids:
         return share
     return replace(share, label=_("{activity} (part of the season)", activity=share.label))
@@ -71,10 +73,9 @@ def _load_payments(
     rows = {row.id: row for row in load_payment_rows(session, ids={part.payment_id for part in allocations})}
 
     payment_ids = select(Payment.id).where(Payment.id.in_(select_payments_of_dues(condition)))
-    is_undated = Payment.operation.startswith(LIST_OPERATION_PREFIX) & ~Payment.operation.endswith(
-        DATED_OPERATION_SUFFIX
-    )
-    undated_ids = set(session.scalars(payment_ids.where(is_undated)))
+    is_from_list = Payment.operation.startswith(LIST_OPERATION_PREFIX)
+    is_dated = Payment.operation.endswith(DATED_OPERATION_SUFFIX)
+    undated_ids = set(session.scalars(payment_ids.where(is_from_list & ~is_dated)))
     of_organisations = payment_ids.join(Party, Party.id == Payment.party_id).where(Party.kind == PartyKind.ORGANISATION)
     organisation_payment_ids = set(session.scalars(of_organisations))
 
@@ -82,11 +83,13 @@ def _load_payments(
     for part in sorted(allocations, key=lambda part: (rows[part.payment_id].paid_on, part.payment_id)):
         assert part.receivable_id is not None
         payment = rows[part.payment_id]
+
         # A payment is filed under a member even if a relative made it, so her name does not say who paid.
         names_payer = not payment.member_number or payment.id in organisation_payment_ids
         is_third_party = names_payer and payment.party_id != dues[part.receivable_id].party_id
         # A guardian's name is only the default, so it is not certified either.
         typed_name = payment.payer_name if payment.guardian_id is None else ""
+
         certified = CertifiedPayment(
             payment=payment,
             amount=part.amount,

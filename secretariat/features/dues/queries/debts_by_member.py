@@ -21,7 +21,7 @@ from secretariat.features.dues.queries.letter_recipients import add_credits, loa
 from secretariat.features.dues.queries.other_debts import load_other_debts
 from secretariat.features.dues.queries.payments import load_payment_rows
 from secretariat.features.dues.queries.refused_instalments import apply_refused_instalments
-from secretariat.features.dues.rows.debts import Debtor, DebtRow, DebtsDetail
+from secretariat.features.dues.rows.debts import Debtor, DebtRow, DebtsDetail, OtherDebtsRowId
 from secretariat.features.dues.rows.dues import PaymentRow
 from secretariat.features.dues.rules.reminder_schedule import (
     ReminderHold,
@@ -53,28 +53,32 @@ def load_debts_detail(session: Session, on: date) -> DebtsDetail:
     credit_by_party = {
         party_id: sum((credit.amount for credit in allocations), ZERO) for party_id, allocations in credits.items()
     }
+
     newcomer_ids: set[int] = set()
     if any(due.is_automatic for debtor in all_debtors for due in debtor.dues):
         newcomer_ids.update(
             session.scalars(select(Membership.party_id).where(Membership.joined_on > on - _NEWCOMER_PERIOD))
         )
-    rows = sorted(
-        (_build_debt_row(debtor, on, bounced_emails, credit_by_party, newcomer_ids) for debtor in all_debtors),
-        key=lambda row: row.since,
-    )
-    others = (
-        _build_debt_row(debtor, on, bounced_emails, credit_by_party, ())
-        for debtor in add_credits(load_other_debtors(session, on, load_other_debts(session, on)), credits)
-    )
+    rows = [_build_debt_row(debtor, on, bounced_emails, credit_by_party, newcomer_ids) for debtor in all_debtors]
+    rows.sort(key=lambda row: row.since)
+
+    other_debtors = add_credits(load_other_debtors(session, on, load_other_debts(session, on)), credits)
+    others = [_build_debt_row(debtor, on, bounced_emails, credit_by_party, ()) for debtor in other_debtors]
+
     latest = next(iter(load_campaign_rows(session)), None)
-    settled = select(func.count(Due.id)).where(Due.campaign_id == latest.id, is_due_active(on)) if latest else None
+    currency = load_currency(session)
+    settled_count = 0
+    if latest and not rows:
+        count_dues = select(func.count(Due.id)).where(Due.campaign_id == latest.id, is_due_active(on))
+        settled_count = session.scalar(count_dues) or 0
+
     return DebtsDetail(
         rows=tuple(rows),
         others=tuple(others),
         label=latest.label if latest else "",
-        currency=load_currency(session).code,
+        currency=currency.code,
         on=on,
-        settled_count=0 if rows or settled is None else session.scalar(settled) or 0,
+        settled_count=settled_count,
     )
 
 
@@ -102,16 +106,20 @@ def _build_debt_row(
 ) -> DebtRow:
     reader = debtor.reader
     late = replace(debtor, dues=tuple(due for due in debtor.dues if due.overdue))
-    since = (late if late.dues else debtor).since
-    reminded = list_reminder_dates(debtor.reminder_history, (late if late.dues else debtor).late_after)
+    dated_debtor = late if late.dues else debtor  # the dates are those of the overdue dues, if there are any
+    since = dated_debtor.since
+    reminded = list_reminder_dates(debtor.reminder_history, dated_debtor.late_after)
     level = debtor.cycle.get_next_level(len(reminded))
-    hold = late.find_hold(on, is_notice=level is ReminderLevel.NOTICE) if late.dues else None
-    has_email = level is not ReminderLevel.NOTICE and reader.email and reader.email.casefold() not in bounced_emails
-    next_on = late.compute_next_letter_date(is_notice=level is ReminderLevel.NOTICE) if hold else None
-    if late.dues and hold is None and not (has_email or reader.address_lines):
+
+    is_notice = level is ReminderLevel.NOTICE
+    hold = late.find_hold(on, is_notice=is_notice) if late.dues else None
+    next_on = late.compute_next_letter_date(is_notice=is_notice) if hold else None
+    can_email = not is_notice and reader.email and reader.email.casefold() not in bounced_emails
+    if late.dues and hold is None and not (can_email or reader.address_lines):
         hold = ReminderHold(ReminderHoldReason.NO_ADDRESS)
+
     return DebtRow(
-        id=reader.party_id if debtor.dues[0].is_due else -min(debt.id for debt in debtor.dues),
+        id=reader.party_id if debtor.dues[0].is_due else OtherDebtsRowId.for_debts(debtor.dues),
         number=reader.number,
         name=debtor.dues[-1].names if debtor.dues[-1].covered else reader.name,
         sort_key=reader.sort_key,

@@ -124,14 +124,23 @@ def load_held_cheques(session: Session) -> tuple[HeldCheque, ...]:
         .where(Payment.booked_on.is_(None), Payment.cancelled_on.is_(None))
         .order_by(Payment.deposit_from, Payment.id)
     )
-    if not (parts := session.execute(query).all()):
+    parts = session.execute(query).all()
+    if not parts:
         return ()
-    balances = load_open_balances(session, {part[2] for part in parts if part[2]})
+    balances = load_open_balances(session, {due_id for _payment, _name, due_id, _amount, _debtor_id in parts if due_id})
+
     cheques: dict[int, HeldCheque] = {}
-    for payment, name, due_id, amount, party_id in parts:
-        previous = cheques.get(payment.id)
+    for payment, name, due_id, amount, debtor_id in parts:
+        # Earlier cheques use up the balance first. What a cheque pays beyond it is spare.
         balance = balances.get(due_id, ZERO)
         balances[due_id] = max(balance - amount, ZERO)
+        spare = max(amount - balance, ZERO) if due_id else ZERO
+
+        party_ids = frozenset(filter(None, (payment.party_id, debtor_id)))
+        if earlier_parts := cheques.get(payment.id):
+            party_ids |= earlier_parts.party_ids
+            spare += earlier_parts.spare
+
         cheques[payment.id] = HeldCheque(
             id=payment.id,
             number=payment.number,
@@ -139,37 +148,47 @@ def load_held_cheques(session: Session) -> tuple[HeldCheque, ...]:
             amount=payment.amount,
             paid_on=payment.paid_on,
             until=payment.deposit_from or payment.paid_on,
-            party_ids=frozenset(filter(None, (payment.party_id, party_id, *(previous.party_ids if previous else ())))),
-            spare=(previous.spare if previous else ZERO) + (max(amount - balance, ZERO) if due_id else ZERO),
+            party_ids=party_ids,
+            spare=spare,
         )
     return tuple(cheques.values())
 
 
-def load_batch_lines(session: Session, on: date, *conditions: ColumnElement[bool]) -> tuple[PaymentBatchLine, ...]:
-    """Load the payments matching SQL conditions with their allocations, in order of entry."""
+def _load_payment_shares(session: Session, *conditions: ColumnElement[bool]) -> dict[int, list[PaymentShare]]:
+    """Load by payment id what the payments matching SQL conditions pay, without their credit."""
     of_payments = is_of_payments(select(Payment.id).where(*conditions).correlate(None))
     debtor = func.coalesce(Party.name, Receivable.counterparty, "")
     splits = select_splits(Split.receivable_id, Split.category_id, Receivable.party_id, debtor).where(of_payments)
     splits = join_part_names(splits).outerjoin(Party, Party.id == Receivable.party_id)
-    targets = {row[:2]: row[2:] for row in session.execute(splits)}
+    targets = {
+        (receivable_id, category_id): details for receivable_id, category_id, *details in session.execute(splits)
+    }
     balances = load_open_balances(session, {receivable_id for receivable_id, _category_id in targets if receivable_id})
+
     shares: dict[int, list[PaymentShare]] = {}
     for allocation in load_allocations(session, of_payments):
-        if not allocation.is_credit:
-            party_id, name, *names = targets[allocation.receivable_id, allocation.category_id]
-            balance = ZERO if allocation.receivable_id is None else balances.get(allocation.receivable_id, ZERO)
-            shares.setdefault(allocation.payment_id, []).append(
-                PaymentShare(
-                    part=build_payment_part(allocation.amount, names),
-                    party_id=party_id,
-                    name=name,
-                    # for a held cheque, the balance after its deposit
-                    left=max(balance - allocation.amount, ZERO) if allocation.is_held else balance,
-                    receivable_id=allocation.receivable_id,
-                    category_id=allocation.category_id,
-                    event_id=allocation.event_id,
-                )
-            )
+        if allocation.is_credit:
+            continue
+        party_id, name, *names = targets[allocation.receivable_id, allocation.category_id]
+        balance = ZERO if allocation.receivable_id is None else balances.get(allocation.receivable_id, ZERO)
+        share = PaymentShare(
+            part=build_payment_part(allocation.amount, names),
+            party_id=party_id,
+            name=name,
+            # for a held cheque, the balance after its deposit
+            left=max(balance - allocation.amount, ZERO) if allocation.is_held else balance,
+            receivable_id=allocation.receivable_id,
+            category_id=allocation.category_id,
+            event_id=allocation.event_id,
+        )
+        shares.setdefault(allocation.payment_id, []).append(share)
+    return shares
+
+
+def load_batch_lines(session: Session, on: date, *conditions: ColumnElement[bool]) -> tuple[PaymentBatchLine, ...]:
+    """Load the payments matching SQL conditions with their allocations, in order of entry."""
+    shares = _load_payment_shares(session, *conditions)
+
     query = select(Payment, Party.name).outerjoin(Party, Party.id == Payment.party_id).where(*conditions)
     return tuple(
         PaymentBatchLine(
@@ -203,16 +222,11 @@ def load_slip_lines(session: Session, on: date, slip_id: int) -> tuple[PaymentBa
 
 def load_payment_batch_detail(session: Session, on: date, ids: Collection[int]) -> PaymentBatchDetail:
     """Load the batch entry screen: the given payments not yet deposited, other cheques, recent slips."""
+    is_of_this_year = DepositSlip.number.startswith(f"{format_deposit_slip_prefix(on)}-")
+    year_count = session.scalar(select(func.count(DepositSlip.id)).where(is_of_this_year)) or 0
+
     # A cheque without ``deposit_from`` was deposited without a slip.
     is_in_batch = Payment.deposit_from.is_not(None) | (Payment.method != PaymentMethod.CHEQUE)
-    year_count = (
-        session.scalar(
-            select(func.count(DepositSlip.id)).where(
-                DepositSlip.number.startswith(f"{format_deposit_slip_prefix(on)}-")
-            )
-        )
-        or 0
-    )
     return PaymentBatchDetail(
         lines=load_batch_lines(session, on, Payment.id.in_(ids), is_undeposited(), is_in_batch),
         waiting=load_undeposited_cheques(session, on, ids),

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import date
+from decimal import Decimal
 from functools import cache
-from typing import Any
+from typing import Any, NamedTuple
 
-from sqlalchemy import ColumnElement, case, exists, func, select
+from sqlalchemy import ColumnElement, Select, case, exists, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.text_normalization import name_key_from_normalized, normalize
@@ -15,8 +16,9 @@ from secretariat.db.statement_cache import alias, cache_statement
 from secretariat.features.dues.models import Campaign, Due, Enrolment, Instalment, OrderItem
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active, load_instalment_plans
 from secretariat.features.dues.queries.household_dues import is_due_of, is_shared_due, load_covered_members
-from secretariat.features.dues.rows.dues import DueChange, DueRow, sum_settled
+from secretariat.features.dues.rows.dues import CoveredMember, DueChange, DueRow, sum_settled
 from secretariat.features.dues.rules.expected_payments import (
+    ScheduledInstalment,
     compute_overdue_amount,
     find_next_due_date,
     get_last_day_to_pay,
@@ -51,6 +53,49 @@ from secretariat.features.members.models import Category, Membership, Party
 from secretariat.features.members.rules.members import ENDED
 
 
+class _DueRecord(NamedTuple):
+    """Hold the columns that ``_select_due_records`` reads for one due. It is faster to read than an SQLAlchemy row."""
+
+    id: int
+    version: int
+    party_id: int
+    number: str
+    name: str
+    sort_key: str
+    folded_name: str
+    reference: str
+    year: int
+    label: str
+    category: str
+    bracket: str
+    headcount: int | None
+    full_amount: Decimal
+    reduction_percent: int | None
+    amount: Decimal
+    starts_on: date
+    ends_on: date
+    called_on: date
+    due_on: date
+    promised_on: date | None
+    debited_on: date | None
+    awaited_online_until: date | None
+    is_disputed: bool
+    cancelled_on: date | None
+    reason: str
+    sent_on: date | None
+    paid: Decimal
+    cheques_total: Decimal
+    last_paid_on: date | None
+    reminded_on: date | None
+    kept_until: date | None
+    is_member: bool
+    invoice: str | None
+    origin: DuesOrigin
+    is_shared: bool
+    has_instalments: bool
+    is_changed: bool
+
+
 def load_unpaid_dues(session: Session, on: date, *conditions: ColumnElement[bool]) -> tuple[DueRow, ...]:
     """Load the dues of all years that are unpaid as of a date, oldest first.
 
@@ -62,12 +107,8 @@ def load_unpaid_dues(session: Session, on: date, *conditions: ColumnElement[bool
 def count_debtors(session: Session, on: date) -> int:
     """Count the parties with unpaid dues as of a date."""
     ledger = DuesBalanceSql(on)
-    return (
-        session.scalar(
-            ledger.select_dues(func.count(Due.party_id.distinct())).where(*_build_unpaid_conditions(ledger, on))
-        )
-        or 0
-    )
+    query = ledger.select_dues(func.count(Due.party_id.distinct())).where(*_build_unpaid_conditions(ledger, on))
+    return session.scalar(query) or 0
 
 
 def _build_unpaid_conditions(ledger: DuesBalanceSql, on: date) -> tuple[ColumnElement[bool], ...]:
@@ -82,7 +123,7 @@ def load_dues_paid_by(session: Session, payment_ids: Collection[int], on: date) 
 
 
 def load_year_dues(session: Session, year: int, on: date) -> tuple[DueRow, ...]:
-    """Load the dues of one year as of a date, sorted by member name."""
+    """Load the dues of the season that starts in ``year`` as of a date, sorted by member name."""
     called = Due.campaign_id == select(Campaign.id).where(Campaign.year == year).scalar_subquery()
     return load_due_rows(session, on, called, order_by=(Party.sort_key, Due.id))
 
@@ -104,170 +145,167 @@ def load_due_rows(
     With ``is_owed``, only dues unpaid on that date are returned.
     """
     ledger = DuesBalanceSql(on, *conditions)
-    reminded, held_until, has_membership, invoiced = _build_due_subqueries()
-    query = (
-        ledger.select_dues(
-            Due.id,
-            Due.version,
-            Due.party_id,
-            Membership.number,
-            Party.name,
-            Party.sort_key,
-            Party.folded_name,
-            Due.reference,
-            Campaign.year,
-            Campaign.label,
-            Category.name,
-            Due.bracket,
-            Due.headcount,
-            Due.full_amount,
-            Due.reduction_percent,
-            ledger.amount,
-            Due.starts_on,
-            Due.ends_on,
-            Due.called_on,
-            Due.due_on,
-            Due.promised_on,
-            Due.debited_on,
-            _select_awaited_online_until(),
-            Due.is_disputed,
-            Due.cancelled_on,
-            Due.reason,
-            _select_call_sent_on(),
-            ledger.paid,
-            ledger.held,
-            ledger.last_paid_on,
-            reminded,
-            held_until,
-            has_membership,
-            invoiced.label("invoice"),
-            Due.origin,
-            is_shared_due(),
-            exists().where(Instalment.due_id == Due.id),
-            ledger.is_changed,
+    query = _select_due_records(ledger).order_by(*order_by)
+    if is_owed:
+        query = query.where(*_build_unpaid_conditions(ledger, on))
+    dues = [_DueRecord._make(row) for row in session.execute(query).all()]
+
+    # Each of these queries is run only if some due needs it.
+    changes = _load_adjustments(session, on, conditions) if any(due.is_changed for due in dues) else {}
+    plans = load_instalment_plans(session, on, *conditions) if any(due.has_instalments for due in dues) else {}
+    covered = load_covered_members(session, *conditions) if any(due.is_shared for due in dues) else {}
+    mailed = load_invoice_mail_dates(session) if any(due.invoice for due in dues) else {}
+
+    normalize_category = cache(normalize)
+    return tuple(
+        _build_due_row(
+            due,
+            on,
+            lines=changes.get(due.id, ()),
+            instalments=plans.get(due.id, ()),
+            covered=covered.get(due.id, ()),
+            invoice_mail_dates=mailed,
+            folded_category=normalize_category(due.category),
         )
+        for due in dues
+    )
+
+
+def _select_due_records(ledger: DuesBalanceSql) -> Select[Any]:
+    """Build the SELECT whose columns are the fields of ``_DueRecord``."""
+    columns = {
+        "id": Due.id,
+        "version": Due.version,
+        "party_id": Due.party_id,
+        "number": Membership.number,
+        "name": Party.name,
+        "sort_key": Party.sort_key,
+        "folded_name": Party.folded_name,
+        "reference": Due.reference,
+        "year": Campaign.year,
+        "label": Campaign.label,
+        "category": Category.name,
+        "bracket": Due.bracket,
+        "headcount": Due.headcount,
+        "full_amount": Due.full_amount,
+        "reduction_percent": Due.reduction_percent,
+        "amount": ledger.amount,
+        "starts_on": Due.starts_on,
+        "ends_on": Due.ends_on,
+        "called_on": Due.called_on,
+        "due_on": Due.due_on,
+        "promised_on": Due.promised_on,
+        "debited_on": Due.debited_on,
+        "awaited_online_until": _select_awaited_online_until(),
+        "is_disputed": Due.is_disputed,
+        "cancelled_on": Due.cancelled_on,
+        "reason": Due.reason,
+        "sent_on": _select_call_sent_on(),
+        "paid": ledger.paid,
+        "cheques_total": ledger.held,
+        "last_paid_on": ledger.last_paid_on,
+        "reminded_on": _select_reminded_on(),
+        "kept_until": _select_kept_until(),
+        "is_member": _select_is_member(),
+        "invoice": _select_invoice_number(),
+        "origin": Due.origin,
+        "is_shared": is_shared_due(),
+        "has_instalments": exists().where(Instalment.due_id == Due.id),
+        "is_changed": ledger.is_changed,
+    }
+    return (
+        ledger.select_dues(*(columns[name] for name in _DueRecord._fields))
         .join(Membership, Membership.id == Due.membership_id)
         .join(Party, Party.id == Due.party_id)
         .join(Category, Category.id == Due.category_id)
-        .order_by(*order_by)
     )
-    if is_owed:
-        query = query.where(*_build_unpaid_conditions(ledger, on))
-    records = session.execute(query).all()
-    changes = _load_adjustments(session, on, conditions) if any(row[-1] for row in records) else {}
-    instalments = load_instalment_plans(session, on, *conditions) if any(row[-2] for row in records) else {}
-    covered = load_covered_members(session, *conditions) if any(row[-3] for row in records) else {}
-    mailed = load_invoice_mail_dates(session) if any(row.invoice for row in records) else {}
-    cached_normalize = cache(normalize)
-    rows: list[DueRow] = []
-    for (
-        id_,
-        version,
-        party_id,
-        number,
-        name,
-        sort_key,
-        folded_name,
-        reference,
-        year,
-        label,
-        category,
-        bracket,
-        headcount,
-        full_amount,
-        reduction_percent,
-        amount,
-        starts_on,
-        ends_on,
-        called_on,
-        due_on,
-        promised_on,
-        debited_on,
-        awaited_online_until,
-        is_disputed,
-        cancelled_on,
-        reason,
-        sent_on,
-        received,
-        cheques_total,
-        last_paid_on,
-        reminded_on,
-        kept_until,
-        is_member,
-        invoice,
-        origin,
-        _is_shared,
-        _has_instalments,
-        _is_changed,
-    ) in records:
-        is_cancelled = cancelled_on is not None and cancelled_on <= on
-        lines = changes.get(id_, ())
-        parts = instalments.get(id_, ())
-        balance = ZERO if is_cancelled else amount - received
-        held = min(cheques_total, balance) if balance > 0 else ZERO
-        term = find_next_due_date(parts, balance - held, due_on)
-        last_day = get_last_day_to_pay(due_on, origin)
-        others = covered.get(id_, ())
-        if is_cancelled:
-            standing = DuesStatus.EXEMPT
-        elif not amount and sum_settled(lines):
-            standing = DuesStatus.UP_TO_DATE
-        else:
-            standing = compute_single_due_status(amount, received, term if parts else last_day, on, held)
-        last_sent_on = mailed.get(id_) or sent_on
-        rows.append(
-            DueRow(
-                id=id_,
-                version=version,
-                party_id=party_id,
-                number=number,
-                name=name,
-                sort_key=sort_key,
-                reference=reference,
-                year=year,
-                label=format_year_label(year, label),
-                category=category,
-                bracket=bracket,
-                headcount=headcount,
-                full_amount=full_amount,
-                reduction_percent=reduction_percent,
-                called=amount,
-                paid=received,
-                balance=balance,
-                held=held,
-                overdue=compute_overdue_amount(parts, balance - held, last_day, on),
-                starts_on=starts_on,
-                ends_on=ends_on,
-                called_on=called_on,
-                due_on=term,
-                instalments=parts,
-                standing=standing,
-                last_paid_on=last_paid_on,
-                last_sent_on=last_sent_on,
-                awaits_call=origin is DuesOrigin.UNCALLED and not last_sent_on,
-                reminded_on=_get_reminder_date(reminded_on, due_on, origin),
-                promised_on=promised_on,
-                debited_on=debited_on,
-                awaited_online_until=awaited_online_until,
-                is_disputed=is_disputed,
-                kept_until=kept_until,
-                has_left=not is_member,
-                is_cancelled=is_cancelled,
-                invoice=invoice or "",
-                is_invoice_mailed=id_ in mailed,
-                invoice_sent_on=mailed.get(id_),
-                lines=lines,
-                is_automatic=origin is DuesOrigin.AUTOMATIC,
-                covered=others,
-                reason=lines[-1].reason if lines and not is_cancelled else reason,
-                search_key=name_key_from_normalized(
-                    f"{folded_name}\n{number}\n{reference.lower()}\n{cached_normalize(category)}\n{normalize(format_bracket(bracket))}"
-                    + (f"\n{invoice.lower()}" if invoice else "")
-                    + "".join(f"\n{normalize(member.name)}" for member in others)
-                ),
-            )
-        )
-    return tuple(rows)
+
+
+def _build_due_row(
+    due: _DueRecord,
+    on: date,
+    *,
+    lines: tuple[DueChange, ...],
+    instalments: tuple[ScheduledInstalment, ...],
+    covered: tuple[CoveredMember, ...],
+    invoice_mail_dates: Mapping[int, date | None],
+    folded_category: str,
+) -> DueRow:
+    is_cancelled = due.cancelled_on is not None and due.cancelled_on <= on
+    balance = ZERO if is_cancelled else due.amount - due.paid
+    held = min(due.cheques_total, balance) if balance > 0 else ZERO
+    next_due_on = find_next_due_date(instalments, balance - held, due.due_on)
+    last_day = get_last_day_to_pay(due.due_on, due.origin)
+
+    if is_cancelled:
+        standing = DuesStatus.EXEMPT
+    elif not due.amount and sum_settled(lines):
+        standing = DuesStatus.UP_TO_DATE
+    else:
+        standing = compute_single_due_status(due.amount, due.paid, next_due_on if instalments else last_day, on, held)
+
+    invoice_sent_on = invoice_mail_dates.get(due.id)
+    last_sent_on = invoice_sent_on or due.sent_on
+    return DueRow(
+        id=due.id,
+        version=due.version,
+        party_id=due.party_id,
+        number=due.number,
+        name=due.name,
+        sort_key=due.sort_key,
+        reference=due.reference,
+        year=due.year,
+        label=format_year_label(due.year, due.label),
+        category=due.category,
+        bracket=due.bracket,
+        headcount=due.headcount,
+        full_amount=due.full_amount,
+        reduction_percent=due.reduction_percent,
+        called=due.amount,
+        paid=due.paid,
+        balance=balance,
+        held=held,
+        overdue=compute_overdue_amount(instalments, balance - held, last_day, on),
+        starts_on=due.starts_on,
+        ends_on=due.ends_on,
+        called_on=due.called_on,
+        due_on=next_due_on,
+        instalments=instalments,
+        standing=standing,
+        last_paid_on=due.last_paid_on,
+        last_sent_on=last_sent_on,
+        awaits_call=due.origin is DuesOrigin.UNCALLED and not last_sent_on,
+        reminded_on=_get_reminder_date(due.reminded_on, due.due_on, due.origin),
+        promised_on=due.promised_on,
+        debited_on=due.debited_on,
+        awaited_online_until=due.awaited_online_until,
+        is_disputed=due.is_disputed,
+        kept_until=due.kept_until,
+        has_left=not due.is_member,
+        is_cancelled=is_cancelled,
+        invoice=due.invoice or "",
+        is_invoice_mailed=due.id in invoice_mail_dates,
+        invoice_sent_on=invoice_sent_on,
+        lines=lines,
+        is_automatic=due.origin is DuesOrigin.AUTOMATIC,
+        covered=covered,
+        reason=lines[-1].reason if lines and not is_cancelled else due.reason,
+        search_key=_build_search_key(due, folded_category, covered),
+    )
+
+
+def _build_search_key(due: _DueRecord, folded_category: str, covered: Sequence[CoveredMember]) -> str:
+    texts = [
+        due.folded_name,
+        due.number,
+        due.reference.lower(),
+        folded_category,
+        normalize(format_bracket(due.bracket)),
+    ]
+    if due.invoice:
+        texts.append(due.invoice.lower())
+    texts += [normalize(member.name) for member in covered]
+    return name_key_from_normalized("\n".join(texts))
 
 
 def load_invoice_mail_dates(session: Session) -> dict[int, date | None]:
@@ -288,6 +326,7 @@ def _load_adjustments(
     query = select(ReceivableAdjustment).where(
         ReceivableAdjustment.noted_on <= on, ReceivableAdjustment.receivable_id.in_(select(Due.id).where(*conditions))
     )
+
     adjustments: dict[int, tuple[DueChange, ...]] = {}
     for line in session.scalars(query.order_by(ReceivableAdjustment.id)):
         change = DueChange(
@@ -313,7 +352,7 @@ def _select_call_sent_on() -> ColumnElement[Any]:
     )
     return case(
         (Due.called_on < Campaign.sent_on, Campaign.sent_on),
-        # She may have been added after the calls left, even on the same day.
+        # The member may have been added after the calls were sent, even on the same day.
         (Due.origin == DuesOrigin.UNCALLED, own_letter),
         (Due.called_on == Campaign.sent_on, Campaign.sent_on),
     )
@@ -329,20 +368,32 @@ def _get_reminder_date(reminded_on: date | None, due_on: date, origin: DuesOrigi
 
 
 @cache_statement
-def _build_due_subqueries() -> tuple[ColumnElement[Any], ...]:
-    """Build the subqueries for a due: last reminder date, held cheque date, is member, invoice number."""
-    reminded = (
+def _select_reminded_on() -> ColumnElement[Any]:
+    """Build the SQL expression for the date of the last reminder or formal notice sent to a due's holder."""
+    return (
         select(func.max(Message.sent_on))
         .join(Mailing, Mailing.id == Message.mailing_id)
         .where(Message.party_id == Due.party_id, Mailing.kind.in_((REMINDER, NOTICE)))
         .scalar_subquery()
     )
-    held = select_splits(func.max(Transaction.deposit_from)).where(Split.receivable_id == Due.id, is_held())
-    held_until = held.scalar_subquery()
+
+
+@cache_statement
+def _select_kept_until() -> ColumnElement[Any]:
+    """Build the SQL expression for the deposit date of a due's last held cheque."""
+    query = select_splits(func.max(Transaction.deposit_from)).where(Split.receivable_id == Due.id, is_held())
+    return query.scalar_subquery()
+
+
+@cache_statement
+def _select_is_member() -> ColumnElement[bool]:
     other = alias(Membership, "other")
-    has_membership = exists().where(other.party_id == Due.party_id, other.state.not_in(ENDED))
-    invoice = select_invoiced(Invoice.number).where(InvoiceItem.receivable_id == Due.id)
-    return reminded, held_until, has_membership, invoice.scalar_subquery()
+    return exists().where(other.party_id == Due.party_id, other.state.not_in(ENDED))
+
+
+@cache_statement
+def _select_invoice_number() -> ColumnElement[Any]:
+    return select_invoiced(Invoice.number).where(InvoiceItem.receivable_id == Due.id).scalar_subquery()
 
 
 @cache_statement

@@ -54,7 +54,10 @@ def load_due_shares(session: Session, due_ids: Collection[int]) -> dict[int, tup
 
 
 def load_activity_totals(session: Session, year: int, on: date) -> dict[int, Decimal]:
-    """Load by activity id what a season's dues ask for it, without the dues cancelled by a date."""
+    """Load by activity id what a season's dues ask for it, without the dues cancelled by a date.
+
+    ``year`` is the season's starting year.
+    """
     dues = select(Due.id).join(Campaign, Campaign.id == Due.campaign_id).where(Campaign.year == year, is_due_active(on))
     has_rows = exists().where(StoredShare.due_id == Due.id).correlate(Due)
     is_set_by_hand = has_rows.where(StoredShare.is_by_hand)
@@ -88,8 +91,10 @@ def _list_shares(parts: _DueParts) -> tuple[DueShare, ...]:
     if parts.by_hand:
         # No line costs less than nothing, and a stopped activity stays only while something is charged for it.
         taken = {key for key, _amount in parts.priced}
-        kept = [(key, max(amount, ZERO)) for key, amount in list_priced_amounts(shares) if amount > 0 or key in taken]
-        shares = build_shares(parts.holder_id, kept, net)
+        charged = [
+            (key, max(amount, ZERO)) for key, amount in list_priced_amounts(shares) if amount > 0 or key in taken
+        ]
+        shares = build_shares(parts.holder_id, charged, net)
 
     others = {ShareKind.ENTRY_FEE: parts.entry_fee, ShareKind.TAX: parts.tax, ShareKind.SETTLED: parts.settlement}
     for kind, amount in others.items():
@@ -139,6 +144,7 @@ def _split_from_enrolments(session: Session, by_due: dict[int, _DueParts]) -> No
     currency = load_currency(session)
     enrollees = load_enrollees_by_due(session, LATEST, is_older)
     joining_dates = _load_joining_dates(session, enrollees.keys())
+
     dues = select(Due, Campaign.prorata, Scale).select_from(Due).join(Campaign).join(Scale).where(is_older)
     for due, prorata, scale in session.execute(dues):
         dates = joining_dates[due.id]

@@ -13,7 +13,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.text_normalization import name_key, search_key, sort_name
 from secretariat.features.dues.rows.deposits import PayerKey, get_payer_key
-from secretariat.features.dues.rows.dues import DueRow
+from secretariat.features.dues.rows.dues import DueRow, OutsiderId
 from secretariat.features.dues.rules.settlement import Charge, compute_single_due_status
 from secretariat.features.ledger.models import Invoice, InvoiceItem, Receivable, Split, Transaction
 from secretariat.features.ledger.queries.allocations import is_held, select_splits
@@ -77,7 +77,7 @@ def load_other_debts(
             DueRow(
                 id=debt.id,
                 version=debt.version,
-                party_id=debt.party_id or stand_in_ids.setdefault(name_key(name), -debt.id),
+                party_id=debt.party_id or stand_in_ids.setdefault(name_key(name), OutsiderId.for_record(debt.id)),
                 number=member_number or "",
                 name=name,
                 sort_key=sort_key or sort_name(name),

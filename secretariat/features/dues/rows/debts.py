@@ -7,8 +7,9 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import date, timedelta
 from decimal import Decimal
+from typing import Self
 
-from secretariat.features.dues.rows.dues import DueRow, DuesTotal
+from secretariat.features.dues.rows.dues import DueRow, DuesTotal, OutsiderId
 from secretariat.features.dues.rules.reminder_schedule import (
     REMINDER_GRACE_PERIOD,
     PastReminder,
@@ -134,11 +135,24 @@ class CollectionStatus(enum.StrEnum):
     TO_COME = "to_come"
 
 
+class OtherDebtsRowId(int):
+    """Identify the row of a debtor's places and sales.
+
+    It is an ``int`` that no party has, because that row is listed among the rows of dues, whose ids are party ids.
+    """
+
+    __slots__ = ()
+
+    @classmethod
+    def for_debts(cls, debts: Collection[DueRow]) -> Self:
+        return cls(-min(debt.id for debt in debts))
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DebtRow:
     """Hold a debtor and its ``dues``, oldest first; ``id`` is the party id.
 
-    A debtor's places and sales have their own reminders, so they are in a second row, whose ``id`` is negative.
+    A debtor's places and sales have their own reminders, so they are in a second row, with an ``OtherDebtsRowId``.
     ``level`` is the level of the next letter, and ``held`` the reason not to send it today. ``reminded`` lists the
     dates of earlier reminders. ``person`` and ``email`` identify the recipient. ``next_on`` is the date of the next
     letter, if only a waiting period blocks it.
@@ -178,7 +192,7 @@ class DebtRow:
     def party_id(self) -> int | None:
         """Return the debtor's party id, or None for somebody who is not in the directory."""
         party_id = self.dues[0].party_id
-        return party_id if party_id > 0 else None
+        return None if isinstance(party_id, OutsiderId) else party_id
 
     @property
     def collection_status(self) -> CollectionStatus:

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 from fractions import Fraction
-from typing import NamedTuple
+from typing import NamedTuple, Self
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, pgettext
@@ -45,12 +45,27 @@ class CoveredMember:
     has_left: bool
 
 
+class OutsiderId(int):
+    """Stand for the party id of a debtor or a payer who is not in the directory.
+
+    It is an ``int`` that no party has, so that both kinds share the same mappings. It is negative, as mail expects of
+    a guest recipient. Recognise it by its type, never by its value.
+    """
+
+    __slots__ = ()
+
+    @classmethod
+    def for_record(cls, record_id: int) -> Self:
+        """Return the id of the person who is named on the receivable or the payment ``record_id``."""
+        return cls(-record_id)
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DueRow:
     """Hold a due with its balance and status as of a date.
 
     Without ``is_due`` it holds a place, a sale or a sponsor's promise: ``label`` then says what it is for, and
-    ``party_id`` is a negative stand-in for a debtor who is not in the directory.
+    ``party_id`` is an ``OutsiderId`` for a debtor who is not in the directory.
     """
 
     id: int
