@@ -21,15 +21,19 @@ _SAMPLE_CHARACTERS = 65_536
 _SAMPLE_LINES = 200
 _INVISIBLE = "\u200b\u200e\u200f\u2060\ufeff"
 _TRIMMED = _INVISIBLE + " \t\n\r\v\f\u00a0\u2002\u2003\u2007\u2008\u2009\u200a\u202f\u3000"
+# Builds a ``Row`` from a pair without running the named tuple's slower constructor.
 _make_row: Callable[[tuple[int, tuple[str, ...]]], Row] = partial(tuple.__new__, Row)
-_DECLARED = re.compile(r'"?sep=(.)"?\r?\n', re.IGNORECASE)
+_DECLARED_DELIMITER = re.compile(r'"?sep=(?P<delimiter>.)"?\r?\n', re.IGNORECASE)
 _KEPT_AS_TEXT = re.compile(r"'\d{4,}")
 REINTERPRETED_CELL = re.compile(r"'*NULL|'+\d{4,}")
 _PROTECTED = re.compile(r"'+[=+\-@]")
 
 
 def read_delimited(text: str, delimiter: str | None = None) -> tuple[list[Row], str]:
-    """Parse CSV text and return (non-empty rows, delimiter); the delimiter is guessed if not given."""
+    """Parse CSV text and return (non-empty rows, delimiter); the delimiter is guessed if not given.
+
+    Raises ``UnreadableFileError`` for an invalid delimiter or an unclosed quotation mark.
+    """
     rows, delimiter = stream_delimited(text, delimiter)
     # Garbage collection would double the time: these millions of small objects are all alive.
     with pause_gc():
@@ -39,16 +43,19 @@ def read_delimited(text: str, delimiter: str | None = None) -> tuple[list[Row], 
 def stream_delimited(text: str, delimiter: str | None = None) -> tuple[Callable[[], Iterator[Row]], str]:
     """Return (function that iterates lazily over the rows of CSV text, delimiter).
 
-    The function can be called more than once.
+    The function can be called more than once. Raises ``UnreadableFileError`` for an invalid delimiter; the iteration
+    raises it for an unclosed quotation mark.
     """
     # In unquoted text, a trailing CR is stripped with the last cell's whitespace.
     if "\r" in text and ('"' in text or text.count("\r") != text.count("\r\n")):
         text = text.replace("\r\n", "\n").replace("\r", "\n")
+
     first_line = 1
-    if declared := _DECLARED.match(text):
-        delimiter = delimiter or declared.group(1)
+    if declared := _DECLARED_DELIMITER.match(text):
+        delimiter = delimiter or declared["delimiter"]
         text = text[declared.end() :]
         first_line = 2
+
     if delimiter is None:
         delimiter = guess_delimiter(text)
     elif len(delimiter) != 1 or delimiter in '"\r\n\0':
@@ -65,8 +72,10 @@ def guess_delimiter(text: str) -> str:
 
 
 def _score_delimiter(sample: str, delimiter: str) -> float:
+    """Score a delimiter: higher if the lines have equal widths, many columns and known headers."""
     if delimiter not in sample:
         return 0.0
+
     rows: list[Row] = []
     reader = csv.reader(io.StringIO(sample), delimiter=delimiter)
     try:
@@ -79,13 +88,16 @@ def _score_delimiter(sample: str, delimiter: str) -> float:
         return 0.0
     if not rows:
         return 0.0
+
     layout = find_header_layout(rows)
     body = rows[layout.first_index :] or rows
     widths = [len(row.cells) for row in body]
     usual = max(set(widths), key=widths.count)
     if layout.header_index is not None and len(body) < 3:
         usual = max(usual, len(rows[layout.header_index].cells))
+
     if usual < 2:
+        # A delimiter that splits only some lines still beats one that splits none.
         return 0.05 if max(len(row.cells) for row in rows) > 1 else 0.0
     evenness = widths.count(usual) / len(widths)
     return evenness * evenness * float((usual - 1) ** 0.5) * (1 + layout.known_count)
@@ -93,24 +105,32 @@ def _score_delimiter(sample: str, delimiter: str) -> float:
 
 def _iter_rows(text: str, delimiter: str, first_line: int) -> Iterator[Row]:
     strip = methodcaller("strip", _TRIMMED) if any(char in text for char in _INVISIBLE) else str.strip
-    split_rows = _split_quoted if '"' in text else _split_unquoted
+    has_quotes = '"' in text
+    split_rows = _split_quoted if has_quotes else _split_unquoted
     rows: Iterator[Row] = (
         _make_row((line, stripped))
         for line, cells in split_rows(text, delimiter, first_line)
         if any(stripped := tuple(map(strip, cells)))
     )
-    if split_rows is _split_quoted and text.count('"') % 2:
+
+    # Each further step is added only if the text may need it, so that plain files stay fast.
+    if text.count('"') % 2:
         rows = _check_quotes_closed(rows)
-    if split_rows is _split_quoted and '="' in text:
-        rows = (Row(row.line, tuple(map(_unwrap_text_formula, row.cells))) for row in rows)
+    if has_quotes and '="' in text:
+        rows = _convert_cells(rows, _unwrap_text_formula)
+
     has_apostrophes = "'" in text
     if has_apostrophes and any(f"'{sign}" in text for sign in "=+-@"):
-        rows = (Row(row.line, tuple(map(unescape_formula_cell, row.cells))) for row in rows)
+        rows = _convert_cells(rows, unescape_formula_cell)
     if has_apostrophes and text.lstrip().startswith("'") and f"'{delimiter}'" in text.partition("\n")[0]:
-        rows = (Row(row.line, tuple(map(_strip_apostrophes, row.cells))) for row in rows)
+        rows = _convert_cells(rows, _strip_apostrophes)
     if "NULL" in text or (has_apostrophes and _KEPT_AS_TEXT.search(text)):
-        rows = (Row(row.line, tuple(map(_decode_special_cell, row.cells))) for row in rows)
+        rows = _convert_cells(rows, _decode_special_cell)
     return rows
+
+
+def _convert_cells(rows: Iterator[Row], convert: Callable[[str], str]) -> Iterator[Row]:
+    return (Row(row.line, tuple(map(convert, row.cells))) for row in rows)
 
 
 def _strip_apostrophes(cell: str) -> str:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import codecs
 import re
 from base64 import b64decode, b64encode
 from collections.abc import Iterator
@@ -47,6 +48,7 @@ def read_email(content: bytes, *, longest: int, progress: Progress | None = None
         return None
     if not results:
         return None
+
     head, *files = results
     sent_at = head.pop("at")
     attached = tuple((name, b64decode(coded)) for name, coded in files)
@@ -58,9 +60,10 @@ def stream_email_parts(content: bytes, *, longest: int) -> Iterator[Any]:
 
     Inline images are skipped. Runs in the sandbox process.
     """
-    message = message_from_bytes(content.removeprefix(b"\xef\xbb\xbf"), policy=policy.default)
+    message = message_from_bytes(content.removeprefix(codecs.BOM_UTF8), policy=policy.default)
     if not message["From"]:
         return
+
     sender, address = parseaddr(_clean(str(message["From"])))
     body = message.get_body(("plain", "html"))
     yield {
@@ -70,6 +73,7 @@ def stream_email_parts(content: bytes, *, longest: int) -> Iterator[Any]:
         "at": _parse_sent_at(message),
         "text": _extract_text(body)[:longest] if body is not None else "",
     }
+
     for part in list(_iter_attachments(message))[:_MAX_ATTACHMENTS]:
         inner = part.get_payload(0) if part.is_multipart() else None
         payload = inner.as_bytes() if isinstance(inner, EmailMessage) else part.get_payload(decode=True)
@@ -100,6 +104,7 @@ def _extract_text(body: MIMEPart) -> str:
         text = content.decode(body.get_content_charset() or "utf-8")
     except (LookupError, ValueError):
         text = content.decode("cp1252", "replace")
+
     if body.get_content_subtype() == "html":
         page = _HtmlBodyParser()
         page.feed(text)

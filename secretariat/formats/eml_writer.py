@@ -80,6 +80,7 @@ def build_eml_bytes(mail: ComposedMail) -> bytes:
         encoded_headers.insert(0, _encode_header("To", mail.name, mail.email))
     if mail.sender:
         encoded_headers.insert(0, _encode_header("From", mail.sender_name, mail.sender))
+
     lines = ["MIME-Version: 1.0"]
     if mail.reply_to:
         lines.append(f"Reply-To: {_format_address(mail.reply_to)}")
@@ -90,14 +91,20 @@ def build_eml_bytes(mail: ComposedMail) -> bytes:
         lines.append("X-Unsent: 1")  # Outlook and Thunderbird open it for writing
     else:
         lines += [f"Date: {format_datetime(mail.at)}", f"Message-ID: {_format_message_id(mail.number)}"]
+
+    return b"".join([*encoded_headers, _encode_lines(*lines), _build_body(mail)])
+
+
+def _build_body(mail: ComposedMail) -> bytes:
+    """Build the text, its HTML version with the images that it shows, and the other attachments."""
     alternatives = [_build_text_part(mail.text, "text/plain; charset=utf-8; format=flowed")]
     inline_images = [attachment for attachment in mail.attachments if build_content_id(attachment.name) in mail.page]
     if mail.page:
         page = _build_text_part(mail.page, "text/html; charset=utf-8")
         alternatives.append(_build_multipart("related", [page, *map(_build_inline_image_part, inline_images)]))
+
     files = (_build_file_part(attachment) for attachment in mail.attachments if attachment not in inline_images)
-    body = _build_multipart("mixed", [_build_multipart("alternative", alternatives), *files])
-    return b"".join([*encoded_headers, _encode_lines(*lines), body])
+    return _build_multipart("mixed", [_build_multipart("alternative", alternatives), *files])
 
 
 @lru_cache(maxsize=64)
@@ -114,6 +121,7 @@ def _encode_header(field: str, text: str, email: str | None = None) -> bytes:
         value = text
     else:
         value = f'"{escape_quotes(text)}"'
+
     if email is not None:
         value = f"{value}\r\n <{_format_address(email)}>" if text else _format_address(email)
     return f"{field}: {value}\r\n".encode("ascii")
@@ -134,6 +142,7 @@ def _format_file_name(name: str) -> str:
     """Return the ``filename`` parameter of a header (RFC 2231), in numbered sections if it is long."""
     if len(name) <= _FILE_NAME_SECTION and re.fullmatch(r"[\w .,()'+-]+", name, re.ASCII):
         return f'filename="{name}"'
+
     first, *rest = (
         quote(name[start : start + _FILE_NAME_SECTION], safe="", errors="replace")
         for start in range(0, len(name) or 1, _FILE_NAME_SECTION)
@@ -168,11 +177,12 @@ def _build_file_part(attached: Attachment, disposition: str = "attachment") -> b
     kind = attached.kind if _MEDIA_TYPE.fullmatch(attached.kind) else "application/octet-stream"
     headers = (f"Content-Type: {kind}", f"Content-Disposition: {disposition}; {name}")
     head = _encode_lines(*headers, "Content-Transfer-Encoding: base64", "")
+
     coded = b2a_base64(attached.content, newline=False)
     full_lines = max(len(coded) - 1, 0) // _LINE_LENGTH
-    return head + b"\r\n".join(
-        (*_build_line_splitter(full_lines).unpack_from(coded), coded[full_lines * _LINE_LENGTH :])
-    )
+    lines = _build_line_splitter(full_lines).unpack_from(coded)
+    last_line = coded[full_lines * _LINE_LENGTH :]
+    return head + b"\r\n".join((*lines, last_line))
 
 
 @lru_cache(maxsize=8)  # the attachments of one mailing have similar sizes
@@ -215,7 +225,10 @@ def encode_domain(text: str) -> str:
 
 
 def to_ascii_address(email: str) -> str:
-    """Encode an e-mail address's domain with IDNA: « a@café.fr » gives « a@xn--caf-dma.fr »."""
+    """Encode an e-mail address's domain with IDNA: « a@café.fr » gives « a@xn--caf-dma.fr ».
+
+    Raises ``InvalidMailAddressError`` if the address cannot be written in ASCII.
+    """
     from email_validator import EmailNotValidError, validate_email
 
     if email.isascii():
@@ -227,7 +240,7 @@ def to_ascii_address(email: str) -> str:
 
 
 def write_mail(target: Path, mail: ComposedMail) -> None:
-    """Write a message to an .eml file atomically. Raises ``InfrastructureError`` on failure."""
+    """Write a message to an .eml file atomically. Raises ``InvalidMailAddressError`` or ``InfrastructureError``."""
     content = build_eml_bytes(mail)
     with write_atomically(target) as partial:
         partial.write_bytes(content)

@@ -15,6 +15,7 @@ _BOMS = (
     (codecs.BOM_UTF16_BE, "utf-16-be"),
 )
 _SAMPLE_SIZE = 65_536
+_MAX_CHECKED_RUNS = 10_000  # of non-ASCII bytes
 
 # à â ç è é ê ë î ï ô û ü ù in cp850, each after a letter: in cp1252 these bytes are typographic signs or nothing.
 # 0x92 (’), 0x9C (œ) and 0x94 (”) are left out: cp1252 files are full of them.
@@ -42,8 +43,9 @@ def fix_mojibake(text: str) -> str:
 
 
 def _redecode(match: re.Match[str]) -> str:
-    data = b"".join(bytes([ord(char)]) if ord(char) < 256 else char.encode("cp1252") for char in match[0])
-    return data.decode("utf-8", "ignore") or match[0]
+    broken = match.group()
+    data = b"".join(bytes([ord(char)]) if ord(char) < 256 else char.encode("cp1252") for char in broken)
+    return data.decode("utf-8", "ignore") or broken
 
 
 def decode_text(data: bytes, encoding: str | None = None) -> tuple[str, str]:
@@ -59,6 +61,7 @@ def decode_text(data: bytes, encoding: str | None = None) -> tuple[str, str]:
             start = len(mark)
             chosen = name
             break
+
     codec = "utf-8" if chosen == "utf-8-sig" else chosen
     try:
         text = str(memoryview(data)[start:], codec)
@@ -73,6 +76,7 @@ def decode_text(data: bytes, encoding: str | None = None) -> tuple[str, str]:
             line=line,
             encoding=codec.upper(),
         ) from None
+
     nul = text.find("\0")
     if nul >= 0:
         raise UnreadableFileError(
@@ -87,6 +91,7 @@ def guess_encoding(data: bytes) -> str:
     for mark, name in _BOMS:
         if data.startswith(mark):
             return name
+
     sample = data[:_SAMPLE_SIZE]
     if b"\0" in sample:
         pairs = max(len(sample) // 2, 1)
@@ -97,6 +102,7 @@ def guess_encoding(data: bytes) -> str:
             return "utf-16-le"
         if even > pairs * 0.6 and odd < pairs * 0.2:
             return "utf-16-be"
+
     try:
         data.decode("utf-8")
     except UnicodeDecodeError as error:
@@ -113,10 +119,11 @@ def guess_encoding(data: bytes) -> str:
 def _is_damaged_utf8(data: bytes) -> bool:
     # cp1252 text rarely forms UTF-8 sequences by chance, so three valid ones per invalid one mean UTF-8.
     good = broken = 0
-    for run in islice(_NOT_ASCII.finditer(data), 10_000):
-        good_here = len(_UTF8_SEQUENCE.findall(run.group()))
-        good += good_here
-        broken += bool(_UTF8_SEQUENCE.sub(b"", run.group()))
+    for run in islice(_NOT_ASCII.finditer(data), _MAX_CHECKED_RUNS):
+        rest, count = _UTF8_SEQUENCE.subn(b"", run.group())
+        good += count
+        if rest:
+            broken += 1
     return good >= 3 and good > 3 * broken
 
 

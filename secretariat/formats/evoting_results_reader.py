@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterator, Sequence
-from itertools import zip_longest
 from typing import Any
 
 from secretariat.core.i18n import N_, _
@@ -33,46 +32,72 @@ _HEADERS = {
 _RECORD = re.compile(r'"?(\d{4}-\d\d-\d\d[T ]\d\d:\d\d[\d:.]*Z?)"? "?([^\s"]+)"?')
 _QUESTION_NUMBER = re.compile(r"^\d+\. ")
 _LOOMIO_OPTIONS = "reason_format"
-_BLOCK = 2_000
+_ROWS_PER_BLOCK = 2_000
 
 
 def stream_vote_file(data: bytes, *, file_name: str) -> Iterator[Any]:
     """Yield the fields of a ``VoteFile``, then its rows in blocks. Runs in the sandbox."""
     start = data[:200].lstrip(b"\xef\xbb\xbf \r\n\t")
-    fields = (
-        _parse_election_json(data, file_name) if re.match(rb'\{\s*"|\[\s*\[', start) else _parse_table(data, file_name)
-    )
+    is_json = re.match(rb'\{\s*"|\[\s*\[', start)
+    fields = _parse_election_json(data, file_name) if is_json else _parse_table(data, file_name)
+
     rows = fields.pop("rows", [])
     yield fields
-    for index in range(0, len(rows), _BLOCK):
-        yield [[line, list(cells)] for line, cells in rows[index : index + _BLOCK]]
+    for index in range(0, len(rows), _ROWS_PER_BLOCK):
+        yield [[line, list(cells)] for line, cells in rows[index : index + _ROWS_PER_BLOCK]]
 
 
 def _parse_table(data: bytes, name: str) -> dict[str, Any]:
-    rows = list(open_raw_rows(data, name)())
-    # the rows were too uneven to detect the comma
-    if rows and len(rows[0].cells) == 1 and rows[0].cells[0].startswith(","):
-        rows = list(stream_delimited(decode_text(data)[0], ",")[0]())
+    """Parse a tool's table, recognised by its shape or its headers, or else any table."""
+    rows = _read_rows(data, name)
+
     records = [_RECORD.fullmatch(" ".join(row.cells).strip()) for row in rows]
     if rows and all(records):
         body = [Row(row.line, match.groups()) for row, match in zip(rows, records, strict=True) if match]
         return _build_table_fields("Belenios", (_("Time"), _("Login")), body)
-    for index, row in enumerate(rows[:MAX_PREAMBLE_ROWS]):
-        folded = "|".join(" ".join(split_header_words(cell)) for cell in row.cells)
-        for tool, pattern in _HEADERS.items():
-            if re.fullmatch(pattern, folded):
-                body = [data_row for data_row in rows[index + 1 :] if data_row.cells != row.cells]
-                if not any(row.cells[1:]) and (start := _find_headers(body)) is not None:
-                    # The line that names the tool is only a title.
-                    return _build_table_fields(tool, body[start].cells, body[start + 1 :])
-                return _build_table_fields(tool, _normalize_headers(tool, row.cells, rows[:index]), body)
-    if len(rows) > 1 and len(rows[0].cells) > 2 and not rows[0].cells[0] and not rows[0].cells[-1]:
+
+    if fields := _parse_known_headers(rows):
+        return fields
+
+    first_cells = rows[0].cells if rows else ()
+    if len(rows) > 1 and len(first_cells) > 2 and not first_cells[0] and not first_cells[-1]:
         return _parse_framadate(rows)
-    if (start := _find_headers(rows)) and not rows[start].cells[0]:
+
+    # Under a title, headers that leave their first cell empty.
+    start = _find_headers(rows)
+    if start and not rows[start].cells[0]:
         return _build_table_fields("", rows[start].cells, rows[start + 1 :])
+
     table = read_table(data, file_name=name)
     warnings = table.warnings if table.has_header else ()
     return _build_table_fields("", table.headers if table.has_header else (), table.rows) | {"warnings": list(warnings)}
+
+
+def _read_rows(data: bytes, name: str) -> list[Row]:
+    rows = list(open_raw_rows(data, name)())
+    if rows and len(rows[0].cells) == 1 and rows[0].cells[0].startswith(","):
+        # The rows were too uneven to detect the comma.
+        text, _encoding = decode_text(data)
+        iter_rows, _delimiter = stream_delimited(text, ",")
+        return list(iter_rows())
+    return rows
+
+
+def _parse_known_headers(rows: Sequence[Row]) -> dict[str, Any] | None:
+    """Parse the table under the first row that is a known tool's header row; None if there is none."""
+    for index, row in enumerate(rows[:MAX_PREAMBLE_ROWS]):
+        folded = "|".join(" ".join(split_header_words(cell)) for cell in row.cells)
+        tool = next((tool for tool, pattern in _HEADERS.items() if re.fullmatch(pattern, folded)), None)
+        if tool is None:
+            continue
+
+        body = [data_row for data_row in rows[index + 1 :] if data_row.cells != row.cells]
+        start = _find_headers(body)
+        if not any(row.cells[1:]) and start is not None:
+            # The line that names the tool is only a title.
+            return _build_table_fields(tool, body[start].cells, body[start + 1 :])
+        return _build_table_fields(tool, _normalize_headers(tool, row.cells, rows[:index]), body)
+    return None
 
 
 def _find_headers(rows: Sequence[Row]) -> int | None:
@@ -83,9 +108,11 @@ def _find_headers(rows: Sequence[Row]) -> int | None:
 def _normalize_headers(tool: str, headers: Sequence[str], above: Sequence[Row]) -> Sequence[str]:
     """Rewrite headers as « question [answer] » where each answer has its own column."""
     if tool == "Loomio" and _LOOMIO_OPTIONS in headers and len(above) > 2:
-        title = dict(zip(above[1].cells, above[2].cells, strict=False)).get("title", "")
+        _section, poll_headers, poll_values, *_rest = above
+        title = dict(zip(poll_headers.cells, poll_values.cells, strict=False)).get("title", "")
         first = headers.index(_LOOMIO_OPTIONS) + 1
         return [*headers[:first], *(f"{title} [{answer}]" for answer in headers[first:] if answer)]
+
     if tool == "Framaforms" and above:
         groups = [(index, text) for index, text in enumerate(above[-1].cells) if index and text]
         titles = []
@@ -93,6 +120,7 @@ def _normalize_headers(tool: str, headers: Sequence[str], above: Sequence[Row]) 
             group = next((group_title for since, group_title in groups[::-1] if since <= index), "")
             titles.append(f"{group} [{text}]" if group else text)
         return titles
+
     if tool == "Decidim":  # it numbers all its questions, including those that are not resolutions
         return [_QUESTION_NUMBER.sub("", header) for header in headers]
     return headers
@@ -100,7 +128,7 @@ def _normalize_headers(tool: str, headers: Sequence[str], above: Sequence[Row]) 
 
 def _parse_framadate(rows: Sequence[Row]) -> dict[str, Any]:
     """Parse a Framadate export, rejoining unquoted titles that a comma split before a small letter."""
-    width = max(len(row.cells) - (not row.cells[-1]) for row in rows[1:])
+    width = max(len(row.cells) if row.cells[-1] else len(row.cells) - 1 for row in rows[1:])
     titles = list(rows[0].cells[1:-1])
     joined: list[str] = []
     for title in titles:
@@ -108,6 +136,7 @@ def _parse_framadate(rows: Sequence[Row]) -> dict[str, Any]:
             joined[-1] += f", {title}"
         else:
             joined.append(title)
+
     is_cut = len(titles) >= width
     is_mended = is_cut and len(joined) == width - 1
     headers = [_("Name"), *(joined if is_mended else titles)]
@@ -115,11 +144,13 @@ def _parse_framadate(rows: Sequence[Row]) -> dict[str, Any]:
 
 
 def _build_table_fields(tool: str, headers: Sequence[str], rows: Sequence[Row]) -> dict[str, Any]:
-    filled = (index for cells in (headers, *(row.cells for row in rows)) for index, cell in enumerate(cells, 1) if cell)
-    positions = range(max(filled, default=0))
+    """Return the fields of a table whose lines are all cut or padded to the last filled column."""
+    width = 0
+    for cells in (headers, *(row.cells for row in rows)):
+        width = max([width, *(position for position, cell in enumerate(cells, start=1) if cell)])
 
     def fit(cells: Sequence[str]) -> tuple[str, ...]:
-        return tuple(cell or "" for _at, cell in zip_longest(positions, cells[: len(positions)]))
+        return tuple(cells[:width]) + ("",) * (width - len(cells))
 
     clean_headers = [" ".join(header.split()) for header in fit(headers)]
     return {"tool": tool, "headers": clean_headers, "rows": [Row(row.line, fit(row.cells)) for row in rows]}
@@ -132,6 +163,7 @@ def _parse_election_json(data: bytes, name: str) -> dict[str, Any]:
         if isinstance(parsed, dict) and "questions" in parsed:
             tool = "Helios" if "cast_url" in parsed or "short_name" in parsed else "Belenios"
             return {"tool": tool, "questions": [_parse_question(question) for question in parsed["questions"]]}
+
         results = parsed["result"] if isinstance(parsed, dict) else parsed
         # A question whose ballots rank or grade the answers has no totals; the others can still be read.
         counted = [[] if _holds_ballots(result) else list(map(_parse_count, result)) for result in results]

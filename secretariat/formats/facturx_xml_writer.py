@@ -22,6 +22,22 @@ _NAMESPACES = {
     "ram": "ReusableAggregateBusinessInformationEntity",
 }
 _NOT_IN_XML = re.compile("[\x00-\x1f\ud800-\udfff\ufffe\uffff]")
+
+# Codes of the standard.
+_INVOICE = "380"
+_CREDIT_NOTE = "381"
+_SERVICES = "S1"
+_SERVICES_ALREADY_PAID = "S2"
+_STANDARD_VAT_RATE = "S"
+_UNIT = "C62"
+_CREDIT_TRANSFER = "30"
+_SIREN_SCHEME = "0002"
+_SIRET_SCHEME = "0009"
+_SIREN_ADDRESS_SCHEME = "0225"
+_EMAIL_SCHEME = "EM"
+_VAT_SCHEME = "VA"
+_YYYYMMDD = "102"
+
 _OptionalElement = Element | None
 """None replaces an empty element, which the standard forbids."""
 
@@ -44,8 +60,8 @@ class FacturXParty:
     @property
     def siren(self) -> str:
         """Return the SIREN from the SIRET or the French VAT number; empty without either."""
-        french = re.fullmatch(r"FR\w\w(\d{9})", self.vat_number)
-        return self.siret[:9] or (french[1] if french else "")
+        french = re.fullmatch(r"FR\w\w(?P<siren>\d{9})", self.vat_number)
+        return self.siret[:9] or (french["siren"] if french else "")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -86,15 +102,17 @@ def build_facturx_xml(bill: FacturXInvoice) -> bytes:
     namespaces = {
         f"xmlns:{key}": f"urn:un:unece:uncefact:data:standard:{name}:100" for key, name in _NAMESPACES.items()
     }
+
+    process = _SERVICES if bill.left else _SERVICES_ALREADY_PAID
     context = _group(
         "rsm:ExchangedDocumentContext",
-        _group("BusinessProcessSpecifiedDocumentContextParameter", _text("ID", "S1" if bill.left else "S2")),
+        _group("BusinessProcessSpecifiedDocumentContextParameter", _text("ID", process)),
         _group("GuidelineSpecifiedDocumentContextParameter", _text("ID", "urn:cen.eu:en16931:2017")),
     )
     document = _group(
         "rsm:ExchangedDocument",
         _text("ID", bill.number),
-        _text("TypeCode", "381" if bill.cancels else "380"),
+        _text("TypeCode", _CREDIT_NOTE if bill.cancels else _INVOICE),
         _day("IssueDateTime", bill.issued_on),
         *_build_notes(bill),
     )
@@ -110,6 +128,7 @@ def build_facturx_xml(bill: FacturXInvoice) -> bytes:
         Element("ram:ApplicableHeaderTradeDelivery"),
         _build_settlement(bill),
     )
+
     root = Element("rsm:CrossIndustryInvoice", namespaces)
     root.extend(child for child in (context, document, trade) if child is not None)
     indent(root)
@@ -125,6 +144,7 @@ def _build_notes(bill: FacturXInvoice) -> Iterable[_OptionalElement]:
         processing_type = "B2C"
     else:
         processing_type = ""
+
     text_by_code = {
         "PMT": _("Between professionals, a fixed indemnity of €40 for the costs of recovery is owed when late."),
         "PMD": _("Between professionals, late penalties are three times the legal rate of interest."),
@@ -134,6 +154,7 @@ def _build_notes(bill: FacturXInvoice) -> Iterable[_OptionalElement]:
     if bill.held:
         amount = format_money(bill.held, "EUR")
         text_by_code["AAI"] = _("Cheques already received cover {amount}. They will be deposited later.", amount=amount)
+
     return (
         _group("IncludedNote", _text("Content", text), _text("SubjectCode", code))
         for code, text in text_by_code.items()
@@ -144,14 +165,14 @@ def _build_notes(bill: FacturXInvoice) -> Iterable[_OptionalElement]:
 def _build_line_item(rank: int, text: str, amount: Decimal, rate: Decimal) -> _OptionalElement:
     """Build an invoice line; a deduction has a negative quantity because prices cannot be negative."""
     price = _group("NetPriceProductTradePrice", _amount("ChargeAmount", abs(amount)))
-    tax = (_text("TypeCode", "VAT"), _text("CategoryCode", "S"), _amount("RateApplicablePercent", rate))
+    tax = (_text("TypeCode", "VAT"), _text("CategoryCode", _STANDARD_VAT_RATE), _amount("RateApplicablePercent", rate))
     total = _group("SpecifiedTradeSettlementLineMonetarySummation", _amount("LineTotalAmount", amount))
     return _group(
         "IncludedSupplyChainTradeLineItem",
         _group("AssociatedDocumentLineDocument", _text("LineID", str(rank))),
         _group("SpecifiedTradeProduct", _text("Name", text)),
         _group("SpecifiedLineTradeAgreement", price),
-        _group("SpecifiedLineTradeDelivery", _text("BilledQuantity", "-1" if amount < 0 else "1", unitCode="C62")),
+        _group("SpecifiedLineTradeDelivery", _text("BilledQuantity", "-1" if amount < 0 else "1", unitCode=_UNIT)),
         _group("SpecifiedLineTradeSettlement", _group("ApplicableTradeTax", *tax), total),
     )
 
@@ -160,12 +181,14 @@ def _build_trade_party(name: str, trader: FacturXParty) -> _OptionalElement:
     """Build a party, with its SIREN as electronic address (BR-FR-12), or else its e-mail."""
     siren = trader.siren
     first, second = (trader.street, trader.locality) if trader.street else (trader.locality, "")
-    electronic_address = _text("URIID", siren or trader.email, schemeID="0225" if siren else "EM")
+    scheme = _SIREN_ADDRESS_SCHEME if siren else _EMAIL_SCHEME
+    electronic_address = _text("URIID", siren or trader.email, schemeID=scheme)
+
     return _group(
         name,
-        _text("GlobalID", trader.siret, schemeID="0009"),
+        _text("GlobalID", trader.siret, schemeID=_SIRET_SCHEME),
         _text("Name", trader.name),
-        _group("SpecifiedLegalOrganization", _text("ID", siren, schemeID="0002")),
+        _group("SpecifiedLegalOrganization", _text("ID", siren, schemeID=_SIREN_SCHEME)),
         _group(
             "PostalTradeAddress",
             _text("PostcodeCode", trader.postcode),
@@ -175,19 +198,25 @@ def _build_trade_party(name: str, trader: FacturXParty) -> _OptionalElement:
             _text("CountryID", trader.country),
         ),
         _group("URIUniversalCommunication", electronic_address),
-        _group("SpecifiedTaxRegistration", _text("ID", trader.vat_number, schemeID="VA")),
+        _group("SpecifiedTaxRegistration", _text("ID", trader.vat_number, schemeID=_VAT_SCHEME)),
     )
 
 
 def _build_settlement(bill: FacturXInvoice) -> _OptionalElement:
     """Build the settlement; a paid invoice is due on its payment date (BR-FR-CO-09)."""
-    account = _group("PayeePartyCreditorFinancialAccount", _text("IBANID", bill.iban))
-    means = _group("SpecifiedTradeSettlementPaymentMeans", _text("TypeCode", "30"), account) if bill.iban else None
-    due_on = bill.due_on if bill.left else bill.paid_on or bill.due_on
-    earlier = list[_OptionalElement]()
+    means = None
+    if bill.iban:
+        account = _group("PayeePartyCreditorFinancialAccount", _text("IBANID", bill.iban))
+        means = _group("SpecifiedTradeSettlementPaymentMeans", _text("TypeCode", _CREDIT_TRANSFER), account)
+
+    starts_on, ends_on = bill.period
+    due_on = bill.paid_on if bill.paid_on and not bill.left else bill.due_on
+
+    earlier: list[_OptionalElement] = []
     if bill.cancels:
         number, day = bill.cancels
         earlier = [_text("IssuerAssignedID", number), _day("FormattedIssueDateTime", day, "qdt")]
+
     return _group(
         "ApplicableHeaderTradeSettlement",
         _text("PaymentReference", bill.number),
@@ -198,10 +227,10 @@ def _build_settlement(bill: FacturXInvoice) -> _OptionalElement:
             _amount("CalculatedAmount", bill.tax),
             _text("TypeCode", "VAT"),
             _amount("BasisAmount", bill.net),
-            _text("CategoryCode", "S"),
+            _text("CategoryCode", _STANDARD_VAT_RATE),
             _amount("RateApplicablePercent", bill.rate),
         ),
-        _group("BillingSpecifiedPeriod", _day("StartDateTime", bill.period[0]), _day("EndDateTime", bill.period[1])),
+        _group("BillingSpecifiedPeriod", _day("StartDateTime", starts_on), _day("EndDateTime", ends_on)),
         _group("SpecifiedTradePaymentTerms", _day("DueDateDateTime", due_on)),
         _group(
             "SpecifiedTradeSettlementHeaderMonetarySummation",
@@ -237,4 +266,4 @@ def _amount(name: str, amount: Decimal, **attributes: str) -> _OptionalElement:
 
 
 def _day(name: str, day: date, namespace: str = "udt") -> _OptionalElement:
-    return _group(name, _text(f"{namespace}:DateTimeString", f"{day:%Y%m%d}", format="102"))
+    return _group(name, _text(f"{namespace}:DateTimeString", f"{day:%Y%m%d}", format=_YYYYMMDD))

@@ -45,7 +45,9 @@ def build_fec_file_name(siren: str, closing_on: date) -> str:
 
 def build_fec_bytes(lines: Iterable[FecLine]) -> bytes:
     """Serialise FEC lines with tabs and CRLF in ISO 8859-15; unsupported letters lose their accents."""
-    rows = (HEADERS.split(), *([*map(_format_field, astuple(line)), "", ""] for line in lines))
+    rows = [HEADERS.split()]
+    for line in lines:
+        rows.append([*map(_format_field, astuple(line)), "", ""])
     return "".join("\t".join(row) + "\r\n" for row in rows).encode(ENCODING)
 
 
@@ -54,7 +56,10 @@ def _format_field(value: object) -> str:
         return f"{value:.2f}".replace(".", ",")
     if isinstance(value, date):
         return f"{value:%Y%m%d}"
-    text = " ".join(("" if value is None else str(value)).translate(_PLAIN).split())
+    if value is None:
+        return ""
+
+    text = " ".join(str(value).translate(_PLAIN).split())
     if text.isascii() and text.isprintable():
         return text
     return "".join(map(_transliterate, unicodedata.normalize("NFC", text)))

@@ -7,6 +7,7 @@ import unicodedata
 from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import lru_cache
+from itertools import zip_longest
 
 from secretariat.formats.table_types import Row
 
@@ -14,6 +15,9 @@ MAX_PREAMBLE_ROWS = 30
 """Maximum number of non-empty rows above the headers."""
 
 _SAMPLE_ROWS = 200
+_ROWS_CHECKED_BELOW = 49
+_MAX_HEADER_LENGTH = 60
+_MAX_HEADER_WORDS = 8
 
 _HEADER_WORDS_TEXT = """
     address adherent adhesion adr adresse adrs amount ape bic birth birthday categorie category city civilite
@@ -75,6 +79,7 @@ def find_header_layout(rows: Sequence[Row], *, has_header: bool | None = None) -
     """Locate the headers among the first non-empty rows; ``has_header`` forces whether there are any."""
     if not rows:
         return HeaderLayout(header_index=None, first_index=0, known_count=0, is_certain=True)
+
     filled = [sum(1 for cell in row.cells if cell) for row in rows[:_SAMPLE_ROWS]]
     median_width = sorted(filled)[len(filled) // 2]
     min_width = 1 if median_width <= 1 else max(2, (median_width + 1) // 2)
@@ -87,15 +92,18 @@ def find_header_layout(rows: Sequence[Row], *, has_header: bool | None = None) -
     if best is not None:
         index, known_count = best
         group = next((above for above in (index, index - 1) if above >= 0 and _is_group_header(rows, above)), None)
-        index = index if group is None else group + 1
+        if group is not None:
+            index = group + 1
         return HeaderLayout(
             header_index=index, first_index=index + 1, known_count=known_count, is_certain=True, group_index=group
         )
 
     first = wide[0]
     cells = rows[first].cells
-    if has_header or (_count_data_cells(cells) == 0 and len(set(filter(None, cells))) == filled[first]):
-        certain = bool(has_header) or _has_data_below(cells, rows[first + 1 : first + 50])
+    are_distinct_texts = _count_data_cells(cells) == 0 and len(set(filter(None, cells))) == filled[first]
+    if has_header or are_distinct_texts:
+        below = rows[first + 1 : first + 1 + _ROWS_CHECKED_BELOW]
+        certain = bool(has_header) or _has_data_below(cells, below)
         return HeaderLayout(header_index=first, first_index=first + 1, known_count=0, is_certain=certain)
     return _build_headerless_layout(filled, median_width)
 
@@ -105,16 +113,13 @@ def _is_group_header(rows: Sequence[Row], index: int) -> bool:
     above = rows[index].cells
     below = rows[index + 1].cells if index + 1 < len(rows) else ()
     named = [cell for cell in below if cell]
-    # a repeated « Nom » needs the row above
-    disambiguates = sum(map(bool, above)) > 1 and len(set(named)) < len(named)
+
+    disambiguates = sum(map(bool, above)) > 1 and len(set(named)) < len(named)  # a repeated « Nom » needs the row above
     if (_count_known_headers(above) < 2 and not disambiguates) or _count_data_cells(above):
         return False  # a single title above the table is not a group header
-    gaps = [
-        position
-        for position, cell in enumerate(below)
-        if cell and not (above[position] if position < len(above) else "")
-    ]
-    return bool(gaps) and _count_data_cells(below) == 0 and _count_known_headers(below) * 2 >= max(4, len(named))
+
+    fills_gap = any(lower and not upper for upper, lower in zip_longest(above, below))
+    return fills_gap and _count_data_cells(below) == 0 and _count_known_headers(below) * 2 >= max(4, len(named))
 
 
 def _find_best_header(rows: Sequence[Row], wide: Sequence[int], filled: Sequence[int]) -> tuple[int, int] | None:
@@ -129,8 +134,9 @@ def _find_best_header(rows: Sequence[Row], wide: Sequence[int], filled: Sequence
         if is_likely and (filled[index] > fullest or (known_count >= 3 and known_count * 2 >= filled[index])):
             candidates.append((index, known_count))
         fullest = max(fullest, filled[index])
+
     most = max((known_count for _index, known_count in candidates), default=0)
-    return next((candidate for candidate in candidates if candidate[1] * 2 > most), None)
+    return next(((index, known_count) for index, known_count in candidates if known_count * 2 > most), None)
 
 
 def _build_headerless_layout(filled: Sequence[int], median_width: int) -> HeaderLayout:
@@ -148,16 +154,15 @@ def _count_known_headers(cells: Sequence[str]) -> int:
 
 
 def _is_known_header(cell: str) -> bool:
-    if len(cell) > 60 or "@" in cell:
+    if len(cell) > _MAX_HEADER_LENGTH or "@" in cell:
         return False
     words = split_header_words(cell)
-    if not words or len(words) > 8:
+    if not words or len(words) > _MAX_HEADER_WORDS or words[0].isdigit():
         return False
-    if words[0].isdigit():
-        return False
-    return (
-        "".join(words) in _HEADER_WORDS or words[0] in _HEADER_WORDS or (len(words) <= 4 and words[-1] in _HEADER_WORDS)
-    )
+
+    if "".join(words) in _HEADER_WORDS or words[0] in _HEADER_WORDS:
+        return True
+    return len(words) <= 4 and words[-1] in _HEADER_WORDS
 
 
 def _count_data_cells(cells: Sequence[str]) -> int:

@@ -25,7 +25,7 @@ class InvalidCalendarEventError(UserError):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CalendarEvent:
-    """One event: ``uid`` never changes, ``sequence`` grows by one at each change, ``changed_at`` is aware.
+    """Hold one event: ``uid`` never changes, ``sequence`` grows by one at each change, ``changed_at`` is aware.
 
     ``starts_at`` and ``ends_at`` are the local wall clock, naive, in ``zone`` (``Europe/Paris``), or two dates for
     whole days, the last one included.
@@ -46,7 +46,10 @@ class CalendarEvent:
 
 
 def write_calendar(target: Path, events: Iterable[CalendarEvent], *, name: str = "") -> None:
-    """Write the events to an iCalendar file (``METHOD:PUBLISH``) atomically."""
+    """Write the events to an iCalendar file (``METHOD:PUBLISH``) atomically.
+
+    Raises ``InvalidCalendarEventError`` like :func:`build_calendar_bytes`.
+    """
     data = build_calendar_bytes(events, name=name)
     with write_atomically(target) as partial:
         partial.write_bytes(data)
@@ -55,7 +58,7 @@ def write_calendar(target: Path, events: Iterable[CalendarEvent], *, name: str =
 def build_calendar_bytes(events: Iterable[CalendarEvent], *, name: str = "") -> bytes:
     """Serialise events as iCalendar, with CRLF line ends and lines folded at 75 bytes.
 
-    Raises ``InvalidCalendarEventError`` if an event ends before it starts.
+    Raises ``InvalidCalendarEventError`` if an event ends before it starts or has an unknown time zone.
     """
     from icalendar import Calendar
 
@@ -66,6 +69,7 @@ def build_calendar_bytes(events: Iterable[CalendarEvent], *, name: str = "") -> 
     calendar.add("method", "PUBLISH")
     if name:
         calendar.add("x-wr-calname", name)
+
     for event in events:
         calendar.add_component(_build_component(event))
     return bytes(calendar.to_ical())
@@ -78,18 +82,21 @@ def _build_component(event: CalendarEvent) -> Event:
     ends = event.ends_at
     if ends is not None and (isinstance(starts, datetime) != isinstance(ends, datetime) or ends < starts):
         raise InvalidCalendarEventError(N_("“{title}” ends before it starts: correct its dates."), title=event.title)
+
     component = Event()
     component.add("uid", event.uid)
     component.add("dtstamp", event.changed_at)
     component.add("last-modified", event.changed_at)
     component.add("sequence", event.sequence)
     component.add("summary", event.title)
+
     component.add("dtstart", _to_utc(starts, event))
     if isinstance(ends, datetime):
         component.add("dtend", _to_utc(ends, event))
     elif ends is not None:
         # DTEND is exclusive for all-day events.
         component.add("dtend", date.fromordinal(ends.toordinal() + 1))
+
     for key, text in (("location", event.place), ("description", event.description), ("url", event.url)):
         if text:
             component.add(key, text)

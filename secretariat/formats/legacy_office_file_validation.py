@@ -3,18 +3,40 @@
 from __future__ import annotations
 
 import struct
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
 
-_SPECIAL = 0xFFFFFFFA
-_ENTRY_SIZE = 128
-_HEADER_FAT_SECTORS = 109
+_SPECIAL = 0xFFFFFFFA  # sector numbers from this one up are markers, such as the end of a chain
 _MINI_SECTOR_SIZE = 64
+
+# The header of a compound file. Sizes are given as powers of two.
+_SHIFTS_OFFSET = 30
+_SECTOR_SHIFTS = (9, 12)
+_MINI_SECTOR_SHIFT = 6
+_FAT_COUNT_OFFSET = 44
+_CUTOFF_OFFSET = 56
+_HEADER_FAT_OFFSET = 76
+_HEADER_FAT_SECTORS = 109
+
+# An entry of its directory.
+_ENTRY_SIZE = 128
+_NAME_LENGTH_OFFSET = 64
+_FIRST_SECTOR_OFFSET = 116
 _STREAM = 2
 _ROOT = 5
+
+# The records of a workbook.
 _DIMENSIONS = 0x0200
 _TEXTS = 0x00FC
 _MAX_ROWS = 65_536
 _MAX_COLUMNS = 256
+
+
+class _DirectoryEntry(NamedTuple):
+    name: str
+    kind: int
+    first_sector: int
+    length: int
 
 
 def is_safe_ole_file(data: bytes) -> bool:
@@ -24,66 +46,76 @@ def is_safe_ole_file(data: bytes) -> bool:
     rows, columns and strings, because the reader allocates memory for them.
     """
     try:
-        return _check(data)
+        return _has_sound_structure(data)
     except (struct.error, IndexError):
         return False
 
 
-def _check(data: bytes) -> bool:
-    shift, mini_shift = struct.unpack_from("<HH", data, 30)
-    if shift not in (9, 12) or mini_shift != 6:
-        return False
-    size = 1 << shift
-    fat_count = struct.unpack_from("<I", data, 44)[0]
-    first_directory = struct.unpack_from("<I", data, 48)[0]
-    cutoff, first_mini, _mini_count, first_list, _list_count = struct.unpack_from("<5I", data, 56)
-    if fat_count > len(data) // size + 1:
+def _has_sound_structure(data: bytes) -> bool:
+    shift, mini_shift = struct.unpack_from("<HH", data, _SHIFTS_OFFSET)
+    if shift not in _SECTOR_SHIFTS or mini_shift != _MINI_SECTOR_SHIFT:
         return False
 
-    fat_sectors = [sector for sector in struct.unpack_from(f"<{_HEADER_FAT_SECTORS}I", data, 76) if sector < _SPECIAL]
-    seen: set[int] = set()
-    while first_list < _SPECIAL:
-        if first_list in seen:
-            return False
-        seen.add(first_list)
-        *sectors, following = _read_sector_numbers(data, first_list, size)
-        fat_sectors.extend(sector for sector in sectors if sector < _SPECIAL)
-        first_list = following
-    fat: list[int] = []
-    for sector in fat_sectors[:fat_count]:
-        fat.extend(_read_sector_numbers(data, sector, size))
+    size = 1 << shift
+    fat_count, first_directory = struct.unpack_from("<II", data, _FAT_COUNT_OFFSET)
+    cutoff, first_mini, _mini_count, first_list, _list_count = struct.unpack_from("<5I", data, _CUTOFF_OFFSET)
+    if fat_count > len(data) // size + 1:
+        return False
+    fat = _read_fat(data, size, fat_count, first_list)
+    if fat is None:
+        return False
 
     directory = _follow_chain(first_directory, fat)
     mini_fat_sectors = _follow_chain(first_mini, fat)
     if directory is None or mini_fat_sectors is None:
         return False
     mini_fat = [number for sector in mini_fat_sectors for number in _read_sector_numbers(data, sector, size)]
-    entries = b"".join(_read_sector(data, sector, size) for sector in directory)
-    mini_stream = b""
-    for start in range(0, len(entries) - _ENTRY_SIZE + 1, _ENTRY_SIZE):
-        kind = entries[start + 66]
-        first, length = struct.unpack_from("<II", entries, start + 116)
-        if length > len(data):
+
+    mini_stream = b""  # holds the streams that are shorter than ``cutoff``
+    for entry in _iter_entries(_read_sectors(data, directory, size)):
+        if entry.length > len(data):
             return False
-        if kind not in (_STREAM, _ROOT) or not length:
+        if entry.kind not in (_STREAM, _ROOT) or not entry.length:
             continue
-        is_small = kind == _STREAM and length < cutoff
-        chain = _follow_chain(first, mini_fat if is_small else fat)
+
+        is_small = entry.kind == _STREAM and entry.length < cutoff
+        chain = _follow_chain(entry.first_sector, mini_fat if is_small else fat)
         if chain is None:
             return False
-        if kind == _ROOT:
-            mini_stream = b"".join(_read_sector(data, sector, size) for sector in chain)
-        name_length = struct.unpack_from("<H", entries, start + 64)[0]
-        if entries[start : start + max(name_length - 2, 0)].decode("utf-16-le", "replace") in ("Workbook", "Book"):
-            if is_small:
-                stream = b"".join(
-                    mini_stream[sector * _MINI_SECTOR_SIZE : (sector + 1) * _MINI_SECTOR_SIZE] for sector in chain
-                )
-            else:
-                stream = b"".join(_read_sector(data, sector, size) for sector in chain)
-            if not _has_plausible_sizes(stream[:length]):
+        if entry.kind == _ROOT:
+            mini_stream = _read_sectors(data, chain, size)
+
+        if entry.name in ("Workbook", "Book"):
+            stream = _read_mini_sectors(mini_stream, chain) if is_small else _read_sectors(data, chain, size)
+            if not _has_plausible_sizes(stream[: entry.length]):
                 return False
     return True
+
+
+def _read_fat(data: bytes, size: int, fat_count: int, list_sector: int) -> list[int] | None:
+    """Return the table that gives the sector after each sector; None if the list of its own sectors loops."""
+    in_header = struct.unpack_from(f"<{_HEADER_FAT_SECTORS}I", data, _HEADER_FAT_OFFSET)
+    fat_sectors = [sector for sector in in_header if sector < _SPECIAL]
+    seen: set[int] = set()
+    while list_sector < _SPECIAL:
+        if list_sector in seen:
+            return None
+        seen.add(list_sector)
+        *sectors, list_sector = _read_sector_numbers(data, list_sector, size)
+        fat_sectors.extend(sector for sector in sectors if sector < _SPECIAL)
+
+    fat: list[int] = []
+    for sector in fat_sectors[:fat_count]:
+        fat.extend(_read_sector_numbers(data, sector, size))
+    return fat
+
+
+def _iter_entries(directory: bytes) -> Iterator[_DirectoryEntry]:
+    for start in range(0, len(directory) - _ENTRY_SIZE + 1, _ENTRY_SIZE):
+        name_length, kind = struct.unpack_from("<HB", directory, start + _NAME_LENGTH_OFFSET)
+        first_sector, length = struct.unpack_from("<II", directory, start + _FIRST_SECTOR_OFFSET)
+        name = directory[start : start + max(name_length - 2, 0)]  # without its final null character
+        yield _DirectoryEntry(name.decode("utf-16-le", "replace"), kind, first_sector, length)
 
 
 def _has_plausible_sizes(stream: bytes) -> bool:
@@ -95,14 +127,21 @@ def _has_plausible_sizes(stream: bytes) -> bool:
             first_row, last_row, first_column, last_column = struct.unpack_from("<IIHH", stream, position + 4)
             if last_row > _MAX_ROWS or last_column > _MAX_COLUMNS or first_row > last_row or first_column > last_column:
                 return False
-        elif record == _TEXTS and struct.unpack_from("<I", stream, position + 8)[0] > end:
-            return False
+        elif record == _TEXTS:
+            _use_count, text_count = struct.unpack_from("<II", stream, position + 4)
+            if text_count > end:
+                return False
         position += 4 + length
     return True
 
 
-def _read_sector(data: bytes, sector: int, size: int) -> bytes:
-    return data[(sector + 1) * size : (sector + 2) * size]
+def _read_sectors(data: bytes, chain: Sequence[int], size: int) -> bytes:
+    # The header takes the room of one sector.
+    return b"".join(data[(sector + 1) * size : (sector + 2) * size] for sector in chain)
+
+
+def _read_mini_sectors(mini_stream: bytes, chain: Sequence[int]) -> bytes:
+    return b"".join(mini_stream[sector * _MINI_SECTOR_SIZE : (sector + 1) * _MINI_SECTOR_SIZE] for sector in chain)
 
 
 def _read_sector_numbers(data: bytes, sector: int, size: int) -> tuple[int, ...]:

@@ -26,7 +26,8 @@ _SS = f"{{{NAMESPACE}}}"
 def read_spreadsheetml(data: bytes, sheet: str | None = None) -> tuple[list[Row], str, tuple[str, ...]]:
     """Read an Excel 2003 XML workbook and return (rows, sheet name, all sheet names).
 
-    This is the format of AssoConnect's « Excel 97 » export.
+    This is the format of AssoConnect's « Excel 97 » export. Raises ``UnreadableFileError`` if the file is damaged or
+    unsafe, or has no such ``sheet``.
     """
     from defusedxml.common import DefusedXmlException
     from defusedxml.ElementTree import iterparse
@@ -36,6 +37,7 @@ def read_spreadsheetml(data: bytes, sheet: str | None = None) -> tuple[list[Row]
     rows: list[Row] = []
     line = 0
     cell_count = 0
+
     try:
         for event, element in iterparse(io.BytesIO(data), events=("start", "end"), forbid_dtd=True):
             if event == "start":
@@ -61,12 +63,12 @@ def read_spreadsheetml(data: bytes, sheet: str | None = None) -> tuple[list[Row]
         ) from None
     except (ParseError, ValueError, LookupError):
         raise build_damaged_workbook_error() from None
+
     if sheet is not None and sheet not in names:
         raise build_unknown_worksheet_error(sheet, names)
-    name = (
-        sheet or choose_worksheet({name: (rows, len(rows)) for name, rows in sheets.items()}) or next(iter(names), "")
-    )
-    return sheets.get(name, []), name, tuple(names)
+    if not sheet:
+        sheet = choose_worksheet({name: (rows, len(rows)) for name, rows in sheets.items()}) or next(iter(names), "")
+    return sheets.get(sheet, []), sheet, tuple(names)
 
 
 def _read_index(element: Element, default: int) -> int:

@@ -31,16 +31,23 @@ _PLAIN = MarkdownRun("")
 # Control characters, and those that Qt uses for pictures and frames.
 _UNPRINTABLE = re.compile("[\x00-\x08\x0e-\x1f\x7f-\x9f\xad\u200b\ufdd0\ufdd1\ufeff\ufffc\ufffe\uffff]")
 # « o » and the private-use characters are Word's bullets; « o » is also a word, so it needs Word's tab.
-_TYPED_MARKER = re.compile(r"(?:[-–*•◦▪■●○·\uf0a7\uf0b7\uf0d8\uf0fc]|[o§](?=\t)|([1-9]\d?)[.)])\s+(?=\S)|•(?=\S)")
+_TYPED_MARKER = re.compile(
+    r"(?:[-–*•◦▪■●○·\uf0a7\uf0b7\uf0d8\uf0fc]|[o§](?=\t)|(?P<number>[1-9]\d?)[.)])\s+(?=\S)|•(?=\S)"
+)
+_EXTRA_INDENTS = {"o": 0.1, "§": 0.2, "\uf0a7": 0.2}  # by the bullets of Word's second and third levels
+_TAB_SIZE = 4
+_MIN_BOLD_WEIGHT = 600
 
 
 def read_pasted_text(text: str) -> list[MarkdownPart]:
     """Read plain text, one paragraph per line. Lines that start with « - », « • » or « 1. » are list items."""
-    lines = [line for line in _UNPRINTABLE.sub("", text).splitlines() if line.strip()]
-    return _convert_typed_lists(
-        (MarkdownLine(normalize_runs([MarkdownRun(line)])), len(line.expandtabs(4)) - len(line.expandtabs(4).lstrip()))
-        for line in lines
-    )
+    parts = []
+    for line in _UNPRINTABLE.sub("", text).splitlines():
+        if line.strip():
+            expanded = line.expandtabs(_TAB_SIZE)
+            margin = len(expanded) - len(expanded.lstrip())
+            parts.append((MarkdownLine(normalize_runs([MarkdownRun(line)])), margin))
+    return _convert_typed_lists(parts)
 
 
 def read_pasted_html(html: str) -> list[MarkdownPart]:
@@ -62,32 +69,32 @@ def _convert_typed_lists(parts: Iterable[tuple[MarkdownPart, float]]) -> list[Ma
             indents = []
             result.append(part)
             continue
+
         line = part
         match = None if part.heading or part.number is not None else _TYPED_MARKER.match(join_run_texts(part.runs))
         if match:
-            indent = margin + {"o": 0.1, "§": 0.2, "\uf0a7": 0.2}.get(
-                match[0][0], 0.0
-            )  # Word's second and third levels
+            indent = margin + _EXTRA_INDENTS.get(match.group()[0], 0.0)
             indents = [*(outer for outer in indents if outer < indent), indent]
             depth = min(len(indents) - 1, MAX_LIST_DEPTH)
-            line = MarkdownLine(_remove_prefix(part.runs, match.end()), 0, int(match[1] or BULLET), depth)
+            line = MarkdownLine(_remove_prefix(part.runs, match.end()), 0, int(match["number"] or BULLET), depth)
         else:
             indents = []
+
         result.append(line._replace(runs=tuple(run._replace(text=run.text.replace("\t", " ")) for run in line.runs)))
     return result
 
 
 def _remove_prefix(runs: Runs, length: int) -> Runs:
-    kept = []
+    shortened = []
     for run in runs:
-        kept.append(run._replace(text=run.text[max(0, length) :]))
+        shortened.append(run._replace(text=run.text[max(0, length) :]))
         length -= len(run.text)
-    return normalize_runs(kept)
+    return normalize_runs(shortened)
 
 
 def _read_number(text: str | None, default: int) -> int:
     match = re.match(r"\d{1,6}", (text or "").strip())
-    return int(match[0]) if match else default
+    return int(match.group()) if match else default
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -145,12 +152,14 @@ class _PastedHtmlReader(HTMLParser):
             if tag == "br" and not self._open[-1].is_hidden:
                 self._runs.append(self._open[-1].style._replace(text=LINE_BREAK))
             return
+
         attributes = {name: value or "" for name, value in attrs}
         css = dict(re.findall(r"([\w-]+)\s*:\s*([^;]*[^;\s])", attributes.get("style", "").lower()))
         if tag in _BLOCKS or tag in _TABLE_TAGS:
             self._end_line()
         if tag == self._open[-1].tag and tag in ("p", "li", "td", "th"):  # their end tags are optional
             self._close_from(len(self._open) - 1)
+
         self._open.append(self._inherit(tag, attributes, css))
         if tag in ("ul", "ol"):
             self._next_numbers.append(max(1, _read_number(attributes.get("start"), 1)) if tag == "ol" else BULLET)
@@ -178,6 +187,7 @@ class _PastedHtmlReader(HTMLParser):
             self._marker += text
         elif not element.is_hidden:
             if element.keeps_spaces:
+                # The added full stop keeps a final line break, which ``splitlines`` would drop.
                 text = LINE_BREAK.join(f"{text}.".splitlines())[:-1]
             else:
                 text = re.sub(r"[ \t\r\n\f\v\u2029]+", " ", text)
@@ -188,38 +198,36 @@ class _PastedHtmlReader(HTMLParser):
 
     def _inherit(self, tag: str, attributes: dict[str, str], css: dict[str, str]) -> _OpenElement:
         outer = self._open[-1]
-        weight = css.get("font-weight")
-        slant = css.get("font-style")
-        is_bold = outer.style.is_bold or tag in ("b", "strong")
-        style = MarkdownRun(
-            "",
-            weight.startswith("bold") or _read_number(weight, 0) >= 600 if weight else is_bold,
-            slant != "normal" if slant else outer.style.is_italic or tag in ("i", "em"),
-            link=clean_link(attributes.get("href", "")) if tag == "a" else outer.style.link,
-        )
         element = replace(
             outer,
             tag=tag,
-            style=style,
+            style=_inherit_style(outer.style, tag, attributes, css),
             heading=_HEADINGS.get(tag, 1 if attributes.get("class") == "MsoTitle" else outer.heading),
             is_hidden=outer.is_hidden or tag in _HIDDEN or css.get("display") == "none",
             is_marker=outer.is_marker or tag == "marker" or css.get("mso-list") == "ignore",
             is_right=_asks_right_alignment(css, attributes, by_default=outer.is_right),
             keeps_spaces=tag == "pre" or (outer.keeps_spaces and tag not in _BLOCKS),
         )
+
         if tag not in _BLOCKS:
             return element
-        level = re.search(r"level(\d)", css.get("mso-list", ""))
-        margin = re.match(r"\d+(\.\d+)?", css.get("margin-left", ""))
-        return replace(element, word_level=int(level[1]) if level else 0, indent=float(margin[0]) if margin else 0.0)
+
+        level = re.search(r"level(?P<number>\d)", css.get("mso-list", ""))
+        margin = re.match(r"\d+(?:\.\d+)?", css.get("margin-left", ""))
+        return replace(
+            element, word_level=int(level["number"]) if level else 0, indent=float(margin.group()) if margin else 0.0
+        )
 
     def _count_tables(self) -> int:
         return sum(element.tag == "table" for element in self._open)
 
     def _begin_item(self, attributes: dict[str, str]) -> None:
         numbers = self._next_numbers or [BULLET]
-        number = numbers[-1] and max(1, _read_number(attributes.get("value"), numbers[-1]))
-        numbers[-1] = number and number + 1
+        number = BULLET
+        if numbers[-1] != BULLET:
+            number = max(1, _read_number(attributes.get("value"), numbers[-1]))
+            numbers[-1] = number + 1
+
         # Online word processors give the level in an attribute instead of nesting their lists.
         level = _read_number(attributes.get("data-aria-level") or attributes.get("aria-level"), len(numbers))
         self._item = (number, max(level, 1) - 1)
@@ -256,26 +264,25 @@ class _PastedHtmlReader(HTMLParser):
         self._marker = ""
         if not runs:
             return
+
         number, depth = self._item or (None, 0)
         is_continued = self._item is None and any(outer.tag == "li" for outer in self._open)
         self._item = None
+
         if element.heading:
-            if number:
-                label = f"{number}."
-            elif any(map(str.isalnum, marker)):
-                label = marker
-            else:
-                label = ""
-            plain = (run._replace(is_bold=False) for run in (MarkdownRun(f"{label} "), *runs))
-            line = MarkdownLine(normalize_runs(plain), element.heading)
+            line = _build_heading(runs, element.heading, number, marker)
         elif marker and number is None:
             line = _build_word_item(marker, runs, max(element.word_level, 1) - 1)
         else:
             line = MarkdownLine(runs, 0, number, min(depth, MAX_LIST_DEPTH))
+
         if self._cell is not None:
             self._cell.lines.append((line, element.indent))
             self._cell.is_right = element.is_right
-        elif is_continued and self.parts and isinstance(last := self.parts[-1][0], MarkdownLine) and not line.heading:
+            return
+
+        last, _margin = self.parts[-1] if self.parts else (None, 0.0)
+        if is_continued and isinstance(last, MarkdownLine) and not line.heading:
             self.parts[-1] = (last._replace(runs=normalize_runs((*last.runs, MarkdownRun(LINE_BREAK), *runs))), 0.0)
         else:
             self.parts.append((line, element.indent))
@@ -286,6 +293,7 @@ class _PastedHtmlReader(HTMLParser):
         self._cells = {}
         self._cell = None
         self._row = -1
+
         width = max((column + 1 for _row, column in cells), default=0)
         rows = [[cells.get((row, column), _PastedCell()) for column in range(width)] for row in range(row_count)]
         if width == 1:  # a frame around text, as in e-mails, or a single cell of a spreadsheet
@@ -296,6 +304,32 @@ class _PastedHtmlReader(HTMLParser):
             self.parts.append((MarkdownTable(texts, right), 0.0))
 
 
+def _inherit_style(outer: MarkdownRun, tag: str, attributes: dict[str, str], css: dict[str, str]) -> MarkdownRun:
+    """Return the style of an element's text: from its CSS, or else from its tag and the style around it."""
+    is_bold = outer.is_bold or tag in ("b", "strong")
+    if weight := css.get("font-weight"):
+        is_bold = weight.startswith("bold") or _read_number(weight, 0) >= _MIN_BOLD_WEIGHT
+
+    is_italic = outer.is_italic or tag in ("i", "em")
+    if slant := css.get("font-style"):
+        is_italic = slant != "normal"
+
+    link = clean_link(attributes.get("href", "")) if tag == "a" else outer.link
+    return MarkdownRun("", is_bold, is_italic, link=link)
+
+
+def _build_heading(runs: Runs, level: int, number: int | None, marker: str) -> MarkdownLine:
+    """Build a heading without bold, keeping its number or its marker, other than a bullet, as text."""
+    if number:
+        label = f"{number}."
+    elif any(map(str.isalnum, marker)):
+        label = marker
+    else:
+        label = ""
+    plain = (run._replace(is_bold=False) for run in (MarkdownRun(f"{label} "), *runs))
+    return MarkdownLine(normalize_runs(plain), level)
+
+
 def _is_right_aligned(column: Sequence[_PastedCell]) -> bool:
     return {cell.is_right for cell in column if cell.lines} == {True}
 
@@ -303,8 +337,8 @@ def _is_right_aligned(column: Sequence[_PastedCell]) -> bool:
 def _build_word_item(marker: str, runs: Runs, depth: int) -> MarkdownLine:
     """Build the item that Word wrote as a paragraph. Markers such as « a) » or « 2.1 » stay in its text."""
     depth = min(depth, MAX_LIST_DEPTH)
-    if match := re.fullmatch(r"([1-9]\d{0,5})[.)°/-]?", marker):
-        return MarkdownLine(runs, 0, int(match[1]), depth)
+    if match := re.fullmatch(r"(?P<number>[1-9]\d{0,5})[.)°/-]?", marker):
+        return MarkdownLine(runs, 0, int(match["number"]), depth)
     if len(marker) == 1:
         return MarkdownLine(runs, 0, BULLET, depth)
     return MarkdownLine(normalize_runs((MarkdownRun(f"{marker} "), *runs)), 0, BULLET if depth else None, depth)

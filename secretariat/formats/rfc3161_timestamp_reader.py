@@ -12,12 +12,18 @@ _TST_INFO = bytes.fromhex("2a864886f70d0109100104")
 def read_stamp(data: bytes) -> str | None:
     """Return the SHA-256 digest of a time stamp response (RFC 3161, 2.4.2) in hexadecimal; None for other data."""
     try:
-        ((_tag, answer),) = _parse_der(data)
-        _status, (_tag, token) = _parse_der(answer)
-        signed = _parse_der(_parse_der(_parse_der(token)[1][1])[0][1])
-        (_tag, kind), (_tag, wrapped) = _parse_der(signed[2][1])
-        _version, _policy, (_tag, imprint), *_rest = _parse_der(_parse_der(_parse_der(wrapped)[0][1])[0][1])
-        (_tag, algorithm), (_tag, digest) = _parse_der(imprint)
+        (response,) = _parse_der(data)
+        _status, token = _parse_der(response)
+        _token_type, explicit_content, *_rest = _parse_der(token)
+        signed_data, *_rest = _parse_der(explicit_content)
+
+        _version, _digest_algorithms, content_info, *_rest = _parse_der(signed_data)
+        kind, explicit_octets = _parse_der(content_info)
+        octets, *_rest = _parse_der(explicit_octets)
+        stamp_info, *_rest = _parse_der(octets)
+
+        _version, _policy, imprint, *_rest = _parse_der(stamp_info)
+        algorithm, digest = _parse_der(imprint)
     except (ValueError, IndexError):
         return None
     if kind != _TST_INFO or not algorithm.startswith(_SHA256):
@@ -25,20 +31,19 @@ def read_stamp(data: bytes) -> str | None:
     return digest.hex()
 
 
-def _parse_der(data: bytes) -> list[tuple[int, bytes]]:
-    """Return the consecutive (tag, value) pairs of DER data. Raises ``ValueError`` or ``IndexError``."""
+def _parse_der(data: bytes) -> list[bytes]:
+    """Return the consecutive values of DER data, without their tags. Raises ``ValueError`` or ``IndexError``."""
     fields = []
     offset = 0
     while offset < len(data):
-        tag = data[offset]
-        size = data[offset + 1]
-        offset = offset + 2
-        if size & 0x80:
+        size = data[offset + 1]  # after the tag
+        offset += 2
+        if size & 0x80:  # the long form: the other bits count the bytes of the size
             size_end = offset + (size & 0x7F)
             size = int.from_bytes(data[offset:size_end])
             offset = size_end
         if offset + size > len(data):
             raise ValueError("cut short")
-        fields.append((tag, data[offset : offset + size]))
+        fields.append(data[offset : offset + size])
         offset += size
     return fields

@@ -1,7 +1,5 @@
 """Match each column of a table with a field, from its header, its neighbours and its cells (decision 078)."""
 
-_MAX_TECHNICAL_HEADER_WORDS = 4
-
 from __future__ import annotations
 
 from collections import defaultdict
@@ -22,6 +20,8 @@ from secretariat.importing.headers import (
     split_shared_affixes,
 )
 from secretariat.importing.subjects import assign_subjects
+
+_MAX_TECHNICAL_HEADER_WORDS = 4
 
 
 def match_columns(
