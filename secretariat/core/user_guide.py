@@ -13,13 +13,18 @@ from secretariat.core.search_query import QueryTerm, SearchQuery
 from secretariat.core.search_words import tokenize
 
 PICTURE_SCALE = 1.5  # pixels of a picture's file per pixel of the screen that it shows
-PASSAGE = re.compile(r"<!-- (\w+) -->(.*?)<!-- /\1 -->", re.DOTALL)
-LINK = re.compile(r"(?<!!)\[([^\]]*)\]\(([^)]*)\)")
-PICTURE = re.compile(r"!\[([^\]]*)\]\(([^)]*)\)")
-_FRONT_MATTER = re.compile(r"\A---\n(.*?)^---\n", re.DOTALL | re.MULTILINE)
-_LONE_MARKER = re.compile(r"^ *(<!-- /?\w+ -->) *\n", re.MULTILINE)
-_WHOLE_LINE_PASSAGE = re.compile(r"^( *)(<!-- (\w+) -->)((?:(?!<!-- /\3).)*)(<!-- /\3 -->) *\n", re.MULTILINE)
+PASSAGE = re.compile(r"<!-- (?P<name>\w+) -->(?P<content>.*?)<!-- /(?P=name) -->", re.DOTALL)
+LINK = re.compile(r"(?<!!)\[(?P<text>[^\]]*)\]\((?P<target>[^)]*)\)")
+PICTURE = re.compile(r"!\[(?P<caption>[^\]]*)\]\((?P<source>[^)]*)\)")
+_FRONT_MATTER = re.compile(r"\A---\n(?P<fields>.*?)^---\n", re.DOTALL | re.MULTILINE)
+_LONE_MARKER = re.compile(r"^ *(?P<marker><!-- /?\w+ -->) *\n", re.MULTILINE)
+_WHOLE_LINE_PASSAGE = re.compile(
+    r"^(?P<indent> *)(?P<opening><!-- (?P<name>\w+) -->)"
+    r"(?P<content>(?:(?!<!-- /(?P=name)).)*)(?P<closing><!-- /(?P=name) -->) *\n",
+    re.MULTILINE,
+)
 _INDEX_LINE = re.compile(r"^## (?P<part>.+)|^- \[(?P<title>.+)\]\((?P<name>.+)\.md\)", re.MULTILINE)
+# What a word is worth in a search, by where it stands.
 _IN_TITLE = 9
 _IN_KEYWORDS = 4
 _IN_TEXT = 1
@@ -53,13 +58,16 @@ class GuidePage:
     @cached_property
     def word_weights(self) -> dict[str, int]:
         """Return ``name_weights`` and the words of its text."""
-        return dict.fromkeys(tokenize(LINK.sub(r"\1", PICTURE.sub("", self.text))), _IN_TEXT) | self.name_weights
+        plain_text = LINK.sub(r"\g<text>", PICTURE.sub("", self.text))
+        return dict.fromkeys(tokenize(plain_text), _IN_TEXT) | self.name_weights
 
     @property
     def summary(self) -> str:
         """Return its first sentence, as plain text."""
-        paragraph = self.text.partition("\n")[2].strip().partition("\n\n")[0]
-        return re.split(r"(?<=\D\.)\s", LINK.sub(r"\1", paragraph).replace("*", ""))[0]
+        _title, _newline, body = self.text.partition("\n")
+        first_paragraph = body.strip().partition("\n\n")[0]
+        plain_text = LINK.sub(r"\g<text>", first_paragraph).replace("*", "")
+        return re.split(r"(?<=\D\.)\s", plain_text)[0]
 
 
 def list_index_entries() -> list[tuple[str, str, str]]:
@@ -87,7 +95,7 @@ def load_all_pages() -> dict[str, GuidePage]:
 
 def _parse_page(part: str, title: str, name: str, source: str) -> GuidePage:
     front_matter = _FRONT_MATTER.match(source)
-    fields = dict(re.findall(r"^(\w+): *(.*)", front_matter[1], re.MULTILINE)) if front_matter else {}
+    fields = dict(re.findall(r"^(\w+): *(.*)", front_matter["fields"], re.MULTILINE)) if front_matter else {}
     return GuidePage(
         name=name,
         title=title,
@@ -121,9 +129,11 @@ def load_guide(names: frozenset[str]) -> dict[str, GuidePage]:
 def filter_passages(text: str, names: Collection[str]) -> str:
     """Remove the markers, and what lies between ``<!-- bank -->`` and ``<!-- /bank -->`` unless it is named."""
     # A passage of whole lines takes its line ends with it: a blank line would cut a list or a table.
-    text = _WHOLE_LINE_PASSAGE.sub(r"\2\1\4\n\5", _LONE_MARKER.sub(r"\1", text))
-    while PASSAGE.search(text):
-        text = PASSAGE.sub(lambda passage: passage[2] if passage[1] in names else "", text)
+    text = _LONE_MARKER.sub(r"\g<marker>", text)
+    text = _WHOLE_LINE_PASSAGE.sub(r"\g<opening>\g<indent>\g<content>\n\g<closing>", text)
+
+    while PASSAGE.search(text):  # passages may be nested
+        text = PASSAGE.sub(lambda passage: passage["content"] if passage["name"] in names else "", text)
     return text
 
 
@@ -134,15 +144,16 @@ def search_guide(pages: Iterable[GuidePage], query: SearchQuery, *, reads_text: 
         reads_text: Whether to look beyond titles and keywords.
     """
     needed = [term for term in query.terms if not term.is_vague] or query.terms
-    matches = []
+    scores: dict[GuidePage, float] = {}
     for page in pages:
         weights = page.word_weights if reads_text else page.name_weights
         if needed and all(_weigh(term, weights) for term in needed):
-            matches.append((sum(_weigh(term, weights) for term in query.terms), page))
-    return [page for _score, page in sorted(matches, key=lambda match: (-match[0], len(match[1].title)))]
+            scores[page] = sum(_weigh(term, weights) for term in query.terms)
+    return sorted(scores, key=lambda page: (-scores[page], len(page.title)))
 
 
 def _weigh(term: QueryTerm, weights: dict[str, int]) -> float:
+    """Return what a term is worth in a page: as much as its weakest word, or a share of that for a synonym."""
     literal = min(
         max((weight for token, weight in weights.items() if word.matches(token)), default=0) for word in term.words
     )

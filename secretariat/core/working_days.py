@@ -15,17 +15,19 @@ _AFTER_EASTER = (1, 39, 50)
 
 @lru_cache(maxsize=64)
 def compute_public_holidays(territory: Territory, year: int) -> frozenset[date]:
-    """Return a year's public holidays, including 24 September in New Caledonia.
+    """Return a calendar year's public holidays, including 24 September in New Caledonia.
 
     Excludes the extra holidays of Alsace-Moselle.
     """
     fixed = (*_HOLIDAYS, (9, 24)) if territory == "caledonie" else _HOLIDAYS
-    sunday = _compute_easter(year)
-    return frozenset((*(date(year, *day) for day in fixed), *(sunday + timedelta(days=n) for n in _AFTER_EASTER)))
+    easter = _compute_easter(year)
+    fixed_days = [date(year, month, day) for month, day in fixed]
+    movable_days = [easter + timedelta(days=days) for days in _AFTER_EASTER]
+    return frozenset(fixed_days + movable_days)
 
 
 def compute_local_holidays(postcode: str, year: int) -> dict[date, str]:
-    """Return the names of the two extra Alsace-Moselle holidays by date; empty for other postcodes."""
+    """Return, by date, the names of Alsace-Moselle's two extra holidays in a calendar year; empty elsewhere."""
     if len(postcode) != 5 or postcode[:2] not in ("57", "67", "68"):
         return {}
     return {_compute_easter(year) - timedelta(days=2): _("Good Friday"), date(year, 12, 26): _("Saint Stephen's Day")}

@@ -41,12 +41,15 @@ class Settings:
     def remember_file(self, target: str) -> None:
         """Make a file or server URL the most recently opened one."""
         self.last_file = target
-        self.recent_files = [target, *[other for other in self.recent_files if other != target]][:RECENT_FILES]
+        others = [other for other in self.recent_files if other != target]
+        self.recent_files = [target, *others][:RECENT_FILES]
 
     def choose_startup_target(self, requested: str | None = None) -> str:
         """Return the file or URL to open at startup: the requested one, else the last one, else an empty string."""
+        if requested:
+            return requested
         last = self.last_file if self.open_last else ""
-        return requested or (last if "://" in last or os.path.exists(last) else "")
+        return last if "://" in last or os.path.exists(last) else ""
 
     def save(self, file: Path | None = None) -> None:
         """Write the settings file, ignoring write failures."""
@@ -64,7 +67,6 @@ class Settings:
             replace_file(temporary, target)
         except OSError:
             logger.info("the settings were not saved", exc_info=True)
-            return
 
 
 def load_settings(file: Path | None = None) -> Settings:
@@ -72,18 +74,21 @@ def load_settings(file: Path | None = None) -> Settings:
     source = file or settings_file()
     try:
         content = source.read_text(encoding="utf-8")
-        stored = tomllib.loads(stripped := extract_passwords(content))
+        without_passwords = extract_passwords(content)
+        stored = tomllib.loads(without_passwords)
     except PermissionError:  # another instance may be writing the file
         return Settings()
     except (OSError, ValueError):
         settings = Settings()
         settings.save(source)  # persist the workstation id from the first start
         return settings
+
     settings = Settings()
     for setting in fields(Settings):
         value = stored.get(setting.name)
         if value is not None and isinstance(value, type(getattr(settings, setting.name))):
             setattr(settings, setting.name, value)
-    if stripped != content:
+
+    if without_passwords != content:
         settings.save(source)
     return settings

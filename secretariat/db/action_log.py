@@ -40,9 +40,11 @@ class LoggedAction(NamedTuple):
     def from_values(cls, values: list[Any], key: EncryptionKey | None) -> LoggedAction:
         """Build a line from an item of ``read_action_values``."""
         details = base64.b64encode(encrypt_bytes(json.dumps(values).encode(), key)).decode()
-        return cls((values[0], values[1], values[2]), bool(values[5]), details)
+        entry_id, at, workstation, _actor, _kind, message, *_rest = values
+        return cls(JournalEntryKey(entry_id, at, workstation), bool(message), details)
 
     def read_values(self) -> list[Any]:
+        """Return the item of ``read_action_values``, or a placeholder if the details are gone or unreadable."""
         with suppress(ValueError, KeyRequiredError):
             return list(json.loads(decrypt_bytes(base64.b64decode(self.details))))
         return [*self.key, "", "do", _UNKNOWN_ACTION if self.is_labelled else "", "{}", []]
@@ -58,11 +60,13 @@ def read_log(log: Path) -> tuple[str, list[LoggedAction]]:
         file = str(json.loads(header))
     except (OSError, ValueError):
         return "", []
+
     actions = {}
     for line in lines:
         with suppress(ValueError, TypeError):
-            key, is_labelled, details = json.loads(line)
-            actions[tuple(key)] = LoggedAction(tuple(key), is_labelled, details)
+            key_values, is_labelled, details = json.loads(line)
+            key = JournalEntryKey(*key_values)
+            actions[key] = LoggedAction(key, is_labelled, details)
     return file, sorted(actions.values())
 
 

@@ -11,7 +11,7 @@ import zlib
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from hashlib import blake2b
 from importlib import import_module
-from typing import Any
+from typing import Any, NamedTuple
 
 from sqlalchemy import Select, bindparam, delete, func, select, update
 from sqlalchemy.orm import Session
@@ -25,11 +25,12 @@ _WINDOW = 32_768  # size of the zlib window
 _FAST_COMPRESSION = 1
 _MAX_CACHED = 64
 _SMALL_PIECE_SIZE = 1 << 18
-_STREAM = re.compile(rb"/Length (\d+)\b[^>]*>>\s*stream\r?\n")
+_DIGEST_SIZE = 32
+_STREAM = re.compile(rb"/Length (?P<size>\d+)\b[^>]*>>\s*stream\r?\n")
 # The first byte of a packed piece says how it is stored.
 _PLAIN = b"p"
 _ZIPPED = b"z"
-_DELTA = b"l"
+_DELTA = b"l"  # followed by the digest of the piece that serves as dictionary
 
 _CONTENTS = select(attachment.c.digest, attachment.c.content).where(
     attachment.c.digest.in_(bindparam("digests", expanding=True))
@@ -41,13 +42,23 @@ BlobManifest = list[Any]
 """The digest of a content's unique part, then the offset in it and the digest of each large piece."""
 
 
+class _Dictionary(NamedTuple):
+    """Hold the digest of a piece and a compressor primed with it, to compress similar pieces."""
+
+    digest: str
+    compressor: Any
+
+    @classmethod
+    def from_piece(cls, digest: str, piece: bytes) -> _Dictionary:
+        return cls(digest, zlib.compressobj(_FAST_COMPRESSION, zdict=piece[-_WINDOW:]))
+
+
 class BlobPacker:
     """Split contents into deduplicated, compressed pieces."""
 
     def __init__(self) -> None:
         self._packed_digests: set[str] = set()
-        # by kind: (digest, compressor primed with that piece)
-        self._dictionaries: dict[str, tuple[str, Any]] = {}
+        self._dictionaries: dict[str, _Dictionary] = {}  # by similarity key
         self._last_by_size: dict[int, tuple[bytes, str]] = {}  # comparing is cheaper than hashing
 
     def pack(self, content: bytes, similarity_key: str) -> tuple[BlobManifest, dict[str, tuple[int, bytes]]]:
@@ -64,26 +75,27 @@ class BlobPacker:
             pieces += [len(remainder), self._add_piece(content[begin:stop], new_pieces)]
             end = stop
         remainder += content[end:]
+
+        unique_part = bytes(remainder)
         dictionary = self._dictionaries.get(similarity_key)
-        digest = self._add_piece(bytes(remainder), new_pieces, dictionary)
+        digest = self._add_piece(unique_part, new_pieces, dictionary)
         if dictionary is None:
-            self._dictionaries[similarity_key] = (
-                digest,
-                zlib.compressobj(_FAST_COMPRESSION, zdict=bytes(remainder[-_WINDOW:])),
-            )
+            self._dictionaries[similarity_key] = _Dictionary.from_piece(digest, unique_part)
         return [digest, *pieces], new_pieces
 
     def _add_piece(
-        self, piece: bytes, new_pieces: dict[str, tuple[int, bytes]], dictionary: tuple[str, Any] | None = None
+        self, piece: bytes, new_pieces: dict[str, tuple[int, bytes]], dictionary: _Dictionary | None = None
     ) -> str:
         last, digest = self._last_by_size.get(len(piece), (None, ""))
         if piece == last:
             return digest
+
         digest = _compute_digest(piece)
         if len(self._last_by_size) >= _MAX_CACHED:
             self._last_by_size.clear()
         if len(piece) <= _SMALL_PIECE_SIZE or digest in self._packed_digests:
             self._last_by_size[len(piece)] = piece, digest
+
         if digest not in self._packed_digests:
             self._packed_digests.add(digest)
             new_pieces[digest] = len(piece), _compress(piece, dictionary)
@@ -92,21 +104,24 @@ class BlobPacker:
 
 def _compute_digest(piece: bytes) -> str:
     """Hash with BLAKE2b, so that pieces never collide with whole attachments in the same table."""
-    return blake2b(piece, digest_size=32).hexdigest()
+    return blake2b(piece, digest_size=_DIGEST_SIZE).hexdigest()
 
 
 def _iter_large_streams(content: bytes) -> Iterator[tuple[int, int]]:
     end = 0
     for match in _STREAM.finditer(content):
-        if match.start() >= end and (size := int(match[1])) >= _MIN_STREAM_SIZE:
+        if match.start() < end:  # inside the previous stream
+            continue
+        size = int(match["size"])
+        if size >= _MIN_STREAM_SIZE:
             end = min(match.end() + size, len(content))
             yield match.end(), end
 
 
-def _compress(piece: bytes, dictionary: tuple[str, Any] | None) -> bytes:
+def _compress(piece: bytes, dictionary: _Dictionary | None) -> bytes:
     if dictionary is not None:
-        compressor = dictionary[1].copy()
-        return _DELTA + bytes.fromhex(dictionary[0]) + compressor.compress(piece) + compressor.flush()
+        compressor = dictionary.compressor.copy()
+        return _DELTA + bytes.fromhex(dictionary.digest) + compressor.compress(piece) + compressor.flush()
     zipped = zlib.compress(piece)
     return _ZIPPED + zipped if len(zipped) < len(piece) else _PLAIN + piece
 
@@ -126,19 +141,20 @@ def delete_unused_blob_pieces(session: Session, manifests: Iterable[Sequence[Any
     """Delete the pieces that none of the manifests uses, recompressing those that depended on them."""
     used = _collect_digests(list(manifests))
     column = attachment.c
-    heads = select(column.digest, func.substr(column.content, 1, 33)).where(column.file_name == "")
+    heads = select(column.digest, func.substr(column.content, 1, 1 + _DIGEST_SIZE)).where(column.file_name == "")
     base_digests = {
         digest: bytes(head[1:]).hex() if head[:1] == _DELTA else "" for digest, head in session.execute(heads)
     }
     unused = base_digests.keys() - used
-    dictionaries: dict[str, tuple[str, Any]] = {}
+
+    # Of the pieces that lose the same dictionary, the first becomes the dictionary of the others.
+    dictionaries: dict[str, _Dictionary] = {}
     for digest in sorted(key for key in base_digests.keys() & used if base_digests[key] in unused):
         piece = _load_required_pieces(session, [digest])[digest]
         packed = _compress(piece, dictionaries.get(base_digests[digest]))
-        dictionaries.setdefault(
-            base_digests[digest], (digest, zlib.compressobj(_FAST_COMPRESSION, zdict=piece[-_WINDOW:]))
-        )
+        dictionaries.setdefault(base_digests[digest], _Dictionary.from_piece(digest, piece))
         session.execute(update(attachment).where(column.digest == digest).values(content=packed))
+
     if parameters := [{"gone": key} for key in unused]:
         session.execute(delete(attachment).where(column.digest == bindparam("gone")), parameters)
     _piece_cache.clear()
@@ -163,11 +179,14 @@ def _collect_digests(manifests: Sequence[Sequence[Any]]) -> set[str]:
     return {digest for pieces in manifests for digest in pieces[::2]}
 
 
-def _assemble(pieces: Sequence[Any], by_digest: Mapping[str, bytes]) -> bytes:
-    remainder = by_digest[pieces[0]]
+def _assemble(manifest: Sequence[Any], by_digest: Mapping[str, bytes]) -> bytes:
+    remainder = by_digest[manifest[0]]
+    offsets = manifest[1::2]
+    digests = manifest[2::2]
+
     parts = []
     end = 0
-    for offset, digest in zip(pieces[1::2], pieces[2::2], strict=True):
+    for offset, digest in zip(offsets, digests, strict=True):
         parts += [remainder[end:offset], by_digest[digest]]
         end = offset
     return b"".join([*parts, remainder[end:]])
@@ -184,13 +203,15 @@ def _load_pieces(session: Session, digests: Collection[str], query: Select[Any])
     missing = [digest for digest in digests if digest not in by_digest]
     if not missing:
         return by_digest
+
     for digest, packed in session.connection().execute(query, {"digests": missing}).all():
         kind = packed[:1]
         rest = packed[1:]
         if kind == _DELTA:
-            (dictionary,) = _load_required_pieces(session, [rest[:32].hex()]).values()
-            by_digest[digest] = zlib.decompressobj(zdict=dictionary[-_WINDOW:]).decompress(rest[32:])
+            (dictionary,) = _load_required_pieces(session, [rest[:_DIGEST_SIZE].hex()]).values()
+            by_digest[digest] = zlib.decompressobj(zdict=dictionary[-_WINDOW:]).decompress(rest[_DIGEST_SIZE:])
             continue
+
         by_digest[digest] = zlib.decompress(rest) if kind == _ZIPPED else bytes(rest)
         if len(by_digest[digest]) <= _SMALL_PIECE_SIZE:
             if len(_piece_cache) >= _MAX_CACHED:

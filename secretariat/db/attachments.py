@@ -82,7 +82,10 @@ def read_attachment_file(path: Path, progress: Progress | None = None) -> bytes:
 
 
 def store_attachment(session: Session, content: bytes, *, file_name: str, media_type: str) -> str:
-    """Store content unless it is already stored, and return its SHA-256 digest in hexadecimal."""
+    """Store content unless it is already stored, and return its SHA-256 digest in hexadecimal.
+
+    Raises ``EmptyAttachmentError`` or ``AttachmentTooLargeError``.
+    """
     check_attachment_size(content, file_name)
     digest = hashlib.sha256(content).hexdigest()
     if session.scalar(select(attachment.c.digest).where(attachment.c.digest == digest)) is None:

@@ -9,8 +9,8 @@ import os
 import re
 import shutil
 import sqlite3
-from collections.abc import Collection, Iterable, Iterator
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Collection, Iterable, Iterator
+from dataclasses import dataclass
 from datetime import datetime, timedelta
 from pathlib import Path
 from typing import Any
@@ -49,8 +49,8 @@ _UPGRADE_BACKUP_LIFETIME = timedelta(days=365)
 BACKUP_TIME_FORMAT = "%Y-%m-%d_%H-%M-%S"
 BEFORE_RESTORING = "avant-restauration"
 BEFORE_REPAIR = "abîmé"
-_REPLACED_FILE_NAME = re.compile(rf"(.+)-(?:{BEFORE_RESTORING}|{BEFORE_REPAIR})-\d.*")
-_LEGACY_FOLDER_NAME = re.compile(r"(.+)-[0-9a-f]{8}")  # named after the path of the file
+_REPLACED_FILE_NAME = re.compile(rf"(?P<stem>.+)-(?:{BEFORE_RESTORING}|{BEFORE_REPAIR})-\d.*")
+_LEGACY_FOLDER_NAME = re.compile(r"(?P<stem>.+)-[0-9a-f]{8}")  # named after the path of the file
 _FOLDER_INFO_FILE = "about.json"  # cannot collide with a backup's name
 
 BackupSource = Path | ServerDatabase
@@ -132,9 +132,10 @@ def find_original_database(file: Path, known_paths: Collection[str]) -> Path | N
     existing = [Path(path) for path in known_paths if os.path.exists(path)]
     if not os.path.exists(file) or any(path.samefile(file) for path in existing):
         return None
+
     replaced_match = _REPLACED_FILE_NAME.fullmatch(file.stem)
     for candidate in existing:
-        if replaced_match and candidate.stem == replaced_match[1]:
+        if replaced_match and candidate.stem == replaced_match["stem"]:
             return candidate
         with contextlib.suppress(sqlite3.Error, KeyRequiredError):
             if is_earlier_copy(candidate, file):
@@ -177,13 +178,17 @@ def find_source_folder(parent: Path, source: BackupSource) -> Path:
 
 def _guess_folder_of_damaged(home: Path, file: Path) -> Path:
     fingerprints = scan_file_fingerprints(file)
-    by_folder = {
-        folder: scan_file_fingerprints(newest[0].path) if (newest := list_folder_backups(folder)) else set()
-        for folder in home.glob("*")
-    }
+    by_folder = {}
+    for folder in home.glob("*"):
+        backups = list_folder_backups(folder)
+        by_folder[folder] = scan_file_fingerprints(backups[0].path) if backups else set()
+
+    # The folder whose newest backup shares most with the file wins. The path counts only if the bytes cannot decide.
     for folder in sorted(by_folder, key=lambda candidate: len(by_folder[candidate] & fingerprints), reverse=True):
-        is_comparable = fingerprints and by_folder[folder]
-        if by_folder[folder] & fingerprints or (not is_comparable and str(file) in _list_source_paths(folder)):
+        if by_folder[folder] & fingerprints:
+            return folder
+        is_comparable = bool(fingerprints and by_folder[folder])
+        if not is_comparable and str(file) in _list_source_paths(folder):
             return folder
     return home / file.stem
 
@@ -203,9 +208,9 @@ def read_backup_folder_info(folder: Path) -> dict[str, Any]:
 
 def _list_source_paths(folder: Path) -> set[str]:
     """Return the paths of the files that were backed up into a folder."""
-    return {read_backup_folder_info(folder).get("file", ""), *(backup.original for backup in _iter_backups(folder))} - {
-        ""
-    }
+    paths = {read_backup_folder_info(folder).get("file", "")}
+    paths.update(backup.original for backup in _iter_backups(folder))
+    return paths - {""}
 
 
 def find_other_database_files(file: Path) -> list[Path] | None:
@@ -237,14 +242,20 @@ def _migrate_legacy_folders(home: Path) -> None:
         for path in list(_iter_backup_files(folder)):
             # Damaged backups are not moved.
             with suppress_and_log("an old backup was not moved", OSError, sqlite3.Error, KeyRequiredError):
-                target = find_association_folder(home, read_association_identity(path), match[1])
-                target.mkdir(exist_ok=True)
-                if not (target / path.name).exists():
-                    for source in (path.with_suffix(".json"), path):
-                        if source.exists():
-                            source.replace(target / source.name)
+                target = find_association_folder(home, read_association_identity(path), match["stem"])
+                _move_backup(path, target)
         with contextlib.suppress(OSError):
             folder.rmdir()
+
+
+def _move_backup(path: Path, folder: Path) -> None:
+    """Move a backup and its metadata file into a folder, unless it already has a backup of that name."""
+    folder.mkdir(exist_ok=True)
+    if (folder / path.name).exists():
+        return
+    for source in (path.with_suffix(".json"), path):
+        if source.exists():
+            source.replace(folder / source.name)
 
 
 def make_backup(
@@ -264,9 +275,16 @@ def make_backup(
     original = original or str(file)
     folder = ensure_folder(find_backup_folder(file))
     update_backup_folder_info(folder, file=original)
-    target = _choose_backup_path(folder, now, may_replace=not is_before_upgrade)
-    new_backup = Backup(path=target, created_at=now, size=0, member_count=member_count, is_manual=is_manual)
-    new_backup = replace(new_backup, original=original, is_before_upgrade=is_before_upgrade)
+
+    new_backup = Backup(
+        path=_choose_backup_path(folder, now, may_replace=not is_before_upgrade),
+        created_at=now,
+        size=0,
+        member_count=member_count,
+        is_manual=is_manual,
+        is_before_upgrade=is_before_upgrade,
+        original=original,
+    )
     return write_backup(file, new_backup, read_file_key(file))
 
 
@@ -319,7 +337,8 @@ def _write_backup_metadata(backup: Backup, previous: Backup | None, content: sql
     if backup.collected_at is not None:
         notes["collected_at"] = backup.collected_at.isoformat()
     if previous is not None:
-        notes["generation"] = previous.generation + (0 if has_journal_entry(content, previous.last) else 1)
+        is_continuation = has_journal_entry(content, previous.last)
+        notes["generation"] = previous.generation if is_continuation else previous.generation + 1
     _write_json(backup.path.with_suffix(".json"), notes)
 
 
@@ -374,9 +393,12 @@ def _filter_same_history(file: Path, backups: list[Backup]) -> list[Backup]:
         is_same_path = backup.original in ("", str(file))
         try:
             with raw_connection(file) as connection:
-                entry = read_entry_key(connection, backup.last[0]) if backup.last else None
+                entry = read_entry_key(connection, backup.last.id) if backup.last else None
         except sqlite3.Error:
-            (matching if is_same_path else unsure).append(backup)
+            if is_same_path:
+                matching.append(backup)
+            else:
+                unsure.append(backup)
         else:
             if entry == backup.last or (entry is None and is_same_path):
                 matching.append(backup)
@@ -406,7 +428,7 @@ def list_folder_backups(folder: Path) -> list[Backup]:
     """Return the backups of a folder, latest journal entry first; the clock may be wrong, and only breaks ties."""
     return sorted(
         _iter_backups(folder),
-        key=lambda backup: (backup.generation, backup.last[0] if backup.last else 0, backup.created_at),
+        key=lambda backup: (backup.generation, backup.last.id if backup.last else 0, backup.created_at),
         reverse=True,
     )
 
@@ -429,14 +451,17 @@ def read_backup(path: Path) -> Backup:
     notes: dict[str, Any] = {}
     with contextlib.suppress(OSError, ValueError):
         notes = json.loads(path.with_suffix(".json").read_text(encoding="utf-8"))
-    last = notes.get("last")
-    created_at = (
-        datetime.fromisoformat(notes["at"]) if "at" in notes else datetime.strptime(path.stem, BACKUP_TIME_FORMAT)
-    )
+
+    if "at" in notes:
+        created_at = datetime.fromisoformat(notes["at"])
+    else:
+        created_at = datetime.strptime(path.stem, BACKUP_TIME_FORMAT)
+    if created_at.tzinfo is None:  # old backups used local time
+        created_at = created_at.astimezone()
+
     return Backup(
         path=path,
-        # old backups used local time
-        created_at=created_at if created_at.tzinfo is not None else created_at.astimezone(),
+        created_at=created_at,
         size=path.stat().st_size,
         member_count=int(notes.get("members", 0)),
         is_manual=bool(notes.get("is_by_hand")),
@@ -444,7 +469,7 @@ def read_backup(path: Path) -> Backup:
         collected_at=datetime.fromisoformat(notes["collected_at"]) if "collected_at" in notes else None,
         is_verified="last" in notes and not notes.get("is_damaged"),
         is_damaged=bool(notes.get("is_damaged")),
-        last=(int(last[0]), str(last[1]), str(last[2])) if last else None,
+        last=JournalEntryKey.from_json(notes.get("last")),
         original=str(notes.get("file", "")),
         generation=int(notes.get("generation", 0)),
     )
@@ -456,21 +481,20 @@ def select_retained_backups(stamps: Iterable[datetime]) -> set[datetime]:
     Only periods that have a backup count.
     """
     newest_first = sorted(stamps, reverse=True)
-    retained: set[datetime] = set()
-    for key, count in (
-        (lambda moment: (moment.date(),), DAILY_BACKUPS),
-        (lambda moment: moment.isocalendar()[:2], WEEKLY_BACKUPS),
-        (lambda moment: (moment.year, moment.month), MONTHLY_BACKUPS),
-    ):
-        seen: set[object] = set()
-        for stamp in newest_first:
-            period = key(stamp)
-            if period not in seen:
-                if len(seen) == count:
-                    break
-                seen.add(period)
-                retained.add(stamp)
-    return retained
+    daily = _keep_one_per_period(newest_first, DAILY_BACKUPS, lambda moment: moment.date())
+    weekly = _keep_one_per_period(newest_first, WEEKLY_BACKUPS, lambda moment: moment.isocalendar()[:2])
+    monthly = _keep_one_per_period(newest_first, MONTHLY_BACKUPS, lambda moment: (moment.year, moment.month))
+    return daily | weekly | monthly
+
+
+def _keep_one_per_period(
+    newest_first: list[datetime], count: int, get_period: Callable[[datetime], object]
+) -> set[datetime]:
+    """Return the newest time of each of the latest ``count`` periods."""
+    by_period: dict[object, datetime] = {}
+    for stamp in newest_first:
+        by_period.setdefault(get_period(stamp), stamp)
+    return set(list(by_period.values())[:count])
 
 
 def _prune(folder: Path, new_backup: Backup, content: sqlite3.Connection) -> None:
@@ -482,17 +506,19 @@ def _prune(folder: Path, new_backup: Backup, content: sqlite3.Connection) -> Non
     automatic = (backup for backup in _iter_backups(folder) if not (backup.is_manual or backup.is_damaged))
     earlier = [backup for backup in automatic if has_journal_entry(content, backup.last)]
     retained = select_retained_backups(backup.created_at for backup in earlier) | {new_backup.created_at}
+
     # Keep today's first backup of each hour, so that a recent mistake can be reverted.
     of_today = sorted(
         backup.created_at for backup in earlier if backup.created_at.date() == new_backup.created_at.date()
     )
     retained |= set({moment.hour: moment for moment in reversed(of_today)}.values())
+
     for backup in earlier:
         age = new_backup.created_at - (backup.collected_at or backup.created_at)
         if backup.is_before_upgrade and age < _UPGRADE_BACKUP_LIFETIME:
             continue
         if backup.created_at not in retained:
-            # open in another window on Windows; pruned next time
+            # On Windows, one that is open in another window stays until the next pruning.
             with suppress_and_log("an old backup was not deleted", PermissionError):
                 backup.path.unlink(missing_ok=True)
                 backup.path.with_suffix(".json").unlink(missing_ok=True)

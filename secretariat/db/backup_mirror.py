@@ -103,15 +103,19 @@ def list_mirrored_backups(file: BackupSource) -> list[Backup]:
 def sync_backup_mirror(file: BackupSource) -> Backup | None:
     """Copy the newest intact backup to the mirror and return the copy.
 
-    Returns None if the mirror is up to date or unavailable.
+    Returns None if the mirror is up to date or unavailable. Raises ``InfrastructureError`` if the copy fails.
     """
     folder = _find_mirror_folder(file)
     newest = next((backup for backup in list_backups(file) if backup.is_verified), None)
     if folder is None or newest is None:
         return None
+
     target = folder / newest.path.name
-    if target.exists() and (existing := read_backup(target)).last == newest.last and not existing.is_damaged:
-        return None
+    if target.exists():
+        existing = read_backup(target)
+        if existing.last == newest.last and not existing.is_damaged:
+            return None
+
     try:
         with mark_backup_on_damage(newest.path):
             copy = replace(newest, path=ensure_folder(folder) / target.name)
@@ -120,6 +124,7 @@ def sync_backup_mirror(file: BackupSource) -> Backup | None:
         return None  # made under a former key; the next backup is mirrored
     except InfrastructureError as error:
         raise InfrastructureError(_MIRROR_FAILED, place=folder.parent.name or folder.parent, reason=error) from error
+
     update_backup_folder_info(find_backup_folder(file), served=mirrored.created_at.isoformat())
     logger.info("copied the backup to its second folder")
     return mirrored

@@ -39,6 +39,8 @@ def restore_backup(source: Path, target: Path, *, now: datetime) -> Path | None:
     """Replace a database with a backup; return the path where the old file is kept, or None.
 
     An interruption leaves either the old file or the restored one. A protected file keeps its key.
+
+    Raises ``WrongFileError`` if the backup is damaged, or if the target holds another association.
     """
     check_different_files(source, target)
     check_no_other_writer(target)
@@ -46,6 +48,7 @@ def restore_backup(source: Path, target: Path, *, now: datetime) -> Path | None:
     with suppress_and_log("the file to replace cannot be identified", sqlite3.Error), readable_file(source) as readable:
         if target.exists() and are_different_associations(readable, target):
             raise WrongFileError(N_("“{name}” holds another association. Choose another name."), name=target.name)
+
     staged = register_temp_path(target.with_name(f"{target.stem}.restored.partial"))
     try:
         stage_backup(source, staged, read_file_key(target))
@@ -60,7 +63,7 @@ def restore_backup(source: Path, target: Path, *, now: datetime) -> Path | None:
 
 
 def stage_backup(backup: Path, staged: Path, key: EncryptionKey | None = None) -> None:
-    """Make a verified copy of a backup, under ``key`` or its own; a damaged one is marked, and refused."""
+    """Make a verified copy of a backup, under ``key`` or its own. Marks a damaged one and raises ``WrongFileError``."""
     try:
         with mark_backup_on_damage(backup), readable_file(backup) as readable:
             check_database_file(readable)
@@ -73,12 +76,15 @@ def swap_database_file(staged: Path, target: Path, label: str, now: datetime) ->
     """Replace a closed database file with a prepared one.
 
     The old file is kept beside it, named with ``label`` and the time. Returns that path, or None if there was no file.
+
+    Raises ``InfrastructureError`` on a disk error.
     """
     old_path: Path | None = None
     try:
         if target.exists():
             check_file_not_open(target)
             shutil.copymode(target, staged)  # preserve colleagues' access rights
+
             old_path = find_unused_path(
                 target.with_name(f"{target.stem}-{label}-{now.strftime(BACKUP_TIME_FORMAT)}{target.suffix}")
             )
@@ -86,6 +92,7 @@ def swap_database_file(staged: Path, target: Path, label: str, now: datetime) ->
             if Path(f"{target}-wal").exists():  # left by a file too damaged to checkpoint
                 os.replace(f"{target}-wal", f"{old_path}-wal")
             Path(f"{target}-shm").unlink(missing_ok=True)
+
         move_database_into_place(staged, target)
     except OSError as error:
         raise build_write_error(error, target) from error

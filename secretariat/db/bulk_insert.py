@@ -51,6 +51,8 @@ def iter_id_ranges(ids: Sequence[int], max_length: int) -> Iterable[tuple[int, i
     start = 0
     while start < len(ids):
         end = min(start + max_length, len(ids))
+
+        # Look for the first gap only if the ids of this stretch are not all consecutive.
         if ids[end - 1] - ids[start] != end - 1 - start:
             end = next(index for index in range(start + 1, end) if ids[index] != ids[index - 1] + 1)
         yield ids[start], ids[end - 1]

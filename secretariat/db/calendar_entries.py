@@ -50,6 +50,7 @@ def _load_premature_ids(store: Store) -> list[int]:
     follows_date = (entry.message_values == json.dumps(_VALUES)) | entry.message.in_(_FORMER_MESSAGES)
     is_recent = entry.id > select(func.max(entry.id) - _RECENT_COUNT).scalar_subquery()
     query = select(entry.id).where(is_recent, entry.at > latest, entry.kind == "do", entry.undone_by.is_(None))
+
     with store.read() as unit:
         premature = []
         for entry_id in unit.session.scalars(query.where(follows_date).order_by(entry.id.desc())).all():

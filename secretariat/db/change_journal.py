@@ -75,6 +75,9 @@ ENDED_BY_UPGRADE = '["upgrade", {}]'
 """The ``counter`` of an entry that could be undone until a migration."""
 
 _COMPRESSION_THRESHOLD = 512
+# The first byte of packed values says how they are stored.
+_ZIPPED = b"z"
+_PLAIN = b"j"
 
 
 @dataclass(slots=True)
@@ -121,8 +124,10 @@ class HistoryRow:
 
 def to_journal_value(value: Any) -> Any:
     """Convert a column value to a JSON-compatible value."""
-    if value is None or isinstance(value, (bool, int, float, str)):
-        return str(value) if isinstance(value, str) else value
+    if isinstance(value, str):
+        return str(value)  # the member of a string enum becomes a plain string
+    if value is None or isinstance(value, (bool, int, float)):
+        return value
     if isinstance(value, Decimal):
         return str(value)
     if isinstance(value, (datetime, date, time)):
@@ -140,10 +145,12 @@ def from_journal_value(column: ColumnElement[Any], value: Any) -> Any:
     """Convert a JSON value from the journal back to the column's Python type."""
     if value is None or isinstance(value, (list, dict)):
         return value
+
     try:
         kind = column.type.python_type
     except NotImplementedError:
         return value
+
     if kind is Decimal:
         return Decimal(value)
     if kind is datetime:
@@ -162,7 +169,9 @@ def pack_row_values(values: Any) -> bytes | None:
     if values is None:
         return None
     raw = json.dumps(values, ensure_ascii=False, separators=(",", ":")).encode()
-    return b"z" + zlib.compress(raw, 1) if len(raw) > _COMPRESSION_THRESHOLD else b"j" + raw
+    if len(raw) > _COMPRESSION_THRESHOLD:
+        return _ZIPPED + zlib.compress(raw, 1)
+    return _PLAIN + raw
 
 
 def unpack_row_values(packed: bytes | None) -> Any:
@@ -170,7 +179,7 @@ def unpack_row_values(packed: bytes | None) -> Any:
     if packed is None:
         return None
     packed = bytes(packed)
-    return json.loads(zlib.decompress(packed[1:]) if packed[:1] == b"z" else packed[1:])
+    return json.loads(zlib.decompress(packed[1:]) if packed.startswith(_ZIPPED) else packed[1:])
 
 
 def collect_changed_ids(row_changes: Sequence[RowChange]) -> dict[str, frozenset[int]]:
@@ -241,6 +250,7 @@ def load_journal_history(
     """
     entry = journal_entry
     change = journal_change
+
     query = select(*HISTORY_COLUMNS).where(entry.c.message != "").order_by(entry.c.id.desc()).limit(limit)
     if before_id:
         query = query.where(entry.c.id < before_id)
@@ -251,6 +261,7 @@ def load_journal_history(
             .join(change, change.c.entry_id == entry.c.id)
             .where(of_row)
         )
+
     rows = []
     for row in session.execute(query):
         changed: dict[str, tuple[Any, Any]] = {}

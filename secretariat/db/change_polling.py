@@ -12,6 +12,7 @@ from secretariat.db.change_journal import HISTORY_COLUMNS, collect_changed_ids, 
 
 # PostgreSQL does not assign ids in commit order, so the last entries are read again.
 POLL_OVERLAP = 100
+_MAX_NEW_ENTRIES = 1_000  # per poll
 
 
 def load_changes_since(session: Session, last_seen: int, seen_ids: set[int]) -> tuple[list[Changes], int]:
@@ -24,9 +25,10 @@ def load_changes_since(session: Session, last_seen: int, seen_ids: set[int]) -> 
         select(*HISTORY_COLUMNS)
         .where(entry.c.id > last_seen - POLL_OVERLAP)
         .order_by(entry.c.id)
-        .limit(1_000 + POLL_OVERLAP)
+        .limit(_MAX_NEW_ENTRIES + POLL_OVERLAP)
     )
     rows = session.execute(query).all()
+
     changes = [
         Changes(
             entry_id=row.id,

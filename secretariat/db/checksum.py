@@ -29,9 +29,16 @@ from secretariat.db.raw_sqlite import BUSY_MS, is_encrypted, raw_connection
 logger = logging.getLogger(__name__)
 
 
-# Header bytes left out of the checksum: write and read versions, change counter, schema cookie,
-# user_version (the checksum itself), version-valid-for number and library version.
-_EXCLUDED_RANGES = ((18, 20), (24, 28), (40, 44), (60, 64), (92, 100))
+_FORMAT_VERSIONS_OFFSET = 18
+_USER_VERSION_OFFSET = 60
+# Header bytes left out of the checksum, as (start, end).
+_EXCLUDED_RANGES = (
+    (_FORMAT_VERSIONS_OFFSET, 20),  # write and read versions
+    (24, 28),  # change counter
+    (40, 44),  # schema cookie
+    (_USER_VERSION_OFFSET, 64),  # the checksum itself
+    (92, 100),  # version-valid-for number and library version
+)
 HEADER_SIZE = 100
 _ALTERED = -1
 _MAX_FILE_SIZE = 1 << 30
@@ -59,12 +66,12 @@ def compute_database_checksum(connection: sqlite3.Connection, copy_to: Path | No
     size = _read_size(connection)
     if size > _MAX_FILE_SIZE:
         return 0
-    file = connection.execute("PRAGMA database_list").fetchone()[2]
+
+    _index, _name, file = connection.execute("PRAGMA database_list").fetchone()
     if size > _MAX_IN_MEMORY_SIZE and _is_wal_empty(file):  # the file cannot change during this read
         with suppress_and_log("the checksum worker failed", WorkerDiedError, OSError):
-            (checksum,) = run_in_sandbox(
-                f"{__name__}:compute_checksum_in_worker", b"", file=file, size=size, into=copy_to and str(copy_to)
-            )
+            into = str(copy_to) if copy_to else None
+            (checksum,) = run_in_sandbox(f"{__name__}:compute_checksum_in_worker", b"", file=file, size=size, into=into)
             return int(checksum)
     return compute_stream_checksum(BytesIO(connection.serialize()), size, copy_to)
 
@@ -91,15 +98,20 @@ def compute_checksum_in_worker(_data: bytes, file: str, size: int, into: str | N
 def compute_stream_checksum(file: BinaryIO, size: int = sys.maxsize, copy_to: Path | None = None) -> int:
     """Compute the checksum of the first ``size`` bytes of a database file, optionally copying them."""
     with copy_to.open("wb") if copy_to else nullcontext() as copy:
-        header = bytearray(chunk := file.read(HEADER_SIZE))
+        chunk = file.read(HEADER_SIZE)
+        header = bytearray(chunk)
         for start, end in _EXCLUDED_RANGES:
             header[start:end] = bytes(end - start)
         crc = zlib.crc32(header)
+
         while chunk:
             if copy:
                 copy.write(chunk)
             size -= len(chunk)
-            crc = zlib.crc32(chunk := file.read(min(_CHUNK_SIZE, size)), crc)
+            chunk = file.read(min(_CHUNK_SIZE, size))
+            crc = zlib.crc32(chunk, crc)
+
+    # The value must be positive, and differ from « none » (0) and, once negated, from ``_ALTERED``.
     return max(crc & 0x7FFFFFFF, 2)
 
 
@@ -118,10 +130,10 @@ def _is_wal_empty(file: str) -> bool:
 def mark_copy_standalone(copy: Path, checksum: int) -> None:
     """Turn off WAL mode in the header of a database copy, and store its checksum unless that is 0."""
     with copy.open("rb+") as file:
-        file.seek(18)
+        file.seek(_FORMAT_VERSIONS_OFFSET)
         file.write(b"\x01\x01")
         if checksum:
-            file.seek(60)
+            file.seek(_USER_VERSION_OFFSET)
             file.write(checksum.to_bytes(4, "big"))
 
 
@@ -135,14 +147,17 @@ def write_checksum(file: Path, copy_to: Path | None = None) -> int:
     with raw_connection(file, mode="rw") as connection:
         connection.isolation_level = None
         connection.execute("PRAGMA wal_autocheckpoint=0")
+
         try:
             if _read_size(connection) > _MAX_IN_MEMORY_SIZE:
                 # waiting would block writers, here and again below
                 connection.execute("PRAGMA busy_timeout=0")
                 _checkpoint_wal(connection)
                 connection.execute(f"PRAGMA busy_timeout={BUSY_MS}")
+
             connection.execute("BEGIN")
-            if (mark := _read_user_version(connection)) <= 0 and mark != _ALTERED:
+            mark = _read_user_version(connection)
+            if mark <= 0 and mark != _ALTERED:
                 checksum = compute_database_checksum(connection, copy_to)
                 # SQLite rejects this if another connection wrote since the transaction began.
                 connection.execute(f"PRAGMA user_version={checksum}")
@@ -152,6 +167,7 @@ def write_checksum(file: Path, copy_to: Path | None = None) -> int:
             checksum = 0
             if connection.in_transaction:
                 connection.execute("ROLLBACK")
+
         _checkpoint_wal(connection)
     return checksum
 
@@ -159,9 +175,8 @@ def write_checksum(file: Path, copy_to: Path | None = None) -> int:
 def _checkpoint_wal(connection: sqlite3.Connection) -> None:
     # on a full disk the data stays in the WAL and can still be copied
     with suppress(sqlite3.OperationalError):
-        connection.execute(
-            f"PRAGMA wal_checkpoint({'TRUNCATE' if _read_size(connection) > _MAX_IN_MEMORY_SIZE else 'FULL'})"
-        )
+        mode = "TRUNCATE" if _read_size(connection) > _MAX_IN_MEMORY_SIZE else "FULL"
+        connection.execute(f"PRAGMA wal_checkpoint({mode})")
 
 
 def invalidate_checksum(execute: Callable[[str], Any], file: Path) -> None:
@@ -215,6 +230,7 @@ def verify_checksum(file: Path) -> ChecksumStatus:
         while True:
             connection.execute("BEGIN")
             mark = _read_user_version(connection)
+
             # With an empty WAL, this transaction keeps checkpoints from changing the file.
             if is_encrypted(connection) and _is_wal_empty(str(file.resolve())):
                 if not _has_intact_pages(connection):
@@ -226,9 +242,12 @@ def verify_checksum(file: Path) -> ChecksumStatus:
                 return ChecksumStatus.UNCHANGED if checksum == mark else ChecksumStatus.ALTERED
             if mark == _ALTERED:
                 return ChecksumStatus.ALTERED
+
+            # No checksum applies: check at least that the WAL belongs to this file.
             main_file_mark = abs(_read_user_version_without_wal(file, mark))
             connection.execute("COMMIT")
-            if main_file_mark == abs(mark) or (mark > 0 and main_file_mark % _MARK_RANGE == mark // _MARK_RANGE):
+            is_next_mark = mark > 0 and main_file_mark % _MARK_RANGE == mark // _MARK_RANGE  # see ``_draw_mark``
+            if main_file_mark == abs(mark) or is_next_mark:
                 return ChecksumStatus.UNKNOWN
             if mark == _read_user_version(connection):  # otherwise a checksum was written between the two reads
                 return ChecksumStatus.ALTERED

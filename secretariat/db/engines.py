@@ -24,6 +24,9 @@ APPLICATION_ID = 0x53435254  # "SCRT"
 SUFFIX = ".secretariat"
 # 16 MiB, so that an import of ten thousand members commits to the WAL without waiting for a checkpoint.
 _WAL_CHECKPOINT_PAGES = 4_096
+# Large imports need their indexes in memory, while reads scan the file only once.
+_WRITE_CACHE_KIB = 32_768
+_READ_CACHE_KIB = 4_096
 
 
 URL_PATTERN = re.compile(r"[a-z]{2,}(\+\w+)?:[/\\]")  # Windows turns slashes into backslashes
@@ -74,8 +77,8 @@ def create_sqlite_engine(file: Path, *, read_only: bool = False) -> Engine:
     @event.listens_for(engine, "begin")
     def _on_begin(connection: Any) -> None:
         is_writing = connection.get_execution_options().get("secretariat_write")
-        # In KiB. Large imports need their indexes in memory, while reads scan the file only once.
-        connection.connection.driver_connection.execute(f"PRAGMA cache_size=-{32_768 if is_writing else 4_096}")
+        cache_kib = _WRITE_CACHE_KIB if is_writing else _READ_CACHE_KIB
+        connection.connection.driver_connection.execute(f"PRAGMA cache_size=-{cache_kib}")
         if is_writing:
             connection.exec_driver_sql("BEGIN IMMEDIATE")
             invalidate_checksum(connection.exec_driver_sql, file)
@@ -100,6 +103,8 @@ def create_server_engine(target: str, password: str = "") -> Engine:
     """Create a PostgreSQL engine from a URL without a password, which is looked up unless it is given.
 
     TLS is required unless the server is this computer or the URL has an ``sslmode``.
+
+    Raises ``InfrastructureError`` if the driver is not installed, and ``UserError`` for a malformed URL.
     """
     import ssl  # noqa: F401  # in the Windows program libpq finds its libraries, and has none of its own
 
@@ -111,6 +116,7 @@ def create_server_engine(target: str, password: str = "") -> Engine:
         raise InfrastructureError(
             N_("PostgreSQL support is not installed. Run: python -m pip install “secretariat[postgresql]”.")
         ) from error
+
     address = ServerAddress.parse(target)
     options = {"connect_timeout": str(CONNECT_TIMEOUT_S), **address.authentication_options, **address.options}
     options |= {"host": address.host, "sslmode": address.tls_mode}
@@ -146,9 +152,13 @@ def check_server_tables(connection: Connection) -> str:
 
 
 def create_database_file(file: Path) -> None:
-    """Create an empty database with our application id. Raises ``WrongFileError`` if the file exists."""
+    """Create an empty database with our application id.
+
+    Raises ``WrongFileError`` if the file exists, and ``InfrastructureError`` if it cannot be created.
+    """
     if file.exists():
         raise WrongFileError(N_("“{name}” already exists. Choose another name, or open it."), name=file.name)
+
     fault = InfrastructureError(
         N_("The file “{name}” cannot be created in this folder. Choose another folder, or free some space."),
         name=file.name,
@@ -157,6 +167,7 @@ def create_database_file(file: Path) -> None:
         create_private_file(file)
     except OSError as error:
         raise fault from error
+
     try:
         with raw_connection(file, mode="rw") as connection:
             connection.execute(f"PRAGMA application_id={APPLICATION_ID}")

@@ -112,6 +112,7 @@ class ConnectionFailure(StrEnum):
 
 NO_ACCESS_MESSAGE = N_("This login has no access to the association. Ask its administrator to add you to the users.")
 SERVER_READ_ONLY_MESSAGE = N_("You can only read: the server does not allow your login to make changes.")
+_INSUFFICIENT_PRIVILEGE = "42501"
 _PLAIN_SELECT = re.compile(r"\s*SELECT\b(?!.*\b(FOR UPDATE|nextval)\b)", re.DOTALL)
 _SERVER_LOST_MESSAGE = N_("The database server no longer answers. Check the network, then try again: nothing was lost.")
 # These refusals come from libpq itself, which gives them no code.
@@ -154,7 +155,7 @@ _SERVER_ERRORS: dict[str, tuple[type[SecretariatError], str]] = {
         N_("The server has no database of this name. Check the name, or have the database created."),
     ),
     "25006": (ReadOnlyError, N_("You can only read: the server accepts no changes at the moment.")),
-    "42501": (ReadOnlyError, SERVER_READ_ONLY_MESSAGE),
+    _INSUFFICIENT_PRIVILEGE: (ReadOnlyError, SERVER_READ_ONLY_MESSAGE),
     "53100": (
         InfrastructureError,
         N_("The server’s disk is full. Ask its administrator to free some space, then try again: nothing was lost."),
@@ -180,32 +181,28 @@ def translate_access_error(error: sqlite3.Error, file: Path) -> InfrastructureEr
     with suppress(OSError):  # SQLCipher's driver does not say which input or output failed
         if text.endswith("sqlite_ioerr") and shutil.disk_usage(file.absolute().parent).free < _MIN_FREE_BYTES:
             text = "disk is full"
-    return _match_error(text, _ACCESS_MESSAGES, file.name)
+
+    for markers, message in _ACCESS_MESSAGES:
+        if any(marker in text for marker in markers):
+            return InfrastructureError(message, name=file.name)
+    return None
 
 
 def _format_error(error: sqlite3.Error) -> str:
     return f"{error} {getattr(error, 'sqlite_errorname', '')}".casefold()
 
 
-def _match_error(
-    text: str, sentences: tuple[tuple[tuple[str, ...], str], ...], name: str
-) -> InfrastructureError | None:
-    folded = text.casefold()
-    for marks, sentence in sentences:
-        if any(mark in folded for mark in marks):
-            return InfrastructureError(sentence, name=name)
-    return None
-
-
 def translate_database_error(error: DBAPIError, target: str) -> SecretariatError | None:
     """Return a readable error for a failure of the disk, network or server, or None for a program bug."""
     state = getattr(error.orig, "sqlstate", None) or ""
-    if state == "42501" and (error.statement is None or _PLAIN_SELECT.match(error.statement)):
+    if state == _INSUFFICIENT_PRIVILEGE and (error.statement is None or _PLAIN_SELECT.match(error.statement)):
         return InfrastructureError(NO_ACCESS_MESSAGE)  # refused while connecting or reading
     if state and error.statement is None and _UNPROVEN_SERVER.search(str(error.orig)):
         return InfrastructureError(_UNPROVEN_SERVER_MESSAGE)
     if known := _SERVER_ERRORS.get(state) or _SERVER_ERRORS.get(state[:2]):
-        return known[0](known[1])
+        error_class, message = known
+        return error_class(message)
+
     if isinstance(error, ProgrammingError) and not error.connection_invalidated:
         return None  # a missing table or column is a bug, not a server failure
     if isinstance(error.orig, sqlite3.Error):

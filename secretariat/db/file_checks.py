@@ -31,6 +31,7 @@ def check_database_file(file: Path) -> None:
         raise WrongFileError(N_("The file “{name}” does not exist. Choose another one."), name=file.name)
     if file.is_dir():
         raise WrongFileError(N_("“{name}” is a folder. Choose a file inside it."), name=file.name)
+
     application_id = _read_application_id(file)
     if application_id is None:
         if file.suffix.casefold() == ".secretariat":
@@ -45,6 +46,7 @@ def check_database_file(file: Path) -> None:
         raise WrongFileError(
             N_("“{name}” belongs to another program. Choose the file of an association."), name=file.name
         )
+
     _roll_back_hot_journal(file)
     _check_no_triggers_or_views(file)
 
@@ -90,7 +92,9 @@ def _read_application_id(file: Path) -> int | None:
         ) from error
     except sqlite3.DatabaseError as error:
         # Damage is reported later, when the whole file is read.
-        return APPLICATION_ID if read_file_key(file) or error.sqlite_errorname != "SQLITE_NOTADB" else None
+        if read_file_key(file) or error.sqlite_errorname != "SQLITE_NOTADB":
+            return APPLICATION_ID
+        return None
     return application_id if pages else None
 
 

@@ -67,6 +67,7 @@ def confirm_file_protection(file: Path, *, now: datetime, actor: str, workstatio
     """Ask what to do if a closed file is less protected than this computer left it, then remember its key."""
     if not os.path.isfile(file) or file.is_relative_to(cache_folder()):
         return
+
     if weakens_protection(file, file):
         check_database_file(file)  # a file that lost its first bytes is damaged, not plain
         question = ActionQuestion(
@@ -83,6 +84,7 @@ def confirm_file_protection(file: Path, *, now: datetime, actor: str, workstatio
             check_no_other_writer(file)
             key = find_key(read_expected_identifier(file))
             rewrite_under_key(file, key, now=now, actor=actor, workstation=workstation)
+
     with contextlib.suppress(KeyRequiredError):  # a key that the user has not given may be anybody's
         read_file_key(file)
         remember_file_key(file)
@@ -96,6 +98,7 @@ def rewrite_under_key(file: Path, key: EncryptionKey | None, *, now: datetime, a
     if old_key is not None and old_key != key:
         message = UNPROTECTED_MESSAGE if key is None else KEY_CHANGED_MESSAGE
         values[FORMER_KEY] = old_key.identifier.hex()
+
     entry = insert(journal_entry).values(
         at=now,
         actor=actor,
@@ -105,18 +108,21 @@ def rewrite_under_key(file: Path, key: EncryptionKey | None, *, now: datetime, a
         message_values=json.dumps(values),
         is_undoable=False,
     )
+
     with _rewrite(file.resolve(), key, is_checked=True) as staged:
         engine = create_sqlite_engine(staged)
         try:
-            with translating_database_errors(str(file)), engine.execution_options(secretariat_write=True).begin() as db:
-                db.execute(entry)
+            writing_engine = engine.execution_options(secretariat_write=True)
+            with translating_database_errors(str(file)), writing_engine.begin() as connection:
+                connection.execute(entry)
         finally:
             engine.dispose()
         # A full disk would leave the entry in the WAL, which is not renamed.
         if not write_checksum(staged) or Path(f"{staged}-wal").exists() or not is_intact(staged):
             raise InfrastructureError(N_("The disk is full. Free some space, then try again: nothing was lost."))
-    with raw_connection(file, mode="rw") as connection:  # closed last, it removes the WAL that readers leave behind
-        read_last_entry_key(connection)
+
+    with raw_connection(file, mode="rw") as last_reader:  # closed last, it removes the WAL that readers leave behind
+        read_last_entry_key(last_reader)
         rewrite_action_details(file)
 
 
@@ -141,8 +147,7 @@ def reencrypt_copies(file: Path) -> list[Path]:
     converted = []
     for copy in list_outdated_copies(file):
         with suppress_and_log("a copy was not put under the new key", SecretariatError):
-            with _rewrite(copy, key, is_checked=False):
-                pass
+            _reencrypt(copy, key)
             converted.append(copy)
     return converted
 
@@ -155,8 +160,12 @@ def reencrypt_kept_versions(file: Path) -> None:
     for version in list_version_files(file):
         with suppress_and_log("a kept version was not encrypted", SecretariatError):
             if read_file_key(version) != key:
-                with _rewrite(version, key, is_checked=False):
-                    pass
+                _reencrypt(version, key)
+
+
+def _reencrypt(copy: Path, key: EncryptionKey | None) -> None:
+    with _rewrite(copy, key, is_checked=False):
+        pass  # nothing is added to a copy's history
 
 
 def list_set_aside_files(file: Path) -> list[Path]:
@@ -185,6 +194,7 @@ def _rewrite(file: Path, key: EncryptionKey | None, *, is_checked: bool) -> Iter
         last_entry = _read_last_entry(file)
         copy_database(file, staged, is_checked=is_checked, key=key)
         yield staged
+
         shutil.copymode(file, staged)  # preserve colleagues' access rights
         check_file_not_open(file)  # also removes the WAL, which must not be found beside the new file
         if _read_last_entry(file) != last_entry or Path(f"{file}-wal").exists():

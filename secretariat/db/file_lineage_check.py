@@ -9,13 +9,12 @@ import sqlite3
 from contextlib import suppress
 from functools import lru_cache
 from pathlib import Path
+from typing import Any, NamedTuple
 
 from secretariat.core.encryption import KeyRequiredError
 from secretariat.core.errors import UserError
 from secretariat.core.lock_preserving_file_reads import read_encrypted_header, read_user_file
 from secretariat.db.raw_sqlite import raw_connection
-
-JournalEntryKey = tuple[int, str, str]  # (id, time, workstation)
 
 _FIRST_ENTRY = "SELECT id, at, seat, message, message_values FROM journal_entry ORDER BY id LIMIT 1"
 _FIRST_KEY = "SELECT id, at, seat FROM journal_entry ORDER BY id LIMIT 1"
@@ -23,6 +22,22 @@ _LAST_KEY = "SELECT id, at, seat FROM journal_entry ORDER BY id DESC LIMIT 1"
 _FINGERPRINT = re.compile(rb"\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{6}|[0-9a-f]{64}")
 _MAX_SCAN_SIZE = 1 << 30  # the file is read into memory
 _KEY_BY_ID = "SELECT id, at, seat FROM journal_entry WHERE id = ?"
+
+
+class JournalEntryKey(NamedTuple):
+    """Identify a journal entry across the copies of a database; diverged copies give one id to different entries."""
+
+    id: int
+    at: str
+    workstation: str
+
+    @classmethod
+    def from_json(cls, values: list[Any] | None) -> JournalEntryKey | None:
+        """Return the key that was stored as a JSON list, or None if none was."""
+        if not values:
+            return None
+        entry_id, at, workstation = values
+        return cls(int(entry_id), str(at), str(workstation))
 
 
 def read_association_identity(file: Path) -> str:
@@ -55,6 +70,8 @@ def hash_first_entry(entry: tuple[object, ...] | None) -> str:
 
 def hash_name(value: object) -> str:
     """Return 16 characters that stand for a journal key or a path in a file name."""
+    if isinstance(value, JournalEntryKey):
+        value = tuple(value)  # the hashes that are already stored were made from plain tuples
     return hashlib.sha256(ascii(value).encode()).hexdigest()[:16]
 
 
@@ -65,8 +82,9 @@ def hash_path(file: Path) -> str:
 def are_different_associations(file: Path, other: Path) -> bool:
     """Return whether two files hold different associations. Raises ``sqlite3.Error`` if one is unreadable."""
     with raw_connection(file) as first, raw_connection(other) as second:
-        first_keys = first.execute(_FIRST_KEY).fetchone(), second.execute(_FIRST_KEY).fetchone()
-        return None not in first_keys and first_keys[0] != first_keys[1]
+        first_key = read_first_entry_key(first)
+        second_key = read_first_entry_key(second)
+        return first_key is not None and second_key is not None and first_key != second_key
 
 
 def may_hold_association(file: Path, identity: str) -> bool:
@@ -93,18 +111,24 @@ def scan_file_fingerprints(file: Path) -> set[bytes]:
     return set(_FINGERPRINT.findall(content))
 
 
+def read_first_entry_key(connection: sqlite3.Connection) -> JournalEntryKey | None:
+    """Return the key of the first journal entry, or None."""
+    row = connection.execute(_FIRST_KEY).fetchone()
+    return JournalEntryKey(*row) if row is not None else None
+
+
 def read_last_entry_key(connection: sqlite3.Connection) -> JournalEntryKey | None:
-    """Return the (id, time, workstation) of the last journal entry, or None."""
+    """Return the key of the last journal entry, or None."""
     row = connection.execute(_LAST_KEY).fetchone()
-    return tuple(row) if row is not None else None
+    return JournalEntryKey(*row) if row is not None else None
 
 
 def has_journal_entry(connection: sqlite3.Connection, entry: JournalEntryKey | None) -> bool:
     """Return whether the database contains exactly this journal entry; always true for None."""
-    return entry is None or read_entry_key(connection, entry[0]) == entry
+    return entry is None or read_entry_key(connection, entry.id) == entry
 
 
 def read_entry_key(connection: sqlite3.Connection, entry_id: int) -> JournalEntryKey | None:
-    """Return the (id, time, workstation) of a journal entry, or None; it differs in diverged copies."""
+    """Return the key of the journal entry with this id, or None."""
     row = connection.execute(_KEY_BY_ID, (entry_id,)).fetchone()
-    return tuple(row) if row is not None else None
+    return JournalEntryKey(*row) if row is not None else None

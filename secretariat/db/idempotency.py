@@ -56,10 +56,12 @@ class RetryableOperation:
         self._step += 1
         step = self._step
         number = f"{self.number}-{self._step}"
+
         if step in self._results and (step not in self._uncertain_steps or is_journaled(number)):
             self._uncertain_steps.pop(step, None)
             result, self._step = self._results[step]
             raise StepAlreadyDoneError(result)
+
         self._results.pop(step, None)
         self._uncertain_steps.pop(step, None)
         return number
@@ -88,6 +90,8 @@ class RetryableOperation:
             return done.result
         finally:
             self._call_depth -= 1
+
+        # A retry skips all the steps of this call at once, and returns the same result.
         steps = range(first, self._step + 1)
         self._results |= dict.fromkeys(steps, (result, self._step))
         for step in steps:

@@ -7,15 +7,21 @@ import math
 import threading
 import time
 from collections.abc import Callable
+from typing import NamedTuple
 
 logger = logging.getLogger(__name__)
+
+
+class _IdleTask(NamedTuple):
+    delay: float
+    run: Callable[[], object]
 
 
 class IdleTaskRunner:
     """Run tasks in a background thread, each after its own delay without writes."""
 
     def __init__(self) -> None:
-        self._tasks: list[tuple[float, Callable[[], object]]] = []
+        self._tasks: list[_IdleTask] = []
         self._changed = threading.Condition()
         self._written_at = 0.0
         self._is_stopped = False
@@ -23,7 +29,7 @@ class IdleTaskRunner:
 
     def add(self, delay: float, task: Callable[[], object]) -> None:
         """Register a task to run after ``delay`` seconds without writes. Shorter delays run first."""
-        self._tasks = sorted([*self._tasks, (delay, task)], key=lambda entry: entry[0])
+        self._tasks = sorted([*self._tasks, _IdleTask(delay, task)], key=lambda idle_task: idle_task.delay)
 
     def notify_write(self) -> None:
         """Restart the idle timer after a write, and start the thread if needed."""

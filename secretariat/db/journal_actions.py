@@ -77,7 +77,7 @@ class RecordDetail:
             self.text,
             None if self.cents is None else format_money(Decimal(self.cents).scaleb(-2), self.currency),
             f"{method} {self.cheque_number}".strip(),
-            self.day and format_short_date(date.fromisoformat(self.day)),
+            format_short_date(date.fromisoformat(self.day)) if self.day else None,
         )
 
 
@@ -110,7 +110,7 @@ class JournalAction(HistoryRow):
             values=json.loads(message_values),
             is_undone=False,
             is_undoable=False,
-            key=(entry_id, at, seat),
+            key=JournalEntryKey(entry_id, at, seat),
             records=tuple(RecordDetail(*record) for record in records),
         )
 
@@ -126,18 +126,24 @@ def list_legally_numbered_tables() -> set[str]:
 def read_action_values(
     connection: sqlite3.Connection, *, until: Callable[[JournalEntryKey], bool], max_records: int = -1
 ) -> list[list[Any]]:
-    """Return the entries after the latest one that ``until`` accepts, oldest first, as values that JSON can hold."""
+    """Return the entries after the latest one that ``until`` accepts, oldest first, as values that JSON can hold.
+
+    A negative ``max_records`` sets no limit on the records of an entry, as in SQLite's ``LIMIT``.
+    """
     entries = []
     cursor = connection.execute(_ENTRIES)
     for entry in cursor:
-        if until(tuple(entry[:3])):
+        entry_id, at, workstation, *_rest = entry
+        if until(JournalEntryKey(entry_id, at, workstation)):
             break
         entries.append(entry)
     cursor.close()
-    return [
-        [*entry, [astuple(record) for record in _read_entry_records(connection, entry[0], max_records)]]
-        for entry in reversed(entries)
-    ]
+
+    actions = []
+    for entry_id, *columns in reversed(entries):
+        records = [astuple(record) for record in _read_entry_records(connection, entry_id, max_records)]
+        actions.append([entry_id, *columns, records])
+    return actions
 
 
 def _read_entry_records(connection: sqlite3.Connection, entry_id: int, limit: int) -> list[RecordDetail]:

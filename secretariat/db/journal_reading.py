@@ -25,11 +25,15 @@ def load_deleted_rows(session: Session, table: Table) -> dict[int, tuple[Values,
         .where(change.table_name == table.name, change.operation.in_(("delete", "block")), change.before.is_not(None))
         .order_by(change.id)
     )
+
     for row_id, operation, packed, deleted_at in session.execute(query):
         before = unpack_row_values(packed)
         rows = [before | {"id": row_id}] if operation == "delete" else unpack_block_rows(before)
         deleted |= {row["id"]: (row, deleted_at) for row in rows}
-    existing_ids = set(session.scalars(select(table.c.id).where(table.c.id >= min(deleted)))) if deleted else set()
+
+    if not deleted:
+        return {}
+    existing_ids = set(session.scalars(select(table.c.id).where(table.c.id >= min(deleted))))
     return {row_id: entry for row_id, entry in deleted.items() if row_id not in existing_ids}
 
 

@@ -18,6 +18,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 from itertools import groupby
 from pathlib import Path
+from typing import NamedTuple
 
 from secretariat.core.atomic_write import build_write_error
 from secretariat.core.encryption import KeyRequiredError
@@ -111,6 +112,13 @@ class MissingActionsReport:
         return can_go_back and len(self.current_actors) < self.action_count - sent_mailings
 
 
+class _Version(NamedTuple):
+    """Hold a kept version and the entries that the current file lacks; ``file`` is None if they are only logged."""
+
+    file: Path | None
+    actions: list[JournalAction]
+
+
 def find_versions_folder(file: Path) -> Path:
     """Return the folder, which may not exist, for a file's association. Raises ``sqlite3.Error`` if unreadable."""
     return versions_root() / read_association_identity(file)
@@ -135,8 +143,10 @@ def keep_version(version: Path, current: Path, *, origin: str = "") -> None:
         folder = ensure_folder(find_versions_folder(current))
     except sqlite3.Error as error:
         raise translate_copy_error(error, version, version) from error
+
     if find_version_file(folder, last) is None:
-        target = folder / f"{hash_name(last)}{origin and '-'}{origin[:_MAX_ORIGIN_LENGTH]}{SUFFIX}"
+        name = f"{hash_name(last)}-{origin[:_MAX_ORIGIN_LENGTH]}" if origin else hash_name(last)
+        target = folder / f"{name}{SUFFIX}"
         copy_database(version, target, key=read_file_key(current) or read_file_key(version))
 
 
@@ -163,7 +173,7 @@ def is_entry_kept(current: Path, entry: JournalEntryKey) -> bool:
 def are_entered_again(current: Path, actions: list[JournalAction]) -> bool:
     """Return whether nothing is left to redo of these missing actions. Hiding a colleague's list does not count."""
     versions = _list_versions(find_versions_folder(current), current)
-    reentered = _read_reentered(current, (action for _file, lacking in versions for action in lacking))
+    reentered = _read_reentered(current, versions)
     return all(hash_name(action.key) in reentered for action in _select_to_redo(current, actions))
 
 
@@ -178,8 +188,8 @@ def list_missing_actions(current: Path) -> list[MissingActionsReport]:
     versions = _list_versions(folder, current)
     if not versions:
         return []
-    reported = read_acknowledged(folder)
-    reported |= _read_reentered(current, (action for _file, actions in versions for action in actions))
+
+    reported = read_acknowledged(folder) | _read_reentered(current, versions)
     reports = []
     for version_file, actions in versions:
         new_actions = [action for action in actions if hash_name(action.key) not in reported]
@@ -215,6 +225,7 @@ def delete_version(current: Path, report: MissingActionsReport) -> None:
 
 
 def acknowledge_entries(folder: Path, keys: Iterable[JournalEntryKey]) -> None:
+    """Record durably that the user knows these entries are missing. Raises ``InfrastructureError``."""
     if text := "".join(f"\n{hash_name(key)}" for key in keys):
         file = ensure_folder(folder) / _ACKNOWLEDGED_FILE
         try:
@@ -240,37 +251,48 @@ def read_lacking_actions(version: Path, current: sqlite3.Connection, *, mode: st
     return [JournalAction.from_values(action) for action in values]
 
 
-def _list_versions(folder: Path, current: Path) -> list[tuple[Path | None, list[JournalAction]]]:
-    """Pair each kept version, longest first, with the entries that the file lacks; then None with those only logged."""
+def _list_versions(folder: Path, current: Path) -> list[_Version]:
+    """List the kept versions, those with most missing entries first, then the logs of lost actions."""
     files = sorted(folder.glob(f"*{SUFFIX}"))
     logs = sorted(folder.glob(f"*{LOST_SUFFIX}"))
-    versions: list[tuple[Path | None, list[JournalAction]]] = []
     if not (files or logs):
-        return versions
+        return []
+
+    versions = []
     with raw_connection(current) as connection:
         for file in files:
             try:
-                versions.append((file, read_lacking_actions(file, connection)))
+                versions.append(_Version(file, read_lacking_actions(file, connection)))
             except (sqlite3.Error, KeyRequiredError) as error:
                 logger.warning("a kept version cannot be read", exc_info=error)
-        versions.sort(key=lambda version: -len(version[1]))
-        held = {action.key for _file, actions in versions for action in actions}
+        versions.sort(key=lambda version: -len(version.actions))
+
+        keys_in_versions = {action.key for version in versions for action in version.actions}
         for log in logs:
-            lines = [
-                line for line in read_log(log)[1] if not (line.key in held or has_journal_entry(connection, line.key))
-            ]
-            # Each pause in the typing of a text was logged.
-            groups = groupby((line.to_action() for line in lines), lambda action: (action.sentence, action.records))
-            versions.append((None, [list(repeated)[-1] for _content, repeated in groups]))
+            versions.append(_Version(None, _read_unkept_actions(log, connection, keys_in_versions)))
     return versions
 
 
-def _read_reentered(current: Path, lacking: Iterable[JournalAction]) -> set[str]:
+def _read_unkept_actions(
+    log: Path, current: sqlite3.Connection, keys_in_versions: set[JournalEntryKey]
+) -> list[JournalAction]:
+    """Return the actions of a log that neither a kept version nor the current file has."""
+    _file, lines = read_log(log)
+    lost = [line for line in lines if line.key not in keys_in_versions and not has_journal_entry(current, line.key)]
+
+    # Each pause in the typing of a text was logged: keep the last of those actions.
+    groups = groupby((line.to_action() for line in lost), lambda action: (action.sentence, action.records))
+    return [list(repeated)[-1] for _content, repeated in groups]
+
+
+def _read_reentered(current: Path, versions: Iterable[_Version]) -> set[str]:
     """Return the hashed keys of the entries that their author has entered again, on any computer."""
     with raw_connection(current) as connection:
         marks = [json.loads(values) for (values,) in connection.execute(_VALUES_OF_MESSAGE, (REENTERED_MESSAGE,))]
+
     # What was entered again, then lost in its turn, must not be listed twice.
-    marks += [action.values for action in lacking if action.message == REENTERED_MESSAGE]
+    for version in versions:
+        marks += [action.values for action in version.actions if action.message == REENTERED_MESSAGE]
     return {key for mark in marks for key in mark["entries"]}
 
 
@@ -292,25 +314,33 @@ def _describe_action(version: sqlite3.Connection, action: JournalAction) -> Jour
     return replace(action, typed_values=read_typed_values(version, action.id), sent_emails=emails, sent_letters=letters)
 
 
+def _compare_numbers(
+    current: sqlite3.Connection, lost_records: list[RecordDetail]
+) -> tuple[list[DuplicateNumber], list[RecordDetail]]:
+    """Return the numbers that the current file gave to other records, legal ones first, and those it has not given."""
+    by_number = {(record.table, record.number): record for record in lost_records if record.number}
+    duplicates = []
+    reusable = []
+    for record in by_number.values():
+        others = find_same_number(current, record)
+        if not others:
+            reusable.append(record)
+        elif all((other.name, other.cents, other.day) != (record.name, record.cents, record.day) for other in others):
+            duplicates.append(DuplicateNumber(record, others[0]))
+
+    duplicates.sort(key=lambda duplicate: duplicate.lost.table not in list_legally_numbered_tables())
+    return duplicates, reusable
+
+
 def _build_report(
     current: Path, version_file: Path | None, actions: list[JournalAction], *, fork_id: int
 ) -> MissingActionsReport:
-    numbered = {(record.table, record.number): record for action in actions for record in action.records}
-    duplicates = []
-    reusable = []
+    records = [record for action in actions for record in action.records]
     with raw_connection(current) as connection:
         current_entries = connection.execute(_ENTRIES_SINCE, (fork_id,)).fetchall()
-        records = [record for action in actions for record in action.records]
         reentered = frozenset(record for record in records if find_reentered(connection, record))
-        for record in (record for record in numbered.values() if record.number):
-            others = find_same_number(connection, record)
-            if not others:
-                reusable.append(record)
-            elif all(
-                (other.name, other.cents, other.day) != (record.name, record.cents, record.day) for other in others
-            ):
-                duplicates.append(DuplicateNumber(record, others[0]))
-    duplicates.sort(key=lambda duplicate: duplicate.lost.table not in list_legally_numbered_tables())
+        duplicates, reusable = _compare_numbers(connection, records)
+
     to_redo = _select_to_redo(current, actions)
     return MissingActionsReport(
         actions=tuple(_add_typed_values(version_file, to_redo)),

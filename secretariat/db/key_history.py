@@ -57,11 +57,13 @@ def weakens_protection(copy: Path, file: Path) -> bool:
     expected = read_expected_identifier(file)
     if not expected:
         return False
+
     header = read_encrypted_header(copy)
     if header is None:
         return True
     if matches_identifier(header, expected):
         return False
+
     refused = _read_history(file)
     with suppress(KeyRequiredError, sqlite3.Error, ValueError, TypeError), raw_connection(file) as connection:
         refused += key_storage.list_foreign_identifiers(read_association_identity(file))

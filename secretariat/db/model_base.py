@@ -82,9 +82,9 @@ class Record(Base):
     def __setattr__(self, name: str, value: Any) -> None:
         """Remove line breaks from any value assigned to a single-line column."""
         column = self.__table__.columns.get(name)
-        super().__setattr__(
-            name, to_single_line(value) if column is not None and is_single_line_type(column.type) else value
-        )
+        if column is not None and is_single_line_type(column.type):
+            value = to_single_line(value)
+        super().__setattr__(name, value)
 
     @classmethod
     def column_values(cls, source: object) -> dict[str, Any]:
@@ -111,11 +111,20 @@ class Record(Base):
 
     @declared_attr.directive
     def __mapper_args__(cls) -> dict[str, Any]:
-        identity = {"polymorphic_identity": cls.__identity__} if cls.__identity__ else {}
-        if "__tablename__" not in cls.__dict__:
+        has_own_table = "__tablename__" in cls.__dict__
+        arguments: dict[str, Any] = {}
+        if has_own_table:
+            arguments["version_id_col"] = cls.__table__.c.version
+        if not cls.__identity__:
+            return arguments
+
+        arguments["polymorphic_identity"] = cls.__identity__
+        if has_own_table:
+            arguments["polymorphic_on"] = "kind"
+        else:
             # A subclass's columns must load with its row, or the journal would not know their value before a change.
-            return identity and {**identity, "polymorphic_load": "inline"}
-        return {"version_id_col": cls.__table__.c.version, **(identity and {"polymorphic_on": "kind", **identity})}
+            arguments["polymorphic_load"] = "inline"
+        return arguments
 
     @declared_attr.directive
     def __table_args__(cls) -> tuple[Any, ...] | None:

@@ -37,12 +37,13 @@ def violates_unique_constraint(session: Session, table: Table, values: Mapping[s
     Constraints with a missing or None value are skipped.
     """
     for constraint in table.constraints:
-        if isinstance(constraint, UniqueConstraint) and all(
-            values.get(column.name) is not None for column in constraint.columns
-        ):
-            conditions = (column == values[column.name] for column in constraint.columns)
-            if session.scalar(select(table.c.id).where(*conditions, table.c.id != values["id"]).limit(1)) is not None:
-                return True
+        if not isinstance(constraint, UniqueConstraint):
+            continue
+        if any(values.get(column.name) is None for column in constraint.columns):
+            continue
+        conditions = (column == values[column.name] for column in constraint.columns)
+        if session.scalar(select(table.c.id).where(*conditions, table.c.id != values["id"]).limit(1)) is not None:
+            return True
     return False
 
 
@@ -69,26 +70,38 @@ def restore_row(unit: WriteUnit, change: RowChange) -> None:
     kind = get_model_class(change.table)
     if not change.before or (change.operation == "update" and not is_change_current(session, change)):
         return
+
     table = Base.metadata.tables[change.table]
     before = _deserialize_values(change.table, change.before)
     row = session.get(kind, change.first_id)
-    if (row is None) != (change.operation == "delete"):
+    was_deleted = change.operation == "delete"
+    if (row is None) != was_deleted:
         return
-    if violates_unique_constraint(session, table, (get_row_values(row) if row else {}) | before):
+
+    current_values = get_row_values(row) if row else {}
+    if violates_unique_constraint(session, table, current_values | before) or _lacks_parent(session, table, before):
         return
-    for key in table.foreign_keys:
-        referenced_id = before.get(key.parent.name)
-        if referenced_id is not None and session.get(get_model_class(key.column.table.name), referenced_id) is None:
-            return
+
     if row is None:
         required = (column for column in table.columns if not column.nullable and column.default is None)
         if any(column.name not in before for column in required):
             return
-        row = inspect(kind).polymorphic_map.get(before.get("kind"), inspect(kind)).class_()
+        base_mapper = inspect(kind)
+        row = base_mapper.polymorphic_map.get(before.get("kind"), base_mapper).class_()
+
     for name, value in before.items():
         setattr(row, name, value)
     unit.add(row)
     session.expire(row)  # enum values were set as plain strings
+
+
+def _lacks_parent(session: Session, table: Table, values: Mapping[str, Any]) -> bool:
+    """Return whether these values refer to a row that does not exist."""
+    for key in table.foreign_keys:
+        referenced_id = values.get(key.parent.name)
+        if referenced_id is not None and session.get(get_model_class(key.column.table.name), referenced_id) is None:
+            return True
+    return False
 
 
 def delete_inserted_rows(unit: WriteUnit, changes: Sequence[RowChange]) -> None:
@@ -102,12 +115,13 @@ def delete_inserted_rows(unit: WriteUnit, changes: Sequence[RowChange]) -> None:
         row = change.table, change.first_id
         keys = Base.metadata.tables[change.table].foreign_keys
         owners = {(key.column.table.name, (change.after or {}).get(key.parent.name)) for key in keys}
-        if (
-            owners & rows_to_keep
-            or not is_change_current(unit.session, change)
-            or {*iter_referencing_rows(unit.session, *row)} - inserted
-        ):
+        if owners & rows_to_keep or not is_change_current(unit.session, change):
             rows_to_keep.add(row)
+            continue
+        later_references = set(iter_referencing_rows(unit.session, *row)) - inserted
+        if later_references:
+            rows_to_keep.add(row)
+
     for change in reversed(changes):
         if (change.table, change.first_id) not in rows_to_keep:
             unit.delete(unit.get(get_model_class(change.table), change.first_id))

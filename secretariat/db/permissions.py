@@ -22,11 +22,13 @@ def find_needed_permission(changes: Collection[RowChange], written_tables: Itera
 
     Changes of both money and secretariat, and those of an undeclared table, need ``ADMINISTRATION``.
     """
-    unjournaled = set(written_tables) - {change.table for change in changes}
     # A row that is only marked as changed says nothing, since its child rows are checked themselves.
     real_changes = [change for change in changes if change.operation != "update" or change.after] or changes
+    unjournaled = set(written_tables) - {change.table for change in changes}
+    table_changes = [RowChange(table, first_id=0, last_id=0, operation="block") for table in unjournaled]
+
     needed: dict[type[Record], set[Permission]] = {}
-    for change in (*real_changes, *(RowChange(table, 0, 0, "block") for table in unjournaled)):
+    for change in (*real_changes, *table_changes):
         if change.table in SUPPORT_TABLES:
             continue
         if (model := _find_model(change)) is None:
@@ -34,13 +36,21 @@ def find_needed_permission(changes: Collection[RowChange], written_tables: Itera
         default = get_declared_permission(model) or Permission.ADMINISTRATION
         columns = change.after if change.operation == "update" and change.after else ("id",)
         needed.setdefault(model, set()).update(model.get_column_permission(name) or default for name in columns)
-    permissions = {
-        permission
-        for model, of_model in needed.items()
-        if not any(_is_side_effect(model, cause) for cause in needed)
-        for permission in of_model - {Permission.COMMON}
-    }
-    return Permission.ADMINISTRATION if len(permissions) > 1 else next(iter(permissions), Permission.COMMON)
+
+    return _combine_permissions(needed)
+
+
+def _combine_permissions(needed: dict[type[Record], set[Permission]]) -> Permission:
+    """Return the one permission that covers these models, leaving out those that changed as a side effect."""
+    permissions: set[Permission] = set()
+    for model, model_permissions in needed.items():
+        if not any(_is_side_effect(model, cause) for cause in needed):
+            permissions |= model_permissions
+    permissions.discard(Permission.COMMON)
+
+    if len(permissions) > 1:
+        return Permission.ADMINISTRATION
+    return next(iter(permissions), Permission.COMMON)
 
 
 @cache
@@ -57,9 +67,12 @@ def _is_side_effect(model: type[Record], cause: type[Record]) -> bool:
 
 def _find_model(change: RowChange) -> type[Record] | None:
     """Return the model of a changed row. Only an insertion or a deletion tells its kind in a shared table."""
-    values = {"insert": change.after, "delete": change.before}.get(change.operation) or {}
     models = _list_models(change.table)
-    return models.get(values.get("kind") if len(models) > 1 else None) or models.get(None)
+    kind = None
+    if len(models) > 1 and change.operation in ("insert", "delete"):
+        values = change.after if change.operation == "insert" else change.before
+        kind = values.get("kind") if values else None
+    return models.get(kind) or models.get(None)
 
 
 @cache

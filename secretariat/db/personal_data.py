@@ -129,8 +129,10 @@ def get_mapped_column(attribute: Attribute) -> Column[Any]:
 
 def is_free_text_column(column: Column[Any]) -> bool:
     """Return whether a column holds text or JSON, as opposed to an enum or another type."""
-    kind = column.type
-    return not isinstance(kind, EnumType) and isinstance(kind.impl if isinstance(kind, TypeDecorator) else kind, String)
+    if isinstance(column.type, EnumType):
+        return False
+    stored_type = column.type.impl if isinstance(column.type, TypeDecorator) else column.type
+    return isinstance(stored_type, String)
 
 
 def get_erased_value(column: Column[Any]) -> Any:

@@ -32,6 +32,7 @@ def make_private_copy(file: Path) -> Path:
     """
     source = file.resolve()
     copy = ensure_folder(register_temp_path(ensure_private_temp_folder("looks") / uuid4().hex)) / file.name
+
     message = N_("“{name}” is being written by another window. Wait a moment, then try again.")
     for _attempt in range(_ATTEMPTS):
         before = _read_signatures(source)
@@ -45,6 +46,8 @@ def make_private_copy(file: Path) -> Path:
             break
         except OSError as error:
             raise build_write_error(error, copy) from error
+
+        # The copy is sound only if nobody wrote to the file meanwhile.
         if before == _read_signatures(source):
             return copy
         time.sleep(0.2)

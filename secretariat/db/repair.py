@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 from pathlib import Path
-from typing import Any
+from typing import Any, cast
 
 from secretariat.core.error_trace import suppress_and_log
 from secretariat.core.errors import SecretariatError
@@ -31,9 +31,8 @@ from secretariat.db.verified_copy import copy_database, read_schema
 from secretariat.db.writer_note import check_no_other_writer
 
 UNRECOVERABLE_MESSAGE = N_("“{name}” is unreadable and no backup was found. Choose another file.")
-_UNVERSIONED_TABLES = frozenset(
-    {journal_entry.name, counter.name, "alembic_version"}
-)  # their rows change and have no version
+# The rows of these tables change and have no version.
+_UNVERSIONED_TABLES = frozenset({journal_entry.name, counter.name, "alembic_version"})
 _LAST_ID = 1 << 62
 _MAX_REFERENCE_DEPTH = 50
 _BATCH_SIZE = 64
@@ -84,6 +83,7 @@ def repair_file(file: Path, *, now: datetime) -> RepairResult:
     check_no_other_writer(file)
     with contextlib.suppress(DamagedFileError):
         check_database_file(file)
+
     backup = find_intact_backup(file)
     repaired_path = register_temp_path(file.with_name(f"{file.stem}.repaired.partial"))
     repaired_path.unlink(missing_ok=True)
@@ -95,15 +95,19 @@ def repair_file(file: Path, *, now: datetime) -> RepairResult:
         except (sqlite3.DatabaseError, SecretariatError) as error:
             if backup is None:
                 raise WrongFileError(UNRECOVERABLE_MESSAGE, name=file.name) from error
+
+            # Salvaging failed: fall back on the whole backup.
             repaired_path.unlink()
             copy_database(backup.path, repaired_path, key=read_file_key(file) or ...)
             salvager.count_as_restored(repaired_path)
+
         update_link(file, is_repaired=True)
         damaged_path = swap_database_file(repaired_path, file, BEFORE_REPAIR, now)
         accept_replacement(file, damaged_path)
     finally:
         with contextlib.suppress(OSError):
             repaired_path.unlink(missing_ok=True)
+
     return RepairResult(
         read=salvager.read,
         copied=salvager.copied,
@@ -149,11 +153,12 @@ class _DamagedFile:
         if not is_encrypted(self._connection):
             yield from self._connection.execute(query, (first,))
             return
+
         for size in (_BATCH_SIZE, 1):  # a batch that fails is read again row by row
             try:
                 while rows := self.fetch(f"{query} LIMIT {size}", first):
                     yield from rows
-                    first = max(first, rows[-1][0]) + 1
+                    first = max(first, _get_rowid(rows[-1])) + 1
                 return
             except sqlite3.DatabaseError:
                 if size == 1:
@@ -173,7 +178,19 @@ def _has_valid_checksum(file: Path) -> bool:
 
 def _list_tables(connection: sqlite3.Connection) -> list[str]:
     rows = connection.execute("SELECT name FROM sqlite_master WHERE type = 'table' AND sql IS NOT NULL ORDER BY rowid")
-    return [row[0] for row in rows if not row[0].startswith("sqlite_")]
+    return [name for (name,) in rows if not name.startswith("sqlite_")]
+
+
+def _list_columns(connection: sqlite3.Connection, table: str) -> list[str]:
+    return [name for _index, name, *_details in connection.execute(f'PRAGMA table_info("{table}")')]
+
+
+def _quote_with_rowid(columns: list[str]) -> str:
+    return ", ".join(f'"{column}"' for column in ("rowid", *columns))
+
+
+def _get_rowid(row: Row) -> int:
+    return cast(int, row[0])
 
 
 class _Salvager:
@@ -194,6 +211,7 @@ class _Salvager:
         """Write all recoverable rows to a new file. Raises ``sqlite3.DatabaseError`` if the schema is lost."""
         create_private_file(repaired_path)
         key = read_file_key(file)
+
         with contextlib.closing(connect_to_file(repaired_path, new_key=key, isolation_level=None)) as self._new:
             self._new.execute(f"PRAGMA application_id={APPLICATION_ID}")
             self._new.execute("PRAGMA foreign_keys=OFF")
@@ -201,6 +219,7 @@ class _Salvager:
             with contextlib.closing(_DamagedFile(file)) as old:
                 self._salvage_all(old)
             self._new.execute("COMMIT")
+
             is_confirmed = key is not None or _has_valid_checksum(file)  # SQLCipher has checked every page read
             self.unsure = 0 if is_confirmed else self.read + self.copied - self._confirmed
             self._new.execute(f"PRAGMA user_version={compute_database_checksum(self._new)}")
@@ -219,50 +238,68 @@ class _Salvager:
     def _salvage_all(self, old: _DamagedFile) -> None:
         with suppress_and_log("the id counters were not salvaged", sqlite3.DatabaseError), old.read() as connection:
             self._last_ids = dict(connection.execute("SELECT name, seq FROM sqlite_sequence").fetchall())
+
         with old.read() as connection:
             schema = read_schema(connection)
-        for _kind, _name, sql in (item for item in schema if item[0] == "table" and not item[1].startswith("sqlite_")):
-            self._new.execute(sql)
+        for kind, name, sql in schema:
+            if kind == "table" and not name.startswith("sqlite_"):
+                self._new.execute(sql)
+
         with contextlib.ExitStack() as stack:
             backup = stack.enter_context(raw_connection(self._backup)) if self._backup is not None else None
+            self._fill_tables(old, backup)
+
+        for kind, _name, sql in schema:
+            if kind != "table":
+                self._new.execute(sql)
+        self._restore_id_counters()
+
+    def _fill_tables(self, old: _DamagedFile, backup: sqlite3.Connection | None) -> None:
+        for name in _list_tables(self._new):
+            self._salvage_table(old, backup, name)
+
+        if backup is not None:
+            is_earlier = _is_ancestor(backup, self._new)
             for name in _list_tables(self._new):
-                self._salvage_table(old, backup, name)
-            if backup is not None:
-                is_earlier = _is_ancestor(backup, self._new)
-                for name in _list_tables(self._new):
-                    self._compare_with_backup(backup, name, may_correct=is_earlier and name not in _UNVERSIONED_TABLES)
-            for name, columns, row in self._conflicting:
-                inserted = self._insert_row(name, columns, row)
-                self.read += inserted
-                self._count_lost(name, 1 - inserted)
-            self._repair_references(backup)
-            if backup is not None:
-                self._count_changed_since(backup)
-        for _kind, _name, sql in (item for item in schema if item[0] != "table"):
-            self._new.execute(sql)
-        for name, last in self._last_ids.items():  # never reuse an id, even that of a lost row
+                self._compare_with_backup(backup, name, may_correct=is_earlier and name not in _UNVERSIONED_TABLES)
+
+        # The corrupted rows with which these collided may have been corrected by now.
+        for name, columns, row in self._conflicting:
+            inserted = self._insert_row(name, columns, row)
+            self.read += inserted
+            self._count_lost(name, 1 - inserted)
+
+        self._repair_references(backup)
+        if backup is not None:
+            self._count_changed_since(backup)
+
+    def _restore_id_counters(self) -> None:
+        """Make sure that no id is used again, even that of a lost row."""
+        for name, last in self._last_ids.items():
             raised = self._new.execute("UPDATE sqlite_sequence SET seq = max(seq, ?) WHERE name = ?", (last, name))
             if not raised.rowcount:  # SQLite lists a table only once it has had a row
                 self._new.execute("INSERT INTO sqlite_sequence (seq, name) VALUES (?, ?)", (last, name))
 
     def _salvage_table(self, old: _DamagedFile, backup: sqlite3.Connection | None, table: str) -> None:
         gaps: list[Gap] = []
-        columns = [row[1] for row in self._new.execute(f'PRAGMA table_info("{table}")')]
+        columns = _list_columns(self._new, table)
         for row in _iter_readable_rows(old, table, columns, gaps):
             if self._insert_row(table, columns, row):
                 self.read += 1
             else:
                 self._conflicting.append((table, columns, row))
+
         for first, last in gaps:
             backup_rows = _read_id_range(backup, table, columns, first, last) if backup is not None else []
             restored = sum(self._insert_row(table, columns, row) for row in backup_rows)
             self.copied += restored
-            self._from_backup.update((table, row[0]) for row in backup_rows)
+            self._from_backup.update((table, _get_rowid(row)) for row in backup_rows)
+
             end = min(last, self._last_ids.get(table, first - 1))  # the highest id ever assigned
             self._count_lost(table, end - max(first, 1) + 1 - restored)  # ids start at 1
-            # the loss cannot be counted
-            if table not in self._last_ids and not (self._last_ids and self._has_sequence(table)):
-                self.lost[table] += 0
+            is_last_id_known = table in self._last_ids or (bool(self._last_ids) and self._has_sequence(table))
+            if not is_last_id_known:
+                self.lost.setdefault(table, 0)  # the loss cannot be counted
 
     def _has_sequence(self, table: str) -> bool:
         """Return whether SQLite records the last id of a table once it has had a row."""
@@ -282,23 +319,29 @@ class _Salvager:
 
     def _compare_with_backup(self, backup: sqlite3.Connection, table: str, *, may_correct: bool) -> None:
         """Restore from the backup the rows that differ from it although their version is unchanged."""
-        columns = [row[1] for row in self._new.execute(f'PRAGMA table_info("{table}")')]
-        version = columns.index("version") + 1 if "version" in columns else None
-        names = ", ".join(f'"{column}"' for column in ("rowid", *columns))
+        columns = _list_columns(self._new, table)
+        version = columns.index("version") + 1 if "version" in columns else None  # its index, after the rowid
+        query = f'SELECT {_quote_with_rowid(columns)} FROM "{table}" WHERE rowid = ?'
+
         for row in _read_id_range(backup, table, columns, 0, _LAST_ID):
-            current = self._new.execute(f'SELECT {names} FROM "{table}" WHERE rowid = ?', row[:1]).fetchone()
+            rowid = _get_rowid(row)
+            current = self._new.execute(query, (rowid,)).fetchone()
             if current == row:
                 self._confirmed += 1
             elif may_correct and current is not None and (version is None or current[version] == row[version]):
-                self._new.execute(f'DELETE FROM "{table}" WHERE rowid = ?', row[:1])
+                self._delete_row(table, rowid)
                 inserted = self._insert_row(table, columns, row)
-                self.read = self.read - 1
-                self.copied = self.copied + inserted
+                self.read -= 1
+                self.copied += inserted
                 self._count_lost(table, 1 - inserted)
                 self._confirmed += inserted
 
+    def _delete_row(self, table: str, rowid: int) -> int:
+        return self._new.execute(f'DELETE FROM "{table}" WHERE rowid = ?', (rowid,)).rowcount
+
     def _insert_row(self, table: str, columns: list[str], row: Row) -> int:
-        names = ", ".join(f'"{column}"' for column in ("rowid", *columns))
+        """Insert a row unless it breaks a constraint, and return the number of rows inserted."""
+        names = _quote_with_rowid(columns)
         placeholders = ", ".join("?" * len(row))
         return self._new.execute(f'INSERT OR IGNORE INTO "{table}" ({names}) VALUES ({placeholders})', row).rowcount
 
@@ -308,26 +351,26 @@ class _Salvager:
             broken = self._new.execute("PRAGMA foreign_key_check").fetchall()
             if not broken:
                 return
-            for table, row_id, parent, key in broken:
-                reference = next(
-                    foreign_key
-                    for foreign_key in self._new.execute(f'PRAGMA foreign_key_list("{table}")')
-                    if foreign_key[0] == key
-                )
-                parent_key = self._new.execute(
-                    f'SELECT "{reference[3]}" FROM "{table}" WHERE rowid = ?', (row_id,)
-                ).fetchone()
-                columns = [row[1] for row in self._new.execute(f'PRAGMA table_info("{parent}")')]
+
+            for table, rowid, parent, key_id in broken:
+                parent_key = self._read_foreign_key(table, rowid, key_id)
+                columns = _list_columns(self._new, parent)
                 parent_rows = []
                 if backup is not None and parent_key:
-                    parent_rows = _read_id_range(backup, parent, columns, parent_key[0], parent_key[0])
+                    (parent_id,) = parent_key
+                    parent_rows = _read_id_range(backup, parent, columns, parent_id, parent_id)
+
                 if parent_rows and self._insert_row(parent, columns, parent_rows[0]):
-                    self.copied = self.copied + 1
-                    self._confirmed = self._confirmed + 1
+                    self.copied += 1
+                    self._confirmed += 1
                 else:
-                    self._count_lost(
-                        table, self._new.execute(f'DELETE FROM "{table}" WHERE rowid = ?', (row_id,)).rowcount
-                    )
+                    self._count_lost(table, self._delete_row(table, rowid))
+
+    def _read_foreign_key(self, table: str, rowid: int, key_id: int) -> Any:
+        """Return the value of a row's foreign key as a one-column row, or None if the row was deleted."""
+        keys = self._new.execute(f'PRAGMA foreign_key_list("{table}")').fetchall()
+        column = next(column for listed_id, _rank, _parent, column, *_rest in keys if listed_id == key_id)
+        return self._new.execute(f'SELECT "{column}" FROM "{table}" WHERE rowid = ?', (rowid,)).fetchone()
 
 
 def _is_ancestor(backup: sqlite3.Connection, new: sqlite3.Connection) -> bool:
@@ -339,14 +382,14 @@ def _is_ancestor(backup: sqlite3.Connection, new: sqlite3.Connection) -> bool:
 
 def _iter_readable_rows(old: _DamagedFile, table: str, columns: list[str], gaps: list[Gap]) -> Iterator[Row]:
     """Yield every readable row, rowid first, and append the unreadable id ranges to ``gaps``."""
-    names = ", ".join(f'"{column}"' for column in ("rowid", *columns))
-    query = f'SELECT {names} FROM "{table}" NOT INDEXED WHERE rowid >= ? ORDER BY rowid'
+    query = f'SELECT {_quote_with_rowid(columns)} FROM "{table}" NOT INDEXED WHERE rowid >= ? ORDER BY rowid'
     first = 0
     while first < _LAST_ID:
         try:
             for row in old.scan(query, first):
-                if row[0] >= first:  # cyclic page links repeat rows
-                    first = row[0] + 1
+                rowid = _get_rowid(row)
+                if rowid >= first:  # cyclic page links repeat rows
+                    first = rowid + 1
                     yield row
             return
         except sqlite3.DatabaseError:
@@ -362,11 +405,15 @@ def _find_next_readable(old: _DamagedFile, table: str, first: int) -> int:
         step *= 2
         if step >= _LAST_ID:
             return _LAST_ID
+
     low = first + step // 2  # unreadable
     high = first + step  # readable
     while high - low > 1:
         middle = (low + high) // 2
-        low, high = (low, middle) if _can_read(old, table, middle) else (middle, high)
+        if _can_read(old, table, middle):
+            high = middle
+        else:
+            low = middle
     return high
 
 

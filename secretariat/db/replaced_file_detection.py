@@ -64,7 +64,8 @@ class OpenFileGuard:
         self.file = file
         self._engine = engine
         self._wal = Path(f"{file}-wal")
-        self._identities = (_get_identity(file), _get_identity(self._wal))
+        self._file_identity = _get_identity(file)
+        self._wal_identity = _get_identity(self._wal)
         self._abandoned: FileAbandonedError | None = None
         self._lock = threading.RLock()
         self._watcher: sqlite3.Connection | None = None
@@ -72,6 +73,7 @@ class OpenFileGuard:
         self._main_entry: JournalEntryKey | None = None  # the last entry of the file without its WAL
         self._last_entry: JournalEntryKey | None = None
         self._data_version: int | None = None  # SQLite's count of commits, read just before ``_last_entry``
+
         event.listen(engine, "connect", lambda _connection, _record: self._check_connectable(), insert=True)
         event.listen(engine, "connect", lambda _connection, _record: self._remember_wal())
         event.listen(engine, "engine_disposed", lambda _engine: self._close_watcher())
@@ -94,17 +96,17 @@ class OpenFileGuard:
             self._watcher = self._data_version = None
 
     def _remember_wal(self) -> None:
-        self._identities = (self._identities[0], _get_identity(self._wal))
+        self._wal_identity = _get_identity(self._wal)
 
     def is_wal_current(self) -> bool:
         """Return whether the WAL on disk is the one that the connections write to."""
-        return self._identities[1] == _get_identity(self._wal)
+        return self._wal_identity == _get_identity(self._wal)
 
     def close_connections(self) -> None:
         """Close all connections; the last one, which can write, flushes the WAL into the database file."""
         self._close_watcher()
         self._engine.dispose()
-        self._identities = (self._identities[0], None)  # a later WAL may get the same number
+        self._wal_identity = None  # a later WAL may get the same number
 
     def recover_deleted_wal(self) -> None:
         """Close all connections if their WAL was deleted.
@@ -128,11 +130,15 @@ class OpenFileGuard:
                 self._engine.dispose()  # before the read-only connection, as only the last one to close flushes
 
     def check_same_file(self) -> None:
-        """Raise an error if the file was deleted, moved, replaced or overwritten; writes would still succeed."""
+        """Check that the file is still the one that was opened, since writes would succeed in any case.
+
+        Raises ``InfrastructureError`` if it was moved or deleted, ``FileAbandonedError`` if replaced or overwritten.
+        """
         if self._abandoned is None and _get_identity(self.file) is None:
             raise InfrastructureError(_MISSING, name=self.file.name)
         if not self._is_renamed_over():
             self.recover_deleted_wal()
+
         with self._lock:
             if self._abandoned is None and (self._is_renamed_over() or self._is_overwritten()):
                 if self.is_wal_current():
@@ -148,8 +154,7 @@ class OpenFileGuard:
 
     def _is_renamed_over(self) -> bool:
         current = _get_identity(self.file)
-        original = self._identities[0]
-        return None not in (current, original) and current != original
+        return None not in (current, self._file_identity) and current != self._file_identity
 
     def note_last_entry(self) -> None:
         """Remember how far the journal goes; call it after each commit."""
@@ -184,7 +189,8 @@ class OpenFileGuard:
             return False
         try:
             with self.connection() as connection:
-                is_ahead = main_entry is not None and main_entry[0] > (self._last_entry[0] if self._last_entry else 0)
+                last_id = self._last_entry.id if self._last_entry else 0
+                is_ahead = main_entry is not None and main_entry.id > last_id
                 if is_ahead and _read_data_version(connection) == self._data_version:
                     return False  # nobody committed these entries here
                 return has_journal_entry(connection, main_entry) and has_journal_entry(connection, self._last_entry)
@@ -219,13 +225,13 @@ def has_foreign_wal(file: Path) -> bool:
     """Return whether a sound, closed file lies beside the WAL of another, as when it is put back after a crash."""
     if not get_file_signature(f"{file.resolve()}-wal"):
         return False
+
     try:
         with raw_connection(file, mode=_WITHOUT_WAL) as main:
             mark = main.execute("PRAGMA user_version").fetchone()[0]
             with raw_connection(file) as connection:
-                if abs(connection.execute("PRAGMA user_version").fetchone()[0]) == mark or is_marked_altered(
-                    connection
-                ):
+                mark_with_wal = connection.execute("PRAGMA user_version").fetchone()[0]
+                if abs(mark_with_wal) == mark or is_marked_altered(connection):
                     return False
             is_sound = mark > 0 and has_checksum(main, compute_database_checksum(main))
         return is_sound and verify_checksum(file) is ChecksumStatus.ALTERED

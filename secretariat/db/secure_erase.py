@@ -61,6 +61,7 @@ def wipe_server(engine: Engine) -> bool:
         with engine.connect().execution_options(isolation_level="AUTOCOMMIT") as connection:
             if (rights := read_login_rights(connection)) is None or not rights.is_owner:
                 return False  # VACUUM would skip every table with a mere warning
+
             connection.exec_driver_sql(f"SET lock_timeout = {BUSY_MS}")
             try:
                 connection.exec_driver_sql(f"VACUUM (FULL, ANALYZE) {tables}")

@@ -34,6 +34,7 @@ from secretariat.db.file_lineage_check import (
     has_journal_entry,
     hash_name,
     hash_path,
+    read_first_entry_key,
     read_last_entry_key,
 )
 from secretariat.db.journal_actions import read_action_values
@@ -56,7 +57,6 @@ logger = logging.getLogger(__name__)
 # Limits on what is logged at once; a backup soon holds the rest.
 _MAX_LOGGED_ENTRIES = 200
 _MAX_LOGGED_RECORDS = 500
-_FIRST_KEY = "SELECT id, at, seat FROM journal_entry ORDER BY id LIMIT 1"
 _LATEST_KEYS = "SELECT id, at, seat FROM journal_entry ORDER BY id DESC LIMIT 100000"
 
 
@@ -90,36 +90,43 @@ class SeenActions:
         with _never_failing():
             if not self._is_followed or read_last_entry_key(connection) is None:
                 return
+
             folder = find_versions_folder(self._file)
             self._log = log = _get_log(folder, self._file)
             if not log.exists():
                 _adopt_log_of_moved_file(folder, log, self._file)
             self.keep_conflicted_copies(connection)
-            seen = read_log(log)[1]
-            lacking = [] if not seen or has_journal_entry(connection, seen[-1].key) else _filter(seen, connection)
+
+            _file, seen = read_log(log)
+            lacking = []
+            if seen and not has_journal_entry(connection, seen[-1].key):
+                lacking = _select_lacking(seen, connection)
             if lacking:
                 self._keep_lacking(connection, log, lacking)
+
             if lacking or not seen:
                 self._last_id = _restart_log(log, self._file, connection)
             else:
-                self._last_id = seen[-1].key[0]
+                self._last_id = seen[-1].key.id
                 self.remember(connection)
 
     def remember(self, connection: sqlite3.Connection) -> None:
         """Log the entries committed since the last call."""
         with _never_failing():
             last = read_last_entry_key(connection)
-            if not self._is_followed or last is None or last[0] <= self._last_id:
+            if not self._is_followed or last is None or last.id <= self._last_id:
                 return
             if self._log is None:  # a new file: the log of a former one at this path says nothing about it
                 self._log = _get_log(find_versions_folder(self._file), self._file)
                 self._log.unlink(missing_ok=True)
-            known_id = max(self._last_id, last[0] - _MAX_LOGGED_ENTRIES)
+
+            known_id = max(self._last_id, last.id - _MAX_LOGGED_ENTRIES)
             entries = read_action_values(
-                connection, until=lambda key: key[0] <= known_id, max_records=_MAX_LOGGED_RECORDS
+                connection, until=lambda key: key.id <= known_id, max_records=_MAX_LOGGED_RECORDS
             )
-            append_to_log(self._log, str(self._file), [LoggedAction.from_values(entry, self._key) for entry in entries])
-            self._last_id = entries[-1][0]
+            actions = [LoggedAction.from_values(entry, self._key) for entry in entries]
+            append_to_log(self._log, str(self._file), actions)
+            self._last_id = actions[-1].key.id
 
     def keep_conflicted_copies(self, connection: sqlite3.Connection) -> bool:
         """Keep the copies that a synchronisation program left beside the file; return whether there is a new one.
@@ -132,12 +139,14 @@ class SeenActions:
             if self._log is None or folder_time == self._folder_time:
                 return False
             self._folder_time = folder_time
+
             for copy in list_conflicted_copies(self._file):
                 stat = copy.stat()
                 signature = copy.name, stat.st_size, stat.st_mtime_ns
                 is_known = _get_log(self._log.parent, copy).exists()
                 if is_known or signature in self._examined or get_note_file(copy).exists():
                     continue
+
                 self._examined.add(signature)
                 self._folder_time = 0  # look again, in case the copy is still arriving
                 with _never_failing():
@@ -147,14 +156,16 @@ class SeenActions:
     def _keep_if_diverged(self, copy: Path, connection: sqlite3.Connection, folder: Path) -> bool:
         mode = "ro&immutable=1"  # creates no file beside the copy
         with raw_connection(copy, mode=mode) as other:
-            first = other.execute(_FIRST_KEY).fetchone()
+            first = read_first_entry_key(other)
             last = read_last_entry_key(other)
         if not has_journal_entry(connection, first) or find_version_file(folder, last):
             return False
+
         acknowledged = read_acknowledged(folder)
         actions = read_lacking_actions(copy, connection, mode=mode)
         if not any(action.message and hash_name(action.key) not in acknowledged for action in actions):
             return False
+
         private_copy = make_private_copy(copy)
         try:
             keep_version(private_copy, self._file, origin=copy.stem)
@@ -171,17 +182,20 @@ class SeenActions:
             return
         if find_version_file(log.parent, lacking[-1].key):
             return
+
         keys = {action.key for action in lacking}
         with _never_failing():
-            for backup in (backup for backup in list_backups(self._file) if backup.is_verified and backup.last in keys):
+            backups = [backup for backup in list_backups(self._file) if backup.is_verified and backup.last in keys]
+            for backup in backups:
                 with _never_failing():
                     keep_version(backup.path, self._file, origin=backup.path.stem)
                     break
+
         if not find_version_file(log.parent, lacking[-1].key):
             replace_file(log, log.with_name(f"{hash_name(lacking[-1].key)}{LOST_SUFFIX}"))  # needs no free space
 
 
-def _filter(seen: list[LoggedAction], connection: sqlite3.Connection) -> list[LoggedAction]:
+def _select_lacking(seen: list[LoggedAction], connection: sqlite3.Connection) -> list[LoggedAction]:
     return [action for action in seen if not has_journal_entry(connection, action.key)]
 
 
@@ -199,9 +213,12 @@ def _restart_log(log: Path, file: Path, connection: sqlite3.Connection) -> int:
     """Make a log hold only the file's last entry and last labelled one, and return the id of the last entry."""
     latest = "SELECT id, at, seat, message != '' FROM journal_entry {} ORDER BY id DESC LIMIT 1"
     rows = {connection.execute(latest.format(condition)).fetchone() for condition in ("", "WHERE message != ''")}
-    actions = sorted(LoggedAction(row[:3], bool(row[3])) for row in rows if row)
+    actions = sorted(
+        LoggedAction(JournalEntryKey(entry_id, at, workstation), bool(is_labelled))
+        for entry_id, at, workstation, is_labelled in rows - {None}
+    )
     write_log(log, str(file), actions)
-    return actions[-1].key[0] if actions else 0
+    return actions[-1].key.id if actions else 0
 
 
 def accept_replacement(file: Path, former_file: Path | None = None) -> None:
@@ -209,16 +226,20 @@ def accept_replacement(file: Path, former_file: Path | None = None) -> None:
     with _never_failing(), raw_connection(file) as connection:
         folder = find_versions_folder(file)
         log = _get_log(folder, file)
-        keys = [action.key for action in _filter(read_log(log)[1], connection)]
+        _file, seen = read_log(log)
+        keys = [action.key for action in _select_lacking(seen, connection)]
+
         if former_file is not None:
             with (
                 suppress_and_log("the actions of a replaced file cannot be read", sqlite3.Error, SecretariatError),
                 raw_connection(former_file, mode="ro&immutable=1") as former,
             ):
-                for key in former.execute(_LATEST_KEYS):
+                for row in former.execute(_LATEST_KEYS):
+                    key = JournalEntryKey(*row)
                     if has_journal_entry(connection, key):
                         break
                     keys.append(key)
+
         acknowledge_entries(folder, keys)
         _restart_log(log, file, connection)
 
@@ -227,9 +248,12 @@ def drop_backed_up_actions(file: Path, last: JournalEntryKey | None) -> None:
     """Shorten a file's log after a backup whose last entry is ``last``."""
 
     def shorten(actions: list[LoggedAction]) -> list[LoggedAction]:
-        held = [action for action in actions if last is not None and action.key[0] <= last[0]]
-        marks = {*held[-1:], *[action for action in held if action.is_labelled][-1:]}
-        return [*sorted(action._replace(details="") for action in marks), *actions[len(held) :]]
+        backed_up = [action for action in actions if last is not None and action.key.id <= last.id]
+        labelled = [action for action in backed_up if action.is_labelled]
+
+        # Of what the backup holds, keep the last entry and the last labelled one, without their details.
+        marks = {*backed_up[-1:], *labelled[-1:]}
+        return [*sorted(action._replace(details="") for action in marks), *actions[len(backed_up) :]]
 
     with _never_failing():
         rewrite_log(_get_log(find_versions_folder(file), file), shorten)

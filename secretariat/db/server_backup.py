@@ -37,7 +37,10 @@ def stage_server_copy(url: str) -> Iterator[Path]:
 
 
 def upgrade_server(engine: Engine, url: str, now: datetime) -> None:
-    """Upgrade a server to the current schema, but only once it is backed up on this computer."""
+    """Upgrade a server to the current schema, but only once it is backed up on this computer.
+
+    Raises ``InfrastructureError`` if that backup fails.
+    """
     migrate(engine, lambda: _back_up_before_upgrade(url, now))
 
 

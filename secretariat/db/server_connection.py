@@ -22,7 +22,9 @@ from secretariat.db.errors import ConnectionFailure
 
 CONNECT_TIMEOUT_S = 8
 _PQERRORS_SQLSTATE = 3
-_SSL_REQUEST = struct.pack("!II", 8, 80877103)
+_SSL_REQUEST = struct.pack("!II", 8, 80877103)  # the length and the code of PostgreSQL's SSLRequest message
+_LOGIN_NOT_ACCEPTED = "28000"
+_WRONG_PASSWORD = "28P01"
 
 
 def connect_to_server(**parameters: Any) -> psycopg.Connection[Any]:
@@ -45,11 +47,17 @@ def _diagnose(parameters: dict[str, Any]) -> str:
         _finish_connecting(connection)
         codes = re.findall(r": +([0-9][0-9A-Z]{4})\s*$", connection.error_message.decode("latin-1"), re.MULTILINE)
         if codes:  # when TLS is optional, pg_hba.conf may refuse one of two attempts: the other says more
-            return str(next((code for code in codes if code != "28000"), codes[0]))
+            return str(next((code for code in codes if code != _LOGIN_NOT_ACCEPTED), codes[0]))
         if connection.needs_password or (connection.used_password and not has_codes):
-            return "28P01"
+            return _WRONG_PASSWORD
     finally:
         connection.finish()
+
+    return _diagnose_tls(parameters)
+
+
+def _diagnose_tls(parameters: dict[str, Any]) -> ConnectionFailure:
+    """Tell a server that is unreachable from one that lacks TLS or whose certificate was refused."""
     host = parameters.get("hostaddr") or parameters.get("host") or "/"
     mode = parameters["sslmode"]
     if not host.startswith("/") and mode not in OPTIONAL_TLS_MODES:
@@ -63,9 +71,14 @@ def _diagnose(parameters: dict[str, Any]) -> str:
 
 def _ask_for_sqlstates(connection: pq.abc.PGconn) -> bool:
     """Call ``PQsetErrorVerbosity``, which psycopg does not wrap, in psycopg's own libpq; return False if not found."""
-    bundled = sorted(Path(psycopg.__file__).parent.parent.glob("psycopg_binary.libs/libpq*"))
-    bundled += Path(psycopg.__file__).parent.parent.glob("psycopg_binary/.dylibs/libpq*")
-    names = map(str, bundled) if pq.__impl__ == "binary" else filter(None, [ctypes.util.find_library("pq")])
+    packages = Path(psycopg.__file__).parent.parent
+    bundled = [*sorted(packages.glob("psycopg_binary.libs/libpq*")), *packages.glob("psycopg_binary/.dylibs/libpq*")]
+    if pq.__impl__ == "binary":
+        names = [str(path) for path in bundled]
+    else:
+        system_library = ctypes.util.find_library("pq")
+        names = [system_library] if system_library else []
+
     for name in names:
         with suppress(OSError, AttributeError):
             library = ctypes.CDLL(name)
@@ -80,7 +93,8 @@ def _finish_connecting(connection: pq.abc.PGconn) -> None:
     status: int = pq.PollingStatus.WRITING
     while connection.status != pq.ConnStatus.BAD and status in (pq.PollingStatus.READING, pq.PollingStatus.WRITING):
         sockets = [connection.socket]
-        readers, writers = (sockets, []) if status == pq.PollingStatus.READING else ([], sockets)
+        readers = sockets if status == pq.PollingStatus.READING else []
+        writers = sockets if status == pq.PollingStatus.WRITING else []
         if not any(select.select(readers, writers, sockets, max(0, deadline - time.monotonic()))):
             return
         status = connection.connect_poll()

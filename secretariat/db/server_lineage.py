@@ -31,7 +31,10 @@ def identify_server(connection: Connection, url: str) -> ServerDatabase:
 def read_last_server_entry(connection: Connection) -> JournalEntryKey | None:
     """Return the key that the last journal entry has in a file copied from the server, or None."""
     entry = _read_entry(connection, "DESC")
-    return entry[:3] if entry is not None else None
+    if entry is None:
+        return None
+    entry_id, at, workstation, _message, _message_values = entry
+    return JournalEntryKey(entry_id, at, workstation)
 
 
 def _read_entry(connection: Connection, direction: str) -> tuple[int, str, str, str, str] | None:

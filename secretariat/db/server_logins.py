@@ -14,6 +14,7 @@ from secretariat.db.engines import create_server_engine
 from secretariat.db.errors import NO_ACCESS_MESSAGE, MissingDatabaseError, translating_database_errors
 
 _SHORTEST_PASSWORD = 8
+_MAX_LOGIN_BYTES = 63  # PostgreSQL's limit on names
 _RIGHTS = text("""
     SELECT current_user AS login, pg_get_userbyid(relowner) AS owner, pg_has_role(relowner, 'USAGE') AS is_owner,
         has_table_privilege(oid, 'SELECT') AS can_read,
@@ -36,6 +37,7 @@ class LoginRights:
     can_create_logins: bool
 
     def check_can_upgrade(self) -> None:
+        """Raise ``UserError`` unless this login owns the tables and may write."""
         if not (self.is_owner and self.can_write):
             raise UserError(
                 N_(
@@ -85,25 +87,31 @@ def save_login(connection: Connection, login: str, password: str) -> None:
 
     Raises ``ValidationError`` about ``login`` or ``password``, or ``UserError`` if the present login may not do this.
     """
-    if login in ("public", "none") or login.startswith("pg_") or len(login.encode()) > 63 or not login.isprintable():
+    is_reserved = login in ("public", "none") or login.startswith("pg_")
+    if is_reserved or len(login.encode()) > _MAX_LOGIN_BYTES or not login.isprintable():
         raise ValidationError({"login": UserError(N_("The server does not accept this login. Choose another one."))})
+
     exists = _has_login(connection, login)
     if exists and not password:
         return
+
     rights = _check_is_owner(connection)
     if login != rights.login and not rights.can_create_logins:
         raise UserError(
             N_("Your login may not create logins or change passwords. Ask the server’s administrator for CREATEROLE.")
         )
+
     mark = f"Secrétariat: {connection.scalar(text('SELECT current_database()'))}"
     comment = text("SELECT shobj_description(oid, 'pg_authid') FROM pg_roles WHERE rolname = :login")
     # Logins belong to the whole server: this one may be somebody's in another association.
     if exists and login != rights.login and connection.scalar(comment, {"login": login}) != mark:
         message = N_("This login already exists on the server. Leave the password empty to use it, or choose another.")
         raise ValidationError({"login": UserError(message)})
+
     if len(password) < _SHORTEST_PASSWORD:
         error = UserError(N_("Choose a password of at least {count} characters."), count=_SHORTEST_PASSWORD)
         raise ValidationError({"password": error})
+
     driver: Any = connection.connection.driver_connection
     verifier = driver.pgconn.encrypt_password(password.encode(), login.encode(), b"scram-sha-256").decode()
     if exists:
@@ -121,14 +129,25 @@ def grant_role(connection: Connection, login: str, role: Role | None) -> None:
     if not _has_login(connection, login):
         return
     owner = _check_is_owner(connection).owner
+
     if connection.scalar(text("SELECT pg_has_role(:login, :owner, 'USAGE')"), {"login": login, "owner": owner}):
         if role not in (None, Role.FULL):
             message = N_("“{login}” administers this database: the server cannot limit it. Use another login.")
             raise ValidationError({"login": UserError(message, login=login)})
         return
-    privileges = {"TABLES": "SELECT", "SEQUENCES": "SELECT"}
-    if role is not Role.READ_ONLY:
+
+    statements = _build_grant_statements(role)
+    database, schema = connection.execute(text("SELECT current_database(), current_schema()")).one()
+    _execute(connection, "; ".join(statements), login=login, owner=owner, database=database, schema=schema)
+
+
+def _build_grant_statements(role: Role | None) -> list[str]:
+    """Return the templates, for ``_execute``, that revoke all of a login's rights and then grant those of a role."""
+    if role is Role.READ_ONLY:
+        privileges = {"TABLES": "SELECT", "SEQUENCES": "SELECT"}
+    else:
         privileges = {"TABLES": "SELECT, INSERT, UPDATE, DELETE", "SEQUENCES": "SELECT, USAGE"}
+
     by_default = "ALTER DEFAULT PRIVILEGES FOR ROLE {owner} IN SCHEMA {schema}"
     statements = []
     for kind, granted in privileges.items():
@@ -141,6 +160,7 @@ def grant_role(connection: Connection, login: str, role: Role | None) -> None:
                 f"GRANT {granted} ON ALL {kind} IN SCHEMA {{schema}} TO {{login}}",
                 f"{by_default} GRANT {granted} ON {kind} TO {{login}}",
             ]
+
     if role is not None:
         protected = "alembic_version" if role is Role.FULL else "alembic_version, user_account"
         statements += [
@@ -148,8 +168,7 @@ def grant_role(connection: Connection, login: str, role: Role | None) -> None:
             "GRANT CONNECT ON DATABASE {database} TO {login}",
             "GRANT USAGE ON SCHEMA {schema} TO {login}",
         ]
-    database, schema = connection.execute(text("SELECT current_database(), current_schema()")).one()
-    _execute(connection, "; ".join(statements), login=login, owner=owner, database=database, schema=schema)
+    return statements
 
 
 def _has_login(connection: Connection, login: str) -> bool:
@@ -158,7 +177,10 @@ def _has_login(connection: Connection, login: str) -> bool:
 
 
 def _check_is_owner(connection: Connection) -> LoginRights:
-    """Check first, because PostgreSQL answers another login's GRANT or REVOKE with a mere warning."""
+    """Return the login's rights, or raise ``UserError`` if it does not own the tables.
+
+    PostgreSQL itself answers another login's GRANT or REVOKE with a mere warning.
+    """
     rights = read_login_rights(connection)
     assert rights is not None
     if not rights.is_owner:

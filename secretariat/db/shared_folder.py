@@ -18,7 +18,7 @@ from dataclasses import asdict, dataclass, field, replace
 from datetime import UTC, datetime
 from enum import Enum, auto
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 from uuid import uuid4
 
 from secretariat.core.atomic_write import build_write_error, replace_file, write_atomically
@@ -114,6 +114,7 @@ class SharingLink:
     seen_copies: list[str] = field(default_factory=list)
 
     def save(self) -> SharingLink:
+        """Write the link and return it. Raises ``InfrastructureError``."""
         with write_atomically(ensure_folder(shared_root() / self.identity) / _LINK_FILE) as partial:
             partial.write_text(json.dumps(asdict(self)), encoding="utf-8")
         return self
@@ -145,6 +146,13 @@ class _Relation(Enum):
     OLDER = auto()  # or the same
     NEWER = auto()
     DIVERGED = auto()
+
+
+class _Differences(NamedTuple):
+    """Hold the journal entries that only the local file has, and those that only a copy has."""
+
+    only_local: list[JournalAction]
+    only_in_copy: list[JournalAction]
 
 
 def list_links() -> list[SharingLink]:
@@ -179,20 +187,30 @@ def find_link(file: Path) -> SharingLink | None:
     """
     if link := find_local_link(file):
         return link
+
     for link in list_links():
         # Whatever was put in the place of a protected association must not be opened instead of it.
         if link.is_active and _is_same_path(link.shared_file, file) and read_expected_identifier(Path(link.local_file)):
             return link
+
     if not os.path.isdir(get_notes_folder(file)):
-        if (neighbour := _find_shared_neighbour(file)) and find_shared_original(file) is None:
+        neighbour = _find_shared_neighbour(file)
+        if neighbour and find_shared_original(file) is None:
             return find_link(neighbour)
         return next((link for link in list_links() if _is_offline(link, file)), None)
+
+    return _join_shared_copy(file)
+
+
+def _join_shared_copy(file: Path) -> SharingLink:
+    """Save and return the link to a shared copy; while that copy cannot be read, only a former link will do."""
     known = next((link for link in list_links() if _is_same_path(link.shared_file, file)), None)
     try:
         with _download(file) as copy:
-            identity = copy and read_association_identity(copy)
+            identity = read_association_identity(copy) if copy else None
     except OSError:
         identity = None
+
     if identity:
         return _save_link(identity, _choose_local_file(identity, file), file)
     if known is None:
@@ -262,21 +280,26 @@ def start_sharing(file: Path, folder: Path) -> SharingLink:
                 keep_version(local_file, file)
                 check_file_not_open(local_file)
             copy_database(file, local_file)
+
         if not is_in_folder and shared_file.exists():
-            with _download(shared_file) as copy:
-                if copy is None or read_association_identity(copy) != identity:
-                    raise WrongFileError(
-                        N_("This folder already has another file named “{name}”. Choose another folder."),
-                        name=file.name,
-                    )
+            _check_same_association(shared_file, identity)
         if not shared_file.exists():
             _upload(local_file, shared_file, "")
         get_notes_folder(shared_file).mkdir(exist_ok=True)
     except OSError as error:
         raise build_write_error(error, shared_file) from error
+
     # A copy that was there before is not a later version, even if it has actions that she has since given up.
     earlier_copies = [_describe_copy(copy) for copy in list_conflicted_copies(shared_file)]
     return replace(_save_link(identity, local_file, shared_file), seen_copies=earlier_copies).save()
+
+
+def _check_same_association(shared_file: Path, identity: str) -> None:
+    with _download(shared_file) as copy:
+        if copy is None or read_association_identity(copy) != identity:
+            raise WrongFileError(
+                N_("This folder already has another file named “{name}”. Choose another folder."), name=shared_file.name
+            )
 
 
 def update_link(file: Path, **values: Any) -> None:
@@ -296,6 +319,10 @@ def _write_note(folder: Path, note: WorkNote, local_file: Path) -> None:
     content = json.dumps(asdict(note), default=datetime.isoformat).encode()
     with write_atomically(folder / _get_note_name(note.workstation)) as partial:
         partial.write_bytes(encrypt_bytes(content, read_file_key(local_file)))
+
+
+def _clean_name(name: str) -> str:
+    return " ".join(name.split())[:_MAX_NAME_LENGTH]
 
 
 def _get_note_name(workstation: str) -> str:
@@ -424,10 +451,12 @@ class SharedFolder:
         self.is_writer = False
         self.is_outdated = False
         self.on_stopped: Callable[[ReadOnlyError], object] = lambda _obstacle: None
+
         self._workstation = workstation
         self._now = now
         self._notes_folder = get_notes_folder(self.shared_file)
         self._note_file = self._notes_folder / _get_note_name(workstation)
+
         self._note: WorkNote | None = None
         self._was_working = False  # this computer's note was there before the opening
         self._signature: str | None = None  # of the shared copy that was last examined
@@ -437,6 +466,7 @@ class SharedFolder:
         self._is_copy_exposed = False  # the shared copy is less protected than the local file
         self._has_refused_copy = False
         self._copy_actions: dict[str, list[JournalAction] | None] = {}  # by description of a conflicted copy
+
         self._lock = threading.RLock()
 
     def open(self, *, takes_over: bool = False) -> None:
@@ -457,27 +487,35 @@ class SharedFolder:
                 self.obstacle = error
             except sqlite3.DatabaseError as error:
                 raise DamagedFileError(DAMAGED_FILE_MESSAGE, name=self.local_file.name) from error
+
             if not self.local_file.exists():
                 raise InfrastructureError(_NOT_ARRIVED)
             with suppress(sqlite3.Error):  # the store reports a damaged file
                 reencrypt_kept_versions(self.local_file)
+
             self._note = notes.get(self._note_file)
             self._was_working = self._note is not None and self._note.last_entry is None
             if takes_over or self.obstacle is None:
-                takeovers = 0
-                if self.obstacle:
-                    takeovers = 1 + max((note.takeovers for note in notes.values() if note), default=0)
-                self._note = WorkNote(workstation=self._workstation, name="", since=self._now(), takeovers=takeovers)
-                self.is_writer = True
-                self.obstacle = None
+                self._start_working(notes)
+
             # The next refresh tries again.
             with suppress_and_log("the work note was not written", OSError, InfrastructureError):
                 self._update_note()
                 if self.is_writer:
                     for file in notes.keys() - {self._note_file}:
                         file.unlink(missing_ok=True)
+
             if not self.link.is_restored:  # the caller first records the restoring in the journal
                 self.publish()
+
+    def _start_working(self, notes: dict[Path, WorkNote | None]) -> None:
+        """Become the writer. To override an obstacle, the new note must outrank all the others."""
+        takeovers = 0
+        if self.obstacle:
+            takeovers = 1 + max((note.takeovers for note in notes.values() if note), default=0)
+        self._note = WorkNote(workstation=self._workstation, name="", since=self._now(), takeovers=takeovers)
+        self.is_writer = True
+        self.obstacle = None
 
     def refresh(self) -> None:
         """Look at the folder again while the local file is open, and publish if that failed earlier.
@@ -487,6 +525,7 @@ class SharedFolder:
         with self._lock:
             if self._is_closed:
                 return
+
             try:
                 self._receive(can_replace=False)
                 self.obstacle = self._find_obstacle(self._read_notes())
@@ -495,6 +534,7 @@ class SharedFolder:
                     self._is_publication_due = True
                     logger.info("stopped writing because of %s", type(self.obstacle))
                     self.on_stopped(self.obstacle)
+
                 if self._is_publication_due or (self.is_writer and self._is_copy_exposed):
                     self._publish()
                 self._update_note()
@@ -523,6 +563,7 @@ class SharedFolder:
         with self._lock:
             self.publish()
             self.is_writer = False
+
             is_published = False
             with suppress_and_log(
                 "the shared folder was not told of the closing", OSError, InfrastructureError, sqlite3.Error
@@ -530,6 +571,7 @@ class SharedFolder:
                 is_published = self._shared_entry == self._read_local_entry()
                 if not (self._was_working and get_note_file(self.local_file).exists()):  # a command beside the window
                     self._update_note()
+
             self._note = None
             self._is_closed = True
             return is_published
@@ -592,30 +634,39 @@ class SharedFolder:
         signature = _read_signature(self.shared_file)
         if signature == self._signature:
             return
+
         with self._download_shared_copy() as copy:
-            last_entry = None
-            if copy is not None:
-                if read_association_identity(copy) != self.link.identity:
-                    raise FolderUnreachableError(_OTHER_ASSOCIATION, name=self.shared_file.name)
-                with raw_connection(copy) as connection:
-                    last_entry = read_last_entry_key(connection)
-                relation = self._compare(copy)
-                self._is_copy_exposed = self.local_file.exists() and weakens_protection(copy, self.local_file)
-                # A repaired file may lack rows although its journal is whole, so the copy must replace it.
-                if self.link.is_repaired and relation is _Relation.OLDER:
-                    relation = _Relation.DIVERGED
-                if relation is not _Relation.OLDER and self.link.is_restored and self.local_file.exists():
-                    self._adopt_newer_key(copy, can_replace=can_replace)
-                    keep_version(copy, self.local_file)  # it may have actions that she has never seen
-                elif relation is not _Relation.OLDER and self._is_copy_exposed and can_replace:
-                    self._ask_about_exposed_copy(copy, relation)
-                elif relation is not _Relation.OLDER:
-                    self._take(copy, relation, can_replace=can_replace)
-                    last_entry = self._read_local_entry() if relation is _Relation.NEWER else last_entry
-                    if can_replace:  # a lost local file has just got its key back, which the shared copy may lack
-                        self._is_copy_exposed = weakens_protection(self.shared_file, self.local_file)
+            last_entry = None if copy is None else self._apply_shared_copy(copy, can_replace=can_replace)
         self._signature = signature
         self._shared_entry = last_entry
+
+    def _apply_shared_copy(self, copy: Path, *, can_replace: bool) -> JournalEntryKey | None:
+        """Take, keep or ignore a download of the shared copy, and return the value for ``_shared_entry``."""
+        if read_association_identity(copy) != self.link.identity:
+            raise FolderUnreachableError(_OTHER_ASSOCIATION, name=self.shared_file.name)
+        with raw_connection(copy) as connection:
+            last_entry = read_last_entry_key(connection)
+        relation = self._compare(copy)
+        self._is_copy_exposed = self.local_file.exists() and weakens_protection(copy, self.local_file)
+
+        # A repaired file may lack rows although its journal is whole, so the copy must replace it.
+        if self.link.is_repaired and relation is _Relation.OLDER:
+            relation = _Relation.DIVERGED
+        if relation is _Relation.OLDER:
+            return last_entry
+
+        if self.link.is_restored and self.local_file.exists():
+            self._adopt_newer_key(copy, can_replace=can_replace)
+            keep_version(copy, self.local_file)  # it may have actions that she has never seen
+        elif self._is_copy_exposed and can_replace:
+            self._ask_about_exposed_copy(copy, relation)
+        else:
+            self._take(copy, relation, can_replace=can_replace)
+            if relation is _Relation.NEWER:
+                last_entry = self._read_local_entry()
+            if can_replace:  # a lost local file has just got its key back, which the shared copy may lack
+                self._is_copy_exposed = weakens_protection(self.shared_file, self.local_file)
+        return last_entry
 
     def _receive_conflicted_copy(self, file: Path, *, can_replace: bool) -> None:
         """Take a copy that continues the local file, and keep one that has diverged from it."""
@@ -623,6 +674,7 @@ class SharedFolder:
         is_seen = signature in self.link.seen_copies
         if is_seen and not (can_replace and weakens_protection(file, self.local_file)):
             return
+
         with suppress(KeyRequiredError), _download(file, self.local_file.parent) as copy:
             if copy is not None and read_association_identity(copy) == self.link.identity:
                 relation = self._compare(copy)
@@ -630,8 +682,10 @@ class SharedFolder:
                     self._withdraw_conflicted_copy(file, copy, is_seen=is_seen)
                 elif relation is _Relation.NEWER:
                     self._take(copy, relation, can_replace=can_replace)
-                elif self._list_differences(copy)[1]:  # even automatic entries: a colleague's note may name the last
+                elif self._list_differences(copy).only_in_copy:
+                    # Even automatic entries count: a colleague's note may name the last one.
                     keep_version(copy, self.local_file, origin=file.stem)
+
         if not (self.is_outdated or is_seen):
             self.update_link(seen_copies=[*self.link.seen_copies, signature])
 
@@ -644,7 +698,7 @@ class SharedFolder:
         with raw_connection(copy) as connection:
             is_kept = find_version_file(folder, read_last_entry_key(connection)) is not None
         if is_seen and not is_kept:  # the user has given up its actions
-            acknowledge_entries(folder, [action.key for action in self._list_differences(copy)[1]])
+            acknowledge_entries(folder, [action.key for action in self._list_differences(copy).only_in_copy])
         keep_version(copy, self.local_file, origin=file.stem)
         if not get_notes_folder(file).is_dir():  # otherwise it is shared in its own right
             # The next opening tries again.
@@ -687,7 +741,7 @@ class SharedFolder:
                 return None
             with raw_connection(copy) as connection:
                 version = find_version_file(find_versions_folder(self.local_file), read_last_entry_key(connection))
-            actions = self._list_differences(copy)[1]
+            actions = self._list_differences(copy).only_in_copy
 
         # A copy that is merely older may be a backup that somebody put there on purpose.
         if actions or version is not None or is_named_as_conflict(file):
@@ -703,16 +757,19 @@ class SharedFolder:
                 return _Relation.OLDER
             if has_journal_entry(other, read_last_entry_key(local)):
                 return _Relation.NEWER
-        only_here, only_there = self._list_differences(copy)
+
         # What the program did by itself at opening must not displace someone's work.
-        is_automatic = not any(action.message for action in only_there)
-        return _Relation.OLDER if is_automatic and any(action.message for action in only_here) else _Relation.DIVERGED
+        differences = self._list_differences(copy)
+        has_local_work = any(action.message for action in differences.only_local)
+        has_work_in_copy = any(action.message for action in differences.only_in_copy)
+        return _Relation.OLDER if has_local_work and not has_work_in_copy else _Relation.DIVERGED
 
     def _take(self, copy: Path, relation: _Relation, *, can_replace: bool) -> None:
         """Put a downloaded copy in the place of the local file, or note that this needs reopening."""
         if not can_replace:
             self.is_outdated = True
             return
+
         logger.info("taking the shared copy: %s", relation)
         if self.local_file.exists():
             check_file_not_open(self.local_file)
@@ -721,11 +778,13 @@ class SharedFolder:
                 keep_version(self.local_file, copy)
                 self.update_link(has_diverged=True)
             drop_backed_up_actions(self.local_file, self._read_local_entry())  # they may name people erased since
+
         # Without WAL mode the file would be taken for a restored backup.
         with raw_connection(copy, mode="rw") as connection:
             connection.execute("PRAGMA journal_mode=WAL")
         with copy.open("rb+") as written:
             os.fsync(written.fileno())
+
         is_key_changed = self.local_file.exists() and read_file_key(self.local_file) != read_file_key(copy)
         move_database_into_place(copy, self.local_file)
         self.update_link(is_repaired=False)
@@ -754,28 +813,29 @@ class SharedFolder:
     def _ask_about_exposed_copy(self, copy: Path, relation: _Relation) -> None:
         """Set aside or take a copy that is plain or under a former key. The key stays unless the user removes it."""
         key = read_file_key(self.local_file)
-        only_here, only_there = self._list_differences(copy)
+        only_local, only_in_copy = self._list_differences(copy)
         if not _accepts_exposed_copy():
             keep_version(copy, self.local_file)
             # She must not be told to enter forged actions. A real author gets the list on her own computer.
-            acknowledge_entries(find_versions_folder(copy), [action.key for action in only_there])
+            acknowledge_entries(find_versions_folder(copy), [action.key for action in only_in_copy])
             # Without a new entry, the copy's author would take this version for a stale one and publish hers again.
             self._rewrite_under_key(self.local_file, key)
             self._has_refused_copy = True
             return
-        was_decrypted = read_file_key(copy) is None and any(action.message in KEY_MESSAGES for action in only_there)
+
+        was_decrypted = read_file_key(copy) is None and any(action.message in KEY_MESSAGES for action in only_in_copy)
         if was_decrypted and _agrees_to_remove_protection():
             self._is_copy_exposed = False
         else:
             self._rewrite_under_key(copy, key)
-        key_changes = [action.key for action in only_here if action.message in KEY_MESSAGES]
+
+        key_changes = [action.key for action in only_local if action.message in KEY_MESSAGES]
         acknowledge_entries(find_versions_folder(copy), key_changes)
         self._take(copy, relation, can_replace=True)
 
-    def _list_differences(self, copy: Path) -> tuple[list[JournalAction], list[JournalAction]]:
-        """Return the entries that only the local file has, and those that only a copy has."""
+    def _list_differences(self, copy: Path) -> _Differences:
         with raw_connection(self.local_file) as local, raw_connection(copy) as other:
-            return read_lacking_actions(self.local_file, other), read_lacking_actions(copy, local)
+            return _Differences(read_lacking_actions(self.local_file, other), read_lacking_actions(copy, local))
 
     def _publish(self) -> None:
         # A damaged copy may be someone's new one on its way: only the writer overrules it.
@@ -805,28 +865,32 @@ class SharedFolder:
                 except KeyRequiredError:
                     notes[file] = None
                     continue
-                if values["workstation"] == _SERVER and not content.startswith(
-                    read_expected_identifier(self.local_file)
-                ):
+
+                is_move = values["workstation"] == _SERVER
+                if is_move and not content.startswith(read_expected_identifier(self.local_file)):
                     continue  # anybody could send the others to a server of her own
-                entry = values["last_entry"]
+
                 notes[file] = WorkNote(
                     workstation=str(values["workstation"]),
-                    name=" ".join(str(values["name"]).split())[:_MAX_NAME_LENGTH],
+                    name=_clean_name(str(values["name"])),
                     since=datetime.fromisoformat(values["since"]).astimezone(UTC),
                     takeovers=int(values["takeovers"]),
-                    last_entry=(int(entry[0]), str(entry[1]), str(entry[2])) if entry else None,
+                    last_entry=JournalEntryKey.from_json(values["last_entry"]),
                 )
         return notes
 
     def _find_obstacle(self, notes: dict[Path, WorkNote | None]) -> ReadOnlyError | None:
         others = [note for note in notes.values() if note and note.workstation != self._workstation]
         own_note = self._note if self.is_writer else None
-        first = min((note for note in others if note.last_entry is None), key=lambda note: note.rank, default=None)
+
+        # Of those who are working, the one whose note has the lowest rank may write.
+        working = [note for note in others if note.last_entry is None]
+        first = min(working, key=lambda note: note.rank, default=None)
         if first is not None and (own_note is None or first.rank < own_note.rank):
             if first.workstation == _SERVER:
                 return CopyNotArrivedError(_MOVED, server=first.name)
             return build_busy_error(first.name, first.since, self._now())
+
         if self.is_outdated:
             return ReadOnlyError(_OUTDATED)
         if own_note is not None:
@@ -835,10 +899,14 @@ class SharedFolder:
             return CopyNotArrivedError(_NOT_ARRIVED)
         if self.link.is_restored or self._has_refused_copy:
             return None
+        return self._find_awaited_work(others)
+
+    def _find_awaited_work(self, notes: list[WorkNote]) -> CopyNotArrivedError | None:
+        """Return an obstacle if somebody has finished with an entry that this computer does not have yet."""
         with raw_connection(self.local_file) as connection:
-            for note in others:
+            for note in notes:
                 # A note is smaller than the copy, so it arrives first.
-                if note.last_entry is None or read_entry_key(connection, note.last_entry[0]) is not None:
+                if note.last_entry is None or read_entry_key(connection, note.last_entry.id) is not None:
                     continue
                 if not is_entry_kept(self.local_file, note.last_entry):  # otherwise it came as a conflicted copy
                     message = N_("{name} has finished, but that work has not arrived in the shared folder yet.")
@@ -849,7 +917,7 @@ class SharedFolder:
         """Write this computer's note, working or finished, if it has changed."""
         if self._note is None:
             return
-        name = " ".join(self.name.split())[:_MAX_NAME_LENGTH] or "?"
+        name = _clean_name(self.name) or "?"
         note = replace(self._note, name=name, last_entry=None if self.is_writer else self._read_local_entry())
         # The next writer deletes finished notes, so only a writer restores its own.
         if note != self._note or (self.is_writer and self._read_notes().get(self._note_file) != note):

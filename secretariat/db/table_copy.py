@@ -104,53 +104,83 @@ def copy_tables(source: str, destination: str, progress: Progress | None = None)
 
     The source may be in use, and is not changed. The copy has the source's schema revision, and a file its key.
     A missing database is created. After an error, a cancellation or a crash, the destination is absent or empty.
-    Raises ``DestinationNotEmptyError`` if it holds data.
+    Raises ``DestinationNotEmptyError`` if it holds data, ``UserError`` if the source is damaged or holds a value that
+    cannot be copied, and ``InfrastructureError`` if the copy cannot be written or differs from the source.
     """
     source, destination = (extract_passwords(normalize_database_target(target)) for target in (source, destination))
     progress = progress or Progress()
+
     with _read_snapshot(source) as origin:
         revision = migrate.read_revision(origin) or ""
         key = None if is_server(source) else read_file_key(Path(source))
         originals = _reflect_tables(origin)
         last_ids = _read_last_ids(origin)
+
         if is_server(destination):
             filling = _fill_server(destination, revision)
         else:
             filling = _fill_file(Path(destination), revision, key)
+
         with translating_database_errors(destination), filling as copy:
             tables = _reflect_tables(copy)
-            summaries = {}
-            for done, (name, table) in enumerate(tables.items()):
-                if name not in originals or set(originals[name].c.keys()) != set(table.c.keys()):
-                    raise UserError(
-                        N_("Nothing was copied: another program changed the columns of the table “{table}”."),
-                        table=name,
-                    )
-                summaries[name] = _start_summary(table)
-                copy.execute(table.delete())  # the rows that migrations put in a new database
-                with _naming_table(name), closing(_iter_batches(origin, originals[name], source)) as batches:
-                    for rows in batches:
-                        progress.update(done, 2 * len(tables), _("Copying"))
-                        summaries[name].add(rows)
-                        copy.execute(table.insert(), rows)
+            summaries = _copy_rows(origin, originals, source, copy, tables, progress)
             _write_last_ids(copy, {name: last_ids.get(name, 0) for name in tables if "id" in tables[name].c})
-            for done, (name, table) in enumerate(tables.items(), len(tables)):
-                written = _start_summary(table)
-                with closing(_iter_batches(copy, table, destination)) as batches:
-                    for rows in batches:
-                        progress.update(done, 2 * len(tables), _("Verifying the copy"))
-                        written.add(rows)
-                if written != summaries[name]:
-                    raise InfrastructureError(_DIFFERENT, table=name)
+
+            _verify_rows(copy, tables, destination, summaries, progress)
             if key is not None:
                 _check_encrypted_pages(origin, Path(source))
             # A table that a server's upgrade rewrites looks empty to an earlier snapshot.
             if migrate.read_current_revision(origin.engine) != revision:
                 raise InfrastructureError(N_("Nothing was copied: the association was being upgraded. Try again."))
             progress.update(2 * len(tables), 2 * len(tables), _("Verifying the copy"))
+
     return CopyReport(
         destination=destination, tables=summaries, is_password_lost=key is not None and is_server(destination)
     )
+
+
+def _copy_rows(
+    origin: Connection,
+    originals: Mapping[str, Table],
+    source: str,
+    copy: Connection,
+    tables: Mapping[str, Table],
+    progress: Progress,
+) -> dict[str, TableSummary]:
+    """Fill the copy's ``tables`` from the ``originals``, as the first half of the progress; summarise what was read."""
+    summaries = {}
+    for done, (name, table) in enumerate(tables.items()):
+        if name not in originals or set(originals[name].c.keys()) != set(table.c.keys()):
+            raise UserError(
+                N_("Nothing was copied: another program changed the columns of the table “{table}”."), table=name
+            )
+
+        summaries[name] = _start_summary(table)
+        copy.execute(table.delete())  # the rows that migrations put in a new database
+        with _naming_table(name), closing(_iter_batches(origin, originals[name], source)) as batches:
+            for rows in batches:
+                progress.update(done, 2 * len(tables), _("Copying"))
+                summaries[name].add(rows)
+                copy.execute(table.insert(), rows)
+    return summaries
+
+
+def _verify_rows(
+    copy: Connection,
+    tables: Mapping[str, Table],
+    destination: str,
+    expected: Mapping[str, TableSummary],
+    progress: Progress,
+) -> None:
+    """Read the copy back, as the second half of the progress. Raises ``InfrastructureError`` if a table differs."""
+    for done, (name, table) in enumerate(tables.items(), len(tables)):
+        written = _start_summary(table)
+        with closing(_iter_batches(copy, table, destination)) as batches:
+            for rows in batches:
+                progress.update(done, 2 * len(tables), _("Verifying the copy"))
+                written.add(rows)
+        if written != expected[name]:
+            raise InfrastructureError(_DIFFERENT, table=name)
 
 
 @contextmanager
@@ -169,6 +199,7 @@ def _read_snapshot(source: str) -> Iterator[Connection]:
             raise translate_copy_error(error, file, file) from error
         engine = create_sqlite_engine(file, read_only=True)
         options = {}
+
     try:
         with translating_database_errors(source):
             migrate.needs_migration(engine, source)
@@ -191,6 +222,7 @@ def _fill_file(file: Path, revision: str, key: EncryptionKey | None) -> Iterator
     """Yield a transaction on a new database with foreign keys off, and name it ``file`` once it is complete."""
     if os.path.exists(file):
         raise DestinationNotEmptyError(_EXISTS, name=file.name)
+
     partial = register_temp_path(file.with_name(f"{file.name}.{uuid4().hex[:8]}.partial"))
     engine = None
     try:
@@ -198,6 +230,7 @@ def _fill_file(file: Path, revision: str, key: EncryptionKey | None) -> Iterator
         with closing(connect_to_file(partial, new_key=key)) as new_file:
             new_file.execute(f"PRAGMA application_id={APPLICATION_ID}")
         engine = create_sqlite_engine(partial)
+
         with engine.connect() as connection:
             raw: Any = connection.connection.driver_connection
             raw.execute("PRAGMA foreign_keys=OFF")
@@ -206,7 +239,8 @@ def _fill_file(file: Path, revision: str, key: EncryptionKey | None) -> Iterator
                 migrate.run_migrations(connection, revision)
                 yield connection
                 if (orphan := connection.exec_driver_sql("PRAGMA foreign_key_check").first()) is not None:
-                    raise UserError(_UNCOPYABLE, table=orphan[0])
+                    raise UserError(_UNCOPYABLE, table=orphan.table)
+
         engine.dispose()
         write_checksum(partial)
         if not is_intact(partial):
@@ -214,6 +248,7 @@ def _fill_file(file: Path, revision: str, key: EncryptionKey | None) -> Iterator
                 N_("The copy “{name}” contained errors and was deleted. Try another disk."),
                 name=file.name,
             )
+
         if os.path.exists(file):
             raise DestinationNotEmptyError(_EXISTS, name=file.name)
         move_database_into_place(partial, file)
@@ -243,12 +278,14 @@ def _fill_server(url: str, revision: str) -> Iterator[Connection]:
                     N_("The database “{name}” is not empty, and a copy never replaces data. Choose a new database."),
                     name=get_database_name(url),
                 )
+
             migrate.run_migrations(connection, revision)
             # Tables refer to each other in cycles, and only a superuser may switch the checks off.
             foreign_keys = connection.exec_driver_sql(_FOREIGN_KEYS).all()
             for table, name, _definition in foreign_keys:
                 connection.exec_driver_sql(f"ALTER TABLE {table} DROP CONSTRAINT {name}")
             yield connection
+
             for table, name, definition in foreign_keys:
                 with _naming_table(table):
                     connection.exec_driver_sql(f"ALTER TABLE {table} ADD CONSTRAINT {name} {definition}")
@@ -341,10 +378,10 @@ def _read_last_ids(connection: Connection) -> dict[str, int]:
 def _write_last_ids(connection: Connection, last_ids: Mapping[str, int]) -> None:
     for name, last in last_ids.items():
         quoted = connection.dialect.identifier_preparer.quote(name)
-        values = {"last": max(last, connection.scalar(select(func.max(text("id"))).select_from(text(quoted))) or 0)}
+        highest_present = connection.scalar(select(func.max(text("id"))).select_from(text(quoted))) or 0
         if connection.dialect.name == "sqlite":
             connection.execute(text("DELETE FROM sqlite_sequence WHERE name = :name"), {"name": name})
             statement = "INSERT INTO sqlite_sequence (name, seq) VALUES (:name, :last)"
         else:
             statement = "SELECT setval(pg_get_serial_sequence(quote_ident(:name), 'id'), greatest(:last, 1), :last > 0)"
-        connection.execute(text(statement), values | {"name": name})
+        connection.execute(text(statement), {"last": max(last, highest_present), "name": name})

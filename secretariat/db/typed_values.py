@@ -147,16 +147,18 @@ def read_typed_values(version: sqlite3.Connection, entry_id: int) -> tuple[Typed
             if index == _MAX_ROWS:
                 return ()
             # One form fills several tables, which repeat its name, date and amount.
-            typed += [value for value in dict.fromkeys(values) if tables_by_value.setdefault(value, table) is table]
+            for value in dict.fromkeys(values):
+                first_table = tables_by_value.setdefault(value, table)
+                if first_table is table:
+                    typed.append(value)
     return tuple(typed)
 
 
 class _ValueReader:
     def __init__(self, version: sqlite3.Connection) -> None:
         self._version = version
-        association = version.execute("SELECT currency, time_zone FROM association").fetchall()[0]
-        self._currency = association[0]
-        self._zone = ZoneInfo(association[1])
+        self._currency, time_zone = version.execute("SELECT currency, time_zone FROM association").fetchall()[0]
+        self._zone = ZoneInfo(time_zone)
         models = [mapper.class_ for mapper in Base.registry.mappers if issubclass(mapper.class_, Record)]
         self._typed_tables = {model.__tablename__ for model in models if not model.__is_derived__}
 
@@ -171,14 +173,19 @@ class _ValueReader:
                 for row_id in range(first_id, last_id + 1):
                     yield table, list(self._iter_values(table, {}, self._read_row(table, row_id)))
                 continue
+
             values = list(self._iter_values(table, unpack_row_values(before) or {}, unpack_row_values(after) or {}))
-            if values and operation == "update" and (subject := self._read_name(table, first_id)):
+            if not values:
+                continue
+            if operation == "update" and (subject := self._read_name(table, first_id)):
                 values.insert(0, TypedValue(_("Changed record"), subject))
-            if values:
-                yield table, values
+            yield table, values
 
     def _iter_values(self, table: Table, before: dict[str, Any], after: dict[str, Any]) -> Iterator[TypedValue]:
-        for column in (column for column in table.c if column.name in after and not has_mark(column, DERIVED)):
+        for column in table.c:
+            if column.name not in after or has_mark(column, DERIVED):
+                continue
+
             old = before.get(column.name)
             new = after[column.name]
             label = _LABELS.get(str(column)) or _LABELS.get(column.name)
@@ -187,7 +194,8 @@ class _ValueReader:
             elif label and not isinstance(column.type, Json):
                 value = from_journal_value(column, new)
                 text = self._format(column, value) if value or old else ""
-                if text or (old and not new):
+                was_cleared = old and not new
+                if text or was_cleared:
                     yield TypedValue(_(label), text)
 
     def _format(self, column: Column[Any], value: Any) -> str:
@@ -201,6 +209,7 @@ class _ValueReader:
             return _(getattr(column.type.enum_class(value), "label", ""))
         if column.name in ("phone", "mobile"):
             return formatting.format_phone(value)
+
         match value:
             case Decimal() if "percent" in column.name:
                 return formatting.format_number(value)
@@ -229,9 +238,13 @@ class _ValueReader:
     def _read_row(self, table: Table, row_id: int) -> dict[str, Any]:
         """Return a row's values as the journal would hold them; empty if it was deleted."""
         cursor = self._version.execute(f'SELECT * FROM "{table.name}" WHERE id = ?', (row_id,))
-        names = [description[0] for description in cursor.description]
-        row = {name: value for found in cursor.fetchall() for name, value in zip(names, found, strict=True)}
-        for column in (column for column in table.c if row.get(column.name) is not None):
+        names = [name for name, *_details in cursor.description]
+        found = cursor.fetchall()
+        row = dict(zip(names, found[0], strict=True)) if found else {}
+
+        for column in table.c:
+            if row.get(column.name) is None:
+                continue
             if isinstance(column.type, Cents):
                 row[column.name] = str(Decimal(row[column.name]).scaleb(-2))
             elif isinstance(column.type, Json):

@@ -26,13 +26,16 @@ def coalesce_with_last_entry(
         return
     if _compute_time_slot(last.at) != _compute_time_slot(now):
         return
+
     last_changes = load_row_changes(session, last.id)
-    if [(previous.table, previous.first_id, previous.operation) for previous in last_changes] != [
-        (change.table, change.first_id, "update")
-    ]:
+    if len(last_changes) != 1:
         return
-    change.before = change.before | last_changes[0].before
-    change.after = last_changes[0].after | change.after
+    (previous,) = last_changes
+    if (previous.table, previous.first_id, previous.operation) != (change.table, change.first_id, "update"):
+        return
+
+    change.before = change.before | previous.before
+    change.after = previous.after | change.after
     session.execute(delete(journal_change).where(journal_change.c.entry_id == last.id))
     emptied = {"kind": "merged", "message": "", "message_values": "{}", "is_undoable": False}
     session.execute(update(journal_entry).where(journal_entry.c.id == last.id).values(emptied))

@@ -23,6 +23,22 @@ _INSERT_NOTE = text(
 )
 
 
+def _list_notes(connection: Connection, revision: str, copy: Path | None) -> list[dict[str, str]]:
+    """Return the notes for an upgrade from ``revision``; call it before the migrations change the rows."""
+    notes = []
+    if copy:
+        notes.append({"code": "upgrade_copy", "subject": str(copy)})
+    elif connection.dialect.name != "sqlite":
+        notes.append({"code": "upgrade_server", "subject": ""})
+
+    for code, migration, table, condition in _CHANGES:
+        if revision >= migration or not inspect(connection).has_table(table):
+            continue
+        if connection.execute(text(f"SELECT 1 FROM {table} WHERE {condition} LIMIT 1")).first():
+            notes.append({"code": code, "subject": ""})
+    return notes
+
+
 @contextmanager
 def noting_upgrade(connection: Connection, revision: str | None, copy: Path | None) -> Iterator[None]:
     """Compare the database before and after the migrations of the block, and add conversion notes.
@@ -34,19 +50,13 @@ def noting_upgrade(connection: Connection, revision: str | None, copy: Path | No
     if revision is None:
         yield
         return
-    notes = [{"code": "upgrade_copy", "subject": str(copy)}] if copy else []
-    if not copy and connection.dialect.name != "sqlite":
-        notes.append({"code": "upgrade_server", "subject": ""})
-    notes += [
-        {"code": code, "subject": ""}
-        for code, migration, table, condition in _CHANGES
-        if revision < migration
-        and inspect(connection).has_table(table)
-        and connection.execute(text(f"SELECT 1 FROM {table} WHERE {condition} LIMIT 1")).first()
-    ]
+
+    notes = _list_notes(connection, revision, copy)
     undoable = text("SELECT id FROM journal_entry WHERE is_undoable")
     undoable_ids = set(connection.scalars(undoable))
+
     yield
+
     if ended_ids := undoable_ids - set(connection.scalars(undoable)):
         mark = update(journal_entry).where(journal_entry.c.id == bindparam("entry_id")).values(counter=ENDED_BY_UPGRADE)
         connection.execute(mark, [{"entry_id": entry_id} for entry_id in ended_ids])

@@ -60,6 +60,7 @@ def copy_database(
     key = read_file_key(source) if key is ... else key
     if key is not None:
         register_key(key)
+
     writes_checksum = is_checked and is_writable(source) and needs_checksum(source)
     try:
         _copy_and_verify(source, target, key, is_checked=is_checked, writes_checksum=writes_checksum)
@@ -85,6 +86,8 @@ def _copy_and_verify(
             _copy_with_key(source, partial, key, is_checked=is_checked)
             if not _reads_back(partial):
                 raise InfrastructureError(_DIFFERENT, name=target.name)
+
+        # The integrity checks run while the copy is flushed to the disk and read back.
         with ThreadPoolExecutor() as executor, partial.open("rb+") as written:
             is_sound = executor.submit(lambda: not is_checked or _passes_integrity_checks(partial))
             os.fsync(written.fileno())
@@ -92,6 +95,7 @@ def _copy_and_verify(
                 raise InfrastructureError(_DIFFERENT, name=target.name)
         if not is_sound.result():
             raise DamagedSourceError(_ALTERED, name=source.name)
+
         move_database_into_place(partial, target)
     except OSError as error:
         raise build_write_error(error, target) from error
@@ -123,11 +127,13 @@ def _copy_snapshot(source: Path, partial: Path, *, is_checked: bool, writes_chec
             expected = compute_database_checksum(origin, copy_to=partial)
             if is_checked and not is_unaltered(origin, expected):
                 raise DamagedSourceError(_ALTERED, name=source.name)
-            if not expected:
+
+            if not expected:  # too large for a checksum, so nothing was copied yet
                 with contextlib.closing(sqlite3.connect(partial)) as copy:
                     origin.backup(copy)
                     copy.execute("PRAGMA journal_mode=DELETE")
                 return 0
+
     mark_copy_standalone(partial, expected if is_checked else 0)
     return expected
 
@@ -137,6 +143,7 @@ def _copy_with_key(source: Path, partial: Path, key: EncryptionKey | None, *, is
     is_altered = verify_checksum(source) is ChecksumStatus.ALTERED
     if is_altered and is_checked:
         raise DamagedSourceError(_ALTERED, name=source.name)
+
     with (
         contextlib.closing(connect_to_file(partial, new_key=key, isolation_level=None)) as copy,
         raw_connection(source) as origin,
@@ -149,6 +156,7 @@ def _copy_with_key(source: Path, partial: Path, key: EncryptionKey | None, *, is
             copy.execute("PRAGMA journal_mode=DELETE")
         else:
             _copy_rows(origin, copy)
+
         copy.execute("PRAGMA user_version=0")  # no WAL of the original may pass for that of the copy
         copy.execute(f"PRAGMA user_version={compute_database_checksum(copy)}")
     if is_altered:
@@ -160,16 +168,20 @@ def _copy_rows(origin: sqlite3.Connection, copy: sqlite3.Connection) -> None:
     schema = read_schema(origin)
     copy.execute(f"PRAGMA application_id={APPLICATION_ID}")
     copy.execute("BEGIN")
+
     tables = {name: sql for kind, name, sql in schema if kind == "table" and not name.startswith("sqlite_")}
     for sql in tables.values():
         copy.execute(sql)
+
     for name in (*tables, "sqlite_sequence"):
         select = f'SELECT * FROM "{name}" ORDER BY rowid'
         rows = origin.execute(select)
         copy.execute(f'DELETE FROM "{name}"')  # SQLite has filled sqlite_sequence meanwhile
-        copy.executemany(f'INSERT INTO "{name}" VALUES ({", ".join("?" * len(rows.description))})', rows)
+        placeholders = ", ".join("?" * len(rows.description))
+        copy.executemany(f'INSERT INTO "{name}" VALUES ({placeholders})', rows)
         if any(row != copied for row, copied in zip_longest(origin.execute(select), copy.execute(select))):
             raise sqlite3.DatabaseError(f"a value of {name} is corrupt")
+
     for sql in (sql for kind, _name, sql in schema if kind != "table"):
         copy.execute(sql)
     copy.execute("COMMIT")
@@ -211,9 +223,8 @@ def is_intact(copy: Path) -> bool:
     Raises ``sqlite3.Error`` if it is unreadable, and ``KeyRequiredError``.
     """
     with raw_connection(copy) as connection:
-        is_unchanged = is_unaltered(connection, compute_database_checksum(connection)) and not has_trigger_or_view(
-            connection
-        )
+        checksum = compute_database_checksum(connection)
+        is_unchanged = is_unaltered(connection, checksum) and not has_trigger_or_view(connection)
     return is_unchanged and _passes_integrity_checks(copy)
 
 

@@ -34,6 +34,7 @@ def load_own_changes_since(
     steps = row.version - version
     if steps < 0:
         raise StaleRecordError
+
     updates = session.execute(
         select(change.c.entry_id, change.c.before)
         .where(
@@ -46,6 +47,7 @@ def load_own_changes_since(
     ).all()
     if len(updates) < steps or any(update.entry_id not in own_entry_ids for update in updates):
         raise StaleRecordError
+
     old_values: dict[str, Any] = {}
     for update in updates:  # newest first, so the oldest value wins
         old_values |= unpack_row_values(update.before) or {}

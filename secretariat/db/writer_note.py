@@ -92,10 +92,10 @@ def _parse_other_writer(note: Path, content: bytes) -> FileInUseError | None:
     host, path, home = (content[start : start + _DIGEST_SIZE] for start in range(0, _HEADER_SIZE, _DIGEST_SIZE))
     own_host, own_path, own_home = _identify_computer(note)
     # Computers may have the same name, and the path of a share or of a synchronised folder is often the same for all.
-    if not content or (
-        host == own_host and (home == own_home or (path == own_path and not detect_location_risk(note)))
-    ):
+    is_this_computer = host == own_host and (home == own_home or (path == own_path and not detect_location_risk(note)))
+    if not content or is_this_computer:
         return None
+
     try:
         name, since = json.loads(decrypt_bytes(content[_HEADER_SIZE:]))
         return build_busy_error(" ".join(name.split())[:_MAX_NAME_LENGTH] or "?", datetime.fromisoformat(since))
