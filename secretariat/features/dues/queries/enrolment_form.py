@@ -25,7 +25,7 @@ _PAST_SEASON_COUNT = 2
 
 
 def load_enrolment_draft(session: Session, today: date, party_ids: Sequence[int], year: int | None) -> EnrolmentDraft:
-    """Load the form of some members, or of a new one, for the season on screen; by default the running one."""
+    """Load the form of some members, or of a new one, for the season that starts in ``year``; by default this one."""
     running_year = load_period(session, today).year
     year = year or running_year
     years = _list_years(session, today, year)
@@ -70,7 +70,7 @@ def _list_years(session: Session, today: date, shown_year: int) -> list[int]:
 
 
 def load_season_offer(session: Session, today: date, party_ids: Collection[int], year: int) -> SeasonOffer:
-    """Load a season's activities, with what some members take in it or would renew with."""
+    """Load the activities of the season that starts in ``year``, with what some members take or would renew with."""
     terms = load_season_terms(session, today, year)
     prices = SeasonPrices(session, terms)
     enrolled = _load_enrolled(session, today, party_ids, year)

@@ -57,9 +57,11 @@ def plan_enrolments(
         members = [member for member in members if member.party_id in wanted_ids]
     if not members:
         return EnrolmentPlan(terms=terms, currency=load_currency(session).code)
+
     prices = SeasonPrices(session, terms)
     groups = group_by_due(session, prices, members, edit)
     household_dues = _load_household_dues(session, prices, [group[0] for group in groups.values()])
+
     planned: list[PlannedDue] = []
     left_out: list[UncallableMember] = []
     unpriced: list[Enrollee] = []
@@ -76,6 +78,7 @@ def plan_enrolments(
             unpriced += group
             left_out += [copy_fields(UncallableMember, member, problem=problem) for member in group]
             by_price |= _plan_brackets(prices, group)
+
     return EnrolmentPlan(
         terms=terms,
         currency=prices.currency.code,
@@ -107,6 +110,7 @@ def load_renewals(
             renewals = {party_id: due for party_id, due in renewals.items() if party_id not in waiting_ids}
             previous = load_season_terms(session, terms.today, terms.year - 1)
             renewals |= plan_enrolments(session, previous, waiting_ids).by_party
+
     # A club's dues are dated from their season, not from the day of the enrolment.
     called_by = None if terms.origin is DuesOrigin.AUTOMATIC else terms.today
     later_ids = load_later_joiner_ids(session, terms.year, called_by)
@@ -119,6 +123,7 @@ def _load_members_to_enrol(
     """Load the members who can be enrolled; the result includes at least the parties and their households."""
     if terms.is_closed:
         return []
+
     has_joined: ColumnElement[bool] = Membership.joined_on <= terms.ends_on
     if terms.origin is DuesOrigin.CALL:
         # A call dated in the past could not know who has joined since, whereas a future member is known in advance.
@@ -134,15 +139,20 @@ def _load_members_to_enrol(
         Membership.left_on.is_(None) | (Membership.left_on > terms.starts_on),
         is_not_enrolled(terms.year, with_cancelled=with_cancelled),
     ]
+
     if party_ids is not None and len(party_ids) <= MAX_FILTERED_PARTIES:
-        households = select(HouseholdMember.household_id).where(HouseholdMember.party_id.in_(party_ids))
-        housemates = select(HouseholdMember.party_id).where(
-            HouseholdMember.household_id.in_(households.correlate(None))
-        )
-        # With an OR of the two lists, SQLite would go through every member.
-        named = select(Party.id).where(Party.id.in_(party_ids)).correlate(None)
-        conditions.append(Membership.party_id.in_(named.union(housemates.correlate(None))))
+        conditions.append(_is_party_or_housemate(party_ids))
     return [_join_in_season(member, terms) for member in load_members(session, terms.priced_on, *conditions)]
+
+
+def _is_party_or_housemate(party_ids: Collection[int]) -> ColumnElement[bool]:
+    """Build the SQL condition that a membership is that of one of the parties, or of somebody in their households."""
+    households = select(HouseholdMember.household_id).where(HouseholdMember.party_id.in_(party_ids)).correlate(None)
+    housemates = select(HouseholdMember.party_id).where(HouseholdMember.household_id.in_(households)).correlate(None)
+    named = select(Party.id).where(Party.id.in_(party_ids)).correlate(None)
+
+    # With an OR of the two lists, SQLite would go through every member.
+    return Membership.party_id.in_(named.union(housemates))
 
 
 def _join_in_season(member: Enrollee, terms: SeasonTerms) -> Enrollee:
@@ -187,11 +197,13 @@ def _load_household_dues(
     household_ids.discard(None)
     if not household_ids:
         return {}
+
     due_ids = (
         select(Enrolment.due_id)
         .join(HouseholdMember, HouseholdMember.party_id == Enrolment.party_id)
         .where(Enrolment.year == prices.terms.year, Enrolment.category_id.in_(prices.household_rate_ids))
     )
+
     if len(household_ids) <= MAX_FILTERED_PARTIES:
         due_ids = due_ids.where(HouseholdMember.household_id.in_(household_ids))
     states = load_due_states(session, prices.terms.priced_on, Due.id.in_(due_ids.correlate(None)))

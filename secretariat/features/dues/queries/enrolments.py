@@ -66,16 +66,12 @@ class DueState:
         return any(line.kind is not AdjustmentKind.ENTRY_FEE for line in self._list_manual_lines())
 
     def _list_manual_lines(self) -> list[ReceivableAdjustment]:
-        return [
-            line
-            for line in self.lines
-            if not line.is_automatic and line.former_headcount is None
-            if line.kind not in (AdjustmentKind.VAT, AdjustmentKind.SETTLED)
-        ]
+        lines = [line for line in self.lines if not line.is_automatic and line.former_headcount is None]
+        return [line for line in lines if line.kind not in (AdjustmentKind.VAT, AdjustmentKind.SETTLED)]
 
 
 def is_not_enrolled(year: int, *, with_cancelled: bool = False) -> ColumnElement[bool]:
-    """Build the SQL condition that a membership's party has no enrolment for a season.
+    """Build the SQL condition that a membership's party has no enrolment for the season that starts in ``year``.
 
     With ``with_cancelled``, an enrolment whose due was cancelled counts as none.
     """
@@ -86,7 +82,7 @@ def is_not_enrolled(year: int, *, with_cancelled: bool = False) -> ColumnElement
 
 
 def load_later_joiner_ids(session: Session, year: int, called_by: date | None = None) -> frozenset[int]:
-    """Load the party ids of those who joined for a later season than ``year``, and so have nothing to renew.
+    """Load the party ids of those who joined for a season starting after ``year``, and so have nothing to renew.
 
     With ``called_by``, ignore the later seasons whose dues were called only after that date.
     """
@@ -139,6 +135,7 @@ def load_members(session: Session, on: date, *conditions: ColumnElement[bool]) -
         .where(is_latest, Party.id.not_in(select_absorbed_ids()), *conditions)
         .order_by(Party.sort_key, Membership.id)
     )
+
     members = []
     for row in session.execute(query):
         party_id, membership_id, category_id, number, name, household_id, born_on, has_left, joined_on, headcount = row
@@ -163,11 +160,14 @@ def load_enrollees(session: Session, on: date, *conditions: ColumnElement[bool])
     enrolments = session.scalars(select(Enrolment).where(*conditions).order_by(Enrolment.id)).all()
     if not enrolments:
         return {}
+
     party_ids = select(Enrolment.party_id).where(*conditions).correlate(None)
     members = {member.party_id: member for member in load_members(session, on, Party.id.in_(party_ids))}
+
     activities: dict[int, dict[int, Decimal]] = {}
     for link in session.scalars(select(EnrolmentActivity).join(Enrolment).where(*conditions)):
         activities.setdefault(link.enrolment_id, {})[link.activity_id] = link.amount
+
     return {
         enrolment: replace(
             members[enrolment.party_id],
@@ -187,6 +187,7 @@ def load_enrollees_by_due(
     """Load by due id the enrollees of the dues that match conditions, holder first."""
     holder_ids = dict(session.execute(select(Due.id, Due.party_id).where(*conditions)).all())
     of_dues = Enrolment.due_id.in_(select(Due.id).where(*conditions).correlate(None))
+
     by_due: dict[int, tuple[Enrollee, ...]] = {}
     for enrolment, member in load_enrollees(session, on, of_dues).items():
         assert enrolment.due_id is not None
@@ -210,18 +211,21 @@ def load_due_states(session: Session, on: date, *conditions: ColumnElement[bool]
     rows = session.execute(select(Due, is_invoiced, has_call_letter).where(*conditions).order_by(Due.id)).all()
     if not rows:
         return {}
+
     enrollees = load_enrollees_by_due(session, on, *conditions)
     states = {
         due.id: DueState(
             due=due,
             enrollees=enrollees.get(due.id, ()),
-            is_invoiced=invoiced,
-            is_called=written or due.origin is DuesOrigin.CALL,
+            is_invoiced=has_invoice,
+            is_called=has_letter or due.origin is DuesOrigin.CALL,
         )
-        for due, invoiced, written in rows
+        for due, has_invoice, has_letter in rows
     }
+
     for line in session.scalars(select(ReceivableAdjustment).join(Due).where(*conditions)):
         states[line.receivable_id].lines.append(line)
+
     payers = select_received(Split.receivable_id, alias(Payment, "original").party_id)
     for due_id, payer_id in session.execute(payers.join(Due, Due.id == Split.receivable_id).where(*conditions)):
         states[due_id].payer_ids.add(payer_id)

@@ -29,7 +29,10 @@ from secretariat.features.members.models import HouseholdMember
 def load_payment_season(
     session: Session, today: date, year: int | None = None, paid_on: date | None = None
 ) -> PaymentSeason:
-    """Load what decides the season of a payment, by default of today; ``year`` is the one named or on screen."""
+    """Load what decides the season of a payment, by default of today.
+
+    ``year`` is the starting year of the season that is named or on screen.
+    """
     paid_on = min(paid_on or today, today)
     current = load_period(session, today)
     running = current if paid_on >= current.starts_on else load_period(session, paid_on)
@@ -84,7 +87,10 @@ def _plan_paid_season(session: Session, season: PaymentSeason, party_ids: Collec
 
 
 def iter_past_expected_dues(session: Session, today: date, year: int) -> Iterator[tuple[ExpectedDue, date]]:
-    """Yield the dues that a past season lacks, each with the last day on which a payment is taken to be for it."""
+    """Yield the dues that a past season lacks, each with the last day on which a payment is taken to be for it.
+
+    ``year`` is the season's starting year.
+    """
     terms = load_season_terms(session, today, year)
     if terms.scale_id is None:
         return
@@ -101,6 +107,7 @@ def price_expected_dues(session: Session, today: date, plans: Iterable[PlannedDu
     """Work out what would be left to pay on planned dues, counting a household's once."""
     by_id = {ExpectedDueId.for_enrolment(plan.party_id, plan.year): plan for plan in plans}
     credits = load_credits(session) if by_id else {}
+
     expected = []
     for charge_id, plan in by_id.items():
         amount = max(plan.owed + _load_uncovered_balance(session, plan.due_id), ZERO)
@@ -138,6 +145,7 @@ def propose_renewals(
     """Load by party id the expected dues that each chosen member would pay, for herself and for her housemates."""
     if choices.for_debts:
         return {}
+
     chosen_ids = set(party_ids)
     proposed: dict[int, list[ExpectedDue]] = {}
     payer_ids: dict[int | None, int] = {}  # by household
@@ -146,13 +154,14 @@ def propose_renewals(
             if member.party_id in chosen_ids:
                 proposed.setdefault(member.party_id, []).append(due)
                 payer_ids.setdefault(member.household_id, member.party_id)
+
     payer_ids.pop(None, None)
     if choices.with_housemates and payer_ids:
         housemates = select(HouseholdMember.party_id).where(HouseholdMember.household_id.in_(payer_ids))
         for due in load_expected_dues(session, season, session.scalars(housemates).all()):
-            own = proposed[payer_ids[due.plan.enrollees[0].household_id]]
-            if chosen_ids.isdisjoint(due.plan.party_ids) and due.plan.year == own[0].plan.year:
-                own.append(due)
+            payer_dues = proposed[payer_ids[due.plan.enrollees[0].household_id]]
+            if chosen_ids.isdisjoint(due.plan.party_ids) and due.plan.year == payer_dues[0].plan.year:
+                payer_dues.append(due)
     return proposed
 
 

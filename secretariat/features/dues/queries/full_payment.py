@@ -1,8 +1,10 @@
 """Compute what « A payé » would record for some members, without writing."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
+from itertools import chain
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -20,6 +22,62 @@ from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import HouseholdMember, Party
 
 
+@dataclass(slots=True)
+class _ChargeSelection:
+    """Collect what a full payment would pay, and what it could also pay. Each charge is counted once."""
+
+    season: PaymentSeason
+    choices: FullPaymentChoices
+    counted_ids: set[int | None]
+    charges: dict[int, list[Charge]] = field(default_factory=dict)  # by payer's party id
+    earlier_debts: dict[int, Charge] = field(default_factory=dict)  # by charge id
+    season_years: set[int] = field(default_factory=set)
+
+    def add_member(self, party_id: int, owed: Sequence[Charge], expected: Sequence[Charge]) -> bool:
+        """Select among a member's open and expected dues. Return whether there was any to pay or to offer."""
+        if self.choices.for_debts:
+            payable = [charge for charge in owed if charge.called_on <= self.season.today]
+        else:
+            payable = self.season.select_dues([*owed, *expected])
+        year = self.season.year or self.season.running_year
+        earlier = [charge for charge in owed if charge not in payable and charge.year < year]
+
+        self.season_years.update(charge.year for charge in payable)
+        if self.choices.with_season:
+            for charge in payable:
+                self._add_charge(party_id, charge)
+
+        for charge in earlier:
+            self.earlier_debts[charge.id] = charge
+            if charge.year in self.choices.debt_years:
+                self._add_charge(party_id, charge)
+        return bool(payable or earlier)
+
+    def add_housemate(self, payer_id: int, housemate_id: int, dues: Sequence[Charge]) -> bool:
+        """Select a housemate's dues of the season for her payer. Return whether there was any to offer."""
+        has_dues = False
+        for charge in self.season.select_dues(dues):
+            if charge.balance <= 0 or charge.id in self.counted_ids:
+                continue
+            has_dues = True
+            self.season_years.add(charge.year)
+            if self.choices.with_season and housemate_id not in self.choices.left_out_ids:
+                self._add_charge(payer_id, charge)
+        return has_dues
+
+    def sum_earlier_debts(self) -> dict[int, Decimal]:
+        """Return the balances of earlier seasons, by starting year."""
+        totals: dict[int, Decimal] = {}
+        for charge in self.earlier_debts.values():
+            totals[charge.year] = totals.get(charge.year, ZERO) + charge.balance
+        return totals
+
+    def _add_charge(self, payer_id: int, charge: Charge) -> None:
+        if charge.id not in self.counted_ids:
+            self.counted_ids.add(charge.id)
+            self.charges.setdefault(payer_id, []).append(charge)
+
+
 def plan_full_payment(
     session: Session, season: PaymentSeason, party_ids: Collection[int], choices: FullPaymentChoices
 ) -> FullPaymentPlan:
@@ -31,58 +89,36 @@ def plan_full_payment(
         for due in price_without(session, season.today, dues, choices.left_out_ids):
             expected[due.charge.id] = due
             expected_by_party.setdefault(party_id, []).append(due.charge)
+
     open_charges = load_open_charges(session, party_ids, with_covered=True)
     held = load_held_amounts(session)
     all_names = dict(session.execute(select(Party.id, Party.name).where(Party.id.in_(party_ids))).all())
-    counted_ids = {due.plan.due_id for due in expected.values()}  # the charge of those who join a due includes it
-    charges: dict[int, list[Charge]] = {}
+
+    # The charge of those who join a due includes that due.
+    selection = _ChargeSelection(season, choices, counted_ids={due.plan.due_id for due in expected.values()})
     names: dict[int, str] = {}
-    earlier: dict[int, Charge] = {}
-    season_years: set[int] = set()
     for party_id in party_ids:
         owed = [charge for charge in apply_allocations(open_charges.get(party_id, ()), held) if charge.balance > 0]
-        if choices.for_debts:
-            paid = [charge for charge in owed if charge.called_on <= season.today]
-        else:
-            paid = season.select_dues([*owed, *expected_by_party.get(party_id, ())])
-        offered = [
-            charge for charge in owed if charge not in paid and charge.year < (season.year or season.running_year)
-        ]
-        earlier |= {charge.id: charge for charge in offered}
-        if paid or offered:
+        has_dues = selection.add_member(party_id, owed, expected_by_party.get(party_id, ()))
+        if has_dues:
             names[party_id] = all_names[party_id]
-        season_years.update(charge.year for charge in paid)
-        if not choices.with_season:
-            paid = []
-        for charge in (*paid, *(debt for debt in offered if debt.year in choices.debt_years)):
-            if charge.id not in counted_ids:
-                counted_ids.add(charge.id)
-                charges.setdefault(party_id, []).append(charge)
 
-    members = [member for dues in proposed.values() for due in dues for member in due.plan.enrollees]
+    members = [member for due in chain.from_iterable(proposed.values()) for member in due.plan.enrollees]
     housemates = {member.party_id: member.name for member in members if member.party_id not in all_names}
     for payer_id, housemate, open_dues in _iter_kept_housemates(session, names, choices.kept_ids, season.today):
-        for charge in season.select_dues(apply_allocations(open_dues, held)):
-            if charge.balance <= 0 or charge.id in counted_ids:
-                continue
+        has_dues = selection.add_housemate(payer_id, housemate.id, apply_allocations(open_dues, held))
+        if has_dues:
             housemates[housemate.id] = housemate.name
-            season_years.add(charge.year)
-            if choices.with_season and housemate.id not in choices.left_out_ids:
-                counted_ids.add(charge.id)
-                charges.setdefault(payer_id, []).append(charge)
 
-    debts: dict[int, Decimal] = {}
-    for charge in earlier.values():
-        debts[charge.year] = debts.get(charge.year, ZERO) + charge.balance
-    years = {*debts, *season_years}
+    debts = selection.sum_earlier_debts()
     return FullPaymentPlan(
-        charges=charges,
-        renewals=[due for due in expected.values() if due.charge.id in counted_ids],
+        charges=selection.charges,
+        renewals=[due for due in expected.values() if due.charge.id in selection.counted_ids],
         names=names,
         housemates=housemates,
         debts=debts,
-        season_years=sorted(season_years),
-        labels={year: load_season(session, year).label for year in years},
+        season_years=sorted(selection.season_years),
+        labels={year: load_season(session, year).label for year in {*debts, *selection.season_years}},
         currency=load_currency(session).code,
     )
 
@@ -107,7 +143,9 @@ def group_by_household(session: Session, party_ids: Collection[int], on: date) -
     query = select(HouseholdMember.party_id, HouseholdMember.household_id)
     households = dict(session.execute(query.where(HouseholdMember.party_id.in_(party_ids))).all())
     adults = PayingAdults(session, list(households))
-    groups: dict[int, list[int]] = {}
+
+    groups: dict[tuple[str, int], list[int]] = {}
     for party_id in party_ids:
-        groups.setdefault(households.get(party_id, -party_id), []).append(party_id)
+        key = ("household", households[party_id]) if party_id in households else ("party", party_id)
+        groups.setdefault(key, []).append(party_id)
     return [sorted(group, key=lambda id_: adults.find(id_, on) is not None) for group in groups.values()]

@@ -44,6 +44,7 @@ def load_covered_members(session: Session, *conditions: ColumnElement[bool]) -> 
         .where(Enrolment.party_id != Due.party_id, *conditions)
         .order_by(Enrolment.id)
     )
+
     covered: dict[int, dict[int, CoveredMember]] = {}
     for due_id, party_id, member_number, name, has_left in session.execute(query):
         covered.setdefault(due_id, {})[party_id] = CoveredMember(

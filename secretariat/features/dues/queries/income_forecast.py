@@ -47,6 +47,7 @@ def _load_liable_members(session: Session, on: date, year: int) -> list[LiableMe
     rate_names = dict(session.execute(select(Category.id, Category.name)).all())
     prices = SeasonPrices(session, load_season_terms(session, on, year))
     members = [member for member in load_members(session, on) if member.party_id in criteria]
+
     liable = []
     for group in group_by_due(session, prices, members).values():
         enrollees = put_holder_first(group)

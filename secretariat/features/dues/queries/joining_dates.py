@@ -1,4 +1,4 @@
-"""Tell whose joining date says nothing about a season that is older than the list of members."""
+"""Find the members who may have belonged to a past season although their joining date is later."""
 
 from datetime import UTC, datetime, time
 
@@ -37,15 +37,15 @@ def may_have_joined_earlier(session: Session, terms: SeasonTerms) -> ColumnEleme
 
 
 def _joined_after_household() -> ColumnElement[bool]:
-    own = alias(HouseholdMember, "own")
+    member = alias(HouseholdMember, "own")
     housemate = alias(HouseholdMember, "housemate")
     older = alias(Membership, "older")
     return (
-        select(own.id)
-        .join(housemate, housemate.household_id == own.household_id)
+        select(member.id)
+        .join(housemate, housemate.household_id == member.household_id)
         .join(older, older.party_id == housemate.party_id)
         .join(Category, Category.id == older.category_id)
-        .where(own.party_id == Membership.party_id, older.joined_on < Membership.joined_on)
+        .where(member.party_id == Membership.party_id, older.joined_on < Membership.joined_on)
         .where(Category.is_per_household, Category.id == Membership.category_id)
         .correlate(Membership)
         .exists()

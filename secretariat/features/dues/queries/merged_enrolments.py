@@ -76,8 +76,8 @@ def load_carried_shares(session: Session, pair: EnrolmentPair) -> list[DueShare]
 
     carried = []
     for share in shares[pair.dropped_due.id]:
-        is_own = share.party_id in pair.party_ids
-        is_carried = share.activity_id not in charged_ids if is_own else brings_housemates
+        is_of_person = share.party_id in pair.party_ids
+        is_carried = share.activity_id not in charged_ids if is_of_person else brings_housemates
         if share.kind is ShareKind.ACTIVITY and is_carried:
             carried.append(share)
     return carried

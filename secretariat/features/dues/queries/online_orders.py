@@ -1,4 +1,4 @@
-"""Load what the book and HelloAsso's two lists have told of each order (decision 080)."""
+"""Load what the book and HelloAsso's lists of members and of payments say about each order (decision 080)."""
 
 from collections import defaultdict
 from collections.abc import Collection
@@ -78,32 +78,53 @@ def load_paid_references(session: Session) -> set[str]:
 def load_orders(session: Session) -> dict[str, OnlineOrder]:
     """Load by reference the orders that either list has named. Lines that the user ignored are left out."""
     orders: dict[str, OnlineOrder] = {}
-
-    def get_order(reference: str) -> OnlineOrder:
-        return orders.setdefault(reference, OnlineOrder(reference))
-
-    references: dict[int | None, set[str]] = defaultdict(set)  # by payment id
     for item in session.scalars(select(OrderItem).where(OrderItem.reference != "").order_by(OrderItem.id)):
-        get_order(item.reference).items.append(item)
-        references[item.payment_id].add(item.reference)
+        _get_or_add_order(orders, item.reference).items.append(item)
     for refund in session.scalars(select(OrderRefund).order_by(OrderRefund.id)):
-        get_order(refund.reference).refunds.append(refund)
+        _get_or_add_order(orders, refund.reference).refunds.append(refund)
 
     erased_references = _load_erased_references(session) if orders else {}
     for payment_id, reference in erased_references.items():
-        get_order(reference).erased_payment_ids.add(payment_id)
+        _get_or_add_order(orders, reference).erased_payment_ids.add(payment_id)
 
+    _add_statement_lines(session, orders, erased_references)
+    _add_payments(session, orders)
+    return orders
+
+
+def _get_or_add_order(orders: dict[str, OnlineOrder], reference: str) -> OnlineOrder:
+    return orders.setdefault(reference, OnlineOrder(reference))
+
+
+def _add_statement_lines(session: Session, orders: dict[str, OnlineOrder], erased_references: dict[int, str]) -> None:
+    """Give the orders their lines of the online account, with their matches. A line may name a new order."""
     has_order = (BankLine.reference != "") | BankMatch.transaction_id.in_(erased_references)
-    lines = select(BankLine, BankMatch).select_from(BankLine).join(Account).outerjoin(BankMatch)
-    lines = lines.where(Account.kind == AccountKind.ONLINE, has_order)
-    lines = lines.where(BankMatch.id.is_(None) | BankMatch.transaction_id.is_not(None))
-    for line, match in session.execute(lines.order_by(BankLine.booked_on, BankLine.id)):
-        order = get_order(line.reference or erased_references[match.transaction_id or 0])
+    query = (
+        select(BankLine, BankMatch)
+        .select_from(BankLine)
+        .join(Account)
+        .outerjoin(BankMatch)
+        .where(Account.kind == AccountKind.ONLINE, has_order)
+        .where(BankMatch.id.is_(None) | BankMatch.transaction_id.is_not(None))
+        .order_by(BankLine.booked_on, BankLine.id)
+    )
+
+    for line, match in session.execute(query):
+        order = _get_or_add_order(orders, line.reference or erased_references[match.transaction_id or 0])
         order.payer = order.payer or line.payer
         if line not in order.lines:
             order.lines.append(line)
         if match is not None:
             order.matches.append(match)
+
+
+def _add_payments(session: Session, orders: dict[str, OnlineOrder]) -> None:
+    """Give the orders the payments that their items or matches name, and the card payments with their reference."""
+    references: dict[int | None, set[str]] = defaultdict(set)  # by payment id
+    for order in orders.values():
+        for item in order.items:
+            references[item.payment_id].add(order.reference)
+        for match in order.matches:
             references[match.transaction_id].add(order.reference)
 
     for payment in session.scalars(select(Payment).order_by(Payment.paid_on, Payment.id)):
@@ -111,7 +132,6 @@ def load_orders(session: Session) -> dict[str, OnlineOrder]:
             references[payment.id].add(payment.reference)
         for reference in references[payment.id]:
             orders[reference].payments.append(payment)
-    return orders
 
 
 def _load_erased_references(session: Session) -> dict[int, str]:
@@ -136,7 +156,7 @@ def _load_erased_references(session: Session) -> dict[int, str]:
 
 
 class UnlinkedPayment(NamedTuple):
-    """Hold what a payment of no known order gave to one due, or to credit if ``year`` is None."""
+    """Hold what a payment of no known order gave to the due of the season starting in ``year``; None for credit."""
 
     payment: Payment
     year: int | None
@@ -156,6 +176,7 @@ def load_unlinked_payments(session: Session, orders: Collection[OnlineOrder]) ->
         .where(Receivable.kind.in_((ReceivableKind.DUE, ReceivableKind.CREDIT)))
         .order_by(Payment.cancelled_on.is_not(None), Split.id)
     )
+
     by_member: dict[int, list[UnlinkedPayment]] = defaultdict(list)
     for party_id, payment, year, amount in session.execute(query):
         if payment.id not in linked_ids:

@@ -7,8 +7,10 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from datetime import date
+from decimal import Decimal
+from typing import Any, NamedTuple
 
-from sqlalchemy import ColumnElement, func, select
+from sqlalchemy import ColumnElement, Select, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.text_normalization import name_key, search_key, sort_name
@@ -23,6 +25,26 @@ from secretariat.features.ledger.rules.kinds import LATEST, ZERO, ReceivableKind
 from secretariat.features.members.models import Membership, Party
 
 
+class _DebtRecord(NamedTuple):
+    """Hold the columns of ``_select_debt_records``, in order."""
+
+    debt: Receivable
+    party_name: str | None
+    sort_key: str | None
+    due_on: date
+    amount: Decimal
+    paid: Decimal
+    cheques_total: Decimal
+    last_paid_on: date | None
+    kept_until: date | None
+    member_number: str | None
+    invoice_number: str | None
+
+    @property
+    def name(self) -> str:
+        return self.party_name or self.debt.counterparty
+
+
 def is_other_debt() -> ColumnElement[bool]:
     """Build the SQL condition that a receivable is a place, or was entered by the user; bills match it too."""
     return Receivable.kind.in_((ReceivableKind.TICKET, ReceivableKind.OTHER))
@@ -31,7 +53,9 @@ def is_other_debt() -> ColumnElement[bool]:
 def is_owed_by(keys: Collection[PayerKey]) -> ColumnElement[bool]:
     """Build the SQL condition that a receivable may be owed by one of the payers; names are not compared."""
     of_parties = Receivable.party_id.in_([key for key in keys if isinstance(key, int)])
-    return of_parties | Receivable.party_id.is_(None) if any(isinstance(key, str) for key in keys) else of_parties
+    if any(isinstance(key, str) for key in keys):
+        return of_parties | Receivable.party_id.is_(None)
+    return of_parties
 
 
 def load_other_debts(
@@ -46,76 +70,94 @@ def load_other_debts(
     if with_grants:
         of_kinds |= Receivable.kind == ReceivableKind.GRANT
     ledger = BalanceSql(Receivable, on, of_kinds, *conditions)
+    query = _select_debt_records(ledger, on).where(
+        ledger.amount > 0, (ledger.amount > ledger.paid) | Receivable.id.in_(settled)
+    )
+
+    rows = []
+    outsider_ids: dict[str, OutsiderId] = {}  # by name, so that the debts of one person share an id
+    for record in map(_DebtRecord._make, session.execute(query)):
+        party_id = record.debt.party_id
+        if party_id is None:
+            party_id = outsider_ids.setdefault(name_key(record.name), OutsiderId.for_record(record.debt.id))
+        rows.append(_build_row(record, party_id, on))
+    return tuple(rows)
+
+
+def _select_debt_records(ledger: BalanceSql, on: date) -> Select[Any]:
+    """Select the ledger's receivables that exist and are not cancelled on a date, oldest first."""
+    due_date = build_due_date(on).label("pay_by")
     last_cheque = select_splits(func.max(Transaction.deposit_from)).where(
         Split.receivable_id == Receivable.id, is_held()
     )
     number = select(func.max(Membership.number)).where(Membership.party_id == Receivable.party_id)
-    columns = (
-        ledger.amount,
-        ledger.paid,
-        ledger.held,
-        ledger.last_paid_on,
-        last_cheque.scalar_subquery(),
-        number.scalar_subquery(),
-    )
-    due_date = build_due_date(on).label("pay_by")
-    invoice = select_invoiced(Invoice.number).where(InvoiceItem.receivable_id == Receivable.id).scalar_subquery()
-    query = (
-        ledger.select(Receivable, Party.name, Party.sort_key, due_date, *columns, invoice)
+    invoice = select_invoiced(Invoice.number).where(InvoiceItem.receivable_id == Receivable.id)
+
+    return (
+        ledger.select(
+            Receivable,
+            Party.name,
+            Party.sort_key,
+            due_date,
+            ledger.amount,
+            ledger.paid,
+            ledger.held,
+            ledger.last_paid_on,
+            last_cheque.scalar_subquery(),
+            number.scalar_subquery(),
+            invoice.scalar_subquery(),
+        )
         .outerjoin(Party, Party.id == Receivable.party_id)
         .where(Receivable.cancelled_on.is_(None) | (Receivable.cancelled_on > on), Receivable.called_on <= on)
-        .where(ledger.amount > 0, (ledger.amount > ledger.paid) | Receivable.id.in_(settled))
         .order_by(due_date, Receivable.id)
     )
-    rows = []
-    stand_in_ids = dict[str, int]()
-    for *row, invoice_number in session.execute(query):
-        debt, party_name, sort_key, due_on, amount, paid, cheques_total, last_paid_on, kept_until, member_number = row
-        held = min(cheques_total, max(amount - paid, ZERO))
-        name = party_name or debt.counterparty
-        rows.append(
-            DueRow(
-                id=debt.id,
-                version=debt.version,
-                party_id=debt.party_id or stand_in_ids.setdefault(name_key(name), OutsiderId.for_record(debt.id)),
-                number=member_number or "",
-                name=name,
-                sort_key=sort_key or sort_name(name),
-                reference=debt.reference,
-                year=debt.called_on.year,
-                label=debt.description or debt.reference,
-                category="",
-                bracket="",
-                headcount=None,
-                full_amount=amount,
-                called=amount,
-                paid=paid,
-                balance=amount - paid,
-                held=held,
-                overdue=amount - paid - held if due_on < on else ZERO,
-                starts_on=debt.starts_on,
-                ends_on=debt.ends_on,
-                called_on=debt.called_on,
-                due_on=due_on,
-                instalments=(),
-                standing=compute_single_due_status(amount, paid, due_on, on, held),
-                last_paid_on=last_paid_on,
-                last_sent_on=None,
-                reminded_on=None,
-                promised_on=debt.promised_on,
-                debited_on=debt.debited_on,
-                is_disputed=debt.is_disputed,
-                kept_until=kept_until,
-                has_left=False,
-                is_cancelled=False,
-                lines=(),
-                reason="",
-                search_key=search_key(name, member_number or "", debt.reference, debt.description),
-                invoice=invoice_number or "",
-                is_due=False,
-            )
-        )
-    return tuple(rows)
+
+
+def _build_row(record: _DebtRecord, party_id: int, on: date) -> DueRow:
+    debt = record.debt
+    balance = record.amount - record.paid
+    held = min(record.cheques_total, max(balance, ZERO))
+
+    return DueRow(
+        id=debt.id,
+        version=debt.version,
+        party_id=party_id,
+        number=record.member_number or "",
+        name=record.name,
+        sort_key=record.sort_key or sort_name(record.name),
+        reference=debt.reference,
+        year=debt.called_on.year,
+        label=debt.description or debt.reference,
+        category="",
+        bracket="",
+        headcount=None,
+        full_amount=record.amount,
+        called=record.amount,
+        paid=record.paid,
+        balance=balance,
+        held=held,
+        overdue=balance - held if record.due_on < on else ZERO,
+        starts_on=debt.starts_on,
+        ends_on=debt.ends_on,
+        called_on=debt.called_on,
+        due_on=record.due_on,
+        instalments=(),
+        standing=compute_single_due_status(record.amount, record.paid, record.due_on, on, held),
+        last_paid_on=record.last_paid_on,
+        last_sent_on=None,
+        reminded_on=None,
+        promised_on=debt.promised_on,
+        debited_on=debt.debited_on,
+        is_disputed=debt.is_disputed,
+        kept_until=record.kept_until,
+        has_left=False,
+        is_cancelled=False,
+        lines=(),
+        reason="",
+        search_key=search_key(record.name, record.member_number or "", debt.reference, debt.description),
+        invoice=record.invoice_number or "",
+        is_due=False,
+    )
 
 
 def build_charge(debt: DueRow) -> Charge:
@@ -136,8 +178,8 @@ def build_charge(debt: DueRow) -> Charge:
 
 def load_other_charges(session: Session, key: PayerKey | None, ids: Collection[int] = ()) -> tuple[Charge, ...]:
     """Load the open debts of a payer, and those of anybody that have one of the ``ids``, even grants."""
-    own = is_other_debt() & is_owed_by([key] if key else [])
-    debts = load_other_debts(session, LATEST, own | Receivable.id.in_(ids), with_grants=True)
+    of_payer = is_other_debt() & is_owed_by([key] if key else [])
+    debts = load_other_debts(session, LATEST, of_payer | Receivable.id.in_(ids), with_grants=True)
     return tuple(
         build_charge(debt) for debt in debts if debt.id in ids or get_payer_key(debt.party_id, debt.name) == key
     )

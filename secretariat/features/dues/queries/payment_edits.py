@@ -21,8 +21,8 @@ def load_payment_edit_draft(session: Session, today: date, payment: Payment) -> 
     (row,) = load_payment_rows(session, ids=[payment.id])
     members = load_payer_rows(session, today)
     if row.party_id is not None and all(member.party_id != row.party_id for member in members):
-        own = PayerRow(party_id=row.party_id, number=row.member_number, name=row.name, sort_key="", search_key="")
-        members = (*members, own)
+        payer = PayerRow(party_id=row.party_id, number=row.member_number, name=row.name, sort_key="", search_key="")
+        members = (*members, payer)
 
     paid_years = load_paid_years(session, payment)
     around = range(load_period(session, payment.paid_on).year, load_period(session, today).year + 2)
@@ -39,7 +39,7 @@ def load_payment_edit_draft(session: Session, today: date, payment: Payment) -> 
 
 
 def load_paid_years(session: Session, payment: Payment) -> list[int]:
-    """Load the years of the seasons that a payment pays, earliest first."""
+    """Load the starting years of the seasons that a payment pays, earliest first."""
     ids = [part.receivable_id for part in load_allocations(session, is_of_payments([payment.id]))]
     return sorted(set(session.scalars(select(Campaign.year).join(Due).where(Due.id.in_(ids)))))
 
