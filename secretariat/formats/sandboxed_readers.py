@@ -58,6 +58,7 @@ def open_list_file(
         name,
     )
     digest = hashlib.sha256(data).hexdigest()
+
     # Garbage collection is useless here: these millions of small objects are all alive.
     with pause_gc():
         kind, metadata = next(results)
@@ -66,6 +67,7 @@ def open_list_file(
                 digest=digest, cards=tuple(vcard_from_dict(plain) for block in results for plain in block)
             )
         rows = [row for block in results for row in unpack_rows(*block)]
+
     lists = {key: tuple(value) for key, value in metadata.items() if isinstance(value, list)}
     return ParsedListFile(digest=digest, table=ParsedTable(**{**metadata, **lists, "rows": rows}))
 
@@ -82,6 +84,7 @@ def open_votes(source: Path | bytes, *, file_name: str = "", progress: Progress 
         ),
         name,
     )
+
     metadata = next(results)
     questions = tuple(VoteFileQuestion(*values) for values in metadata.pop("questions", ()))
     rows = tuple(Row(line, tuple(cells)) for block in results for line, cells in block)

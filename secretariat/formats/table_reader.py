@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import asdict, replace
+from dataclasses import asdict, dataclass, replace
 from itertools import zip_longest
 from pathlib import Path
 from typing import Any
@@ -43,6 +43,7 @@ STATEMENT_NOT_LIST_MESSAGE = N_(
 _BLOCK_SIZE = 2_000
 _MAX_COLUMNS = 2_000  # limited because each column is compared with all the others
 _OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
+_OLE_SECTOR_SIZE = 512
 _OLE_ENCRYPTED = "EncryptedPackage".encode("utf-16-le")
 _OLE_WORD = "WordDocument".encode("utf-16-le")
 _PICTURES = (b"\x89PNG", b"\xff\xd8\xff", b"GIF8", b"II*\0", b"MM\0*", b"\0\0\0\x18ftyp", b"\0\0\0\x1cftyp")
@@ -52,6 +53,20 @@ _HTML = re.compile(
     re.IGNORECASE | re.DOTALL,
 )
 _CONTROLS = [chr(code) for code in (*range(1, 9), *range(14, 28))]
+
+
+@dataclass(slots=True, kw_only=True)
+class _RawTable:
+    """Hold the rows of a file before its headers are found, with how it was read and the translated warnings."""
+
+    format: str
+    rows: list[Row]
+    encoding: str = ""
+    delimiter: str = ""
+    sheet: str = ""
+    sheets: tuple[str, ...] = ()
+    unread_sheets: Sequence[str] = ()
+    warnings: Sequence[str] = ()
 
 
 def read_table(
@@ -78,55 +93,49 @@ def read_table(
         raise _build_too_large_error(file_name or "?")
     _check_may_be_table(data, file_name)
 
-    worksheet_names: tuple[str, ...] = ()
-    unread: list[str] = []
-    warnings: list[str] = []
-    name = used_encoding = used_delimiter = ""
     if data.startswith(ZIP_SIGNATURES):
-        kind = detect_zip_workbook_format(data)
-        rows, name, worksheet_names, unread = read_workbook(data, sheet, warnings)
+        raw = _read_zip_workbook(data, sheet)
     elif data.startswith(_OLE):
-        if _OLE_ENCRYPTED in data:
-            raise build_locked_workbook_error()
-        if _OLE_WORD in data:
-            raise build_text_document_error()
-        # Some programs leave the last sector incomplete, which the reader rejects: pad it.
-        data += bytes(-len(data) % 512)
-        if not is_safe_ole_file(data):
-            raise build_damaged_workbook_error()
-        kind = "xls"
-        rows, name, worksheet_names, unread = read_workbook(data, sheet)
+        raw = _read_ole_workbook(data, sheet)
     elif _is_xml(data):
-        if NAMESPACE.encode() not in data[:20_000].replace(b"\0", b""):
-            raise UnreadableFileError(N_("This XML file is not a workbook: export your list as CSV, XLSX or ODS."))
-        kind = "spreadsheetml"
-        rows, name, worksheet_names = read_spreadsheetml(data, sheet)
+        raw = _read_xml_workbook(data, sheet)
     elif len(data) > _TEXT_FILE_LIMIT:
         raise _build_too_large_error(file_name or "?")
     else:
-        decoded, used_encoding = decode_text(data, encoding)
-        text = fix_mojibake(decoded)
-        if text != decoded:
-            warnings.append(_("Garbled accents were corrected (“Ã©” becomes “é”)."))
-        kind, rows, used_delimiter = _read_text(text, delimiter)
-        if kind == "html":
-            used_delimiter = ""
-        elif _is_truncated(text, rows):
-            line = rows.pop().line
-            warnings.append(
-                _(
-                    "Line {line}, the last one, is incomplete and was skipped. Check that the file is complete.",
-                    line=line,
-                )
-            )
-    if not rows:
+        raw = _read_text(data, encoding, delimiter)
+
+    if not raw.rows:
         raise UnreadableFileError(N_("“{file}” holds no line: check that it is the right file."), file=file_name or "?")
-    layout = find_header_layout(rows, has_header=has_header)
-    table = _build_table(rows, layout, used_encoding, used_delimiter, kind, name, worksheet_names)
-    if unread:
-        warnings.append(format_unread_sheets(unread))
-        table = replace(table, unread_sheets=tuple(unread))
-    return replace(table, warnings=(*table.warnings, *warnings)) if warnings else table
+    return _build_table(raw, find_header_layout(raw.rows, has_header=has_header))
+
+
+def _read_zip_workbook(data: bytes, sheet: str | None) -> _RawTable:
+    kind = detect_zip_workbook_format(data)
+    warnings: list[str] = []
+    rows, name, names, unread = read_workbook(data, sheet, warnings)
+    return _RawTable(format=kind, rows=rows, sheet=name, sheets=names, unread_sheets=unread, warnings=warnings)
+
+
+def _read_ole_workbook(data: bytes, sheet: str | None) -> _RawTable:
+    if _OLE_ENCRYPTED in data:
+        raise build_locked_workbook_error()
+    if _OLE_WORD in data:
+        raise build_text_document_error()
+
+    # Some programs leave the last sector incomplete, which the reader rejects: pad it.
+    data += bytes(-len(data) % _OLE_SECTOR_SIZE)
+    if not is_safe_ole_file(data):
+        raise build_damaged_workbook_error()
+
+    rows, name, names, unread = read_workbook(data, sheet)
+    return _RawTable(format="xls", rows=rows, sheet=name, sheets=names, unread_sheets=unread)
+
+
+def _read_xml_workbook(data: bytes, sheet: str | None) -> _RawTable:
+    if NAMESPACE.encode() not in data[:20_000].replace(b"\0", b""):
+        raise UnreadableFileError(N_("This XML file is not a workbook: export your list as CSV, XLSX or ODS."))
+    rows, name, names = read_spreadsheetml(data, sheet)
+    return _RawTable(format="spreadsheetml", rows=rows, sheet=name, sheets=names)
 
 
 def format_unread_sheets(names: Sequence[str]) -> str:
@@ -142,10 +151,13 @@ def open_raw_rows(data: bytes, file_name: str) -> Callable[[], Iterable[Row]]:
     if data.startswith((*ZIP_SIGNATURES, _OLE)) or _is_xml(data) or _HTML.match(data[:2_000].decode("latin-1")):
         rows = read_table(data, file_name=file_name, has_header=False).rows
         return lambda: rows
+
     _check_may_be_table(data, file_name)
-    text = fix_mojibake(decode_text(data)[0])
+    decoded, _encoding = decode_text(data)
+    text = fix_mojibake(decoded)
     _check_no_control_chars(text)
-    return stream_delimited(text)[0]
+    iter_rows, _delimiter = stream_delimited(text)
+    return iter_rows
 
 
 def stream_table(data: bytes, *, takes_cards: bool = False, **options: Any) -> Iterator[Any]:
@@ -162,6 +174,7 @@ def stream_table(data: bytes, *, takes_cards: bool = False, **options: Any) -> I
         yield "table", asdict(replace(table, rows=()))
         records = list(table.rows)
         pack = pack_rows
+
     for start in range(0, len(records), _BLOCK_SIZE):
         yield pack(records[start : start + _BLOCK_SIZE])
 
@@ -195,6 +208,7 @@ def read_import_file(source: Path, progress: Progress | None = None) -> bytes:
             N_("“{file}” cannot be read: check that you may open it, close it in the other programs, then try again."),
             file=source.name,
         ) from error
+
     if len(content) > FILE_LIMIT:
         raise _build_too_large_error(source.name)
     return content
@@ -207,6 +221,7 @@ def _build_too_large_error(file_name: str) -> UnreadableFileError:
 
 
 def _check_may_be_table(data: bytes, file_name: str) -> None:
+    """Raise ``UnreadableFileError`` for an empty file, or one that its first bytes show to be of another kind."""
     name = file_name or "?"
     if not re.search(rb"[^\0 \t\r\n]", data):
         raise UnreadableFileError(N_("“{file}” is empty: check that it is the right file."), file=name)
@@ -214,6 +229,7 @@ def _check_may_be_table(data: bytes, file_name: str) -> None:
         raise UnreadableFileError(
             N_("“{file}” is a PDF: ask for the list as a spreadsheet (CSV, XLSX or ODS)."), file=name
         )
+
     is_bitmap = data.startswith(b"BM") and b"\0" in data[:18]
     if is_bitmap or data.startswith(_PICTURES) or (data.startswith(b"RIFF") and data[8:12] == b"WEBP"):
         raise UnreadableFileError(
@@ -225,6 +241,7 @@ def _check_may_be_table(data: bytes, file_name: str) -> None:
         raise build_text_document_error()
     if data.startswith(b"SQLite format 3\0"):
         raise UnreadableFileError(N_("“{file}” is a database, not a table. Open it with File › Open."), file=name)
+
     start = data[:400].lstrip(b"\xef\xbb\xbf \r\n\t").upper()
     if start.startswith(b"BEGIN:VCALENDAR"):
         raise UnreadableFileError(N_("“{file}” is a calendar, not a list: choose the list."), file=name)
@@ -241,25 +258,43 @@ def _check_may_be_table(data: bytes, file_name: str) -> None:
 
 
 def _is_vcard(data: bytes) -> bool:
-    return data[:200].replace(b"\0", b"").lstrip(b"\xef\xbb\xbf\xff\xfe \t\r\n")[:11].upper() == b"BEGIN:VCARD"
+    return _get_text_start(data).upper().startswith(b"BEGIN:VCARD")
 
 
 def _is_xml(data: bytes) -> bool:
-    start = data[:200].replace(b"\0", b"").lstrip(b"\xef\xbb\xbf\xff\xfe \t\r\n")
-    return start.startswith((b"<?xml", b"<Workbook", b"<ss:Workbook")) and b"<html" not in data[:2_000].lower()
+    has_xml_start = _get_text_start(data).startswith((b"<?xml", b"<Workbook", b"<ss:Workbook"))
+    return has_xml_start and b"<html" not in data[:2_000].lower()
 
 
-def _read_text(text: str, delimiter: str | None) -> tuple[str, list[Row], str]:
+def _get_text_start(data: bytes) -> bytes:
+    """Return a file's first bytes without a byte order mark, leading blanks or the null bytes of UTF-16."""
+    return data[:200].replace(b"\0", b"").lstrip(b"\xef\xbb\xbf\xff\xfe \t\r\n")
+
+
+def _read_text(data: bytes, encoding: str | None, delimiter: str | None) -> _RawTable:
+    """Read a web page or delimited text."""
+    decoded, used_encoding = decode_text(data, encoding)
+    text = fix_mojibake(decoded)
+    warnings = []
+    if text != decoded:
+        warnings.append(_("Garbled accents were corrected (“Ã©” becomes “é”)."))
+
     if _HTML.match(text):
         rows = read_html_table(text)
         if not rows:
             raise UnreadableFileError(
                 N_("This file is a web page without a table: save your list as CSV, XLSX or ODS.")
             )
-        return "html", rows, ""
+        return _RawTable(format="html", rows=rows, encoding=used_encoding, warnings=warnings)
+
     _check_no_control_chars(text)
     rows, used_delimiter = read_delimited(text, delimiter)
-    return "csv", rows, used_delimiter
+    if _is_truncated(text, rows):
+        line = rows.pop().line
+        warnings.append(
+            _("Line {line}, the last one, is incomplete and was skipped. Check that the file is complete.", line=line)
+        )
+    return _RawTable(format="csv", rows=rows, encoding=used_encoding, delimiter=used_delimiter, warnings=warnings)
 
 
 def _is_truncated(text: str, rows: Sequence[Row]) -> bool:
@@ -277,15 +312,8 @@ def _check_no_control_chars(text: str) -> None:
         )
 
 
-def _build_table(
-    rows: list[Row],
-    layout: HeaderLayout,
-    encoding: str,
-    delimiter: str,
-    kind: str,
-    worksheet: str,
-    worksheet_names: tuple[str, ...],
-) -> ParsedTable:
+def _build_table(raw: _RawTable, layout: HeaderLayout) -> ParsedTable:
+    rows = raw.rows
     body = rows[layout.first_index :]
     top = () if layout.header_index is None else rows[layout.header_index].cells
     if layout.group_index is not None:
@@ -296,6 +324,7 @@ def _build_table(
         raise UnreadableFileError(
             N_("This list has too many columns ({count}). Delete the unused columns, then save it."), count=width
         )
+
     warnings: list[str] = []
     if layout.header_index is None:
         headers = tuple(_("Column {number}", number=number) for number in range(1, width + 1))
@@ -308,40 +337,53 @@ def _build_table(
                     line=rows[layout.header_index].line,
                 )
             )
-        longer = [row.line for row in body if len(row.cells) > len(headers) and any(row.cells[len(headers) :])]
-        if longer:
-            warnings.append(
-                ngettext(
-                    "{count} row has more cells than the headers (line {line}): check its separators.",
-                    "{count} rows have more cells than the headers (first: line {line}): check their separators.",
-                    len(longer),
-                    line=longer[0],
-                )
-            )
+        warnings += _list_overflow_warnings(body, len(headers))
         headers = (headers + ("",) * (width - len(headers)))[:width]
+
         if layout.is_certain and (repeated_lines := [row.line for row in body if row.cells == top]):
             above = {row.cells for row in rows[: layout.first_index]}
             body = [row for row in body if row.cells not in above]
             warnings.append(
                 _("The column headers are repeated in line {line}. Such lines are skipped.", line=repeated_lines[0])
             )
+
     top_index = layout.header_index if layout.group_index is None else layout.group_index
     preamble_count = layout.first_index if top_index is None else top_index
     if not body:
         warnings.append(_("This file has headers but no row below them."))
+    warnings += raw.warnings
+    if raw.unread_sheets:
+        warnings.append(format_unread_sheets(raw.unread_sheets))
+
     return ParsedTable(
         headers=headers,
         has_header=layout.header_index is not None,
         rows=[row if len(row.cells) == width else _fit_row(row, width) for row in body],
-        encoding=encoding,
-        delimiter=delimiter,
-        format=kind,
-        sheet=worksheet,
-        sheets=worksheet_names,
+        encoding=raw.encoding,
+        delimiter=raw.delimiter,
+        format=raw.format,
+        sheet=raw.sheet,
+        sheets=raw.sheets,
+        unread_sheets=tuple(raw.unread_sheets),
         preamble_count=preamble_count,
         warnings=tuple(warnings),
         title=" ".join(filter(None, rows[0].cells)) if preamble_count else "",
     )
+
+
+def _list_overflow_warnings(body: Sequence[Row], header_count: int) -> list[str]:
+    """List a warning if some rows have filled cells beyond the headers."""
+    longer = [row.line for row in body if len(row.cells) > header_count and any(row.cells[header_count:])]
+    if not longer:
+        return []
+    return [
+        ngettext(
+            "{count} row has more cells than the headers (line {line}): check its separators.",
+            "{count} rows have more cells than the headers (first: line {line}): check their separators.",
+            len(longer),
+            line=longer[0],
+        )
+    ]
 
 
 def _merge_header_rows(groups: Sequence[str], headers: Sequence[str]) -> tuple[str, ...]:
@@ -349,8 +391,12 @@ def _merge_header_rows(groups: Sequence[str], headers: Sequence[str]) -> tuple[s
     merged = []
     group = ""
     for above, below in zip_longest(groups, headers, fillvalue=""):
-        group = above or (group if below else "")
-        merged.append(f"{group} : {below}" if group and below and group != below else below or group)
+        if above or not below:  # a group goes on to the right until an empty column
+            group = above
+        if group and below and group != below:
+            merged.append(f"{group} : {below}")
+        else:
+            merged.append(below or group)
     return tuple(merged)
 
 

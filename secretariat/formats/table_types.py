@@ -41,8 +41,12 @@ def pack_rows(rows: Sequence[Row]) -> tuple[list[int], str | list[str]]:
 
 def unpack_rows(lines: Sequence[int], cells: str | list[str]) -> Iterator[Row]:
     """Rebuild the rows that ``pack_rows`` packed."""
-    cells = cells.split(_CELL_SEPARATOR) if isinstance(cells, str) else cells
-    rows = zip(*[iter(cells)] * (len(cells) // len(lines)), strict=True)
+    if isinstance(cells, str):
+        cells = cells.split(_CELL_SEPARATOR)
+
+    # For speed: one iterator given ``width`` times cuts the rows, and ``tuple.__new__`` skips ``Row``'s constructor.
+    width = len(cells) // len(lines)
+    rows = zip(*[iter(cells)] * width, strict=True)
     return map(partial(tuple.__new__, Row), zip(lines, rows, strict=False))
 
 
@@ -79,7 +83,8 @@ class ParsedTable:
         for row in self.rows:
             if any(map(row.cells.__getitem__, empty)):
                 row_by_column |= {index: row for index in empty if row.cells[index]}
-                if not (empty := [index for index in empty if index not in row_by_column]):
+                empty = [index for index in empty if index not in row_by_column]
+                if not empty:
                     break
         return row_by_column
 

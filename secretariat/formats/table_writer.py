@@ -40,6 +40,8 @@ _DANGEROUS = re.compile(r"'*[=+\-@\t\r]")
 _HARMLESS = re.compile(r"[+-]\d[\d .,\u00a0\u202f]*")
 _CONTROLS = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f\ud800-\udfff\ufffe\uffff]")
 _REPORT_EVERY = 500
+_HEAD_ROWS = 20_000  # read before a workbook is written, to lay out its columns
+_ODS_SAMPLE_ROWS = 200
 
 
 class UnknownExtensionError(UserError):
@@ -77,15 +79,11 @@ class WorksheetData(NamedTuple):
 def write_workbook(target: Path, worksheets: Sequence[WorksheetData], *, progress: Progress | None = None) -> None:
     """Write several tables, which need distinct titles, to one XLSX workbook atomically."""
     with write_atomically(target) as partial:
-        write_xlsx(
-            partial,
-            *(
-                Worksheet(
-                    title, [_clean(header) for header in headers], *_split_head(_clean_with_progress(rows, progress))
-                )
-                for title, headers, rows in worksheets
-            ),
-        )
+        sheets = []
+        for title, headers, rows in worksheets:
+            clean_headers = [_clean(header) for header in headers]
+            sheets.append(Worksheet(title, clean_headers, *_split_head(_clean_with_progress(rows, progress))))
+        write_xlsx(partial, *sheets)
 
 
 def escape_csv_cell(text: str) -> str:
@@ -161,12 +159,12 @@ def _write_xlsx(partial: Path, headers: Sequence[str], rows: Iterable[Sequence[V
 
 def _write_ods(partial: Path, headers: Sequence[str], rows: Iterable[Sequence[Value]], title: str) -> None:
     first, rest = _split_head(rows)
-    write_ods(partial, headers, chain(first, rest), first[:200], title)
+    write_ods(partial, headers, chain(first, rest), first[:_ODS_SAMPLE_ROWS], title)
 
 
 def _split_head(rows: Iterable[Sequence[Value]]) -> tuple[list[Sequence[Value]], Iterator[Sequence[Value]]]:
     source = iter(rows)
-    return list(islice(source, 20_000)), source
+    return list(islice(source, _HEAD_ROWS)), source
 
 
 _WRITERS: dict[str, Callable[[Path, Sequence[str], Iterable[Sequence[Value]], str], None]] = {

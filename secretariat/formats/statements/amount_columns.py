@@ -50,9 +50,9 @@ class NumericColumn(NamedTuple):
 
     def as_fee_column(self) -> AmountColumn:
         """Return this column as fees to deduct, whichever sign the file uses for them."""
-        return self.as_amount_column(
-            "less" if sum((value > 0) - (value < 0) for value in self.values if value) >= 0 else ""
-        )
+        positive_count = sum(1 for value in self.values if value and value > 0)
+        negative_count = sum(1 for value in self.values if value and value < 0)
+        return self.as_amount_column("less" if positive_count >= negative_count else "")
 
 
 def sum_amount_columns(columns: AmountColumns, cells: Sequence[str]) -> int | None:
@@ -73,19 +73,21 @@ def score_running_balance(balances: Sequence[int | None], amounts: Sequence[int 
 
     Negative if the newest row is first; 0 if below 80 % or with fewer than ``min_steps`` comparisons.
     """
-    steps = [
-        (after - before, next_amount, -amount)
-        for before, after, amount, next_amount in zip(balances, balances[1:], amounts, amounts[1:], strict=False)
-        if before is not None and after is not None and amount and next_amount
-    ]
-    if len(steps) < min_steps:
+    step_count = forward_count = backward_count = 0
+    for before, after, amount, next_amount in zip(balances, balances[1:], amounts, amounts[1:], strict=False):
+        if before is None or after is None or not amount or not next_amount:
+            continue
+        step_count += 1
+        if after - before == next_amount:
+            forward_count += 1
+        if after - before == -amount:
+            backward_count += 1
+
+    if step_count < min_steps or max(forward_count, backward_count) * 5 < step_count * 4:
         return 0
-    match_counts = [sum(1 for step in steps if step[0] == step[direction]) for direction in (1, 2)]
-    if max(match_counts) * 5 < len(steps) * 4:
-        return 0
-    if match_counts[0] >= match_counts[1]:
-        return match_counts[0] / len(steps)
-    return -match_counts[1] / len(steps)
+    if forward_count >= backward_count:
+        return forward_count / step_count
+    return -backward_count / step_count
 
 
 def do_balances_contradict(
@@ -95,15 +97,20 @@ def do_balances_contradict(
 
     Row order is ignored. A constant balance is that of the download date and contradicts nothing.
     """
+    if len(set(balances) - {None}) <= 1:
+        return False
+
     balances_by_date: defaultdict[date, set[int]] = defaultdict(set)
     sums: defaultdict[date, int] = defaultdict(int)
-    for day, balance, move in zip(days, balances, amounts, strict=True):
-        if day is not None:
-            sums[day] += move or 0
-            balances_by_date[day] |= set() if balance is None else {balance}
-    return len(set(balances) - {None}) > 1 and any(
-        balances_by_date[before]
-        and balances_by_date[day]
-        and balances_by_date[day].isdisjoint(previous + sums[day] for previous in balances_by_date[before])
-        for before, day in pairwise(sorted(balances_by_date))
-    )
+    for day, balance, amount in zip(days, balances, amounts, strict=True):
+        if day is None:
+            continue
+        sums[day] += amount or 0
+        if balance is not None:
+            balances_by_date[day].add(balance)
+
+    for previous_day, day in pairwise(sorted(sums)):
+        expected = {balance + sums[day] for balance in balances_by_date[previous_day]}
+        if expected and balances_by_date[day] and expected.isdisjoint(balances_by_date[day]):
+            return True
+    return False

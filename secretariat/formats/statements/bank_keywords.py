@@ -101,7 +101,7 @@ _DONE = _set("""
     terminee traite traitee valide validee
 """)
 _QUALIFIERS = _set("non not partial partially partiel partiellement pas")
-_CAMPAIGN_TYPE = re.compile(r"\(type : (.+?)(?: \+ don(?: (\d+,\d\d))?)?\)$")
+_CAMPAIGN_TYPE = re.compile(r"\(type : (?P<type>.+?)(?: \+ don(?: (?P<gift>\d+,\d\d))?)?\)$")
 _BALANCE_TEXT = re.compile(
     r"(?:(?:ancien|nouveau|opening|closing) (?:solde|balance)|(?:solde|saldo|balance)(?: (?:initial|final|precedent"
     r"|anterieur|anterior|crediteur|debiteur|au|le|brought|carried|forward|b/f|c/f|en (?:debut|fin) de periode))+"
@@ -174,7 +174,7 @@ def parse_campaign_type(text: str) -> tuple[str, Decimal]:
     """Return the type of campaign and the extra gift that end the stored text of a HelloAsso payment, if any."""
     if (match := _CAMPAIGN_TYPE.search(text)) is None:
         return "", Decimal(0)
-    return match[1], Decimal((match[2] or "0").replace(",", "."))
+    return match["type"], Decimal((match["gift"] or "0").replace(",", "."))
 
 
 def is_refunded(state: str) -> bool:
@@ -199,5 +199,5 @@ def is_balance_label(text: str) -> bool:
 
 def parse_ticket_number(text: str) -> str:
     """Return the number of the ticket that ends the text of a website's line, or an empty text."""
-    match = re.search(rf"\b{TICKET} (\S+)$", text)
-    return match[1] if match else ""
+    match = re.search(rf"\b{TICKET} (?P<number>\S+)$", text)
+    return match["number"] if match else ""

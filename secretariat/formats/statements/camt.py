@@ -18,9 +18,49 @@ from secretariat.formats.statements.statement_types import (
 )
 from secretariat.formats.table_types import UnreadableFileError
 
+TRUNCATED_MESSAGE = N_("“{file}” is damaged or incomplete. Download the statement again from your bank.")
+
 _STATEMENTS = frozenset(("Stmt", "Rpt"))
 _OPENING = ("OPBD", "PRCD")
 _CLOSING = ("CLBD",)
+
+
+class _OpenStatement:
+    """Collect the account and the balances of one statement, and turn its elements into events."""
+
+    def __init__(self) -> None:
+        self._number = ""
+        self._currency = ""
+        self._balances: dict[str, tuple[int, date | None]] = {}  # by type code
+        self._is_begun = False
+
+    def read(self, name: str, element: Element) -> Iterator[StatementEvent]:
+        """Yield the events of a child of the statement that has just ended, or of the statement itself."""
+        if name == "Acct":
+            self._number = _find_text(element, "Id/IBAN") or _find_text(element, "Id/Othr/Id")
+            self._currency = _find_text(element, "Ccy")
+        elif name == "Bal" and (amount := _parse_signed_amount(element)) is not None:
+            self._balances[_find_text(element, "Tp/CdOrPrtry/Cd")] = amount, _find_date(element, "Dt")
+            self._currency = self._currency or _find_currency(element)
+        elif name == "Ntry":
+            yield from self._begin(element)
+            yield _parse_entry(element, self._currency)
+        elif name in _STATEMENTS:
+            yield from self._begin(element)
+            closing, closing_on = self._find_balance(_CLOSING)
+            yield StatementEnd(closing=closing, closing_on=closing_on)
+
+    def _begin(self, element: Element) -> Iterator[StatementStart]:
+        """Yield the start of the statement, the first time only."""
+        if self._is_begun:
+            return
+        self._is_begun = True
+        self._currency = self._currency or _find_currency(element)
+        opening, _opening_on = self._find_balance(_OPENING)
+        yield StatementStart(number=self._number.replace(" ", ""), currency=self._currency, opening=opening)
+
+    def _find_balance(self, codes: tuple[str, ...]) -> tuple[int | None, date | None]:
+        return next((self._balances[code] for code in codes if code in self._balances), (None, None))
 
 
 def parse_camt(data: bytes, file_name: str) -> Iterator[StatementEvent]:
@@ -32,41 +72,22 @@ def parse_camt(data: bytes, file_name: str) -> Iterator[StatementEvent]:
     from defusedxml.ElementTree import iterparse
 
     open_tags: list[Element] = []
-    number = currency = ""
-    balances: dict[str, tuple[int, date | None]] = {}
-    is_begun = False
+    statement = _OpenStatement()
     try:
         for event, element in iterparse(io.BytesIO(data), events=("start", "end"), forbid_dtd=True):
             if event == "start":
                 open_tags.append(element)
                 if _get_local_name(element) in _STATEMENTS:
-                    number = ""
-                    currency = ""
-                    balances = {}
-                    is_begun = False
+                    statement = _OpenStatement()
                 continue
+
             open_tags.pop()
             name = _get_local_name(element)
             parent = open_tags[-1] if open_tags else None
             if name not in _STATEMENTS and (parent is None or _get_local_name(parent) not in _STATEMENTS):
                 continue
-            if name == "Acct":
-                number = _find_text(element, "Id/IBAN") or _find_text(element, "Id/Othr/Id")
-                currency = _find_text(element, "Ccy")
-            elif name == "Bal" and (amount := _parse_signed_amount(element)) is not None:
-                balances[_find_text(element, "Tp/CdOrPrtry/Cd")] = amount, _find_date(element, "Dt")
-                currency = currency or _find_currency(element)
-            elif name == "Ntry" or name in _STATEMENTS:
-                if not is_begun:
-                    currency = currency or _find_currency(element)
-                    opening = next((balances[code][0] for code in _OPENING if code in balances), None)
-                    yield StatementStart(number=number.replace(" ", ""), currency=currency, opening=opening)
-                    is_begun = True
-                if name == "Ntry":
-                    yield _parse_entry(element, currency)
-                else:
-                    closing = next((balances[code] for code in _CLOSING if code in balances), (None, None))
-                    yield StatementEnd(closing=closing[0], closing_on=closing[1])
+
+            yield from statement.read(name, element)
             if parent is not None:
                 parent.clear()
     except DefusedXmlException:
@@ -75,9 +96,6 @@ def parse_camt(data: bytes, file_name: str) -> Iterator[StatementEvent]:
         ) from None
     except (ParseError, ValueError, LookupError):
         raise UnreadableFileError(TRUNCATED_MESSAGE, file=file_name) from None
-
-
-TRUNCATED_MESSAGE = N_("“{file}” is damaged or incomplete. Download the statement again from your bank.")
 
 
 def _get_local_name(element: Element) -> str:
@@ -112,12 +130,14 @@ def _find_date(element: Element, path: str) -> date | None:
 def _parse_entry(entry: Element, currency: str) -> StatementEvent:
     if _find_text(entry, "Sts").upper() not in ("BOOK", ""):
         return SkippedStatementLine(0)
+
     amount = _parse_signed_amount(entry)
     day = _find_date(entry, "BookgDt") or _find_date(entry, "ValDt")
     if amount is None or day is None:
         return SkippedStatementLine(0, _find_text(entry, "BookgDt" if day is None else "Amt") or "?")
     if currency and _find_currency(entry) not in ("", currency):
         return SkippedStatementLine(0, is_foreign=True)
+
     sides = ("Dbtr", "Cdtr") if amount > 0 else ("Cdtr", "Dbtr")
     payers = (_find_party_field(entry, side, "Nm") for side in sides)
     ibans = (_find_party_field(entry, f"{side}Acct", "IBAN") for side in sides)

@@ -16,12 +16,39 @@ from secretariat.formats.statements.statement_types import (
 )
 
 _WIDTH = 120
-# The last digit of an amount also encodes its sign; some banks write « é » and « è » for the braces.
-_SIGNED_DIGITS = {sign: (figure % 10, -1 if figure > 9 else 1) for figure, sign in enumerate("{ABCDEFGHI}JKLMNOPQR")}
-_SIGNED_DIGITS |= {sign.lower(): value for sign, value in _SIGNED_DIGITS.items()} | {"é": (0, 1), "è": (0, -1)}
-_SIGNED_DIGITS |= {str(figure): (figure, 1) for figure in range(10)}
+
+# Types of records.
+_OPENING_BALANCE = "01"
+_TRANSACTION = "04"
+_COMPLEMENT = "05"
+_CLOSING_BALANCE = "07"
+
+# Positions of the fields in a record.
+_KIND = slice(0, 2)
+_BANK = slice(2, 7)
+_BRANCH = slice(11, 16)
+_CURRENCY = slice(16, 19)
+_DECIMAL_COUNT = 19
+_ACCOUNT = slice(21, 32)
+_BOOKED_ON = slice(34, 40)
+_VALUE_ON = slice(42, 48)
+_TEXT = slice(48, 79)
+_AMOUNT = slice(90, 104)
+_REFERENCE = slice(104, 120)
+_COMPLEMENT_CODE = slice(45, 48)
+_COMPLEMENT_TEXT = slice(48, 118)
+
+# Codes of complements.
 _TEXT_CODES = frozenset(("LIB", "LCC", "LC2", "LCS", "RCN"))
 _PAYER_CODES = ("NPY", "NBE", "NPO", "NBU")
+_IBAN_CODES = ("CPY", "CBE")
+
+# The last character of an amount encodes (digit, sign); some banks write « é » and « è » for the braces.
+_SIGNED_DIGITS = {character: (digit, 1) for digit, character in enumerate("{ABCDEFGHI")}
+_SIGNED_DIGITS |= {character: (digit, -1) for digit, character in enumerate("}JKLMNOPQR")}
+_SIGNED_DIGITS |= {character.lower(): value for character, value in _SIGNED_DIGITS.items()}
+_SIGNED_DIGITS |= {"é": (0, 1), "è": (0, -1)}
+_SIGNED_DIGITS |= {str(digit): (digit, 1) for digit in range(10)}
 
 
 def parse_cfonb(text: str) -> Iterator[StatementEvent]:
@@ -30,46 +57,58 @@ def parse_cfonb(text: str) -> Iterator[StatementEvent]:
     complements: list[tuple[str, str]] = []
     open_account = currency = ""
     for line_number, record in _iter_records(text):
-        kind = record[:2]
-        if kind == "05":
-            complements.append((record[45:48], record[48:118]))
+        kind = record[_KIND]
+        if kind == _COMPLEMENT:
+            complements.append((record[_COMPLEMENT_CODE], record[_COMPLEMENT_TEXT]))
             continue
+
+        # A transaction is complete only when a record other than a complement follows it.
         if line is not None:
             yield _add_complements(line, complements)
             line = None
             complements = []
-        if kind not in ("01", "04", "07"):
+        if kind not in (_OPENING_BALANCE, _TRANSACTION, _CLOSING_BALANCE):
             yield SkippedStatementLine(line_number, record.strip())
             continue
-        number = record[2:7] + record[11:16] + record[21:32].strip()
+
+        number = record[_BANK] + record[_BRANCH] + record[_ACCOUNT].strip()
         amount = _parse_amount(record)
-        day = _parse_date(record[34:40])
-        if kind == "01" or number != open_account:
+        day = _parse_date(record[_BOOKED_ON])
+        if kind == _OPENING_BALANCE or number != open_account:
             open_account = number
-            currency = record[16:19].strip()
-            yield StatementStart(number=number, currency=currency, opening=amount if kind == "01" else None)
-        if amount is None or day is None:
-            yield SkippedStatementLine(line_number, (record[34:40] if day is None else record[90:104]).strip())
-        elif kind == "07":
+            currency = record[_CURRENCY].strip()
+            yield StatementStart(number=number, currency=currency, opening=amount if kind == _OPENING_BALANCE else None)
+
+        if day is None:
+            yield SkippedStatementLine(line_number, record[_BOOKED_ON].strip())
+        elif amount is None:
+            yield SkippedStatementLine(line_number, record[_AMOUNT].strip())
+        elif kind == _CLOSING_BALANCE:
             open_account = ""
             yield StatementEnd(closing=amount, closing_on=day)
-        elif kind == "04" and currency and record[16:19].strip() not in ("", currency):
+        elif kind == _TRANSACTION and currency and record[_CURRENCY].strip() not in ("", currency):
             yield SkippedStatementLine(line_number, is_foreign=True)
-        elif kind == "04":
-            line = ParsedTransaction(
-                day,
-                amount,
-                record[48:79],
-                reference=record[104:120].strip(),
-                value_on=_parse_date(record[42:48]),
-                is_marked_credit=amount > 0 and not record[103].isdecimal(),
-            )
+        elif kind == _TRANSACTION:
+            line = _build_transaction(record, day, amount)
+
+
+def _build_transaction(record: str, day: date, amount: int) -> ParsedTransaction:
+    has_sign = not record[_AMOUNT][-1].isdecimal()
+    return ParsedTransaction(
+        day,
+        amount,
+        record[_TEXT],
+        reference=record[_REFERENCE].strip(),
+        value_on=_parse_date(record[_VALUE_ON]),
+        is_marked_credit=amount > 0 and has_sign,
+    )
 
 
 def is_whole_cfonb(text: str) -> bool:
     """Return whether a CFONB file is complete, that is, ends with a closing balance record."""
-    last = text.rstrip().rpartition("\n")[2]
-    return last[(len(last) - 1) // _WIDTH * _WIDTH :].startswith("07")
+    last_line = text.rstrip().rpartition("\n")[2]
+    last_record = last_line[(len(last_line) - 1) // _WIDTH * _WIDTH :]
+    return last_record.startswith(_CLOSING_BALANCE)
 
 
 def _iter_records(text: str) -> Iterator[tuple[int, str]]:
@@ -83,19 +122,23 @@ def _iter_records(text: str) -> Iterator[tuple[int, str]]:
 def _add_complements(line: ParsedTransaction, complements: list[tuple[str, str]]) -> ParsedTransaction:
     """Add the text, payer and IBAN of the following type 05 records to a transaction."""
     texts = [line.text, *(text for kind, text in complements if kind in _TEXT_CODES)]
-    payer = next((text.strip() for code in _PAYER_CODES for kind, text in complements if kind == code), "")
-    iban = next((text.split()[0] for kind, text in complements if kind in ("CPY", "CBE") and text.strip()), "")
+    first_texts = dict(reversed(complements))  # by code
+    payer = next((first_texts[code].strip() for code in _PAYER_CODES if code in first_texts), "")
+    iban = next((text.split()[0] for kind, text in complements if kind in _IBAN_CODES and text.strip()), "")
     return line._replace(text=join_distinct_texts(texts), payer=payer, iban=iban)
 
 
 def _parse_amount(record: str) -> int | None:
-    figures = record[90:103].strip()
-    last = _SIGNED_DIGITS.get(record[103])
-    decimals = int(record[19]) if record[19].isdecimal() else 2
-    if last is None or not (figures or "0").isdecimal():
+    """Return a record's signed amount in hundredths; None if it is invalid or has smaller fractions."""
+    field = record[_AMOUNT]
+    figures = field[:-1].strip()
+    if field[-1] not in _SIGNED_DIGITS or not (figures or "0").isdecimal():
         return None
-    amount = (int(figures or 0) * 10 + last[0]) * 100
-    return last[1] * amount // 10**decimals if amount % 10**decimals == 0 else None
+
+    last_digit, sign = _SIGNED_DIGITS[field[-1]]
+    decimals = int(record[_DECIMAL_COUNT]) if record[_DECIMAL_COUNT].isdecimal() else 2
+    amount = (int(figures or 0) * 10 + last_digit) * 100
+    return sign * amount // 10**decimals if amount % 10**decimals == 0 else None
 
 
 def _parse_date(text: str) -> date | None:

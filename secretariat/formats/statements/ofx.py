@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from datetime import date
 from html import unescape
 
 from secretariat.formats.statements.cell_parsing import join_distinct_texts, parse_amount_cell, parse_date_cell
@@ -15,7 +16,7 @@ from secretariat.formats.statements.statement_types import (
     StatementStart,
 )
 
-_TAG = re.compile(r"<(/?)([A-Za-z0-9._]+)>([^<\r\n]*)")
+_TAG = re.compile(r"<(?P<slash>/?)(?P<name>[A-Za-z0-9._]+)>(?P<value>[^<\r\n]*)")
 _ACCOUNT = ("BANKID", "BRANCHID", "ACCTID")
 _CREDIT_TYPES = ("CREDIT", "DEP", "DIRECTDEP", "DIV", "INT")
 _BALANCE = ("BALAMT", "DTASOF")
@@ -26,9 +27,10 @@ def parse_ofx(text: str) -> Iterator[StatementEvent]:
     account_fields: dict[str, str] = {}
     line: dict[str, str] | None = None
     for tag in _TAG.finditer(text):
-        is_end = tag[1]
-        name = tag[2].upper()
-        value = unescape(tag[3]).strip()
+        is_end = bool(tag["slash"])
+        name = tag["name"].upper()
+        value = unescape(tag["value"]).strip()
+
         if name in ("STMTTRN", "BANKTRANLIST"):
             if line is not None:
                 yield _parse_transaction(line, account_fields.get("CURDEF", ""), text, tag.start())
@@ -45,7 +47,8 @@ def parse_ofx(text: str) -> Iterator[StatementEvent]:
         elif is_end and name == "CURRENCY" and line is not None:  # unlike ORIGCURRENCY, the amount is not converted
             line[name] = line.get("CURSYM", "")
         elif value and not is_end:
-            (account_fields if line is None else line)[name] = value
+            fields = account_fields if line is None else line
+            fields[name] = value
 
 
 def is_whole_ofx(text: str) -> bool:
@@ -56,13 +59,14 @@ def is_whole_ofx(text: str) -> bool:
 def _parse_transaction(fields: dict[str, str], currency: str, text: str, offset: int) -> StatementEvent:
     posted = fields.get("DTPOSTED", "")
     amount = _parse_amount(fields.get("TRNAMT", ""))
-    day = parse_date_cell(posted[:8])
+    day = _parse_date(posted)
     if day is None or amount is None:
         return SkippedStatementLine(
             text.count("\n", 0, offset) + 1, posted if day is None else fields.get("TRNAMT", "?")
         )
     if currency and fields.get("CURRENCY", "").upper() not in ("", currency.upper()):
         return SkippedStatementLine(0, is_foreign=True)
+
     return ParsedTransaction(
         day,
         amount,
@@ -74,11 +78,17 @@ def _parse_transaction(fields: dict[str, str], currency: str, text: str, offset:
 
 
 def _build_statement_end(account_fields: dict[str, str]) -> StatementEnd:
-    amount, day = (account_fields.get(f"LEDGERBAL.{key}", "") for key in _BALANCE)
-    first, last = (parse_date_cell(account_fields.get(key, "")[:8]) for key in ("DTSTART", "DTEND"))
     return StatementEnd(
-        closing=_parse_amount(amount), closing_on=parse_date_cell(day[:8]), first_on=first, last_on=last
+        closing=_parse_amount(account_fields.get("LEDGERBAL.BALAMT", "")),
+        closing_on=_parse_date(account_fields.get("LEDGERBAL.DTASOF", "")),
+        first_on=_parse_date(account_fields.get("DTSTART", "")),
+        last_on=_parse_date(account_fields.get("DTEND", "")),
     )
+
+
+def _parse_date(text: str) -> date | None:
+    """Parse the ``YYYYMMDD`` that starts an OFX time."""
+    return parse_date_cell(text[:8])
 
 
 def _parse_amount(text: str) -> int | None:

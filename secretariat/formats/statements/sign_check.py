@@ -27,6 +27,7 @@ def confirm_signs(
         return events
     if answer == "out":
         return lambda: _reverse_signs(events(), doubted)
+
     lines = next(iter(doubted.values()))
     sample = "\n".join(f"{line.booked_on:%d/%m/%Y} · {line.text} · {_format_cents(line.amount)}" for line in lines)
     choices = (("in", _("Money received")), ("out", _("Money spent")))
@@ -46,7 +47,8 @@ def _iter_doubted_accounts(events: Iterable[StatementEvent]) -> Iterator[tuple[s
         elif isinstance(event, StatementEnd) and balance is not None and balance == event.closing:
             trusted.add(number)
         elif isinstance(event, ParsedTransaction):
-            balance = None if balance is None else balance + event.amount
+            if balance is not None:
+                balance += event.amount
             if event.amount < 0 and not event.is_marked_credit:
                 trusted.add(number)
             elif event.amount > 0 and not event.is_marked_credit and len(unmarked.get(number, ())) < _SAMPLE_LINES:

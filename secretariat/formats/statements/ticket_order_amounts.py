@@ -20,9 +20,9 @@ class OrderAmountColumns(NamedTuple):
         """Return tariff plus options minus discount, in hundredths; the discount's sign is ignored."""
         options_total = sum_amount_columns(self.options, cells) or 0
         discount = abs(sum_amount_columns(self.codes, cells) or 0)
-        return (
-            min(0, tariff - abs(options_total) + discount) if tariff < 0 else max(0, tariff + options_total - discount)
-        )
+        if tariff < 0:
+            return min(0, tariff - abs(options_total) + discount)
+        return max(0, tariff + options_total - discount)
 
 
 def detect_order_columns(
@@ -35,12 +35,14 @@ def detect_order_columns(
     subjects = {index: tokens - {"montant"} for index, tokens in enumerate(header_tokens) if "montant" in tokens}
     if {"tarif"} not in subjects.values() or set() in subjects.values() or {"total"} in subjects.values():
         return None
+
     mark = detect_decimal_mark([cells[index] for cells in lines for index in subjects if cells[index]])
     tariff = next(AmountColumn(index, mark) for index in subjects if subjects[index] == {"tarif"})
     codes = [AmountColumn(index, mark) for index in subjects if subjects[index] == {"code", "promo"}]
-    options = [
-        money
-        for index in subjects
-        if subjects[index] in header_tokens and (money := AmountColumn(index, mark)) not in (tariff, *codes)
-    ]
+
+    options = []
+    for index, subject in subjects.items():
+        column = AmountColumn(index, mark)
+        if subject in header_tokens and column not in (tariff, *codes):
+            options.append(column)
     return OrderAmountColumns(tariff, options, codes)

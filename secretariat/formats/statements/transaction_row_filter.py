@@ -83,16 +83,20 @@ def build_row_filter(
     status = min(status_columns, key=lambda index: len(header_tokens[index]), default=None)
     balance = next((index for index, tokens in enumerate(header_tokens) if tokens & bank_keywords.BALANCE), None)
     currencies, currency = _detect_currency(lines, header_tokens)
+
     textless = [row for row in lines if not _get_text_cells(row.cells)]
     has_descriptions = all(row in (lines[0], lines[-1]) for row in textless)
     names_account = has_descriptions and not any(header_tokens)
-    doubted = [
-        row
-        for row in lines
-        if not get_cell(row.cells, balance)
-        and not (names_account and find_account_number(row.cells))
-        and ((has_descriptions and len(lines) > len(textless) and row in textless) or _has_ambiguous_balance_label(row))
-    ]
+
+    # Among lines that have a text, a first or last one without any may be a balance.
+    doubts_textless = has_descriptions and len(lines) > len(textless)
+    doubted = []
+    for row in lines:
+        if get_cell(row.cells, balance) or (names_account and find_account_number(row.cells)):
+            continue
+        if (doubts_textless and row in textless) or _has_ambiguous_balance_label(row):
+            doubted.append(row)
+
     return StatementRowFilter(
         status=status,
         excluded_states=_find_excluded_states(lines, status, balance, answers),
@@ -113,12 +117,13 @@ def find_account_number(cells: Sequence[str]) -> str:
 
 def _get_text_cells(cells: Sequence[str]) -> list[str]:
     """Return the cells that are not dates, currencies or numbers."""
-    return [
-        cell
-        for cell in filter(None, cells)
-        if (sum(map(str.isalpha, cell)) > 2 or not any(map(str.isdecimal, cell)))
-        and not (is_date_cell(cell) or CURRENCY.fullmatch(cell) or parse_amount_cell(cell) is not None)
-    ]
+    return [cell for cell in cells if cell and _is_text(cell)]
+
+
+def _is_text(cell: str) -> bool:
+    if sum(map(str.isalpha, cell)) <= 2 and any(map(str.isdecimal, cell)):
+        return False
+    return not (is_date_cell(cell) or CURRENCY.fullmatch(cell) or parse_amount_cell(cell) is not None)
 
 
 def _has_ambiguous_balance_label(row: Row) -> bool:
@@ -148,13 +153,15 @@ def _find_excluded_states(
 ) -> frozenset[str]:
     """Return the unknown states whose lines have no balance or that the user chose to exclude."""
     states = dict.fromkeys(state for row in lines if (state := get_cell(row.cells, status)))
+    if len(states) > _MAX_STATES:
+        return frozenset()
+
     has_balances = any(get_cell(row.cells, balance) for row in lines)
     excluded = set()
-    for state in (
-        candidate
-        for candidate in states
-        if len(states) <= _MAX_STATES and bank_keywords.is_booked_status(candidate) is None
-    ):
+    for state in states:
+        if bank_keywords.is_booked_status(state) is not None:
+            continue
+
         state_rows = [row for row in lines if get_cell(row.cells, status) == state]
         subject = f"state {bank_keywords.normalize_bank_status(state)}"
         if not has_balances and answers.get(subject) not in ("yes", "no"):
@@ -172,18 +179,21 @@ def _detect_currency(lines: Sequence[Row], header_tokens: Sequence[set[str]]) ->
     """Return (currency column, account currency), ignoring a card payment's original currency."""
     if any(tokens & bank_keywords.EUROS and tokens & bank_keywords.MONEY for tokens in header_tokens):
         return None, "EUR"
-    candidates = []
-    for index in (index for index, tokens in enumerate(header_tokens) if not tokens & bank_keywords.FOREIGN_CURRENCY):
+
+    candidates: dict[int, Counter[str]] = {}
+    for index, tokens in enumerate(header_tokens):
+        if tokens & bank_keywords.FOREIGN_CURRENCY:
+            continue
         codes = Counter(cell.upper() for row in lines if (cell := get_cell(row.cells, index)))
         if codes and all(map(CURRENCY.fullmatch, codes)) and codes.total() * 2 > len(lines):
-            candidates.append(
-                (
-                    len(codes),
-                    index,
-                    next((code for code in _HOME_CURRENCIES if code in codes), codes.most_common()[0][0]),
-                )
-            )
-    return min(candidates)[1:] if candidates else (None, "")
+            candidates[index] = codes
+    if not candidates:
+        return None, ""
+
+    column = min(candidates, key=lambda index: len(candidates[index]))  # the one with the fewest currencies
+    codes = candidates[column]
+    most_common, _count = codes.most_common(1)[0]
+    return column, next((code for code in _HOME_CURRENCIES if code in codes), most_common)
 
 
 def _find_truncated_line(lines: Sequence[Row], day: int, last: Row | None, answers: Mapping[str, str]) -> int | None:
@@ -191,14 +201,15 @@ def _find_truncated_line(lines: Sequence[Row], day: int, last: Row | None, answe
     others = [row.cells for row in lines if last is not None and row.line != last.line]
     if last is None or not others or not is_date_cell(get_cell(last.cells, day)) or find_account_number(last.cells):
         return None
+
     index = len(last.cells) - 1
     above = [cell for cells in others if (cell := get_cell(cells, index))]
     ends = last.cells[index:] if last.cells[index] else last.cells  # cut before or inside the amount
     has_lost_cents = bool(above) and all(map(_CENTS.search, above)) and not any(map(_CENTS.search, ends))
-    if not (has_lost_cents or index + 1 < min(map(len, others))) or any(
-        map(bank_keywords.is_balance_label, last.cells)
-    ):
+    has_lost_cells = len(last.cells) < min(map(len, others))
+    if not (has_lost_cents or has_lost_cells) or any(map(bank_keywords.is_balance_label, last.cells)):
         return None
+
     if answers.get("end") not in ("cut", "whole"):
         choices = (("cut", _("No, import the file without this line")), ("whole", _("Yes, this line is complete")))
         raise AmbiguousStatementError(StatementQuestion("end", choices, _format_sample([last])))
