@@ -36,11 +36,14 @@ def load_receivable_draft(session: Session, receivable_ids: Collection[int]) -> 
         GrantReceivable.grant_id.in_(grant_ids), GrantReceivable.id > min(receivable_ids)
     )
     ids = {*receivable_ids, *session.scalars(items), *session.scalars(later_years)}
+
     rows = load_receivable_rows(session, ReceivableFilter(ids=tuple(ids), side=CategoryKind.INCOME))
     if not rows:
         raise UserError(N_("There is nothing left to pay."))
+
     party_id = next(iter(customer_ids.values()), rows[0].party_id)
     name = session.scalar(select(Party.name).where(Party.id == party_id)) or rows[0].name
+
     dues = load_open_charges(session, [party_id], with_covered=True).get(party_id or 0, ())
     others = load_other_charges(session, get_payer_key(party_id, name), ids)
     held = load_held_amounts(session, Split.receivable_id.in_([charge.id for charge in (*dues, *others)]))

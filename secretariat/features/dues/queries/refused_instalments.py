@@ -32,13 +32,13 @@ def apply_refused_instalments(session: Session, on: date, dues: Sequence[DueRow]
     lines = session.scalars(select(BankLine).where(BankLine.reference.in_(references), BankLine.booked_on <= on)).all()
 
     for reference, refused in refusals.items():
-        own_items = [item for item in items if item.reference == reference]
-        own_lines = [line for line in lines if line.reference == reference]
-        to_come = _sum_to_come(own_items, own_lines, refused, on)
+        order_items = [item for item in items if item.reference == reference]
+        order_lines = [line for line in lines if line.reference == reference]
+        to_come = _sum_to_come(order_items, order_lines, refused, on)
         refused_on = max(refusal.refused_on for refusal in refused)
 
         for due in reversed(awaited):
-            if not any(item.year == due.year and item.party_id in due.party_ids for item in own_items):
+            if not any(item.year == due.year and item.party_id in due.party_ids for item in order_items):
                 continue
             later = min(to_come, due.unpaid)
             to_come -= later

@@ -35,6 +35,7 @@ def load_scale_lines(session: Session, scale_id: int | None = None) -> dict[int,
     )
     if scale_id is not None:
         query = query.where(ScaleLine.scale_id == scale_id)
+
     lines: dict[int, list[ScaleLineRow]] = {}
     for line, category in session.execute(query):
         lines.setdefault(line.scale_id, []).append(
@@ -65,10 +66,12 @@ def load_scale_rows(session: Session) -> tuple[ScaleRow, ...]:
     """Load all dues scales, newest first, in four SQL statements."""
     lines = load_scale_lines(session)
     rules = load_scale_reductions(session)
+
     years: dict[int, list[int]] = {}
     uses = select(Campaign.scale_id, Campaign.year).where(Campaign.origin != DuesOrigin.UNCALLED)
     for scale_id, year in session.execute(uses.order_by(Campaign.year)):
         years.setdefault(scale_id, []).append(year)
+
     return tuple(
         ScaleRow(
             id=scale.id,
@@ -96,6 +99,7 @@ def load_scale_detail(session: Session) -> ScaleDetail:
     categories = session.execute(
         select(Category.id, Category.name, Category.is_honorary, active).order_by(Category.position, Category.id)
     )
+
     kind, month = load_season_calendar(session)
     return ScaleDetail(
         year_kind=kind,

@@ -33,10 +33,8 @@ def has_cancelled_invoice(outgoing: PendingMessage) -> bool:
     numbers = select(Message.paper).where(
         Message.mailing_id == outgoing.mailing.id, Message.party_id.in_(outgoing.party_ids)
     )
-    return (
-        outgoing.session.scalar(select(Invoice.id).where(Invoice.number.in_(numbers), is_credited()).limit(1))
-        is not None
-    )
+    cancelled = select(Invoice.id).where(Invoice.number.in_(numbers), is_credited())
+    return outgoing.session.scalar(cancelled.limit(1)) is not None
 
 
 def has_due_or_payment_changed(outgoing: PendingMessage) -> bool:
@@ -64,6 +62,7 @@ def has_renewal_price_changed(outgoing: PendingMessage) -> bool:
     renewals = load_renewals(outgoing.session, terms, outgoing.party_ids)
     if not renewals.keys() >= set(outgoing.party_ids):
         return True
+
     members = [member for due in renewals.values() for member in due.enrollees]
     rate_ids = {member.category_id for member in members}
     activity_ids = {activity_id for member in members for activity_id in member.activities}
