@@ -18,7 +18,7 @@ from secretariat.core.i18n import N_
 from secretariat.core.progress import Progress
 from secretariat.formats.csv_reader import REINTERPRETED_CELL
 from secretariat.formats.workbook_reader import format_yes_no
-from secretariat.formats.workbook_writer import Worksheet, write_ods, write_xlsx
+from secretariat.formats.workbook_writer import HEAD_ROW_COUNT, SAMPLE_ROW_COUNT, Worksheet, write_ods, write_xlsx
 
 __all__ = [
     "EXTENSIONS",
@@ -40,8 +40,6 @@ _DANGEROUS = re.compile(r"'*[=+\-@\t\r]")
 _HARMLESS = re.compile(r"[+-]\d[\d .,\u00a0\u202f]*")
 _CONTROLS = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f\ud800-\udfff\ufffe\uffff]")
 _REPORT_EVERY = 500
-_HEAD_ROWS = 20_000  # read before a workbook is written, to lay out its columns
-_ODS_SAMPLE_ROWS = 200
 
 
 class UnknownExtensionError(UserError):
@@ -58,8 +56,8 @@ def write_table(
 ) -> None:
     """Write a table atomically, as ``.csv``, ``.xlsx`` or ``.ods`` according to the extension.
 
-    ``title`` names the worksheet. Cancelling leaves an existing file untouched. Raises ``UnknownExtensionError``, or
-    ``InfrastructureError`` for a disk error.
+    ``title`` names the worksheet. Cancelling leaves an existing file untouched. Raises ``UnknownExtensionError``,
+    ``TooManyRowsError`` for a workbook, or ``InfrastructureError`` for a disk error.
     """
     write = _WRITERS.get(target.suffix.lower())
     if write is None:
@@ -77,7 +75,10 @@ class WorksheetData(NamedTuple):
 
 
 def write_workbook(target: Path, worksheets: Sequence[WorksheetData], *, progress: Progress | None = None) -> None:
-    """Write several tables, which need distinct titles, to one XLSX workbook atomically."""
+    """Write several tables, which need distinct titles, to one XLSX workbook atomically.
+
+    Raises ``TooManyRowsError``, or ``InfrastructureError`` for a disk error.
+    """
     with write_atomically(target) as partial:
         sheets = []
         for title, headers, rows in worksheets:
@@ -159,12 +160,12 @@ def _write_xlsx(partial: Path, headers: Sequence[str], rows: Iterable[Sequence[V
 
 def _write_ods(partial: Path, headers: Sequence[str], rows: Iterable[Sequence[Value]], title: str) -> None:
     first, rest = _split_head(rows)
-    write_ods(partial, headers, chain(first, rest), first[:_ODS_SAMPLE_ROWS], title)
+    write_ods(partial, headers, chain(first, rest), first[:SAMPLE_ROW_COUNT], title)
 
 
 def _split_head(rows: Iterable[Sequence[Value]]) -> tuple[list[Sequence[Value]], Iterator[Sequence[Value]]]:
     source = iter(rows)
-    return list(islice(source, _HEAD_ROWS)), source
+    return list(islice(source, HEAD_ROW_COUNT)), source
 
 
 _WRITERS: dict[str, Callable[[Path, Sequence[str], Iterable[Sequence[Value]], str], None]] = {

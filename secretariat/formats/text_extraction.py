@@ -24,6 +24,7 @@ _MAX_NESTED_FILES = 10_000
 _CELL = re.compile(rb"</(?:a:p|si|c|comment|(?:dc|cp|meta):[\w-]+)>")
 _OFFICE_PARTS = frozenset({"[Content_Types].xml", "word/document.xml", "content.xml"})
 _MESSAGE = re.compile(rb"[\w-]+:")
+_THREE_MAIL_HEADERS = re.compile(rb"(?:[\w-]+: .*\r?\n(?:[ \t].*\r?\n)*){3}")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -87,6 +88,7 @@ def extract_document_pages(contents: Iterable[bytes], progress: Progress | None 
                     process.run(f"{__name__}:stream_document_pages", content, seconds=_TIMEOUT_S, progress=progress)
                 )
             except (WorkerDiedError, UserError):
+                # The next file gets a new process.
                 process.close()
                 process = None
                 pages = []
@@ -113,10 +115,12 @@ def stream_nested_texts(data: bytes) -> Iterator[FileText]:
     for _count in range(_MAX_NESTED_FILES):
         if not waiting:
             return
+
         name, content, is_office_part = waiting.pop()
         if not content:
             yield FileText(_replace_surrogates(name), content is not None)
             continue
+
         text, is_read = _read_own_text(name, content)
         nested: list[tuple[str, bytes | None]] = []
         is_unpacked = True
@@ -124,6 +128,7 @@ def stream_nested_texts(data: bytes) -> Iterator[FileText]:
             nested.extend(_iter_nested_files(content, bytes_left))
         except Exception:
             is_unpacked = False
+
         is_office = any(part_name in _OFFICE_PARTS for part_name, _part in nested)
         waiting += [(part_name, part, is_office) for part_name, part in nested]
         bytes_left -= sum(len(part or b"") for _name, part in nested)
@@ -146,9 +151,8 @@ def _read_own_text(name: str, content: bytes) -> FileText:
     """Read as much as possible of a file, without its nested files."""
     pages: list[str] = []
     try:
-        pages.extend(
-            _extract_xml_pages(_CELL.sub(b"\n", content)) if name.endswith(".xml") else _iter_raw_pages(content)
-        )
+        raw_pages = _extract_xml_pages(_CELL.sub(b"\n", content)) if name.endswith(".xml") else _iter_raw_pages(content)
+        pages.extend(raw_pages)
         if _is_pdf(content):
             is_read = all(map(str.strip, pages)) and not _has_pdf_form(content)
         else:
@@ -196,8 +200,10 @@ def stream_document_pages(data: bytes) -> Iterator[str]:
     left = _MAX_CHARACTERS
     for page in _iter_raw_pages(data):
         lines = (" ".join(re.sub(r"[\x00-\x08\ud800-\udfff\ufffe]", "", line).split()) for line in page.splitlines())
-        yield (text := "\n".join(filter(None, lines))[:left])
-        if (left := left - len(text)) <= 0:
+        text = "\n".join(filter(None, lines))[:left]
+        yield text
+        left -= len(text)
+        if left <= 0:
             return
 
 
@@ -225,9 +231,11 @@ def _iter_raw_pages(data: bytes) -> Iterator[str]:
         yield from _iter_worksheet_texts(data)
     elif data.startswith((b"\x89PNG", b"\xff\xd8\xff", b"GIF8", b"II*\0", b"MM\0*")):
         yield ""
-    elif not re.match(rb"(?:[\w-]+: .*\r?\n(?:[ \t].*\r?\n)*){3}", data) and "\0" not in (text := decode_text(data)[0]):
+    elif not _THREE_MAIL_HEADERS.match(data):
         # Saved e-mails are skipped: their text is already stored as a note, and the rest is not prose.
-        yield text
+        text, _encoding = decode_text(data)
+        if "\0" not in text:
+            yield text
 
 
 def _extract_xml_pages(xml: bytes) -> list[str]:
@@ -245,8 +253,8 @@ def _iter_worksheet_texts(data: bytes) -> Iterator[str]:
 
     if data.startswith(ZIP_SIGNATURES):
         detect_zip_workbook_format(data)  # rejects ZIP bombs
-    for name in read_workbook(data)[2]:
-        yield "\n".join(" ; ".join(filter(None, row.cells)) for row in read_workbook(data, name)[0])
+    for name in read_workbook(data).names:
+        yield "\n".join(" ; ".join(filter(None, row.cells)) for row in read_workbook(data, name).rows)
 
 
 def _iter_pdf_pages(data: bytes) -> Iterator[tuple[str, str]]:

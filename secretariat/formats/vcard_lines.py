@@ -15,11 +15,11 @@ def fold_content_line(content: str) -> bytes:
     limit = _MAX_LINE_BYTES
     while len(data) > limit:
         cut = limit
-        while data[cut] & 0xC0 == 0x80:
+        while data[cut] & 0xC0 == 0x80:  # a continuation byte of UTF-8
             cut -= 1
         pieces.append(data[:cut])
         data = data[cut:]
-        limit = _MAX_LINE_BYTES - 1
+        limit = _MAX_LINE_BYTES - 1  # a folded line starts with a space
     pieces.append(data)
     return b"\r\n ".join(pieces) + b"\r\n"
 
@@ -27,21 +27,21 @@ def fold_content_line(content: str) -> bytes:
 def unfold_content_lines(text: str) -> Iterator[tuple[int, str]]:
     """Yield (line number, content line), joining folded lines and quoted-printable soft breaks."""
     current: str | None = None
-    begin = 0
-    soft = False
+    first_line = 0
+    has_soft_break = False
     for number, line in enumerate(text.replace("\r\n", "\n").replace("\r", "\n").split("\n"), start=1):
-        if current is not None and soft:
+        if current is not None and has_soft_break:
             current = current[:-1] + line
         elif current is not None and line[:1] in (" ", "\t"):
             current += line[1:]
         else:
             if current:
-                yield begin, current
+                yield first_line, current
             current = line
-            begin = number
-        soft = current.endswith("=") and "QUOTED-PRINTABLE" in current.partition(":")[0].upper()
+            first_line = number
+        has_soft_break = current.endswith("=") and "QUOTED-PRINTABLE" in current.partition(":")[0].upper()
     if current:
-        yield begin, current
+        yield first_line, current
 
 
 def partition_content_line(content: str) -> tuple[str, str, str]:
@@ -77,7 +77,9 @@ def split_unescaped(text: str, separator: str, *, quotes: bool = False) -> list[
 
 def unescape_value(text: str) -> str:
     """Remove the backslash escapes from a vCard value and trim it."""
-    plain = re.sub(r"\\(.)", lambda match: "\n" if match.group(1) in "nN" else match.group(1), text, flags=re.DOTALL)
+    plain = re.sub(
+        r"\\(?P<char>.)", lambda match: "\n" if match["char"] in "nN" else match["char"], text, flags=re.DOTALL
+    )
     return plain.replace("\r\n", "\n").replace("\r", "\n").strip().strip("\u00a0")
 
 

@@ -23,15 +23,16 @@ from secretariat.formats.vcard_lines import (
     unfold_content_lines,
 )
 
-_PREFIXED = re.compile(r"(?:[A-Za-z0-9-]+\.)?([A-Za-z0-9-]+)$")
+_PREFIXED = re.compile(r"(?:[A-Za-z0-9-]+\.)?(?P<name>[A-Za-z0-9-]+)$")
 _CODINGS = {"QUOTED-PRINTABLE", "BASE64", "B", "8BIT", "7BIT"}
 _CUSTOM_PROPERTY = "X-SECRETARIAT"
 _HIDDEN_KINDS = {"PREF", "VOICE", "INTERNET"}
+_CARDS_PER_STEP = 200  # written between two updates of the progress
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class VCardAddress:
-    """A postal address; ``extended`` stands before the street (building, floor), ``box`` is the post office box."""
+    """Hold a postal address. ``extended`` comes before the street (building, floor); ``box`` is the post office box."""
 
     box: str = ""
     extended: str = ""
@@ -45,7 +46,7 @@ class VCardAddress:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class VCardContactPoint:
-    """A telephone number or an e-mail with its kinds in capitals: ``WORK``, ``HOME``, ``CELL``, ``FAX``…"""
+    """Hold a telephone number or an e-mail with its kinds in capitals: ``WORK``, ``HOME``, ``CELL``, ``FAX``…"""
 
     value: str
     kinds: tuple[str, ...] = ()
@@ -103,6 +104,7 @@ def read_vcards(data: bytes) -> list[VCard]:
     properties: list[_Property] | None = None
     version = "2.1"
     start = 0
+
     for line, content in unfold_content_lines(text):
         mark = content.strip().upper()
         if mark == "BEGIN:VCARD":
@@ -119,6 +121,7 @@ def read_vcards(data: bytes) -> list[VCard]:
                 if parsed.name == "VERSION":
                     version = parsed.value.strip()
                 properties.append(parsed)
+
     if properties is not None:
         raise UnreadableFileError(
             N_("The card that begins on line {line} has no end: the file is cut off. Export it again."), line=start
@@ -134,7 +137,7 @@ def write_vcards(target: Path, cards: Iterable[VCard], *, progress: Progress | N
     """Write cards to a vCard 3.0 file atomically."""
     with write_atomically(target) as partial, partial.open("wb") as file:
         for done, card in enumerate(cards):
-            if progress and done % 200 == 0:
+            if progress and done % _CARDS_PER_STEP == 0:
                 progress.update(done, 0)
             file.write(build_vcard_bytes(card))
 
@@ -152,6 +155,7 @@ def _parse_property(content: str, version: str, encoding: str) -> _Property | No
     matched = _PREFIXED.match(name.strip())
     if matched is None:
         return None
+
     kinds: list[str] = []
     charset = ""
     coding = ""
@@ -171,12 +175,17 @@ def _parse_property(content: str, version: str, encoding: str) -> _Property | No
             preferred = True
         elif key == "TYPE":
             kinds.extend(kind.strip().upper() for kind in parameter_value.split(","))
+
     if coding in ("BASE64", "B") or value[:5].lower() == "data:":
         return None
     if coding == "QUOTED-PRINTABLE":
         value = _decode_quoted_printable(value, charset or encoding, encoding)
     return _Property(
-        matched.group(1).upper(), tuple(kind for kind in kinds if kind), preferred or "PREF" in kinds, value, version
+        name=matched["name"].upper(),
+        kinds=tuple(kind for kind in kinds if kind),
+        is_preferred=preferred or "PREF" in kinds,
+        value=value,
+        version=version,
     )
 
 
@@ -202,9 +211,11 @@ def _build_card(properties: list[_Property]) -> VCard:
         if item.value.strip():
             single.setdefault(item.name, item.value)
     notes = [unescape_value(item.value) for item in properties if item.name == "NOTE"]
+
     family, given, middle, prefix, suffix = _split_components(single.get("N", ""), 5)
     organization, department = _split_components(single.get("ORG", ""), 2)
     full = unescape_value(single.get("FN", "")) or " ".join(filter(None, (prefix, given, middle, family, suffix)))
+
     return VCard(
         full_name=full or organization,
         family_name=family,
@@ -221,13 +232,13 @@ def _build_card(properties: list[_Property]) -> VCard:
         uid=unescape_value(single.get("UID", "")),
         born=unescape_value(single.get("BDAY", "")),
         categories=unescape_value(single.get("CATEGORIES", "")),
-        own=tuple(
-            (name, value)
-            for name, value in (
-                _split_components(item.value, 2) for item in properties if item.name == _CUSTOM_PROPERTY
-            )
-        ),
+        own=_collect_custom_values(properties),
     )
+
+
+def _collect_custom_values(properties: list[_Property]) -> tuple[tuple[str, str], ...]:
+    pairs = (_split_components(item.value, 2) for item in properties if item.name == _CUSTOM_PROPERTY)
+    return tuple((name, value) for name, value in pairs)
 
 
 def _sort_preferred_first(properties: list[_Property], name: str) -> list[_Property]:
@@ -238,7 +249,8 @@ def _collect_contact_points(properties: list[_Property], name: str, scheme: str)
     by_value: dict[str, VCardContactPoint] = {}
     for item in _sort_preferred_first(properties, name):
         value = unescape_value(item.value)
-        value = value[len(scheme) :] if value[: len(scheme)].lower() == scheme else value
+        if value[: len(scheme)].lower() == scheme:
+            value = value[len(scheme) :]
         if value:
             by_value.setdefault(value, VCardContactPoint(value=value, kinds=_filter_kinds(item.kinds)))
     return tuple(by_value.values())
@@ -274,10 +286,11 @@ def _iter_content_lines(card: VCard) -> Iterator[str]:
     name = card.full_name or " ".join(filter(None, (card.given_name, card.family_name))) or card.organization
     yield f"FN:{escape_value(name)}"
     yield f"N:{escape_value(card.family_name)};{escape_value(card.given_name)};;{escape_value(card.prefix)};"
-    if card.organization or card.department:
-        yield f"ORG:{escape_value(card.organization)}" + (
-            f";{escape_value(card.department)}" if card.department else ""
-        )
+
+    if card.department:
+        yield f"ORG:{escape_value(card.organization)};{escape_value(card.department)}"
+    elif card.organization:
+        yield f"ORG:{escape_value(card.organization)}"
     for label, text in (("TITLE", card.title), ("NOTE", card.note), ("UID", card.uid), ("BDAY", card.born)):
         if text:
             yield f"{label}:{escape_value(text)}"
@@ -285,6 +298,7 @@ def _iter_content_lines(card: VCard) -> Iterator[str]:
         yield "CATEGORIES:" + ",".join(escape_value(category) for category in card.categories.split(","))
     if card.url:
         yield f"URL:{''.join(card.url.split())}"
+
     for email in card.emails:
         yield f"EMAIL;TYPE=INTERNET{_format_types(email.kinds)}:{escape_value(email.value)}"
     for telephone in card.telephones:
@@ -293,6 +307,7 @@ def _iter_content_lines(card: VCard) -> Iterator[str]:
         locality = (address.city, address.region, address.postcode, address.country)
         parts = (address.box, address.extended, address.street, *locality)
         yield f"ADR{_format_types(address.kinds)}:" + ";".join(escape_value(part) for part in parts)
+
     for key, text in card.own:
         yield f"{_CUSTOM_PROPERTY}:{escape_value(key)};{escape_value(text)}"
     yield "END:VCARD"

@@ -11,13 +11,17 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, datetime, time, timedelta
 from decimal import Decimal
 from itertools import islice
-from typing import Any
+from typing import Any, NamedTuple
 
 from secretariat.core.i18n import N_, _, document_language, ngettext
 from secretariat.core.text_normalization import normalize
 from secretariat.formats.header_detection import MAX_PREAMBLE_ROWS, HeaderLayout, find_header_layout
 from secretariat.formats.table_types import Row, UnreadableFileError
-from secretariat.formats.worksheet_annotations_reader import read_worksheet_metadata
+from secretariat.formats.worksheet_annotations_reader import (
+    WorksheetMetadata,
+    parse_column_index,
+    read_worksheet_metadata,
+)
 
 UNPACKED_LIMIT = 800_000_000
 """Maximum uncompressed size of a workbook, in bytes."""
@@ -30,13 +34,24 @@ _MAIN_SHEET = re.compile(r"adherent|membre|member|inscrit|participant|licencie")
 _SIDE_SHEET = re.compile(r"\b(?:ancien|archive|radie|sorti|demission|former|old\b|bureau|conseil|ca\b|board|prospect)")
 _NAME_HEADER = re.compile(r"\b(?:nom|prenom|name|entreprise|societe|organisation|raison sociale)\b")
 _MAX_LISTED_LINES = 8
-_MERGED_LINES = 1_000
+_MAX_MERGED_LINES = 1_000
+_SAMPLE_ROWS = MAX_PREAMBLE_ROWS + 10  # read to choose among several sheets
+_DISTANT_ROW = 200_000
 _ODF = b"application/vnd.oasis.opendocument"
 _ODS_TYPE = b"application/vnd.oasis.opendocument.spreadsheet"
 _LAST_ROW = re.compile(rb'<(?:\w+:)?row [^>]*?\br="(\d+)"')
 _FILLED_CELL = re.compile(rb'<(?:\w+:)?c r="([A-Z]{1,3})(\d+)"[^>/]*>')
-_ODS_ROW = re.compile(rb"<table:table-row\b([^>]*?)(?:/>|>(.*?)</table:table-row>)", re.DOTALL)
-_REPEATED = re.compile(rb'number-(?:rows|columns)-repeated="(\d+)"')
+_ODS_ROW = re.compile(rb"<table:table-row\b(?P<attributes>[^>]*?)(?:/>|>(?P<cells>.*?)</table:table-row>)", re.DOTALL)
+_REPEATED = re.compile(rb'number-(?:rows|columns)-repeated="(?P<count>\d+)"')
+
+
+class WorkbookSheet(NamedTuple):
+    """Hold a sheet's non-empty ``rows`` and ``name``, the ``names`` of all sheets, and the filled ones left unread."""
+
+    rows: list[Row]
+    name: str
+    names: tuple[str, ...]
+    unread_names: list[str]
 
 
 def detect_zip_workbook_format(data: bytes) -> str:
@@ -49,14 +64,17 @@ def detect_zip_workbook_format(data: bytes) -> str:
             entries = {entry.filename: entry for entry in archive.infolist()}
             if sum(entry.file_size for entry in entries.values()) > UNPACKED_LIMIT:
                 raise UnreadableFileError(N_("This workbook is too large. Save only the sheet that you need, as CSV."))
+
             if any(name.startswith("xl/workbook") for name in entries):
                 _check_xlsx_used_range(archive, entries)
                 return "xlsx"
+
             if "mimetype" in entries and archive.read("mimetype").startswith(_ODS_TYPE):
                 if "META-INF/manifest.xml" in entries and b"encryption-data" in archive.read("META-INF/manifest.xml"):
                     raise build_locked_workbook_error()
                 _check_ods_used_range(archive.read("content.xml"))
                 return "ods"
+
             if "word/document.xml" in entries or ("mimetype" in entries and _ODF in archive.read("mimetype")):
                 raise build_text_document_error()
     except (zipfile.BadZipFile, KeyError, RuntimeError, EOFError, OSError, zlib.error):
@@ -64,13 +82,11 @@ def detect_zip_workbook_format(data: bytes) -> str:
     raise UnreadableFileError(N_("This archive is not a workbook: unpack it, then import the table that it holds."))
 
 
-def read_workbook(
-    data: bytes, worksheet: str | None = None, warnings: list[str] | None = None
-) -> tuple[list[Row], str, tuple[str, ...], list[str]]:
-    """Read one worksheet; return (non-empty rows, its name, all names, other non-empty sheets).
+def read_workbook(data: bytes, worksheet: str | None = None, warnings: list[str] | None = None) -> WorkbookSheet:
+    """Read one worksheet. Without ``worksheet``, ``choose_worksheet`` decides.
 
-    Without ``worksheet``, ``choose_worksheet`` decides. Messages about skipped content are
-    appended to ``warnings``.
+    Messages about skipped content are appended to ``warnings``. Raises ``UnreadableFileError`` if the workbook is
+    locked or damaged, or has no such sheet.
     """
     from python_calamine import CalamineError, CalamineWorkbook, PasswordError, SheetVisibleEnum
 
@@ -80,11 +96,13 @@ def read_workbook(
         if worksheet is not None:
             if worksheet not in names:
                 raise build_unknown_worksheet_error(worksheet, names)
-            return _read_visible_rows(workbook, worksheet, data, warnings), worksheet, names, []
+            return WorkbookSheet(_read_visible_rows(workbook, worksheet, data, warnings), worksheet, names, [])
+
         visible = [meta.name for meta in workbook.sheets_metadata if meta.visible == SheetVisibleEnum.Visible]
         name = _choose_worksheet(workbook, visible or list(names))
         rows = _read_visible_rows(workbook, name, data, warnings) if name else []
-        return rows, name, names, [other for other in visible if other != name and _is_filled(workbook, other)]
+        unread_names = [other for other in visible if other != name and _is_filled(workbook, other)]
+        return WorkbookSheet(rows, name, names, unread_names)
     except PasswordError:
         raise build_locked_workbook_error() from None
     except (CalamineError, OSError, ValueError):
@@ -102,7 +120,7 @@ def _choose_worksheet(workbook: Any, names: list[str]) -> str:
         for name in names:
             if _is_filled(workbook, name):
                 sheet = workbook.get_sheet_by_name(name)
-                sheets[name] = _build_rows(islice(sheet.iter_rows(), MAX_PREAMBLE_ROWS + 10)), sheet.height
+                sheets[name] = _build_rows(islice(sheet.iter_rows(), _SAMPLE_ROWS)), sheet.height
     return choose_worksheet(sheets) or next(iter(names), "")
 
 
@@ -117,9 +135,11 @@ def choose_worksheet(sheets: Mapping[str, tuple[Sequence[Row], int]]) -> str:
         name for name, layout in layouts.items() if layout.known_count * 2 >= most or _is_main_sheet(name, layout)
     ]
     likely = [name for name in likely if not _SIDE_SHEET.search(normalize(name))] or likely
+
     main = [name for name in likely if _is_main_sheet(name, layouts[name])]
-    if (main or likely) and all(map(_YEAR.search, main or likely)):
-        return max(main or likely, key=_YEAR.findall)  # a sheet for each year: the latest
+    candidates = main or likely
+    if candidates and all(map(_YEAR.search, candidates)):
+        return max(candidates, key=_YEAR.findall)  # a sheet for each year: the latest
 
     def count_names(name: str) -> int:
         rows, count = sheets[name]
@@ -138,40 +158,60 @@ def _read_visible_rows(workbook: Any, name: str, data: bytes, warnings: list[str
     worksheet = workbook.get_sheet_by_name(name)
     rows = _build_rows(worksheet.iter_rows())
     marks = read_worksheet_metadata(data, name)
-    left = (worksheet.start or (0, 0))[1]
-    columns = range(left, left + worksheet.width)  # merged ranges may lie outside these columns
-    merged_cells = {
-        (line, first[1] - left): first[0]
-        for first, last in worksheet.merged_cell_ranges or ()
-        if first[1] in columns
-        for line in range(first[0] + 1, min(last[0], first[0] + _MERGED_LINES) + 1)
-    }
-    if merged_cells or marks.uncalculated:
-        cells = {row.line: list(row.cells) for row in rows}
-        for line, column in marks.uncalculated:
-            if line in cells and column in columns:
-                cells[line][column - left] = ""
-        for (line, column), top in merged_cells.items():
-            if line + 1 in cells and top + 1 in cells:
-                cells[line + 1][column] = cells[top + 1][column]
-        rows = [Row(line, tuple(values)) for line, values in cells.items() if any(values)]
+    rows = _correct_cells(rows, worksheet, marks)
+
     visible = [row for row in rows if row.line not in marks.hidden]
-    if warnings is not None and (count := len(rows) - len(visible)):
+    if warnings is not None:
+        warnings += _list_warnings(visible, len(rows) - len(visible), marks)
+    return visible
+
+
+def _correct_cells(rows: list[Row], worksheet: Any, marks: WorksheetMetadata) -> list[Row]:
+    """Empty the formulas that have no value, and copy each vertically merged cell to the rows that it covers."""
+    _top, left = worksheet.start or (0, 0)
+    columns = range(left, left + worksheet.width)  # merged ranges may lie outside these columns
+
+    # By (line, column), the line of the cell to copy. Ranges count their rows from 0.
+    source_lines = {}
+    for (first_row, column), (last_row, _last_column) in worksheet.merged_cell_ranges or ():
+        if column in columns:
+            for row_index in range(first_row + 1, min(last_row, first_row + _MAX_MERGED_LINES) + 1):
+                source_lines[row_index + 1, column - left] = first_row + 1
+    if not source_lines and not marks.uncalculated:
+        return rows
+
+    cells = {row.line: list(row.cells) for row in rows}
+    for line, column in marks.uncalculated:
+        if line in cells and column in columns:
+            cells[line][column - left] = ""
+    for (line, column), source_line in source_lines.items():
+        if line in cells and source_line in cells:
+            cells[line][column] = cells[source_line][column]
+    return [Row(line, tuple(values)) for line, values in cells.items() if any(values)]
+
+
+def _list_warnings(visible: list[Row], hidden_count: int, marks: WorksheetMetadata) -> list[str]:
+    """List what a sheet holds that is not imported."""
+    warnings = []
+    if hidden_count:
         warnings.append(
             ngettext(
                 "{count} row that the workbook hides was left out: show it there to import it.",
                 "{count} rows that the workbook hides were left out: show them there to import them.",
-                count,
+                hidden_count,
             )
         )
-    if warnings is not None and marks.uncalculated:
+    if marks.uncalculated:
         warnings.append(_("Some formulas have no value: open the workbook in your spreadsheet program, then save it."))
-    if warnings is not None and (lines := _find_highlighted_lines(visible, marks.highlights)):
-        named = ", ".join(map(str, lines[:_MAX_LISTED_LINES])) + ("…" if len(lines) > _MAX_LISTED_LINES else "")
+
+    if lines := _find_highlighted_lines(visible, marks.highlights):
+        named = ", ".join(map(str, lines[:_MAX_LISTED_LINES]))
+        if len(lines) > _MAX_LISTED_LINES:
+            named += "…"
         warnings.append(_("Colours and strikethrough are ignored. Check lines {lines}.", lines=named))
-    if warnings is not None and marks.has_comments:
+    if marks.has_comments:
         warnings.append(_("Cell comments are not imported. Copy them into a column if you need them."))
-    return visible
+    return warnings
 
 
 def _find_highlighted_lines(rows: list[Row], highlights: Mapping[int, frozenset[bytes]]) -> list[int]:
@@ -275,17 +315,17 @@ def _check_xlsx_used_range(archive: zipfile.ZipFile, entries: dict[str, zipfile.
             continue
         with archive.open(entry) as stream:
             xml = stream.read()
-        last = _LAST_ROW.findall(xml[-20_000:])
+
         # Only a very distant last row or column justifies the slow count below.
-        if (int(last[-1]) if last else 0) <= 200_000 and not re.search(rb'r="[A-Z]{3}\d', xml):
+        last_rows = _LAST_ROW.findall(xml[-20_000:])
+        has_distant_row = bool(last_rows) and int(last_rows[-1]) > _DISTANT_ROW
+        if not has_distant_row and not re.search(rb'r="[A-Z]{3}\d', xml):
             continue
+
         columns = 1
         rows = 1
         for letters, row in _FILLED_CELL.findall(xml):
-            number = 0
-            for letter in letters:
-                number = number * 26 + letter - 64
-            columns = max(columns, number)
+            columns = max(columns, parse_column_index(letters) + 1)
             rows = max(rows, int(row))
         if columns * rows > CELL_LIMIT:
             raise _build_used_range_error()
@@ -295,9 +335,9 @@ def _check_ods_used_range(xml: bytes) -> None:
     for table in xml.split(b"<table:table ")[1:]:
         line = height = width = 0
         for row in _ODS_ROW.finditer(table):
-            repeated = _REPEATED.search(row.group(1))
-            line += int(repeated.group(1)) if repeated else 1
-            cells = row.group(2) or b""
+            repeated = _REPEATED.search(row["attributes"])
+            line += int(repeated["count"]) if repeated else 1
+            cells = row["cells"] or b""
             end = max(cells.rfind(b"<text:p"), cells.rfind(b"office:value"))
             if end >= 0:
                 height = line

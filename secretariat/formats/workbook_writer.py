@@ -23,6 +23,16 @@ ROW_LIMIT = 1_048_575
 CELL_LIMIT = 32_767
 """Maximum number of characters in an XLSX cell; longer text is truncated."""
 
+HEAD_ROW_COUNT = 20_000
+"""Number of rows to read before writing. From this many on, an XLSX file is written row by row, to save memory."""
+
+SAMPLE_ROW_COUNT = 200
+"""Number of rows that give the widths of the columns."""
+
+_MIN_WIDTH = 8  # in characters
+_MAX_WIDTH = 60
+_CM_PER_CHARACTER = 0.2
+_MAX_NAME_LENGTH = 31
 _EXACT_DIGITS = 15
 # Excel believes that 1900 was a leap year: earlier dates have no number of their own.
 _FIRST_TYPED_DATE = date(1900, 3, 1)
@@ -31,11 +41,11 @@ _FORBIDDEN_IN_NAME = re.compile(r"[\[\]:*?/\\]")
 
 
 class TooManyRowsError(UserError):
-    """The list does not fit into one sheet."""
+    """Raised when a list does not fit into one sheet."""
 
 
 class Worksheet(NamedTuple):
-    """A sheet to write; its ``first`` rows give the widths, the ``rest`` are streamed after them."""
+    """Hold a sheet to write; its ``first`` rows give the widths, the ``rest`` are streamed after them."""
 
     title: str
     headers: Sequence[str]
@@ -44,7 +54,10 @@ class Worksheet(NamedTuple):
 
 
 def write_xlsx(partial: Path, *worksheets: Worksheet) -> None:
-    """Write worksheets, which need distinct titles, to an XLSX file with frozen, filtered headers."""
+    """Write worksheets, which need distinct titles, to an XLSX file with frozen, filtered headers.
+
+    Raises ``TooManyRowsError``, or ``OSError`` if the file cannot be written.
+    """
     # Open the stream here so that it is always closed: Windows cannot delete an open, unfinished file.
     # The temporary folder must be removed too, because it holds member data.
     with make_folder_beside(partial) as folder, partial.open("wb") as stream:
@@ -59,9 +72,10 @@ def _write_xlsx(stream: BinaryIO, folder: Path, worksheets: Sequence[Worksheet])
         "strings_to_formulas": False,
         "strings_to_urls": False,
         "strings_to_numbers": False,
-        "constant_memory": any(len(worksheet.first) >= 20_000 for worksheet in worksheets),
+        "constant_memory": any(len(worksheet.first) >= HEAD_ROW_COUNT for worksheet in worksheets),
         "tmpdir": str(folder),
     }
+
     book = xlsxwriter.Workbook(stream, options)
     try:
         for worksheet in worksheets:
@@ -71,10 +85,11 @@ def _write_xlsx(stream: BinaryIO, folder: Path, worksheets: Sequence[Worksheet])
             book.close()
         except XlsxFileError as error:
             reason = error.args[0] if error.args else None
-            # the traceback keeps the library's archive open: release it before the stream
             if isinstance(reason, OSError):
+                # The traceback keeps the library's archive open: release it before the stream.
                 traceback.clear_frames(reason.__traceback__)
-            raise reason if isinstance(reason, OSError) else OSError(str(error)) from error
+                raise reason from error
+            raise OSError(str(error)) from error
 
 
 def _add_worksheet(
@@ -86,10 +101,12 @@ def _add_worksheet(
     decimal = book.add_format({"num_format": "#,##0.00"})
     date_format = book.add_format({"num_format": "dd/mm/yyyy"})
     datetime_format = book.add_format({"num_format": "dd/mm/yyyy hh:mm"})
-    for column, width in enumerate(_compute_widths(headers, first[:200])):
+
+    for column, width in enumerate(_compute_widths(headers, first[:SAMPLE_ROW_COUNT])):
         worksheet.set_column(column, column, width)
     for column, header in enumerate(headers):
         worksheet.write_string(0, column, header, bold)
+
     line = 0
     for line, row in enumerate(chain(first, rest), start=1):
         _check_line(line)
@@ -104,6 +121,7 @@ def _add_worksheet(
                 worksheet.write_datetime(line, column, datetime.combine(value, time()), date_format)
             else:
                 worksheet.write_number(line, column, value, integer if isinstance(value, int) else decimal)
+
     worksheet.freeze_panes(1, 0)
     if headers:
         worksheet.autofilter(0, 0, max(line, 1), len(headers) - 1)
@@ -115,6 +133,8 @@ def write_ods(
     """Write a sheet of an OpenDocument workbook; ``sample`` rows give the widths of the columns.
 
     The package comes from odfdo; the cells are written as text, since one object per cell takes a hundred times longer.
+
+    Raises ``TooManyRowsError`` if the rows do not fit into one sheet.
     """
     from odfdo import Document
 
@@ -131,11 +151,12 @@ def _iter_ods_content(
     widths = _compute_widths(headers, sample) or [10]
     styles = "".join(
         f'<style:style style:name="co{number}" style:family="table-column">'
-        f'<style:table-column-properties style:column-width="{width * 0.2:.2f}cm"/></style:style>'
+        f'<style:table-column-properties style:column-width="{width * _CM_PER_CHARACTER:.2f}cm"/></style:style>'
         for number, width in enumerate(widths)
     )
     columns = "".join(f'<table:table-column table:style-name="co{number}"/>' for number in range(len(widths)))
     table = f"<table:table table:name={quoteattr(_clean_worksheet_name(title))}>{columns}"
+
     yield f"{_ODS_OPENING}{styles}{_ODS_STYLES}{_ODS_BODY}{table}".encode()
     yield _build_ods_row(headers, "header")
     for line, row in enumerate(rows, start=1):
@@ -151,11 +172,13 @@ def _build_ods_row(row: Sequence[Any], style: str = "") -> bytes:
 def _build_ods_cell(value: Any, style: str) -> str:
     if value is None or value == "":
         return "<table:table-cell/>"
+
     text = escape(_format_value(value))
     if isinstance(value, (bool, str)) or not _is_representable(value):
         lines = "".join(f"<text:p>{_encode_ods_spaces(part)}</text:p>" for part in text.split("\n"))
         named = f' table:style-name="{style}"' if style else ""
         return f'<table:table-cell{named} office:value-type="string">{lines}</table:table-cell>'
+
     if isinstance(value, datetime):
         style = "moment"
         kind = f'office:value-type="date" office:date-value="{value:%Y-%m-%dT%H:%M:%S}"'
@@ -185,7 +208,7 @@ def _is_representable(value: Any) -> bool:
     number: Decimal = value
     if not number.is_finite():
         return False
-    digits, exponent = number.normalize().as_tuple()[1:]
+    _sign, digits, exponent = number.normalize().as_tuple()
     return len(digits) <= _EXACT_DIGITS and isinstance(exponent, int) and -_EXACT_DIGITS < exponent < _EXACT_DIGITS
 
 
@@ -207,7 +230,7 @@ def _compute_widths(headers: Sequence[str], sample: Sequence[Sequence[Any]]) -> 
             if value is not None:
                 longest = max((len(line) for line in _format_value(value).split("\n")), default=0) + 2
                 widths[column] = max(widths[column], longest)
-    return [min(max(width, 8), 60) for width in widths]
+    return [min(max(width, _MIN_WIDTH), _MAX_WIDTH) for width in widths]
 
 
 def _check_line(line: int) -> None:
@@ -218,7 +241,7 @@ def _check_line(line: int) -> None:
 
 
 def _clean_worksheet_name(title: str) -> str:
-    name = _FORBIDDEN_IN_NAME.sub(" ", title).strip(_NAME_TRIM_CHARS)[:31].strip(_NAME_TRIM_CHARS)
+    name = _FORBIDDEN_IN_NAME.sub(" ", title).strip(_NAME_TRIM_CHARS)[:_MAX_NAME_LENGTH].strip(_NAME_TRIM_CHARS)
     return name if name and name.casefold() != "history" else _("List")
 
 

@@ -23,11 +23,12 @@ _EMPTY_FORMULA = re.compile(
 _STYLED = re.compile(rb'<c r="[A-Z]{1,3}(\d{1,7})" s="(\d+)"[^>/]*>')
 # Excludes the colours of links and of ordinary text.
 _HIGHLIGHT = re.compile(rb'<strike ?/>|<(?:color|fgColor) (?!theme="(?:1|10)"|rgb="FF(?:000000|0000FF|0563C1)")[^>]*>')
-_FONT = re.compile(rb'fontId="(\d{1,6})"')
-_FILL = re.compile(rb'fillId="(\d{1,6})"')
+_FONT = re.compile(rb'fontId="(?P<index>\d{1,6})"')
+_FILL = re.compile(rb'fillId="(?P<index>\d{1,6})"')
 _ODS_TABLE = re.compile(rb'<table:table\b[^>]*\btable:name="([^"]*)"[^>]*>(.*?)</table:table>', re.DOTALL)
 _ODS_ROW = re.compile(rb"<table:table-row\b([^>]*)>")
-_REPEATED = re.compile(rb'number-rows-repeated="(\d+)"')
+_REPEATED = re.compile(rb'number-rows-repeated="(?P<count>\d+)"')
+_MAX_HIDDEN_REPEATS = 100_000
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -47,6 +48,7 @@ def read_worksheet_metadata(data: bytes, worksheet: str) -> WorksheetMetadata:
     """Read the hidden rows, highlights and other metadata of an XLSX or ODS sheet; empty for XLS."""
     if not data.startswith(ZIP_SIGNATURES):
         return WorksheetMetadata()
+
     with zipfile.ZipFile(io.BytesIO(data)) as archive:
         if "content.xml" in archive.namelist():
             xml = archive.read("content.xml")
@@ -56,29 +58,30 @@ def read_worksheet_metadata(data: bytes, worksheet: str) -> WorksheetMetadata:
         path = _find_worksheet_path(archive, worksheet)
         xml = archive.read(path) if path in archive.namelist() else b""
         styles = archive.read("xl/styles.xml") if "xl/styles.xml" in archive.namelist() else b""
+
     hidden = map(int, _HIDDEN_ROW.findall(xml)) if b"hidden=" in xml else ()
     cells = _EMPTY_FORMULA.findall(xml) if re.search(rb"<(?:\w+:)?f\b", xml) else ()
     return WorksheetMetadata(
         hidden=frozenset(hidden),
-        uncalculated=frozenset((int(row), _parse_column_index(letters)) for letters, row in cells),
+        uncalculated=frozenset((int(row), parse_column_index(letters)) for letters, row in cells),
         highlights=_find_highlights(xml, styles),
         has_comments=b"legacyDrawing " in xml[-2_000:],
     )
 
 
 def _find_highlights(xml: bytes, styles: bytes) -> dict[int, frozenset[bytes]]:
-    fonts, fills = (
-        [b"".join(_HIGHLIGHT.findall(element)) for element in _list_style_elements(styles, tag)]
-        for tag in (b"font", b"fill")
-    )
+    fonts = _list_highlights(styles, b"font")
+    fills = _list_highlights(styles, b"fill")
     highlight_by_style: dict[bytes, bytes] = {}
     for index, cell_format in enumerate(_list_style_elements(styles, b"xf", b"cellXfs")):
-        font, fill = (int(match[1]) if (match := pattern.search(cell_format)) else 0 for pattern in (_FONT, _FILL))
-        font_marks = b"".join(fonts[font : font + 1])
-        if highlight := (b"" if [font_marks] == fonts[:1] else font_marks) + b"".join(fills[fill : fill + 1]):
+        font = _get_highlight(fonts, _FONT, cell_format)
+        if fonts and font == fonts[0]:  # the look of the default font is no highlight
+            font = b""
+        if highlight := font + _get_highlight(fills, _FILL, cell_format):
             highlight_by_style[b"%d" % index] = highlight
     if not highlight_by_style:
         return {}
+
     highlights: dict[int, frozenset[bytes]] = {}
     for line, style in _STYLED.findall(xml):
         if style in highlight_by_style:
@@ -86,10 +89,23 @@ def _find_highlights(xml: bytes, styles: bytes) -> dict[int, frozenset[bytes]]:
     return highlights
 
 
+def _list_highlights(styles: bytes, tag: bytes) -> list[bytes]:
+    """Return the colours and strikethrough of each font or each fill, in order."""
+    return [b"".join(_HIGHLIGHT.findall(element)) for element in _list_style_elements(styles, tag)]
+
+
+def _get_highlight(highlights: list[bytes], pattern: re.Pattern[bytes], cell_format: bytes) -> bytes:
+    """Return the highlight of the font or fill that a cell format refers to; that of the first one by default."""
+    match = pattern.search(cell_format)
+    index = int(match["index"]) if match else 0
+    return highlights[index] if index < len(highlights) else b""
+
+
 def _list_style_elements(styles: bytes, tag: bytes, container: bytes = b"") -> list[bytes]:
     """Return the font, fill or format elements of a workbook, in order."""
     container = container or tag + b"s"
-    inside = styles.partition(b"<" + container)[2].partition(b"</" + container)[0]
+    _before, _opening, rest = styles.partition(b"<" + container)
+    inside, _closing, _after = rest.partition(b"</" + container)
     return re.split(b"<" + tag + rb"\b", inside)[1:]
 
 
@@ -103,6 +119,7 @@ def _find_worksheet_path(archive: zipfile.ZipFile, worksheet: str) -> str:
         for relation in _parse_tag_attributes(_RELATION, relations)
         if {"Id", "Target"} <= relation.keys()
     }
+
     for attributes in _parse_tag_attributes(_WORKSHEET_TAG, archive.read("xl/workbook.xml").decode("utf-8", "replace")):
         if attributes.get("name") == worksheet:
             name = next((value for key, value in attributes.items() if key.endswith(":id")), "")
@@ -114,10 +131,11 @@ def _parse_tag_attributes(pattern: re.Pattern[str], xml: str) -> list[dict[str, 
     return [{key: unescape(value) for key, value in _ATTRIBUTE.findall(tag)} for tag in pattern.findall(xml)]
 
 
-def _parse_column_index(letters: bytes) -> int:
+def parse_column_index(letters: bytes) -> int:
+    """Return the index, from 0, of a column given by its letters, such as « AB »."""
     number = 0
     for letter in letters:
-        number = number * 26 + letter - 64
+        number = number * 26 + letter - ord("A") + 1
     return number - 1
 
 
@@ -125,12 +143,13 @@ def _find_hidden_ods_rows(xml: bytes, worksheet: str) -> list[int]:
     hidden: list[int] = []
     if b"table:visibility=" not in xml:
         return hidden
+
     table = next((rows for name, rows in _ODS_TABLE.findall(xml) if unescape(name.decode("utf-8")) == worksheet), b"")
     line = 1
     for row in _ODS_ROW.findall(table):
         repeated = _REPEATED.search(row)
-        count = int(repeated[1]) if repeated else 1
+        count = int(repeated["count"]) if repeated else 1
         if b'table:visibility="' in row and b'"visible"' not in row:
-            hidden += range(line, line + min(count, 100_000))
+            hidden += range(line, line + min(count, _MAX_HIDDEN_REPEATS))
         line += count
     return hidden
