@@ -50,7 +50,7 @@ class HeadcountsRoute(DuesRoute):
 
 @dataclass(frozen=True)
 class CampaignYearRoute(DuesRoute):
-    """Show one year's dues campaign."""
+    """Show the dues campaign of the season that starts in ``year``."""
 
     year: int
 
@@ -83,7 +83,7 @@ class CollectReceivableRoute(DuesRoute):
 
 @dataclass(frozen=True)
 class SendDuesCallRoute(ComposerRoute):
-    """Compose the call for a year's dues, by default to all members."""
+    """Compose the call for the dues of the season that starts in ``year``, by default to all members."""
 
     permission = Permission.MONEY
 
@@ -166,7 +166,7 @@ class SendReceiptsRoute(ComposerRoute):
 
 @dataclass(frozen=True)
 class SendDuesCertificatesRoute(ComposerRoute):
-    """Compose certificates that a year's dues are paid, by default for all members that paid."""
+    """Compose the certificates of the season that starts in ``year``, by default for all members that paid."""
 
     year: int
     party_ids: tuple[int, ...] = ()
@@ -178,7 +178,7 @@ class SendDuesCertificatesRoute(ComposerRoute):
 
 @dataclass(frozen=True)
 class SendRenewalLettersRoute(ComposerRoute):
-    """Compose the invitation to renew for a season, by default to all who are « À renouveler »."""
+    """Compose the invitation to renew for the season that starts in ``year``, by default to all « À renouveler »."""
 
     permission = Permission.MONEY
 

@@ -59,11 +59,13 @@ def iter_payment_entries(session: Session, _now: datetime, _today: date) -> Iter
         Payment.note,
         Payment.cancelled_on,
     ).outerjoin(Party, Party.id == Payment.party_id)
+
     format_amount = cache(partial(format_money, currency=load_currency(session)))
     category = _("Payment")
     context_words = _("paid dues amount")
     rows = session.execute(query)
     method_labels = {method: _(label) for method, label in PAYMENT_METHOD_LABELS.items()}
+
     for id_, name, payer, number, day, amount, method, means_name, cheque, reference, note, cancelled_on in rows:
         means = means_name or method_labels[method]
         method_text = f"{means} {cheque}".strip()
@@ -87,15 +89,16 @@ def iter_payment_entries(session: Session, _now: datetime, _today: date) -> Iter
 @SEARCH_SOURCES.implement(FEATURE, order=82)
 def iter_due_entries(session: Session, _now: datetime, today: date) -> Iterator[SearchEntry]:
     """Yield a search entry per recent due, found by its reference, its amount, or its kind and a name."""
-    query = select(Due.party_id, Party.name, Due.reference, Due.amount, Due.called_on).join(
-        Party, Party.id == Due.party_id
+    query = (
+        select(Due.party_id, Party.name, Due.reference, Due.amount, Due.called_on)
+        .join(Party, Party.id == Due.party_id)
+        .where(Due.cancelled_on.is_(None), Due.ends_on >= today - _SEARCHED_DUES_AGE)
     )
+
     format_amount = cache(partial(format_money, currency=load_currency(session)))
     category = _("Dues")
     kind = _("call for dues owes")
-    for party_id, name, reference, amount, day in session.execute(
-        query.where(Due.cancelled_on.is_(None), Due.ends_on >= today - _SEARCHED_DUES_AGE)
-    ):
+    for party_id, name, reference, amount, day in session.execute(query):
         yield SearchEntry(
             SearchGroup.PAYMENTS,
             MemberDuesRoute(party_id),
@@ -135,5 +138,6 @@ def load_overdue_details(app: Application) -> dict[Route, str]:
         if earlier:
             amount = format_money(sum(earlier.values(), ZERO), debts.currency)
             unpaid = join_details(unpaid, _("Earlier debts: {amount}", amount=amount))
+
     to_remind = debts.list_debtors_to_remind(is_notice=False)
     return {SendRemindersRoute(): describe(to_remind, _("Nobody to remind today")), LateDuesRoute(): unpaid}

@@ -475,7 +475,7 @@ def _load_housemate_debts(
     names = {row.party_id: row.name for row in load_housemates(session, party_id, on)}
     debts = load_open_charges(session, list(names)) if names else {}
 
-    holder_names = {}
+    holder_names: dict[Charge, str] = {}
     for holder_id, name in names.items():
         holder_names |= {charge: name for charge in debts.get(holder_id, ()) if charge not in member_dues}
     return holder_names

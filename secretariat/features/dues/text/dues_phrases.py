@@ -17,7 +17,7 @@ from secretariat.core.locale_formatting import (
 )
 from secretariat.features.dues.rows.deposits import HeldCheque, PaymentBatchLine
 from secretariat.features.dues.rows.dues import DueRow, PaymentPart, PaymentRow
-from secretariat.features.ledger.rules.kinds import PaymentMethod, PaymentReversal
+from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod, PaymentReversal
 from secretariat.features.members.rows import MemberAddressee
 
 PAYMENT_METHOD_LABELS = {
@@ -59,6 +59,7 @@ def format_dues_phrase(dues: Collection[DueRow], reader: MemberAddressee) -> str
     for due in dues:
         if due.is_due:
             by_member.setdefault(due.party_id, []).append(due)
+
     others = dict.fromkeys(_("“{text}”", text=due.label) for due in dues if not due.is_due)
     return format_list([*(_format_member_dues(member_dues, reader) for member_dues in by_member.values()), *others])
 
@@ -79,16 +80,17 @@ def format_family_dues_phrase(dues: Collection[DueRow]) -> str:
 
 def _format_member_dues(dues: Sequence[DueRow], reader: MemberAddressee) -> str:
     years = format_list(list(dict.fromkeys(due.label for due in dues)))
-    is_own = dues[0].party_id == reader.party_id
+    is_readers = dues[0].party_id == reader.party_id
     is_shared = dues[-1].names != dues[-1].name
-    if is_own and not reader.is_organisation and not is_shared:
+
+    if is_readers and not reader.is_organisation and not is_shared:
         return ngettext("your {years} dues", "your {years} dues", len(dues), years=years)
     return ngettext(
         "the {years} dues of {member}",
         "the {years} dues of {member}",
         len(dues),
         years=years,
-        member=reader.name if is_own and not is_shared else dues[-1].names,
+        member=reader.name if is_readers and not is_shared else dues[-1].names,
     )
 
 
@@ -156,13 +158,14 @@ def format_held_cheque(cheque: HeldCheque, today: date, currency: str) -> str:
     """Format the amount and deposit date of a held cheque, and any part that is no longer owed."""
     text = _("{amount}, kept until {day}") if cheque.until > today else _("{amount}, to be banked since {day}")
     text = text.format(amount=format_money(cheque.amount, currency), day=format_short_day_month(cheque.until, today))
-    spare = _("{amount} of it no longer owed", amount=format_money(cheque.spare, currency))
-    return f"{text} · {spare}" if cheque.spare else text
+    if not cheque.spare:
+        return text
+    return f"{text} · " + _("{amount} of it no longer owed", amount=format_money(cheque.spare, currency))
 
 
 def format_payments_total(payments: Sequence[PaymentRow], currency: str) -> str:
     """Format a phrase with the total of one or more payments, such as « votre paiement de 300,00 € »."""
-    total = format_money(sum((payment.amount for payment in payments[1:]), payments[0].amount), currency)
+    total = format_money(sum((payment.amount for payment in payments), ZERO), currency)
     return ngettext("your payment of {total}", "your payments, {total} in all", len(payments), total=total)
 
 
@@ -179,6 +182,7 @@ def describe_payment_cancellation(payment: PaymentRow) -> str:
     reason = payment.cancel_reason
     if payment.ending is None:
         return _("Cancelled on {day}: {reason}", day=format_short_date(payment.cancelled_on), reason=reason)
+
     day = format_short_date(payment.reversed_on or payment.cancelled_on)
     is_bounced = payment.ending is PaymentReversal.BOUNCED
     text = _("Unpaid on {day}", day=day) if is_bounced else _("Refunded on {day}", day=day)

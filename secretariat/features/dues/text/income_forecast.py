@@ -46,7 +46,7 @@ def format_forecast_exclusions(forecast: Forecast) -> Iterator[str]:
     missing_amounts = {
         f"{line.category} {format_bracket(line.bracket)}".strip(): count
         for line, count in zip(forecast.tariff.lines, forecast.line_counts, strict=True)
-        if line.amount < 0 and count
+        if line.amount < 0 and count  # in a ``Tariff``, an amount that is not entered yet is negative
     }
     for name, count in (*missing_amounts.items(), *forecast.without_line.items()):
         yield ngettext(
@@ -55,6 +55,7 @@ def format_forecast_exclusions(forecast: Forecast) -> Iterator[str]:
             count,
             line=name,
         )
+
     if count := forecast.without_headcount:
         yield ngettext(
             "{count} member is not counted: its headcount is missing.",

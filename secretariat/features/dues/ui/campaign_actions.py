@@ -47,6 +47,7 @@ from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _DEBOUNCE_MS = 200
 _SIZE = QSize(860, 560)
+_MAX_LEFT_OUT_SHOWN = 100
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -59,6 +60,33 @@ class RequestDuesHandlers:
     command: Callable[[], Any]
     preview: Callable[[Any], CampaignPreview]
     execute: Callable[[Any, Progress], Any]
+
+
+def _describe_preview(preview: CampaignPreview) -> str:
+    """Count the dues to request, the reduced ones and the exempt members, on one line."""
+    parts = [ngettext("{count} due to request", "{count} dues to request", preview.count)]
+    if preview.reduced_count:
+        parts.append(
+            ngettext(
+                "{count} of them with a reduced amount", "{count} of them with a reduced amount", preview.reduced_count
+            )
+        )
+
+    if preview.reductions.count:
+        parts.append(
+            ngettext(
+                "{count} reduction by rule ({amount})",
+                "{count} reductions by rule ({amount})",
+                preview.reductions.count,
+                amount=format_money(-preview.reductions.amount, preview.currency),
+            )
+        )
+
+    if preview.exempt_count:
+        parts.append(
+            ngettext("{count} exempt member owes nothing", "{count} exempt members owe nothing", preview.exempt_count)
+        )
+    return " · ".join(parts)
 
 
 class RequestDuesDialog(ModalDialog):
@@ -74,6 +102,7 @@ class RequestDuesDialog(ModalDialog):
         self._preview: CampaignPreview | None = None
         self._job: Any = None
         self._last_request_id = 0
+
         self.form = FormWidget()
         self.strip = ResultStrip("bad")
         self.strip.set_result("bad", "")
@@ -82,6 +111,7 @@ class RequestDuesDialog(ModalDialog):
         self._by_category = column(spacing=4)
         self._left_out = column()
         self.jobs = JobProgressBar()
+
         self._preview_timer = make_debounce_timer(self, _DEBOUNCE_MS, self.refresh_preview)
         self.call_button = self.add_form_buttons(_("Request the dues"), on=self.call_dues, is_default=True)
         self.call_button.setEnabled(False)
@@ -102,10 +132,12 @@ class RequestDuesDialog(ModalDialog):
         """Lay out the form and the preview, once the form has its fields."""
         self.enable_draft(self._context.drafts, draft_name, self.form)
         self._handlers = handlers
+
         left = Panel("surface", margins=(0,), spacing=12)
         left.setFixedWidth(320)
         left.add(self.form, self.strip)
         self.form.finish()
+
         right = Panel("soft", margins=(16, 14, 16, 14), spacing=10)
         self._by_category_panel = wrap_layout(self._by_category)
         right.add(self.figure, self.sentence, self._by_category_panel)
@@ -113,7 +145,9 @@ class RequestDuesDialog(ModalDialog):
         self._problems = wrap_layout(column(divider_line(), self._problems_title, self._left_out))
         right.add(self._problems, None)
         self._problems.hide()
+
         fill_layout(self.body, (row(ScrollColumn(left), (ScrollColumn(right), 1), spacing=24), 1), self.jobs)
+
         self.form.changed.connect(lambda _key: self._preview_timer.start())
         self.form.submitted.connect(self.call_dues)
         self.form.focus("called_on")
@@ -126,6 +160,7 @@ class RequestDuesDialog(ModalDialog):
         command = self._read_command()
         if command is None:
             return
+
         self._last_request_id += 1
         request_id = self._last_request_id
         preview = self._handlers.preview
@@ -143,37 +178,15 @@ class RequestDuesDialog(ModalDialog):
             return
         self._preview = preview
         self.figure.setText(format_money(preview.total, preview.currency))
-        parts = [ngettext("{count} due to request", "{count} dues to request", preview.count)]
-        if preview.reduced_count:
-            parts.append(
-                ngettext(
-                    "{count} of them with a reduced amount",
-                    "{count} of them with a reduced amount",
-                    preview.reduced_count,
-                )
-            )
-        if preview.reductions.count:
-            parts.append(
-                ngettext(
-                    "{count} reduction by rule ({amount})",
-                    "{count} reductions by rule ({amount})",
-                    preview.reductions.count,
-                    amount=format_money(-preview.reductions.amount, preview.currency),
-                )
-            )
-        if preview.exempt_count:
-            parts.append(
-                ngettext(
-                    "{count} exempt member owes nothing", "{count} exempt members owe nothing", preview.exempt_count
-                )
-            )
-        self.sentence.setText(" · ".join(parts))
+        self.sentence.setText(_describe_preview(preview))
+
         clear_layout(self._by_category)
         for name, figure in preview.by_category.items():
             text = ngettext("{name}: {count} member", "{name}: {count} members", figure.count, name=name)
             amount = label(format_money(figure.amount, preview.currency), "strong")
             self._by_category.addWidget(wrap_layout(row((label(text), 1), amount, spacing=12)))
         self._show_left_out(preview)
+
         self.call_button.setEnabled(preview.count > 0)
         verb = ngettext("Request {count} due", "Request {count} dues", preview.count)
         self.call_button.setText(verb if preview.count else _("No dues to request"))
@@ -189,12 +202,13 @@ class RequestDuesDialog(ModalDialog):
                 count,
             )
         )
-        for member in preview.left_out[:100]:
+
+        for member in preview.left_out[:_MAX_LEFT_OUT_SHOWN]:
             open_ = button(member.name, "link", compact=True, on=self._make_member_opener(member.party_id))
             reason = label(str(member.problem), "small", wrap=True)
             self._left_out.addWidget(wrap_layout(column(row(open_, None, spacing=0), reason, spacing=0)))
-        if count > 100:
-            more = ngettext("and {count} more", "and {count} more", count - 100)
+        if count > _MAX_LEFT_OUT_SHOWN:
+            more = ngettext("and {count} more", "and {count} more", count - _MAX_LEFT_OUT_SHOWN)
             self._left_out.addWidget(label(more, "small"))
 
     def _make_member_opener(self, party_id: int) -> Callable[[], None]:
@@ -213,6 +227,7 @@ class RequestDuesDialog(ModalDialog):
         command = self._read_command()
         if command is None:
             return
+
         self.call_button.setEnabled(False)
         execute = self._handlers.execute
         self._job = act(
@@ -266,13 +281,16 @@ class RequestAnnualDuesDialog(RequestDuesDialog):
         super().__init__(parent, context, _("Request the {year} dues", year=draft.label), "")
         self._drafts = {each.year: each for each in drafts}
         form = self.form
+
         self.year = ComboField(sorted((each.year, each.label) for each in drafts))
         self.year.set_value(draft.year)
         form.add("year", _("Year"), self.year)
+
         self.add_date_fields(draft.called_on, draft.due_on)
         self.early_call_note = label("", "small", wrap=True)
         form.add_widget(self.early_call_note)
         form.changed.connect(lambda _key: self._update_early_call_note())
+
         scales = ComboField([(scale.id, scale.name) for scale in draft.scales])
         form.add("scale_id", _("Scale"), scales)
         self._prorata = ComboField()
@@ -281,6 +299,7 @@ class RequestAnnualDuesDialog(RequestDuesDialog):
         scales.currentIndexChanged.connect(self._offer_prorata)
         form.set_values({"scale_id": draft.scale_id, "prorata": draft.prorata})
         self.year.currentIndexChanged.connect(self._follow_year)
+
         dues = context.opened.dues
         self.build(
             RequestDuesHandlers(command=self._build_command, preview=dues.preview_campaign, execute=dues.call_dues),
@@ -340,7 +359,7 @@ class RequestAnnualDuesDialog(RequestDuesDialog):
 class RequestMissingDuesDialog(RequestDuesDialog):
     """Call dues from the members that a campaign has not called yet."""
 
-    def __init__(self, parent: QWidget | None, context: UiContext, campaign: CampaignRow, today: Any) -> None:
+    def __init__(self, parent: QWidget | None, context: UiContext, campaign: CampaignRow, today: date) -> None:
         super().__init__(
             parent,
             context,
@@ -365,7 +384,7 @@ class RequestMissingDuesDialog(RequestDuesDialog):
 class CampaignController(QObject):
     """Run actions on the call of the displayed ``season``.
 
-    Emits ``scale_requested`` if a scale must be created first, and ``called`` with the year of a new call.
+    Emits ``scale_requested`` if a scale must be created first, and ``called`` with the starting year of a new call.
     """
 
     scale_requested = Signal()
@@ -380,7 +399,7 @@ class CampaignController(QObject):
 
     @needs(Permission.MONEY)
     def call_year(self, year: int | None = None) -> None:
-        """Open the dialog that calls dues, on ``year`` if one is given."""
+        """Open the dialog that calls dues, on the season that starts in ``year`` if one is given."""
         app = self._app
         act(self._context, lambda _progress: app.dues.campaign_drafts(year), on_done=self._show_call, owner=self)
 
@@ -388,6 +407,7 @@ class CampaignController(QObject):
         if drafts[0].scale_id is None:
             self.scale_requested.emit()
             return
+
         dialog = RequestAnnualDuesDialog(self._view, self._context, drafts)
         dialog.accepted.connect(lambda: self.called.emit(dialog.year.value()))
         self._open_dialog(dialog)
@@ -405,9 +425,10 @@ class CampaignController(QObject):
     @needs(Permission.MONEY)
     def close_year(self) -> None:
         """Ask for confirmation, then close the campaign."""
-        campaign = self.season.call if self.season is not None else None
-        if campaign is None or self.season is None:
+        if self.season is None or self.season.call is None:
             return
+        campaign = self.season.call
+
         figures = self.season.totals.figures
         warning = ngettext(
             "{count} due is still owed and can be paid after the closing.",
@@ -422,6 +443,7 @@ class CampaignController(QObject):
             safe=_("Back"),
         ):
             return
+
         app = self._app
         command = CloseCampaign(id=campaign.id, version=campaign.version)
         act(self._context, lambda _progress: app.dues.close_campaign(command), owner=self)
@@ -429,8 +451,8 @@ class CampaignController(QObject):
     @needs(Permission.MONEY)
     def mark_sent(self) -> None:
         """Mark the campaign's calls for dues as sent today."""
-        campaign = self.season.call if self.season is not None else None
-        if campaign is not None and self.season is not None:
-            app = self._app
-            command = MarkCallsSent(id=campaign.id, version=campaign.version, sent_on=self.season.on)
-            act(self._context, lambda _progress: app.dues.mark_calls_sent(command), owner=self)
+        if self.season is None or self.season.call is None:
+            return
+        app = self._app
+        command = MarkCallsSent(id=self.season.call.id, version=self.season.call.version, sent_on=self.season.on)
+        act(self._context, lambda _progress: app.dues.mark_calls_sent(command), owner=self)

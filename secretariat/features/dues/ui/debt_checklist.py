@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 from decimal import Decimal
 
@@ -39,18 +40,10 @@ class _AllocationLine(QWidget):
         self.box.setAccessibleName(_("Pay {reference}", reference=name))
         self.setToolTip(due.reference)
         self.box.toggled.connect(lambda _on: self.ticked.emit())
+
         self.part = label("", "strong")
         self.rest = label("", "strong")
-        self.setLayout(
-            row(
-                self.box,
-                (ElidedLabel(name, "small"), 1),
-                self.part,
-                4,
-                self.rest,
-                spacing=6,
-            )
-        )
+        self.setLayout(row(self.box, (ElidedLabel(name, "small"), 1), self.part, 4, self.rest, spacing=6))
 
     def show_allocation(self, part: Decimal, balance: Decimal, currency: str) -> None:
         """Show the amount allocated to the due and the remaining balance."""
@@ -59,6 +52,20 @@ class _AllocationLine(QWidget):
         is_owed = part > 0 or self.due.charge.is_stored  # a season to renew is no debt until it is paid for
         self.rest.setText(format_money(rest, currency) if is_owed else "")
         set_prop(self.rest, tone="" if rest else "ok")
+
+
+def _build_hint(draft: PaymentDraft, member_dues: Sequence[OpenDue]) -> str:
+    """Say that a member owes nothing, has credit, or would renew for others too; empty if none of these."""
+    sentences = []
+    if not member_dues and not draft.others:
+        sentences.append(_("This member owes nothing."))
+    if draft.credit:
+        sentences.append(_("Credit: {amount}.", amount=format_money(draft.credit, draft.currency)))
+
+    names = {id_: name for due in member_dues for id_, name in due.enrollees.items() if id_ != draft.party_id}
+    if names:
+        sentences.append(_("Renewing also enrols {names}.", names=format_list(list(names.values()))))
+    return " ".join(sentences)
 
 
 class DebtChecklist(Panel):
@@ -71,6 +78,7 @@ class DebtChecklist(Panel):
         self._draft: PaymentDraft | None = None
         self._lines: list[_AllocationLine] = []
         self._pending_choices: dict[int, bool] = {}
+
         self._balance_header = label(_("Balance after"), "small")
         self.add(row(label(_("Allocated to"), "small"), None, self._balance_header))
         self._box = column(spacing=0)
@@ -85,24 +93,22 @@ class DebtChecklist(Panel):
         choices = self.get_choices() if is_same_payer else self._pending_choices
         self._pending_choices = {}
         self._draft = draft
+
         clear_layout(self._box)
         if draft is None:
             self._lines = []
             return
-        own = [due for due in draft.dues if not due.housemate]
+
+        member_dues = [due for due in draft.dues if not due.housemate]
         housemates = sorted((due for due in draft.dues if due.housemate), key=lambda due: due.charge.year)
-        debts = (*own, *draft.others, *housemates)
+        debts = (*member_dues, *draft.others, *housemates)
         self._lines = [_AllocationLine(due, can_untick=len(debts) > 1) for due in debts]
         for line in self._lines:
             line.box.setChecked(choices.get(line.due.charge.id, line.due.is_proposed))
             line.ticked.connect(self.ticked)
             self._box.addWidget(line)
-        hint = "" if own or draft.others else _("This member owes nothing.")
-        if draft.credit:
-            hint = " ".join((hint, _("Credit: {amount}.", amount=format_money(draft.credit, draft.currency)))).strip()
-        names = {id_: name for due in own for id_, name in due.enrollees.items() if id_ != draft.party_id}
-        if household := list(names.values()):
-            hint = " ".join((hint, _("Renewing also enrols {names}.", names=format_list(household)))).strip()
+
+        hint = _build_hint(draft, member_dues)
         self.hint_label.setText(hint)
         self.hint_label.setVisible(bool(hint))
         self._balance_header.setVisible(bool(debts))
@@ -120,16 +126,20 @@ class DebtChecklist(Panel):
             line.box.setChecked(choices.get(line.due.charge.id, line.due.is_proposed))
 
     def _list_ticked(self) -> list[OpenDue]:
-        """List the ticked dues. Each season to renew comes net of the same credit, which only the first can use."""
+        """List the ticked dues.
+
+        Each season to renew was loaded with the member's whole credit deducted. Only the first ticked can use that
+        credit, so it is added back to the following ones.
+        """
         dues = []
-        used = ZERO
+        used_credit = ZERO
         for due in (line.due for line in self._lines if line.box.isChecked()):
-            taken = ZERO
+            added_back = ZERO
             if due.charge.is_expected and not due.housemate:
-                taken = min(used, due.charge.paid)
-                used += due.charge.paid - taken
-            charge = replace(due.charge, paid=due.charge.paid - taken)
-            dues.append(replace(due, charge=charge, expected=due.expected + taken))
+                added_back = min(used_credit, due.charge.paid)
+                used_credit += due.charge.paid - added_back
+            charge = replace(due.charge, paid=due.charge.paid - added_back)
+            dues.append(replace(due, charge=charge, expected=due.expected + added_back))
         return dues
 
     def value(self) -> TickedDebts | None:
