@@ -71,7 +71,7 @@ class VCard:
     uid: str = ""
     born: str = ""
     categories: str = ""
-    own: tuple[tuple[str, str], ...] = ()
+    custom_values: tuple[tuple[str, str], ...] = ()
     """(name, value) pairs that have no standard property; other programs ignore them."""
 
 
@@ -91,7 +91,7 @@ def vcard_from_dict(plain: dict[str, Any]) -> VCard:
         name: tuple(kind(**{**part, "kinds": tuple(part["kinds"])}) for part in plain[name])
         for name, kind in kinds.items()
     }
-    return VCard(**{**plain, **nested, "own": tuple(map(tuple, plain["own"]))})
+    return VCard(**{**plain, **nested, "custom_values": tuple(map(tuple, plain["custom_values"]))})
 
 
 def read_vcards(data: bytes) -> list[VCard]:
@@ -232,7 +232,7 @@ def _build_card(properties: list[_Property]) -> VCard:
         uid=unescape_value(single.get("UID", "")),
         born=unescape_value(single.get("BDAY", "")),
         categories=unescape_value(single.get("CATEGORIES", "")),
-        own=_collect_custom_values(properties),
+        custom_values=_collect_custom_values(properties),
     )
 
 
@@ -308,7 +308,7 @@ def _iter_content_lines(card: VCard) -> Iterator[str]:
         parts = (address.box, address.extended, address.street, *locality)
         yield f"ADR{_format_types(address.kinds)}:" + ";".join(escape_value(part) for part in parts)
 
-    for key, text in card.own:
+    for key, text in card.custom_values:
         yield f"{_CUSTOM_PROPERTY}:{escape_value(key)};{escape_value(text)}"
     yield "END:VCARD"
 

@@ -134,7 +134,7 @@ def _is_explicit(reading: HeaderReading, column: ImportColumn) -> bool:
 
 def _match_prefixes(columns: Sequence[ImportColumn], fields: Sequence[ImportField]) -> None:
     """Give its field to each column whose header is that field's prefix followed by another column's header."""
-    keys = {}
+    keys: dict[str, str] = {}
     for field in fields:
         if field.prefix:
             keys |= {field.prefix + normalize_header(other.header): field.key for other in columns if other.header}

@@ -67,7 +67,7 @@ class MemberColumnMapping:
     is_remembered: bool = False
     records_dues: bool | None = None
     """Whether amounts listed as paid are recorded as payments; None until the user is asked."""
-    own: Dictionary[int, str] = field(default_factory=dict)
+    custom_columns: Dictionary[int, str] = field(default_factory=dict)
     """Custom field filled by an otherwise unmapped column, by position. It is created if necessary."""
     roles: Dictionary[int, ColumnRole] = field(default_factory=dict)
     """Use of the otherwise unmapped columns that hold dues, a household or a guardian, by position."""
@@ -85,24 +85,24 @@ class MemberColumnMapping:
         return not any(self.keys)
 
     def with_column(
-        self, position: int, key: str, own: str = "", role: ColumnRole | None = None
+        self, position: int, key: str, custom_field: str = "", role: ColumnRole | None = None
     ) -> MemberColumnMapping:
-        """Return a copy in which one column maps to ``key``, to the custom field ``own`` or to a ``role``.
+        """Return a copy in which one column maps to ``key``, to the custom field ``custom_field`` or to a ``role``.
 
         A field that takes a single column is removed from its previous one.
         """
         is_single = key in BY_KEY and BY_KEY[key].several is MultiColumnMode.FIRST_ONLY
         keys = ["" if is_single and other_key == key else other_key for other_key in self.keys]
         keys[position] = key
-        custom_fields = {index: name for index, name in {**self.own, position: own}.items() if name}
+        custom_fields = {index: name for index, name in {**self.custom_columns, position: custom_field}.items() if name}
         roles = {index: use for index, use in {**self.roles, position: role}.items() if use}
 
         # A column that fills a field, or is skipped, is no longer asked about.
-        settled = {position} if own or key != KEPT_AS_EXTRA else set()
+        settled = {position} if custom_field or key != KEPT_AS_EXTRA else set()
         return MemberColumnMapping(
             keys=tuple(keys),
             records_dues=self.records_dues,
-            own=custom_fields,
+            custom_columns=custom_fields,
             roles=roles,
             unsure=self.unsure - {position},
             asked=self.asked - settled,
@@ -128,7 +128,9 @@ class MemberColumnMapping:
     def get_extra_field_name(self, table: ParsedTable, position: int) -> str:
         """Return the unique name under which an unmapped column's cells are stored on the record."""
         return (
-            self.own.get(position) or _build_extra_titles(table.headers)[position] or get_column_title(table, position)
+            self.custom_columns.get(position)
+            or _build_extra_titles(table.headers)[position]
+            or get_column_title(table, position)
         )
 
 
@@ -221,7 +223,7 @@ def detect_other_parent_roles(
     for index, match in enumerate(matches):
         # Without a parent's column, an emergency contact would pass for the guardian.
         is_parent = not PARENT_WORDS.isdisjoint(split_header_words(headers[index]))
-        is_kept = mapping.keys[index] == KEPT_AS_EXTRA or index in mapping.own
+        is_kept = mapping.keys[index] == KEPT_AS_EXTRA or index in mapping.custom_columns
         if is_parent and is_kept and match.key in _GUARDIAN_ROLES:
             roles[index] = _GUARDIAN_ROLES[match.key]
     return roles
@@ -399,7 +401,9 @@ def _build_extra_titles(headers: tuple[str, ...]) -> list[str]:
 
 def describe_mapping(table: ParsedTable, mapping: MemberColumnMapping) -> list[tuple[str, str]]:
     """Return ``(column title, field title)`` for each column. The field title is empty for a skipped column."""
-    titles = {index: _(COLUMN_ROLE_LABELS[role]) for index, role in mapping.roles.items()} | dict(mapping.own)
+    titles = {index: _(COLUMN_ROLE_LABELS[role]) for index, role in mapping.roles.items()} | dict(
+        mapping.custom_columns
+    )
     return [
         (get_column_title(table, index), titles.get(index) or (BY_KEY[key].label if key in BY_KEY else ""))
         for index, key in enumerate(mapping.keys)

@@ -140,7 +140,7 @@ class DecidingColumns:
                 draft.reject(message.format(value=cell, column=self._table.headers[index]))
             elif key == "state":
                 draft.values["state"] = adapt_state_to_kind(draft.kind, State(choice))
-                draft.has_left = False
+                draft.is_state_inferred = False
             elif key == "accepts_image":
                 image_answer = ImageAnswer(
                     accepts=choice != REFUSES, question=self._table.headers[index], on=day, is_implied=is_implied
@@ -168,7 +168,7 @@ class DecidingColumns:
             draft.add_note(header, cell)
         elif not has_left_before:
             values["state"] = State.DECEASED
-            draft.has_left = False
+            draft.is_state_inferred = False
             values.pop("left_on", None)
             if day and not is_too_early:
                 values["left_on"] = values["state_since"] = day

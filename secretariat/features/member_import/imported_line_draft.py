@@ -30,24 +30,24 @@ def build_line_key(line: int, *, is_second: bool) -> int:
 class MemberImportDraft:
     """Hold one imported line.
 
-    ``values`` are by field key, ``kept`` holds text for the notes and ``reasons`` explains a rejection. ``done``
-    describes the handling of a line that is not a member of its own.
+    ``values`` are by field key, ``note_lines`` holds text for the notes and ``reasons`` explains a rejection.
+    ``handling`` says what is done with a line that is not a member of its own.
     """
 
     __slots__ = (
         "cells",
         "couple",
-        "done",
         "folded_name",
-        "has_left",
+        "handling",
         "is_ordered",
         "is_second",
-        "kept",
+        "is_state_inferred",
         "kind",
         "line",
         "match_key",
         "may_be_member",
         "name",
+        "note_lines",
         "reasons",
         "row",
         "section",
@@ -62,10 +62,10 @@ class MemberImportDraft:
 
         self.warnings: tuple[str, ...] = ()
         self.reasons: tuple[str, ...] = ()
-        self.kept: tuple[str, ...] = ()
-        self.done = self.section = self.name = self.folded_name = self.match_key = ""
+        self.note_lines: tuple[str, ...] = ()
+        self.handling = self.section = self.name = self.folded_name = self.match_key = ""
 
-        self.has_left = False
+        self.is_state_inferred = False
         """Whether the state was inferred, e.g. from a past leaving date; it then applies to new members only."""
         self.may_be_member = False
         """Whether the user can accept this rejected line as a member."""
@@ -102,8 +102,8 @@ class MemberImportDraft:
     def keep_in_notes(self, key: str, cell: str) -> None:
         """Keep a cell in the notes, under the title of its field."""
         note = _("{field}: {value}", field=BY_KEY[key].label, value=" ".join(cell.split()))
-        if note not in self.kept:
-            self.kept += (note,)
+        if note not in self.note_lines:
+            self.note_lines += (note,)
 
     def reject(self, reason: str) -> None:
         """Exclude the line from the import for the given reason."""
@@ -142,7 +142,7 @@ class MemberImportDraft:
         if state is None or "state" in self.values:
             return ""
         state = self.values["state"] = adapt_state_to_kind(self.kind, state)
-        self.has_left = True
+        self.is_state_inferred = True
         return _(STATE_LABELS[state])
 
     def swap_first_and_last_name(self) -> None:

@@ -398,13 +398,13 @@ class MemberImporter:
         cells = self._source.table.rows[draft.row].cells
         if is_refunded(self._orders.get_cell(cells, "status")):
             draft.reasons = (_("This line was refunded. It adds no member."),)
-            draft.done = _("Refunded")
+            draft.handling = _("Refunded")
         elif self._orders.is_gift_line(cells):
             draft.reasons = (_("This line is a gift, not a membership."),)
-            draft.done = _("Gift")
+            draft.handling = _("Gift")
         elif self._dues and self._dues.orders and self._dues.orders.is_erased(draft.name, cells):
             draft.reasons = (_("This line is about a person who was anonymised. It is not imported."),)
-            draft.done = _("Anonymised person, not imported")
+            draft.handling = _("Anonymised person, not imported")
 
     def _decide_split(self, draft: MemberImportDraft) -> bool:
         """Return whether to split a line that names two people, and propose it unless an earlier import did it."""
@@ -918,7 +918,7 @@ class MemberImporter:
         if self._is_opt_out:
             return None
 
-        taken = {*self._mapping.own, *(self._mapping.asked - roles.keys())}
+        taken = {*self._mapping.custom_columns, *(self._mapping.asked - roles.keys())}
         source = ListedDuesSource(
             table=table,
             keys=["" if position in taken else key for position, key in enumerate(self._mapping.keys)],
@@ -1278,9 +1278,9 @@ class MemberImporter:
             reasons=draft.reasons if doubt is None else (doubt.reason,),
             warnings=warnings,
             compare=partial(self._list_differences, index),
-            twin=self._add_evidence(draft, doubt.candidate) if doubt else None,
+            duplicate=self._add_evidence(draft, doubt.candidate) if doubt else None,
             choice=MemberImportAction.MERGE if prefers_file else self._resolve_action(index, doubt),
-            done=draft.done,
+            handling=draft.handling,
             needs_choice=doubt is not None and index not in self._matches.repeated and draft.key not in self._choices,
             is_held=prefers_file or bool(change and change.is_held and doubt is None),
             may_be_member=draft.may_be_member,

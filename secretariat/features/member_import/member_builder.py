@@ -182,8 +182,8 @@ def assemble_member_draft(
     if state := values.get("state"):
         values["state"] = adapt_state_to_kind(draft.kind, state)
 
-    if draft.kept:
-        notes = "\n".join(draft.kept)
+    if draft.note_lines:
+        notes = "\n".join(draft.note_lines)
         values["notes"] = f"{values['notes']}\n{notes}" if values.get("notes") else notes
     if draft.name in NO_NAMES and not draft.reasons:
         draft.reject(_("This line has no name. Add it in your list."))
@@ -232,7 +232,7 @@ def _apply_departure(draft: MemberImportDraft, left_on: date, today: date, endin
         draft.reject(_("The leaving date is before the joining date. Check both dates."))
     if left_on <= today and "state" not in draft.values:
         draft.values["state"] = ending
-        draft.has_left = True
+        draft.is_state_inferred = True
 
 
 def _combine_siren_and_nic(draft: MemberImportDraft) -> None:

@@ -440,7 +440,7 @@ def compare_with_member(
 
     _compare_appended_fields(change, values)
     _compare_headcount(change, values, today)
-    if not draft.has_left:
+    if not draft.is_state_inferred:
         _compare_state(change, values, today)
     elif stored["state"] not in (None, values["state"], *ENDED) and not values.get("left_on"):
         change.warnings.append(_format_state_warning(stored["state"], values["state"]))

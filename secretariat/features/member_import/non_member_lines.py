@@ -128,7 +128,7 @@ class ImportLineClassifier:
         if self._title and not draft.reasons:
             self.put_under_title(draft)
         self._is_below_total = self._has_multi_cell_rows and bool(draft.reasons) and (self._is_below_total or is_sum)
-        if draft.name or draft.done:
+        if draft.name or draft.handling:
             self._above = draft if draft.kind is PartyKind.ORGANISATION and not draft.reasons else None
 
     def _is_ordinary_member(self, draft: MemberImportDraft) -> bool:
@@ -144,7 +144,7 @@ class ImportLineClassifier:
         if not is_sum and _is_remark(draft, [cell for cell in cells if cell]):
             draft.reasons = (_("This line is a remark, not a member."),)
             draft.warnings = ()
-            draft.done = _("Title or total")
+            draft.handling = _("Title or total")
             draft.may_be_member = bool(draft.name)
         elif draft.name and (is_sum or self._is_title(draft)):
             self._reject_title_or_total(draft, written or draft.name, is_title=not is_sum)
@@ -183,7 +183,7 @@ class ImportLineClassifier:
 
         draft.reasons = (_("“{name}” is a title or a total, not a member.", name=text),)
         draft.warnings = ()
-        draft.done = _("Title or total")
+        draft.handling = _("Title or total")
         draft.may_be_member = is_title and bool(draft.name)
 
         is_surname = draft.kind is PartyKind.PERSON and text.istitle() and text.isalpha() and text[-1] not in "sx"
@@ -226,7 +226,7 @@ class ImportLineClassifier:
         self._title = ""
         draft.reasons = (_("This line holds headers, not a member."),)
         draft.warnings = ()
-        draft.done = _("Title or total")
+        draft.handling = _("Title or total")
 
 
 def _count_filled(cells: Sequence[str]) -> int:

@@ -94,8 +94,8 @@ def _reduce_to_answer(draft: MemberImportDraft, member: MemberIdentity, other_id
     draft.kind = member.kind
     draft.reasons = ()
     draft.warnings = ()
-    draft.has_left = False
-    draft.done = ""
+    draft.is_state_inferred = False
+    draft.handling = ""
     draft.set_name(member.name)
 
 
@@ -108,4 +108,4 @@ def _combine_answers(first: MemberImportDraft, draft: MemberImportDraft) -> None
     elif later.refuses:
         other_ids = {*earlier.other_party_ids, *later.other_party_ids}
         first.values[NEWSLETTER_KEY] = replace(earlier, other_party_ids=tuple(other_ids))
-    draft.done = _("Combined with line {line}", line=first.line)
+    draft.handling = _("Combined with line {line}", line=first.line)

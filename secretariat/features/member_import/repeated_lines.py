@@ -151,7 +151,7 @@ def merge_repeated_draft(first: MemberImportDraft, draft: MemberImportDraft) -> 
     if _has_later_state(draft, first):
         for key in ("state", *_STATE_DATE_KEYS):
             first_values.pop(key, None)
-        first.has_left = False
+        first.is_state_inferred = False
 
     new_extra = draft.values.get(KEPT_AS_EXTRA, {})
     first_extra = first_values.get(KEPT_AS_EXTRA, {})
@@ -176,7 +176,7 @@ def _has_later_state(draft: MemberImportDraft, first: MemberImportDraft) -> bool
     """Return whether a line's state replaces that of an earlier line: by their dates, or else by their order."""
     state = draft.values.get("state")
     first_state = first.values.get("state")
-    if not state or draft.has_left or first_state in (None, state, State.DECEASED):
+    if not state or draft.is_state_inferred or first_state in (None, state, State.DECEASED):
         return False
 
     day = _get_state_date(draft)
@@ -330,4 +330,4 @@ def _merge_contact_line(first: MemberImportDraft, draft: MemberImportDraft) -> N
         if key not in _PER_CONTACT_KEYS:
             first_values.setdefault(key, value)
     draft.add_warning(_("Another contact of “{name}” (line {line}).", name=first.name, line=first.line))
-    draft.done = _("Contact added")
+    draft.handling = _("Contact added")

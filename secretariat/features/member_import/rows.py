@@ -270,8 +270,8 @@ class ImportDuplicateCandidate:
 class ImportLine:
     """Describe the effect of one line of the file. ``reasons`` and ``warnings`` are translated sentences.
 
-    ``choice`` is the action, asked of the user only for possible duplicates. ``done`` describes the handling of a line
-    that is not a member of its own. ``compare`` computes the differences lazily, since few are viewed.
+    ``choice`` is the action, asked of the user only for possible duplicates. ``handling`` says what is done with a
+    line that is not a member of its own. ``compare`` computes the differences lazily, since few are viewed.
     """
 
     line: int
@@ -281,9 +281,9 @@ class ImportLine:
     reasons: tuple[str, ...] = ()
     warnings: tuple[str, ...] = ()
     compare: Callable[[], Sequence[Difference]] = tuple
-    twin: ImportDuplicateCandidate | None = None
+    duplicate: ImportDuplicateCandidate | None = None
     choice: MemberImportAction = MemberImportAction.CREATE
-    done: str = ""
+    handling: str = ""
     needs_choice: bool = False
     """Whether the line is a possible duplicate on which the user has not decided yet."""
     is_held: bool = False
@@ -409,7 +409,7 @@ class ImportReport:
             return count
 
         for line in self.lines:
-            is_rejected = line.status is LineStatus.REFUSED and not line.done
+            is_rejected = line.status is LineStatus.REFUSED and not line.handling
             if is_rejected or (line.needs_choice and not line.is_written):
                 count += 1
         return count
@@ -422,7 +422,7 @@ class ImportReport:
         """
         headers = (_("Line"), _("Name"), _("Town"), _("Status"), _("Detail"))
         rows = [
-            (line.line, line.name, line.place, line.done or _(STATUS_LABELS[line.status]), line.summary)
+            (line.line, line.name, line.place, line.handling or _(STATUS_LABELS[line.status]), line.summary)
             for line in for_document(self.lines)
         ]
         write_table(target, headers, rows, title=_("Import"))

@@ -44,7 +44,7 @@ def build_vcard_table(cards: Sequence[VCard], *, has_only_persons: bool = False)
     for rank, card in enumerate(cards, start=1):
         line = rank
         if card.organization:
-            organisation = (name_key(card.organization), dict(card.own).get("number"))
+            organisation = (name_key(card.organization), dict(card.custom_values).get("number"))
             line = organisation_lines.setdefault(organisation, rank)
         groups.setdefault(line, []).append(card)
     lines = {line: extract_vcard_cells(group) for line, group in groups.items()}
@@ -70,7 +70,7 @@ def build_vcard_table(cards: Sequence[VCard], *, has_only_persons: bool = False)
 
 
 def _drop_relative_details(card: VCard) -> VCard:
-    exported = dict(card.own)
+    exported = dict(card.custom_values)
     return replace(
         card,
         emails=tuple(email for email in card.emails if email.value != exported.get(RELATIVE_EMAIL_KEY)),
@@ -119,7 +119,7 @@ def extract_vcard_cells(cards: Sequence[VCard]) -> dict[str, str]:
         for person in people[MAX_CONTACTS:]
     ]
     values["notes"] = "\n".join(filter(None, (values["notes"], *others)))
-    return values | {key: text for vcard in cards for key, text in vcard.own}
+    return values | {key: text for vcard in cards for key, text in vcard.custom_values}
 
 
 def _extract_person_cells(card: VCard) -> dict[str, str]:

@@ -413,17 +413,22 @@ def _build_full_vcards(member: ExistingMember, keys: Sequence[str]) -> list[VCar
     texts = {key: str(value) for key, value in record.items() if value is not None}
 
     number = (("number", texts["number"]),) if "number" in texts else ()
-    return [replace(first, own=tuple(texts.items())), *(replace(card, own=number) for card in others)]
+    return [
+        replace(first, custom_values=tuple(texts.items())),
+        *(replace(card, custom_values=number) for card in others),
+    ]
 
 
 def _add_family_contact(card: VCard, contact: FamilyContact) -> VCard:
     """Put a relative's e-mail address and phone first on a card, marked so that an import leaves them out."""
     if contact.email and all(email.value != contact.email for email in card.emails):
         emails = _build_contact_points(contact.email, "HOME") + card.emails
-        card = replace(card, emails=emails, own=(*card.own, (RELATIVE_EMAIL_KEY, contact.email)))
+        card = replace(card, emails=emails, custom_values=(*card.custom_values, (RELATIVE_EMAIL_KEY, contact.email)))
     if contact.phone and all(phone.value != contact.phone for phone in card.telephones):
         phones = _build_contact_points(contact.phone, "HOME") + card.telephones
-        card = replace(card, telephones=phones, own=(*card.own, (RELATIVE_PHONE_KEY, contact.phone)))
+        card = replace(
+            card, telephones=phones, custom_values=(*card.custom_values, (RELATIVE_PHONE_KEY, contact.phone))
+        )
     return card
 
 

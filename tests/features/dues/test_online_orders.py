@@ -387,7 +387,7 @@ def test_payment_matched_before_its_members_list_is_not_announced_again(club: Cl
     assert "liste des adhérents" in club.import_payments(order)
     accept_first_proposals(club.app, *club.bank.unmatched_lines())
     report = club.import_members(order, FAMILY._replace(status="Remboursé"))
-    assert (report.payments.count, report.lines[1].done) == (0, "Remboursé")
+    assert (report.payments.count, report.lines[1].handling) == (0, "Remboursé")
 
 
 @pytest.mark.parametrize("is_locked", [False, True])

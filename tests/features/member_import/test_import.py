@@ -237,8 +237,8 @@ def test_a_doubtful_line_is_created_merged_or_left_out(app: Application, tmp_pat
     source = app.imports.read_source(csv_file(tmp_path / "b.csv", rows))
     line = app.imports.preview(source).lines[0]
     assert (line.status, line.choice) == (LineStatus.DOUBTFUL, MemberImportAction.CREATE)
-    assert line.twin is not None
-    assert line.twin.name == "Menuiserie Océane"
+    assert line.duplicate is not None
+    assert line.duplicate.name == "Menuiserie Océane"
     skipped = app.imports.preview(source, choices={2: MemberImportAction.SKIP})
     assert (skipped.to_create, skipped.to_change) == (0, 0)
     app.imports.run(ImportMembers(source=source, mapping=source.mapping, choices={2: MemberImportAction.MERGE}))

@@ -176,7 +176,7 @@ def test_an_e_mail_or_telephone_shared_with_another_member_is_doubted(app: Appli
     )
     report = _import(app, tmp_path / "b.csv", rows)
     assert counts(report) == {"doubtful": 2, "new": 1}
-    assert all(line.twin and line.twin.name == "Les Roseaux" for line in report.lines[:2])
+    assert all(line.duplicate and line.duplicate.name == "Les Roseaux" for line in report.lines[:2])
 
 
 def test_a_household_may_share_one_e_mail(app: Application, tmp_path: Path) -> None:
@@ -313,4 +313,4 @@ def test_a_list_without_postcodes_finds_twins_by_their_town(app: Application, tm
     )
     second = csv_file(tmp_path / "b.csv", (("Société", "Ville"), ("ABEILLE ET FILS", "Poitiers")))
     (line,) = app.imports.import_file(second, dry_run=True).lines
-    assert line.twin is not None
+    assert line.duplicate is not None

@@ -275,7 +275,7 @@ def test_titles_speak_of_the_lines_below_them_and_totals_of_nobody(office: Offic
         ";Reste à encaisser;;;;30",
     )
     assert names(office.app) == ["Hugo Garcia", "Inès Garcia", "Denis Moreau"]
-    assert all(line.done for line in report.lines if line.reasons)
+    assert all(line.handling for line in report.lines if line.reasons)
     assert "ADULTES" in report.lines[0].reasons[1]
     assert "section" in report.lines[0].reasons[1]
     hugo = office["Hugo Garcia"]
@@ -294,7 +294,7 @@ def test_what_stands_for_nothing_or_for_a_sum_names_nobody(office: Office) -> No
         "3;Particulier;Leroy;Anne;;;;",
         "4;Alpha;;;;;;b@example.org",
     )
-    assert [bool(line.done) for line in report.lines] == [False, True, False, False, False]
+    assert [bool(line.handling) for line in report.lines] == [False, True, False, False, False]
     assert {office[name].kind for name in ("Karim Benali", "Anne Leroy")} == {PartyKind.PERSON}
     alpha = office["Alpha SAS"]
     assert (alpha.contacts[0].last_name, alpha.street, alpha.postcode, alpha.country) == ("Roux", "", "1003", "CH")
@@ -319,7 +319,7 @@ def test_numbers_that_only_count_the_lines_move_nobody(office: Office) -> None:
 def test_of_a_line_under_anothers_number_its_namesake_is_offered(office: Office) -> None:
     office.take("N°;Société;Ville", "1;Alpha;Pau", "2;Brume;Pau", "3;Dune;Pau")
     report = office.take("N°;Société;Ville", "1;Brume;Pau", "3;Dune;Pau", choices={2: MemberImportAction.SKIP})
-    assert getattr(report.lines[0].twin, "name", "") == "Brume"
+    assert getattr(report.lines[0].duplicate, "name", "") == "Brume"
 
 
 def test_firms_named_from_memory_are_asked_about_unless_they_are_elsewhere(office: Office) -> None:

@@ -256,7 +256,7 @@ class ImportColumnsStep(QWidget):
 
         if position in self._mapping.roles:
             return _KEYS_BY_ROLE[self._mapping.roles[position]]
-        if position in self._found_roles and position not in self._mapping.own:
+        if position in self._found_roles and position not in self._mapping.custom_columns:
             return _KEYS_BY_ROLE[self._found_roles[position]]
 
         title = normalize(self._mapping.get_extra_field_name(self._source.table, position))

@@ -98,7 +98,7 @@ class ImportLineOption(NamedTuple):
 
 def iter_line_options(line: ImportLine) -> Iterator[ImportLineOption]:
     """Yield the ways to handle an imported line, likeliest first. Keys 1, 2 and 3 follow this order."""
-    duplicate = line.twin
+    duplicate = line.duplicate
     skip = ImportLineOption(MemberImportAction.SKIP, _("Skip this line"))
     somebody_else = ImportLineOption(MemberImportAction.CREATE, _("Somebody else"), _("A new record will be created"))
 
@@ -208,13 +208,13 @@ class ImportLinePanel(Panel):
 
         name = line.name or _("Line {line}", line=line.line)
         title = _("Who is {name}?", name=name) if line.needs_choice else name
-        self._show_heading(title, line.place if line.twin is None else " ".join(line.reasons))
+        self._show_heading(title, line.place if line.duplicate is None else " ".join(line.reasons))
         reasons = " ".join(line.reasons) if line.status is LineStatus.REFUSED else ""
-        self.reason.set_result("neutral" if line.done else "bad", reasons)
+        self.reason.set_result("neutral" if line.handling else "bad", reasons)
         self._show_options(line)
 
         for text in line.warnings:
-            self._add_detail(_("Detail") if line.done else _("To check"), text)
+            self._add_detail(_("Detail") if line.handling else _("To check"), text)
         differences = line.compare() if line.needs_choice else line.differences
         for difference in differences:
             before = _("before: {value}", value=difference.before) if difference.before else ""
@@ -231,7 +231,9 @@ class ImportLinePanel(Panel):
         self.choices = [item.choice for item in options]
         for key, (card, option) in enumerate(zip(self.cards, options, strict=False), start=1):
             assert line is not None
-            card.show_option(option, key, is_member=option.choice is MemberImportAction.MERGE and line.twin is not None)
+            card.show_option(
+                option, key, is_member=option.choice is MemberImportAction.MERGE and line.duplicate is not None
+            )
             card.setChecked(line.choice is option.choice and not line.needs_choice and not line.may_be_member)
         for index, card in enumerate(self.cards):
             card.setVisible(index < len(options))
@@ -300,7 +302,7 @@ def _format_detail(line: ImportLine) -> str:
 
 def _get_chip_key(line: ImportLine) -> str:
     """Return the key of a line's filter chip. Headings and totals do not count as rejected."""
-    if line.done and line.status in (LineStatus.REFUSED, LineStatus.UNCHANGED):
+    if line.handling and line.status in (LineStatus.REFUSED, LineStatus.UNCHANGED):
         return _NON_MEMBER_CHIP
     return str(line.status)
 
@@ -312,8 +314,8 @@ def _get_group_heading(row: ImportReviewRow) -> tuple[int, str]:
         return 0, _("To decide")
     if _get_chip_key(line) == LineStatus.REFUSED:
         return 1, _("To correct in your file")
-    is_named = line.may_be_member and bool(line.done)  # a heading in capitals, or a firm with only a name
-    if is_named or line.is_held or (line.warnings and not line.done):
+    is_named = line.may_be_member and bool(line.handling)  # a heading in capitals, or a firm with only a name
+    if is_named or line.is_held or (line.warnings and not line.handling):
         return 2, _("To check")
     if line.status is LineStatus.CHANGED:
         return 3, _("Changed")
@@ -328,8 +330,8 @@ def format_line_outcome(line: ImportLine) -> str:
     """Return the label of what the import will do with a line, given the user's choice."""
     if line.needs_choice:
         return _("To be chosen")
-    if line.done or line.choice is MemberImportAction.SKIP:
-        return line.done or _("Line skipped")
+    if line.handling or line.choice is MemberImportAction.SKIP:
+        return line.handling or _("Line skipped")
     if line.status is LineStatus.DOUBTFUL:
         return _("To be created") if line.choice is MemberImportAction.CREATE else _("To be merged")
     return {
@@ -349,7 +351,7 @@ def _get_pill_style(line: ImportLine) -> _PillStyle:
         }
         return _PILL_STYLES[chosen[line.choice]]
 
-    is_skipped = line.done or (line.choice is MemberImportAction.SKIP and line.status is not LineStatus.DOUBTFUL)
+    is_skipped = line.handling or (line.choice is MemberImportAction.SKIP and line.status is not LineStatus.DOUBTFUL)
     if line.warnings and line.is_written and not is_skipped:
         return _PillStyle("warn", "part")
     return _PILL_STYLES[LineStatus.UNCHANGED if is_skipped else line.status]
@@ -623,7 +625,7 @@ class ImportReviewStep(QWidget):
     def count_lines_to_check(self) -> int:
         """Count the lines that are rejected, doubtful or have a warning."""
         lines = self.report.lines if self.report is not None else ()
-        return sum(1 for line in lines if not line.done and (line.reasons or line.warnings))
+        return sum(1 for line in lines if not line.handling and (line.reasons or line.warnings))
 
     @property
     def needs_dues_answer(self) -> bool:

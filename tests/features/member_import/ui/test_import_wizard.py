@@ -407,7 +407,7 @@ def test_a_second_contact_is_added_and_leaves_nothing_to_check(
     wizard.check_lines()
     context.runner.wait_idle()
     review = wizard.review_step
-    assert review.model.rows[1].line.done == "Contact ajouté"
+    assert review.model.rows[1].line.handling == "Contact ajouté"
     assert review.chips.chip("unchanged").isHidden()
     assert wizard.save.isHidden()
     wizard.reject()
@@ -571,7 +571,7 @@ def test_a_column_fills_a_field_of_the_association_that_is_there_or_is_made(
     assert app.overview.rows()[0].extra == {"Taille du maillot": "M", "Stand": "B12"}
     assert [field.title for field in app.members.extra_fields()][-2:] == ["Taille du maillot", "Stand"]
     later = app.imports.read_source(csv_file(tmp_path / "b.csv", (rows[0], ("Les Aulnes", "L", "C3"))))
-    assert later.mapping.own == {1: "Taille du maillot"}
+    assert later.mapping.custom_columns == {1: "Taille du maillot"}
     app.undo()
     assert [field.title for field in app.members.extra_fields()][-1] == "Taille du maillot"
 
