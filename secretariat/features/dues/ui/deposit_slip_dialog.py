@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from datetime import date, timedelta
-from typing import Any
+from typing import Any, NamedTuple
 
 from PySide6.QtCore import QSize, Signal
 from PySide6.QtWidgets import QWidget
@@ -24,6 +24,12 @@ from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _LONGEST_USUAL_WAIT = timedelta(days=60)  # older cheques were probably deposited long before they were entered
+
+
+class _SlipRequest(NamedTuple):
+    payment_ids: tuple[int, ...]
+    account_id: int | None
+    deposited_on: date
 
 
 class DepositSlipDialog(ModalDialog, FormFrame):
@@ -61,6 +67,7 @@ class DepositSlipDialog(ModalDialog, FormFrame):
             self.form.add("account_id", _("Bank"), self.bank, 6)
         fill_layout(self.body, self.form, self.summary, self.problems, None)
         self.save_button = self.add_form_buttons(_("Make the slip"), on=self.submit, is_default=True)
+
         self.form.changed.connect(self._update_summary)
         self._update_summary()
         self.form.focus("deposited_on")
@@ -85,13 +92,11 @@ class DepositSlipDialog(ModalDialog, FormFrame):
             )
         self.summary.setText("\n".join(lines))
 
-    def _create(self, arguments: tuple[tuple[int, ...], int | None, date]) -> None:
+    def _create(self, request: _SlipRequest) -> None:
         dues = self._context.opened.dues
-        self.execute_command(
-            self._context, arguments, lambda chosen: dues.create_deposit_slip(*chosen), self._on_created
-        )
+        self.execute_command(self._context, request, lambda chosen: dues.create_deposit_slip(*chosen), self._on_created)
 
-    def _read(self, values: Mapping[str, Any]) -> tuple[tuple[int, ...], int | None, date]:
+    def _read(self, values: Mapping[str, Any]) -> _SlipRequest:
         if not (cheques := self._list_cheques()):
             first = min(cheque.deposit_from or cheque.paid_on for cheque in self._cheques)
             error = UserError(
@@ -99,7 +104,7 @@ class DepositSlipDialog(ModalDialog, FormFrame):
                 date=format_short_date(first),
             )
             raise ValidationError({"deposited_on": error})
-        return tuple(cheque.id for cheque in cheques), values.get("account_id"), values["deposited_on"]
+        return _SlipRequest(tuple(cheque.id for cheque in cheques), values.get("account_id"), values["deposited_on"])
 
     def _on_created(self, deposit_slip: DepositSlipRow) -> None:
         self.accept()

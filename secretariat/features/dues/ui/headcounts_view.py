@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
+from datetime import date
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from PySide6.QtCore import QEvent, QObject, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QKeySequence, QResizeEvent, QShortcut
@@ -70,17 +71,30 @@ from secretariat.ui.widgets.validated_form_grid import FormWidget
 if TYPE_CHECKING:
     from secretariat.importing.proposal import ColumnProposal
 
-_OUTCOME_STYLES: Mapping[HeadcountOutcome, tuple[Tone, str]] = {
-    HeadcountOutcome.UNKNOWN: ("bad", "act"),
-    HeadcountOutcome.AMEND: ("info", "wait"),
-    HeadcountOutcome.COMPLEMENT: ("warn", "part"),
-    HeadcountOutcome.CREDIT: ("warn", "part"),
-    HeadcountOutcome.INVOICED: ("plum", "act"),
-    HeadcountOutcome.BY_HAND: ("plum", "act"),
-    HeadcountOutcome.CORRECTED: ("ok", "done"),
-    HeadcountOutcome.SAME: ("ok", "done"),
+
+class _OutcomeStyle(NamedTuple):
+    tone: Tone
+    sign: str
+
+
+class _CorrectionStep(NamedTuple):
+    icon: str
+    tone: Tone
+    title: str
+    detail: str
+
+
+_OUTCOME_STYLES = {
+    HeadcountOutcome.UNKNOWN: _OutcomeStyle("bad", "act"),
+    HeadcountOutcome.AMEND: _OutcomeStyle("info", "wait"),
+    HeadcountOutcome.COMPLEMENT: _OutcomeStyle("warn", "part"),
+    HeadcountOutcome.CREDIT: _OutcomeStyle("warn", "part"),
+    HeadcountOutcome.INVOICED: _OutcomeStyle("plum", "act"),
+    HeadcountOutcome.BY_HAND: _OutcomeStyle("plum", "act"),
+    HeadcountOutcome.CORRECTED: _OutcomeStyle("ok", "done"),
+    HeadcountOutcome.SAME: _OutcomeStyle("ok", "done"),
 }
-_DEFAULT_STYLE: tuple[Tone, str] = ("neutral", "none")
+_DEFAULT_STYLE = _OutcomeStyle("neutral", "none")
 
 
 def format_headcount_effect(row: DueHeadcountRow | None, currency: str) -> str:
@@ -163,8 +177,8 @@ def build_headcount_columns(context: DuesColumnContext) -> tuple[TableColumn, ..
             text=lambda row: _(row.outcome.label),
             width=150,
             kind="pill",
-            tone=lambda row: _OUTCOME_STYLES.get(row.outcome, _DEFAULT_STYLE)[0],
-            sign=lambda row: _OUTCOME_STYLES.get(row.outcome, _DEFAULT_STYLE)[1],
+            tone=lambda row: _OUTCOME_STYLES.get(row.outcome, _DEFAULT_STYLE).tone,
+            sign=lambda row: _OUTCOME_STYLES.get(row.outcome, _DEFAULT_STYLE).sign,
             sort=lambda row: list(HeadcountOutcome).index(row.outcome),
         ),
     )
@@ -188,6 +202,7 @@ class HeadcountEntryForm(CardPanel):
         self.member = build_payer_picker()
         self.count = build_headcount_edit()
         self.form = FormWidget()
+
         self.form.add(
             "party_id",
             _("Member"),
@@ -205,6 +220,7 @@ class HeadcountEntryForm(CardPanel):
             check=self._get_count_hint,
             missing=_("Enter a whole number of employees, for example 38."),
         )
+
         self.note = button(_("Save the headcount"), "primary", icon="check", on=self.submit)
         self.effect_label = label("", "small", wrap=True)
         side = wrap_layout(
@@ -212,6 +228,7 @@ class HeadcountEntryForm(CardPanel):
         )
         side.setFixedWidth(_SIDE_WIDTH)
         self.add(row((self.form, 1), side, spacing=12))
+
         self.member.installEventFilter(self)
         self.member.value_changed.connect(self._on_member_changed)
         self.count.value_changed.connect(self._update_hints)
@@ -234,7 +251,7 @@ class HeadcountEntryForm(CardPanel):
             self._imported_line = chosen
             self.member.set_value(None)
             self.form.focus("party_id")
-            self.member.insert(chosen.name.partition(" · ")[0])
+            self.member.insert(chosen.name.partition(" · ")[0])  # an invalid headcount may follow the name
             self.member.selectAll()
         else:
             self._imported_line = None
@@ -271,6 +288,7 @@ class HeadcountEntryForm(CardPanel):
         previous = self._get_previous_count()
         if entry is None or self._detail is None:
             return None
+
         if previous is not None and self._to_confirm is not None and self._to_confirm.counts == {entry.id: count}:
             return "warning", ngettext(
                 "The headcount would go from {count} to {typed}. Check this number.",
@@ -290,11 +308,13 @@ class HeadcountEntryForm(CardPanel):
         """Update the hints; errors appear only when a field loses focus."""
         entry = self._get_member_row()
         count = self.count.value()
+
         for key, field in self.form.fields.items():
             if self.form.value(key) is None:
                 field.set_state("")
             else:
                 self.form.validate(key)
+
         effect = ""
         if self._detail is not None and count is not None and self.member.known_value() is not None:
             effect = format_headcount_effect(
@@ -310,6 +330,7 @@ class HeadcountEntryForm(CardPanel):
         if not self.member.text() and not self.count.text():
             self.form.focus("party_id")
             return
+
         command = build_command_from_form(
             self.form,
             lambda values: RecordHeadcounts(counts={values["party_id"]: values["count"]}),
@@ -317,6 +338,7 @@ class HeadcountEntryForm(CardPanel):
         )
         if command is None:
             return
+
         entered = self.form.values()
         previous = self._get_previous_count()
         line = self._imported_line
@@ -325,6 +347,7 @@ class HeadcountEntryForm(CardPanel):
             self.form.validate("count")
             self.form.focus("count")
             return
+
         self._to_confirm = self._imported_line = None
         self.form.set_values(dict.fromkeys(entered))
         self.form.focus("party_id")
@@ -346,7 +369,7 @@ class HeadcountEntryForm(CardPanel):
         )
 
 
-WIDTH = 364
+_PANEL_WIDTH = 364
 
 
 def format_correct_calls_label(count: int) -> str:
@@ -364,14 +387,16 @@ class DuesAdjustmentPreviewPanel(SidePanel):
     letters_requested = Signal()
 
     def __init__(self, *, has_invoices: bool) -> None:
-        super().__init__(WIDTH)
+        super().__init__(_PANEL_WIDTH)
         self._has_invoices = has_invoices
+
         self.title = label("", "sub")
         self.figure = label("", "hero")
         self.shares = label("", "small", wrap=True)
         self.close_button = icon_button("x", _("Close the panel"), on=self.closed.emit, key="Esc")
         self.set_head(4, self.title, None, self.close_button, can_close=False)
         self.head.setContentsMargins(12, 12, 12, 0)
+
         self._called = label("", "muted")
         self.before = label("", "muted")
         self.after = label("", "strong")
@@ -380,6 +405,7 @@ class DuesAdjustmentPreviewPanel(SidePanel):
         self.with_letter = QCheckBox()
         self.with_letter.setChecked(True)
         self.letters = button(_("Write"), icon="mail", on=self.letters_requested.emit, needs=Permission.MONEY)
+
         top = SidePanelSection()
         sums = SidePanelSection()
         steps = SidePanelSection()
@@ -390,6 +416,7 @@ class DuesAdjustmentPreviewPanel(SidePanel):
         for section in (top, sums, steps):
             self.add_section(section)
         self.body.add(None)
+
         self.correct = button(
             format_correct_calls_label(0),
             "primary",
@@ -405,75 +432,90 @@ class DuesAdjustmentPreviewPanel(SidePanel):
     def show_detail(self, headcounts: HeadcountDetail) -> None:
         """Show the totals and kinds of the pending corrections; there must be a campaign."""
         assert headcounts.campaign is not None
-        rows = headcounts.to_correct
+        season_label = headcounts.campaign.label
         code = headcounts.currency
-        count = len(rows)
-        change = sum((entry.change for entry in rows), ZERO)
-        more = sum(entry.change > 0 for entry in rows)
-        fewer = sum(entry.change < 0 for entry in rows)
-        title = ngettext("{count} changes bracket", "{count} change bracket", count)
-        if count != sum(bool(entry.change) for entry in headcounts.rows):  # the list also counts corrected calls
-            title = ngettext("{count} due to correct", "{count} dues to correct", count)
-        self.title.setText(title if count else format_correct_calls_label(0))
+        count = len(headcounts.to_correct)
+        change = sum((entry.change for entry in headcounts.to_correct), ZERO)
+
+        self.title.setText(_format_panel_title(headcounts))
         self.figure.setText(format_signed_money(change, code))
         self.figure.setVisible(bool(count))
-        shares = (
-            ngettext("{count} will pay more", "{count} will pay more", more) if more else "",
-            ngettext("{count} will pay less", "{count} will pay less", fewer) if fewer else "",
-        )
-        over = _(
-            "The year {year} is over. The headcounts will be used for the next dues.", year=headcounts.campaign.label
-        )
-        if not headcounts.is_open:
-            self.shares.setText(over)
-        elif count:
-            self.shares.setText(", ".join(filter(None, shares)))
+        if headcounts.is_open:
+            self.shares.setText(_describe_changes(headcounts.to_correct))
         else:
-            self.shares.setText(_("Dues that change bracket will appear here."))
-        self._called.setText(_("Requested for {year}", year=headcounts.campaign.label))
+            self.shares.setText(
+                _("The year {year} is over. The headcounts will be used for the next dues.", year=season_label)
+            )
+
+        self._called.setText(_("Requested for {year}", year=season_label))
         self.before.setText(format_money(headcounts.called, code))
         self.after.setText(format_money(headcounts.called + change, code))
-        clear_layout(self._steps)
-        for icon, tone, title, detail in _iter_steps(headcounts.rows, code, self._has_invoices):
-            texts = column(label(title, "medium", wrap=True), label(detail, "small", wrap=True), spacing=1)
-            self._steps.addWidget(wrap_layout(row(IconTile(icon, tone, 32), (texts, 1), spacing=10)))
-        show_added_widgets(self._steps)
-        self._steps_title.setVisible(bool(self._steps.count()))
+        self._show_steps(headcounts)
+
         letter = ngettext("Prepare a letter to the member", "Prepare a letter to the {count} members", count)
         self.with_letter.setText(letter)
         for widget in (self._after, self.with_letter):
             widget.setVisible(bool(count))
+
         corrected_count = sum(entry.outcome is HeadcountOutcome.CORRECTED for entry in headcounts.rows)
         self.letters.setText(ngettext("Notify the member", "Notify the {count} members", corrected_count))
         self.letters.setVisible(bool(corrected_count) and not count)
         self.correct.setText(format_correct_calls_label(count))
         self.correct.setEnabled(bool(count))
 
+    def _show_steps(self, headcounts: HeadcountDetail) -> None:
+        clear_layout(self._steps)
+        for step in _iter_steps(headcounts.rows, headcounts.currency, self._has_invoices):
+            texts = column(label(step.title, "medium", wrap=True), label(step.detail, "small", wrap=True), spacing=1)
+            self._steps.addWidget(wrap_layout(row(IconTile(step.icon, step.tone, 32), (texts, 1), spacing=10)))
+        show_added_widgets(self._steps)
+        self._steps_title.setVisible(bool(self._steps.count()))
 
-def _iter_steps(
-    rows: Sequence[DueHeadcountRow], currency: str, has_invoices: bool
-) -> Iterator[tuple[str, Tone, str, str]]:
-    """Yield (icon, tone, title, detail) for each kind of correction or exclusion among the rows."""
+
+def _format_panel_title(headcounts: HeadcountDetail) -> str:
+    count = len(headcounts.to_correct)
+    if not count:
+        return format_correct_calls_label(0)
+    if count != sum(bool(entry.change) for entry in headcounts.rows):  # the list also counts corrected calls
+        return ngettext("{count} due to correct", "{count} dues to correct", count)
+    return ngettext("{count} changes bracket", "{count} change bracket", count)
+
+
+def _describe_changes(to_correct: Sequence[DueHeadcountRow]) -> str:
+    """Say how many members will pay more, and how many less."""
+    if not to_correct:
+        return _("Dues that change bracket will appear here.")
+
+    parts = []
+    if raised_count := sum(entry.change > 0 for entry in to_correct):
+        parts.append(ngettext("{count} will pay more", "{count} will pay more", raised_count))
+    if lowered_count := sum(entry.change < 0 for entry in to_correct):
+        parts.append(ngettext("{count} will pay less", "{count} will pay less", lowered_count))
+    return ", ".join(parts)
+
+
+def _iter_steps(rows: Sequence[DueHeadcountRow], currency: str, has_invoices: bool) -> Iterator[_CorrectionStep]:
+    """Yield a step for each kind of correction or exclusion among the rows."""
 
     def with_outcome(outcome: HeadcountOutcome) -> list[DueHeadcountRow]:
         return [entry for entry in rows if entry.outcome is outcome]
 
     if count := len(with_outcome(HeadcountOutcome.AMEND)):
         title = ngettext("{count} due not paid yet", "{count} dues not paid yet", count)
-        yield "edit", "info", title, _("Amount corrected, same reference")
+        yield _CorrectionStep("edit", "info", title, _("Amount corrected, same reference"))
+
     if paid := with_outcome(HeadcountOutcome.COMPLEMENT):
         amount = format_money(sum((entry.change for entry in paid), ZERO), currency)
         title = ngettext("{count} already paid, fully or partly", "{count} already paid, fully or partly", len(paid))
-        yield "plus", "warn", title, _("Extra to pay, with at least 30 days' notice: {amount} in all", amount=amount)
-    if over := with_outcome(HeadcountOutcome.CREDIT):
-        excess = sum((entry.basis.paid - (entry.price or ZERO) for entry in over if entry.basis), ZERO)
-        title = ngettext("{count} has paid too much", "{count} have paid too much", len(over))
-        yield (
-            "minus",
-            "warn",
-            title,
-            _("{amount} kept as credit for the next dues", amount=format_money(excess, currency)),
-        )
+        detail = _("Extra to pay, with at least 30 days' notice: {amount} in all", amount=amount)
+        yield _CorrectionStep("plus", "warn", title, detail)
+
+    if overpaid := with_outcome(HeadcountOutcome.CREDIT):
+        excess = sum((entry.basis.paid - (entry.price or ZERO) for entry in overpaid if entry.basis), ZERO)
+        title = ngettext("{count} has paid too much", "{count} have paid too much", len(overpaid))
+        detail = _("{amount} kept as credit for the next dues", amount=format_money(excess, currency))
+        yield _CorrectionStep("minus", "warn", title, detail)
+
     if count := len(with_outcome(HeadcountOutcome.INVOICED)):
         title = ngettext(
             "{count} invoiced due will not be corrected", "{count} invoiced dues will not be corrected", count
@@ -482,14 +524,17 @@ def _iter_steps(
             remedy = _("First cancel the invoice with a credit note (right-click the due)")
         else:
             remedy = _("To cancel an invoice, switch on “Invoices” in Settings › Features")
-        yield "file", "plum", title, remedy
+        yield _CorrectionStep("file", "plum", title, remedy)
+
     if count := len(with_outcome(HeadcountOutcome.BY_HAND)):
         title = ngettext(
             "{count} due changed by hand will not be corrected",
             "{count} dues changed by hand will not be corrected",
             count,
         )
-        yield "note", "plum", title, _("To correct it anyway, right-click and choose “Correct the due”")
+        yield _CorrectionStep(
+            "note", "plum", title, _("To correct it anyway, right-click and choose “Correct the due”")
+        )
 
 
 _SPREADSHEET_PATTERNS = "*.csv *.tsv *.txt *.xlsx *.xls *.ods"
@@ -505,6 +550,7 @@ class HeadcountsView(QWidget):
         self._headcounts: HeadcountDetail | None = None
         self._unmatched: tuple[DueHeadcountRow, ...] = ()
         self.column_context = DuesColumnContext()
+
         self.entry = HeadcountEntryForm(context)
         self.panel = DuesAdjustmentPreviewPanel(has_invoices="invoices" in context.features)
         self.list = FilteredListCard(
@@ -520,9 +566,11 @@ class HeadcountsView(QWidget):
             name=_("Headcounts"),
             nothing=_("Nobody matches this filter"),
         )
+
         self._empty = EmptyState("people", "")
         self._split = ListWithSidePanel(self._make_card(), self.entry, self.list, empty=self._empty, record=self.panel)
         self.setLayout(column(self._split, spacing=0))
+
         self._connect()
         self.list.select_filter("all")
         restrict(Permission.COMMON, self.entry)
@@ -539,6 +587,7 @@ class HeadcountsView(QWidget):
             pgettext("headcounts", "Ask"), icon="send", on=lambda: go(RequestHeadcountsRoute()), needs=Permission.MONEY
         )
         self.review = button("", on=self._open_review_panel)
+
         self.bar = StackBar(thickness=8)
         self.legend = Legend()
         heading = column(self.title, self.detail, spacing=2)
@@ -557,6 +606,7 @@ class HeadcountsView(QWidget):
         self.list.shown_changed.connect(
             lambda: self.list.footer.set_texts(*self._format_totals(self.list.model.shown_rows()))
         )
+
         self.entry.recognised.connect(self._remove_unmatched)
         self.panel.correct_requested.connect(
             lambda: self.correct_calls(self._headcounts.to_correct if self._headcounts else ())
@@ -572,13 +622,15 @@ class HeadcountsView(QWidget):
         for widget in (self.detail, self.bar, self.legend, self.list.footer):
             widget.setVisible(not is_low)
         set_prop(self.card, panel="window" if is_low else "card")
-        self.card.content.setContentsMargins(*((0, 0, 0, 0) if is_low else _MARGINS))
+        margins = (0, 0, 0, 0) if is_low else _MARGINS
+        self.card.content.setContentsMargins(*margins)
         self._split.set_compact(is_low)
 
     def _open_review_panel(self) -> None:
         """Open the correction panel and focus it, since it covers its button."""
-        self._split.show_panel(WIDTH)
-        (self.panel.with_letter if self.panel.correct.isEnabled() else self.panel.close_button).setFocus()
+        self._split.show_panel(_PANEL_WIDTH)
+        first_control = self.panel.with_letter if self.panel.correct.isEnabled() else self.panel.close_button
+        first_control.setFocus()
 
     def _update_panel_visibility(self) -> None:
         """Show the panel, or a button to open it if it would cover the list."""
@@ -590,7 +642,7 @@ class HeadcountsView(QWidget):
         if is_narrow or detail is None or not detail.rows:
             self._split.hide_panel()
         else:
-            self._split.show_panel(WIDTH)
+            self._split.show_panel(_PANEL_WIDTH)
 
     def _update_title(self) -> None:
         if (detail := self._headcounts) is not None and detail.campaign is not None:
@@ -608,6 +660,7 @@ class HeadcountsView(QWidget):
         if detail.campaign is None or not detail.rows:
             self._show_empty_state(detail)
             return
+
         self._update_title()
         self.list.table.set_title(_("Headcounts on {day}", day=format_date(detail.counted_on)))
         self.entry.show_detail(detail)
@@ -620,23 +673,16 @@ class HeadcountsView(QWidget):
     def _show_empty_state(self, detail: HeadcountDetail) -> None:
         go = self._context.go_to
         import_button = button(_("Import headcounts"), icon="upload", on=self.import_answers)
+
         if detail.campaign is None:
             self._empty.set_texts(
                 _("No dues requested yet"),
                 _("The dues request asks for the headcounts. If you already have them in a spreadsheet, import it."),
             )
-            self._empty.set_actions(
-                [
-                    button(
-                        _("Request the dues"),
-                        "primary",
-                        icon="send",
-                        on=lambda: go(NewCampaignRoute()),
-                        needs=Permission.MONEY,
-                    ),
-                    import_button,
-                ]
+            request_button = button(
+                _("Request the dues"), "primary", icon="send", on=lambda: go(NewCampaignRoute()), needs=Permission.MONEY
             )
+            self._empty.set_actions([request_button, import_button])
         else:
             self._empty.set_texts(_("No due of {year} depends on a headcount", year=detail.campaign.label))
             self._empty.set_actions([button(_("See the campaign"), on=lambda: go(DuesRoute())), import_button])
@@ -645,26 +691,40 @@ class HeadcountsView(QWidget):
         detail = self._headcounts
         if detail is None or detail.campaign is None:
             return
+
         total = len(detail.rows)
         moved = sum(entry.outcome in IN_ANOTHER_BRACKET for entry in detail.rows)
         silent = sum(entry.outcome is HeadcountOutcome.SILENT for entry in detail.rows)
-        if unknown := len(self._unmatched):
-            subtitle = ngettext(
+        self.detail.setText(self._format_subtitle(detail.campaign.called_on, total, silent))
+        self._show_bar(total, moved, silent)
+        self.request_button.setText(ngettext("Ask this member again", "Ask the {count} members again", silent))
+        self.request_button.setVisible(bool(silent))
+
+        if not self._unmatched and self.list.chips.current() == "unknown":
+            self.list.select_filter("all")
+        ranked = sorted(detail.rows, key=lambda entry: entry.outcome not in IN_ANOTHER_BRACKET)
+        self.list.set_rows((*self._unmatched, *ranked))
+        self.list.hide_unused_filters(("unknown",))
+
+    def _format_subtitle(self, called_on: date, total: int, silent: int) -> str:
+        if self._unmatched:
+            return ngettext(
                 "{count} name was not recognised. Open its line to choose the member.",
                 "{count} names were not recognised. Open each line to choose the member.",
-                unknown,
+                len(self._unmatched),
             )
-        elif silent == total:
-            subtitle = _("Enter the headcounts as the answers arrive")
-        else:
-            subtitle = ngettext(
-                "Request of {day}: {count} answer of {total}",
-                "Request of {day}: {count} answers of {total}",
-                total - silent,
-                total=total,
-                day=format_day_month(detail.campaign.called_on),
-            )
-        self.detail.setText(subtitle)
+        if silent == total:
+            return _("Enter the headcounts as the answers arrive")
+        return ngettext(
+            "Request of {day}: {count} answer of {total}",
+            "Request of {day}: {count} answers of {total}",
+            total - silent,
+            total=total,
+            day=format_day_month(called_on),
+        )
+
+    def _show_bar(self, total: int, moved: int, silent: int) -> None:
+        """Show how many of the members change bracket, stay in theirs, or have not answered."""
         same = total - moved - silent
         parts = (
             BarPart(
@@ -679,24 +739,20 @@ class HeadcountsView(QWidget):
             ),
             BarPart(value=silent, token="neutral_fill", text=_("{count} without an answer", count=silent)),
         )
+
         self.bar.set_parts(
             [part for part in parts if part.value and silent < total],
             total=total,
             sentence=", ".join(part.text for part in parts),
         )
         self.legend.set_parts(parts)
-        self.request_button.setText(ngettext("Ask this member again", "Ask the {count} members again", silent))
-        self.request_button.setVisible(bool(silent))
-        if not unknown and self.list.chips.current() == "unknown":
-            self.list.select_filter("all")
-        ranked = sorted(detail.rows, key=lambda entry: entry.outcome not in IN_ANOTHER_BRACKET)
-        self.list.set_rows((*self._unmatched, *ranked))
-        self.list.hide_unused_filters(("unknown",))
 
     def _format_totals(self, rows: Sequence[DueHeadcountRow]) -> tuple[str, ...]:
         change = sum((entry.change for entry in rows), ZERO)
+        if not change:
+            return (format_members_count(len(rows)),)
         change_text = _("dues {amount}", amount=format_signed_money(change, self.column_context.currency))
-        return (format_members_count(len(rows)), change_text) if change else (format_members_count(len(rows)),)
+        return format_members_count(len(rows)), change_text
 
     # User actions
 

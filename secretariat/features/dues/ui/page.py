@@ -42,6 +42,10 @@ _ListView = DebtsView | SeasonView | PaymentsView | HeadcountsView
 _SubView = _ListView | ScaleView | RatesView | PaymentBatchView
 V = TypeVar("V", DebtsView, SeasonView, PaymentsView, ScaleView)
 
+# The views that are shown in place of a sub-tab's own view.
+_BATCH_VIEW = "pile"
+_HEADCOUNTS_VIEW = "headcounts"
+
 
 class DuesPage(Page):
     """Host the sub-tabs of dues; each view is built on first use and then kept."""
@@ -53,7 +57,8 @@ class DuesPage(Page):
         self.subtab = "dues" if self._is_club else "debts"
         self._stack = QStackedWidget()
         self.setLayout(column(self._stack))
-        self._nested_view = ""  # batch entry or headcounts, shown instead of the sub-tab's view
+        self._nested_view = ""
+        self._built_lists: dict[str, DebtsView | SeasonView | PaymentsView] = {}  # by key in the settings
         self._stack.setCurrentWidget(self._get_current_view())
 
     @cached_property
@@ -112,8 +117,8 @@ class DuesPage(Page):
         open_payment_edit_dialog(self, payment_id)
 
     def _open_batch_entry(self, *, with_waiting_cheques: bool) -> None:
-        self.show_subtab("payments", "pile")
-        is_season_built = "season" in self.__dict__
+        self.show_subtab("payments", _BATCH_VIEW)
+        is_season_built = "season" in self._built_lists
         self.batch.row.reset_date(asks_date=is_season_built and self.season.is_ended_season_chosen)
         self.batch.new_record()
         if with_waiting_cheques:
@@ -132,10 +137,12 @@ class DuesPage(Page):
 
     def _add_view(self, key: str, view: V) -> V:
         add_page(self._stack, view)
-        settings = self.context.settings
-        saved_state = settings.ui.get("dues", {}).get(key) if settings is not None else None
-        if isinstance(saved_state, dict) and not isinstance(view, ScaleView):
-            view.list.table.restore_columns_state(saved_state)
+        if not isinstance(view, ScaleView):
+            self._built_lists[key] = view
+            settings = self.context.settings
+            saved_state = settings.ui.get("dues", {}).get(key) if settings is not None else None
+            if isinstance(saved_state, dict):
+                view.list.table.restore_columns_state(saved_state)
         return view
 
     # Commands from the main window
@@ -145,8 +152,10 @@ class DuesPage(Page):
         view = self._get_current_view()
         if self._nested_view and self.context.can_write(Permission.MONEY):
             self.new_record()
+        elif isinstance(view, _ListView):
+            view.list.table.setFocus()
         else:
-            (view.list.table if isinstance(view, _ListView) else view).setFocus()
+            view.setFocus()
 
     def search_field(self) -> SearchField | None:
         """Return the search field of the current view, or None if it has none."""
@@ -165,17 +174,18 @@ class DuesPage(Page):
     @needs(Permission.MONEY)
     def edit_record(self) -> None:
         """Edit the selected record of the current view."""
-        if isinstance(view := self._get_current_view(), (DebtsView, SeasonView, PaymentBatchView)):
+        view = self._get_current_view()
+        if isinstance(view, (DebtsView, SeasonView, PaymentBatchView)):
             view.edit_record()
         elif isinstance(view, PaymentsView):
             view.edit_current()
 
     def get_import_handler(self) -> Callable[[], object] | None:
-        return self.headcounts.import_answers if self._nested_view == "headcounts" else None
+        return self.headcounts.import_answers if self._nested_view == _HEADCOUNTS_VIEW else None
 
     def print_rows(self) -> None:
         """Print the current list, or the deposit slip of a cheque batch."""
-        if self._nested_view == "pile" and self.batch.is_cheques:
+        if self._nested_view == _BATCH_VIEW and self.batch.is_cheques:
             self.batch.print_deposit_slip()
         else:
             super().print_rows()
@@ -184,16 +194,17 @@ class DuesPage(Page):
         """Open the route's sub-tab, then show the record or start the action that it names."""
         if route in (NewPaymentRoute(), NewDepositSlipRoute()):
             self._open_batch_entry(with_waiting_cheques=route == NewDepositSlipRoute())
-            return
-        match route:
-            case CollectReceivableRoute(receivable_id):
-                open_payment_form(self, self.context, receivable_id=receivable_id)
-                return
-        if self._is_club and not isinstance(route, (PaymentsRoute, DuesScalesRoute)):
+        elif isinstance(route, CollectReceivableRoute):
+            open_payment_form(self, self.context, receivable_id=route.receivable_id)
+        elif self._is_club and not isinstance(route, (PaymentsRoute, DuesScalesRoute)):
             self.show_subtab("dues")
             self.season.go_to(route)
-            return
-        self.show_subtab(self._get_tab_key(route), "headcounts" if route == HeadcountsRoute() else "")
+        else:
+            self.show_subtab(self._get_tab_key(route), _HEADCOUNTS_VIEW if route == HeadcountsRoute() else "")
+            self._follow_route(route)
+
+    def _follow_route(self, route: Route) -> None:
+        """Show the record or start the action of a route, once its sub-tab is shown."""
         match route:
             case HeadcountsRoute():
                 self.headcounts.live.call_when_loaded(self.headcounts.new_record)
@@ -232,9 +243,7 @@ class DuesPage(Page):
         """Save the column layout of the lists in the settings."""
         settings = self.context.settings
         if settings is not None:
-            keys = ("debts", "season", "payments")
-            built = {key: getattr(self, key) for key in keys if key in self.__dict__}
-            columns = {key: view.list.table.columns_state() for key, view in built.items()}
+            columns = {key: view.list.table.columns_state() for key, view in self._built_lists.items()}
             settings.ui["dues"] = {**settings.ui.get("dues", {}), **columns}
 
     def focus_areas(self) -> list[QWidget]:
@@ -247,7 +256,7 @@ class DuesPage(Page):
 
     def _get_current_view(self) -> _SubView:
         if self._nested_view:
-            return self.batch if self._nested_view == "pile" else self.headcounts
+            return self.batch if self._nested_view == _BATCH_VIEW else self.headcounts
         match self.subtab:
             case "debts":
                 return self.debts
