@@ -11,6 +11,10 @@ from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin, SignaturePower
 
+_MAX_TERM_MONTHS = 240
+_MIN_LOTS = 2
+_MAX_LOTS = 12
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SaveCommittee:
@@ -32,16 +36,19 @@ class SaveCommittee:
         check = FieldValidator(self)
         if not self.name.strip():
             check.add_error("name", N_("Enter a name for the committee."))
+
         if self.seats is not None and self.seats < 1:
             check.add_error("seats", N_("Enter at least one seat, or leave the field empty for no limit."))
         if self.min_seats is not None and not 0 < self.min_seats <= (self.seats or self.min_seats):
             check.add_error("min_seats", N_("The minimum must be between 1 and the number of seats."))
-        if self.term_months is not None and not 0 < self.term_months <= 240:
+
+        if self.term_months is not None and not 0 < self.term_months <= _MAX_TERM_MONTHS:
             check.add_error("term_months", N_("Type a number of months between 1 and 240, or leave the field empty."))
-        if self.lots is not None and not 2 <= self.lots <= 12:
+        if self.lots is not None and not _MIN_LOTS <= self.lots <= _MAX_LOTS:
             check.add_error(
                 "lots", N_("Enter a number from 2 to 12, or leave the field empty if all mandates end together.")
             )
+
         check.finish()
 
 
@@ -74,13 +81,14 @@ class SaveMandate:
         check = FieldValidator(self)
         if self.person_id is None and not self.new_person.strip():
             check.add_error("person_id", N_("Choose the person who holds this mandate."))
+
         if self.starts_on is None:
             check.add_error("starts_on", N_("Enter the start date of the mandate."))
         else:
-            for name in ("planned_end_on", "ended_on"):
-                end = getattr(self, name)
+            for name, end in (("planned_end_on", self.planned_end_on), ("ended_on", self.ended_on)):
                 if end is not None and end < self.starts_on:
                     check.add_error(name, N_("The mandate ends before it starts. Check both dates."))
+
         check.finish()
 
 

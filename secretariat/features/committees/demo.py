@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from datetime import date, timedelta
-from itertools import count
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, NamedTuple
 
 from secretariat.application import Application
 from secretariat.demo.association_profiles import BOARD_RESERVE_COUNT, DemoProfile
@@ -25,15 +24,24 @@ if TYPE_CHECKING:
 TERM_YEARS = 3
 ELECTED_LOT = 2
 _HISTORY_FROM = date(2018, 1, 1)
+_MAX_PEOPLE = 4000
+
+
+class _BureauSeat(NamedTuple):
+    function: MandateFunction
+    rank: int = 0  # only vice-presidents have one
+
+
+# The first seats of the board, whose holders form the bureau.
 _BUREAU = (
-    (MandateFunction.CO_PRESIDENT, 0),
-    (MandateFunction.CO_PRESIDENT, 0),
-    (MandateFunction.VICE_PRESIDENT, 1),
-    (MandateFunction.VICE_PRESIDENT, 2),
-    (MandateFunction.VICE_PRESIDENT, 3),
-    (MandateFunction.TREASURER, 0),
-    (MandateFunction.SECRETARY, 0),
-    (MandateFunction.DEPUTY_TREASURER, 0),
+    _BureauSeat(MandateFunction.CO_PRESIDENT),
+    _BureauSeat(MandateFunction.CO_PRESIDENT),
+    _BureauSeat(MandateFunction.VICE_PRESIDENT, rank=1),
+    _BureauSeat(MandateFunction.VICE_PRESIDENT, rank=2),
+    _BureauSeat(MandateFunction.VICE_PRESIDENT, rank=3),
+    _BureauSeat(MandateFunction.TREASURER),
+    _BureauSeat(MandateFunction.SECRETARY),
+    _BureauSeat(MandateFunction.DEPUTY_TREASURER),
 )
 # Either co-president may sign; presidents before them signed alone.
 _SIGNATURES = {
@@ -46,8 +54,17 @@ COMMISSION_SEATS = (8, 9, 10, 12, *RAPPORTEUR_SEATS)
 _CLUB_SEATS = (11, 13, 3)
 
 
+class _PastTerm(NamedTuple):
+    person_id: int
+    since: date
+    until: date
+
+
 def create_demo_committees(
-    app: Application, profile: DemoProfile, people: Sequence[Any], others: Sequence[Any]
+    app: Application,
+    profile: DemoProfile,
+    people: Sequence[CommitteePersonChoice],
+    others: Sequence[CommitteePersonChoice],
 ) -> DemoBoard:
     """Create the general assembly, the board, the bureau, a commission and a club."""
     committees = (
@@ -65,6 +82,7 @@ def create_demo_committees(
         SaveCommittee(kind=CommitteeKind.COMMISSION, name="Commission Label", position=3, is_by_admission=True),
         SaveCommittee(kind=CommitteeKind.CLUB, name="Club Cybersécurité", position=4),
     )
+
     return DemoBoard(
         committees={committee.kind: app.committees.save_committee(committee) for committee in committees},
         people=people[: profile.board],
@@ -74,7 +92,7 @@ def create_demo_committees(
 
 def create_demo_mandates(app: Application, board: DemoBoard, elected_on: date, coming_on: date) -> None:
     """Create the current and past mandates, except those won at the assembly of ``elected_on``."""
-    served: list[tuple[int, date, date]] = []  # (person id, start, end)
+    past_terms: list[_PastTerm] = []
     for index, person in enumerate(board.people):
         lot = index % LOTS
         since = _compute_term_start(lot, elected_on)
@@ -85,29 +103,41 @@ def create_demo_mandates(app: Application, board: DemoBoard, elected_on: date, c
                 app,
                 board.id,
                 person,
-                since,
-                until,
-                lot,
-                _get_seat_function(index),
-                format_officer_title(index, person),
+                since=since,
+                until=until,
+                lot=lot,
+                function=_get_seat_function(index),
+                title=format_officer_title(index, person),
             )
-        for rank in count(1):
-            if since < _HISTORY_FROM:
-                break
-            until = since - timedelta(days=1)
-            since = date(since.year - TERM_YEARS, 6, 12)
-            if rank == 1 and index % 2 == 0:
-                holder = person
-            else:
-                holder = _find_available_person(board.others, served, index, since, until)
-            served.append((holder.person_id, since, until))
-            function = MandateFunction.PRESIDENT if index == 0 else _get_seat_function(index)
-            _save_mandate(app, board.id, holder, since, until, lot, function, "", ended_on=until)
+        _create_past_mandates(app, board, index, since, past_terms)
+
     founded_on = date(elected_on.year - 3, 9, 1)
     for kind, seat_indexes in ((CommitteeKind.COMMISSION, COMMISSION_SEATS), (CommitteeKind.CLUB, _CLUB_SEATS)):
         for position, index in enumerate(seat_indexes):
             function = MandateFunction.LEADER if position == 0 else MandateFunction.MEMBER
-            _save_mandate(app, board.committees[kind], board.people[index], founded_on, None, None, function, "")
+            _save_mandate(app, board.committees[kind], board.people[index], since=founded_on, function=function)
+
+
+def _create_past_mandates(
+    app: Application, board: DemoBoard, index: int, current_start: date, past_terms: list[_PastTerm]
+) -> None:
+    """Create the earlier mandates of the board's seat ``index``, latest first, and add them to ``past_terms``."""
+    function = MandateFunction.PRESIDENT if index == 0 else _get_seat_function(index)
+    since = current_start
+    while since >= _HISTORY_FROM:
+        # Every other member of the board also held the term before the current one.
+        is_reelected = since == current_start and index % 2 == 0
+        until = since - timedelta(days=1)
+        since = date(since.year - TERM_YEARS, 6, 12)
+        if is_reelected:
+            holder = board.people[index]
+        else:
+            holder = _find_available_person(board.others, past_terms, index, since, until)
+
+        past_terms.append(_PastTerm(holder.person_id, since, until))
+        _save_mandate(
+            app, board.id, holder, since=since, until=until, lot=index % LOTS, function=function, ended_on=until
+        )
 
 
 def appoint_bureau_and_co_opt(app: Application, board: DemoBoard, today: date, elected_on: date) -> None:
@@ -120,42 +150,44 @@ def appoint_bureau_and_co_opt(app: Application, board: DemoBoard, today: date, e
                 app,
                 board.id,
                 person,
-                elected_on,
-                row.planned_end_on,
-                ELECTED_LOT,
-                _get_seat_function(index),
-                format_officer_title(index, person),
+                since=elected_on,
+                until=row.planned_end_on,
+                lot=ELECTED_LOT,
+                function=_get_seat_function(index),
+                title=format_officer_title(index, person),
                 mandate_id=row.id,
             )
-    bureau = board.committees[CommitteeKind.BUREAU]
+
+    bureau_id = board.committees[CommitteeKind.BUREAU]
     for index in range(len(_BUREAU)):
         person = board.people[index]
         _save_mandate(
             app,
-            bureau,
+            bureau_id,
             person,
-            elected_on,
-            None,
-            None,
-            _get_seat_function(index),
-            format_officer_title(index, person),
+            since=elected_on,
+            function=_get_seat_function(index),
+            title=format_officer_title(index, person),
         )
+
     _co_opt(app, board, today)
 
 
-def is_woman(person: Any) -> bool:
+def is_woman(person: CommitteePersonChoice) -> bool:
     """Return whether the person's first name is a female one in the demo's name list."""
     first = person.name.split(" ")[0]
     return any(civility == "Mme" and first == name for civility, name in FIRST_NAMES)
 
 
-def format_officer_title(index: int, person: Any) -> str:
+def format_officer_title(index: int, person: CommitteePersonChoice) -> str:
     """Return a vice-president's ranked title, such as « 3e vice-président »; empty for other seats."""
-    function, rank = _BUREAU[index] if index < len(_BUREAU) else (MandateFunction.MEMBER, 0)
-    if function is not MandateFunction.VICE_PRESIDENT:
+    if _get_seat_function(index) is not MandateFunction.VICE_PRESIDENT:
         return ""
-    first = ("1re", "1er")[not is_woman(person)]
-    return f"{first if rank == 1 else f'{rank}e'} {'vice-présidente' if is_woman(person) else 'vice-président'}"
+
+    rank = _BUREAU[index].rank
+    if is_woman(person):
+        return "1re vice-présidente" if rank == 1 else f"{rank}e vice-présidente"
+    return "1er vice-président" if rank == 1 else f"{rank}e vice-président"
 
 
 def _co_opt(app: Application, board: DemoBoard, today: date) -> None:
@@ -163,6 +195,7 @@ def _co_opt(app: Application, board: DemoBoard, today: date) -> None:
     leaver = board.people[-1]
     rows = [row for row in app.committees.mandates(board.id) if row.person_id == leaver.person_id and row.is_sitting]
     newcomer = board.others[0]
+
     for row in rows:
         app.committees.end_mandate(
             EndMandate(mandate_id=row.id, ended_on=today - timedelta(days=76), reason="Démission")
@@ -190,35 +223,32 @@ def _compute_term_end(since: date) -> date:
 
 
 def _get_seat_function(index: int) -> MandateFunction:
-    return _BUREAU[index][0] if index < len(_BUREAU) else MandateFunction.MEMBER
+    return _BUREAU[index].function if index < len(_BUREAU) else MandateFunction.MEMBER
 
 
 def _find_available_person(
-    people: Sequence[Any], served: Sequence[tuple[int, date, date]], start: int, since: date, until: date
-) -> Any:
+    people: Sequence[CommitteePersonChoice], past_terms: Sequence[_PastTerm], start: int, since: date, until: date
+) -> CommitteePersonChoice:
     """Return a person with no mandate in the period. ``start`` varies where the search begins."""
+    busy_ids = {term.person_id for term in past_terms if term.since <= until and since <= term.until}
     ordered = (people[(start * 3 + step) % len(people)] for step in range(len(people)))
-    return next(
-        person
-        for person in ordered
-        if not any(
-            person_id == person.person_id and first <= until and since <= last for person_id, first, last in served
-        )
-    )
+    return next(person for person in ordered if person.person_id not in busy_ids)
 
 
 def _save_mandate(
     app: Application,
     body_id: int,
-    person: Any,
+    person: CommitteePersonChoice,
+    *,
     since: date,
-    until: date | None,
-    lot: int | None,
     function: MandateFunction,
-    title: str,
+    until: date | None = None,
+    lot: int | None = None,
+    title: str = "",
     mandate_id: int | None = None,
     ended_on: date | None = None,
 ) -> None:
+    """Save a mandate. ``lot`` counts from 0, whereas a stored lot counts from 1."""
     app.committees.save_mandate(
         SaveMandate(
             body_id=body_id,
@@ -250,8 +280,13 @@ def choose_board(
 
     eligible = sorted(people, key=get_seniority_date)
     board = _pick_one_per_organisation(eligible, profile.board)
+
+    # Women come first, so pairing seats from both ends alternates women and men.
     board.sort(key=lambda person: not is_woman(person))
-    alternating = [person for pair in zip(board[::2], board[1::2][::-1], strict=True) for person in pair]
+    alternating: list[CommitteePersonChoice] = []
+    for from_start, from_end in zip(board[::2], reversed(board[1::2]), strict=True):
+        alternating += (from_start, from_end)
+
     reserve = _pick_one_per_organisation(eligible, profile.board + BOARD_RESERVE_COUNT)
     return alternating, [person for person in reserve if person not in board]
 
@@ -282,12 +317,13 @@ def assign_events_to_committees(app: Application, committee_ids: Mapping[Committ
 
 @DEMO_STEPS.implement(FEATURE, order=40)
 def _create_demo_committees(demo: DemoContext) -> None:
-    people = [person for person in demo.app.committees.person_choices()[:4000] if person.organisation_id is not None]
+    choices = demo.app.committees.person_choices()[:_MAX_PEOPLE]
+    people = [person for person in choices if person.organisation_id is not None]
     demo.random.shuffle(people)
     demo.people = people
-    demo.board = create_demo_committees(
-        demo.app, demo.profile, *choose_board(demo.app, demo.profile, people, demo.today)
-    )
+
+    board_members, others = choose_board(demo.app, demo.profile, people, demo.today)
+    demo.board = create_demo_committees(demo.app, demo.profile, board_members, others)
     demo.commission = [demo.board.people[seat] for seat in COMMISSION_SEATS]
 
 

@@ -15,6 +15,7 @@ from secretariat.features.members.commit_hooks import find_departures
 def build_mandate_notices(unit: WriteUnit) -> Iterator[str]:
     """Yield notices about mandates still active although the holder or organisation left or lost a board seat."""
     yield from _build_bureau_notices(unit)
+
     departures = find_departures(unit)
     if departures is None:
         return
@@ -36,6 +37,7 @@ def build_mandate_notices(unit: WriteUnit) -> Iterator[str]:
         )
         .order_by(Committee.position, Committee.id)
     )
+
     if committee_names := unit.session.scalars(query).all():
         yield ngettext(
             "A mandate is still running ({bodies}). End it if necessary.",
@@ -47,8 +49,9 @@ def build_mandate_notices(unit: WriteUnit) -> Iterator[str]:
 
 def _build_bureau_notices(unit: WriteUnit) -> Iterator[str]:
     """Yield notices about people who leave the board at a renewal but keep a bureau mandate."""
-    created_ids = (id_ for id_, (before, _after) in unit.find_changed_rows(Mandate, "starts_on").items() if not before)
-    for day in {unit.get(Mandate, id_).starts_on for id_ in created_ids}:
+    changes = unit.find_changed_rows(Mandate, "starts_on")
+    created_ids = (mandate_id for mandate_id, (before, _after) in changes.items() if not before)
+    for day in {unit.get(Mandate, mandate_id).starts_on for mandate_id in created_ids}:
         from secretariat.features.committees.queries.officers import build_remaining_bureau_notices
 
         yield from build_remaining_bureau_notices(unit.session, day)

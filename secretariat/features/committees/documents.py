@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import format_date, format_long_date, format_short_date
+from secretariat.core.locale_formatting import format_date, format_long_date, format_short_date, join_details
 from secretariat.core.progress import Progress
 from secretariat.features.association.letterhead_data import build_letterhead, format_registered_address
 from secretariat.features.association.rows import AssociationDetail, SignatoryRow
@@ -57,13 +57,15 @@ def write_officers(
 
     Raises ``PdfWriteError``; can be cancelled through ``progress``.
     """
-    head = document.letterhead
-    with create_pdf(target, title=document.title, author=head.name, invariant=invariant, is_landscape=True) as pdf:
+    letterhead = document.letterhead
+    with create_pdf(
+        target, title=document.title, author=letterhead.name, invariant=invariant, is_landscape=True
+    ) as pdf:
         page = pdf.new_canvas()
         wide = page.width - 2 * MARGIN
         columns = (PdfColumn(title=_("Situation"), width=2.5), *document.columns)
-        shape = PdfTableLayout(columns, wide=wide, size=_TABLE_FONT_SIZE, tallest=page.height - 80)
-        header = add_background(shape.build_header(columns), left=MARGIN, wide=wide, fill=PANEL)
+        layout = PdfTableLayout(columns, wide=wide, size=_TABLE_FONT_SIZE, tallest=page.height - 80)
+        header = add_background(layout.build_header(columns), left=MARGIN, wide=wide, fill=PANEL)
         blocks = [Block(tuple(build_heading_strips(document.title, document.facts, wide=wide)))]
 
         # One table for all the sections, so that a usual board fits on the page that is signed.
@@ -72,9 +74,10 @@ def write_officers(
             for index, cells in enumerate(part.rows):
                 # Any row may start a page, where somebody who left must not pass for an officer.
                 title = break_lines(part.title, _TABLE_FONT_SIZE, wide, Face.REGULAR if index else Face.SEMIBOLD)
-                rows += shape.build_row((title, *cells))
+                rows += layout.build_row((title, *cells))
         if rows:
             blocks.append(Block(tuple(rows), header=header))
+
         for part in document.parts:
             if not part.rows and part.empty:
                 blocks.append(Block((gap(2.0), *paragraph(part.empty, wide=wide, size=9.5))))
@@ -83,9 +86,10 @@ def write_officers(
         for text in document.closing:
             ending += paragraph(text, wide=wide, size=9.5, keeps_with_next=True)
         ending += build_signature_strips(pdf, document.signatories, signing_height=16.0)
+
         # The page that is signed always carries names.
         blocks = [*keep_last_lines_with_next(blocks, 3), Block(tuple(ending))]
-        return write_block_pages(pdf, head, document.title, blocks, progress=progress)
+        return write_block_pages(pdf, letterhead, document.title, blocks, progress=progress)
 
 
 def build_officers_list(
@@ -95,30 +99,63 @@ def build_officers_list(
 
     Missing details are left blank, to be completed by hand.
     """
-    deadline = compute_declaration_deadline(change.first_changed_on or change.changed_on, association.territory)
-    reminder = _(
-        "To be declared to the registry of associations by {date} (law of 1 July 1901, article 5).",
-        date=format_date(deadline.target),
-    )
     is_without_change = change.is_empty and change.first_changed_on is None
-    period = _("Change of {date}", date=format_long_date(change.changed_on))
+    deadline = compute_declaration_deadline(change.first_changed_on or change.changed_on, association.territory)
     if is_without_change:
         period = _("Situation on {date}", date=format_date(change.changed_on))
         reminder = ""
-    elif change.first_changed_on is not None:
-        period = _(
-            "Changes from {first} to {last}",
-            first=format_date(change.first_changed_on),
-            last=format_date(change.changed_on),
+    else:
+        period = _format_change_period(change)
+        reminder = _(
+            "To be declared to the registry of associations by {date} (law of 1 July 1901, article 5).",
+            date=format_date(deadline.target),
         )
+    facts = (period, _format_identifiers(association), reminder)
 
+    return OfficersList(
+        letterhead=build_letterhead(association, logo),
+        title=_("Persons in charge of the administration"),
+        facts=tuple(text for text in facts if text),
+        columns=(
+            PdfColumn(title=_("Family name and first names"), width=2.4),
+            PdfColumn(title=_("Position in the association"), width=1.9),
+            PdfColumn(title=_("Profession"), width=1.8),
+            PdfColumn(title=_("Nationality"), width=1.3),
+            PdfColumn(title=_("Born on"), width=1.3),
+            PdfColumn(title=_("Domicile"), width=3.0),
+        ),
+        parts=_build_sections(change, is_without_change=is_without_change),
+        closing=(_("Certified true, in {city}, on", city=association.city) if association.city else "",),
+        signatories=tuple(
+            DocumentSignatory(role=signatory.title, name=signatory.name, image=signatory.signature)
+            for signatory in signatories
+            if signatory.is_default
+        ),
+    )
+
+
+def _format_change_period(change: OfficersDiff) -> str:
+    if change.first_changed_on is None:
+        return _("Change of {date}", date=format_long_date(change.changed_on))
+    return _(
+        "Changes from {first} to {last}",
+        first=format_date(change.first_changed_on),
+        last=format_date(change.changed_on),
+    )
+
+
+def _format_identifiers(association: AssociationDetail) -> str:
     identifiers = []
     if association.rna:
         identifiers.append(_("RNA {number}", number=association.rna))
     if registered_address := format_registered_address(association):
         identifiers.append(_("Registered office: {address}", address=registered_address))
-    numbers = " · ".join(identifiers)
-    present = (
+    return join_details(*identifiers)
+
+
+def _build_sections(change: OfficersDiff, *, is_without_change: bool) -> tuple[OfficersSection, ...]:
+    """Build the sections of the current officers that have rows, then the section of those who left."""
+    current = (
         OfficersSection(
             title=_("Incoming officers"),
             rows=[_build_cells(officer) for officer in change.incoming],
@@ -135,31 +172,14 @@ def build_officers_list(
             empty=_("Nobody."),
         ),
     )
-    gone = OfficersSection(
+    sections = [section for section in current if section.rows]
+
+    outgoing = OfficersSection(
         title=_("Outgoing officers"),
         rows=[_build_cells(officer) for officer in change.outgoing],
         empty=_("Nobody left office.") if change.has_former_officers and not is_without_change else "",
     )
-    return OfficersList(
-        letterhead=build_letterhead(association, logo),
-        title=_("Persons in charge of the administration"),
-        facts=tuple(text for text in (period, numbers, reminder) if text),
-        columns=(
-            PdfColumn(title=_("Family name and first names"), width=2.4),
-            PdfColumn(title=_("Position in the association"), width=1.9),
-            PdfColumn(title=_("Profession"), width=1.8),
-            PdfColumn(title=_("Nationality"), width=1.3),
-            PdfColumn(title=_("Born on"), width=1.3),
-            PdfColumn(title=_("Domicile"), width=3.0),
-        ),
-        parts=(*(part for part in present if part.rows), gone),
-        closing=(_("Certified true, in {city}, on", city=association.city) if association.city else "",),
-        signatories=tuple(
-            DocumentSignatory(role=signatory.title, name=signatory.name, image=signatory.signature)
-            for signatory in signatories
-            if signatory.is_default
-        ),
-    )
+    return (*sections, outgoing)
 
 
 def _format_signing_power(officer: OfficerRow) -> str:
@@ -170,9 +190,13 @@ def _format_signing_power(officer: OfficerRow) -> str:
 
 def _build_cells(officer: OfficerRow) -> tuple[str, ...]:
     name = f"{officer.last_name.upper()} {officer.first_name}".strip()
+    positions = ", ".join(officer.functions)
+    if officer.signature:
+        positions += f" ({_format_signing_power(officer)})"
+
     return (
         f"{officer.civility} {name}".strip(),
-        ", ".join(officer.functions) + (f" ({_format_signing_power(officer)})" if officer.signature else ""),
+        positions,
         officer.profession,
         officer.nationality,
         format_short_date(officer.born_on) if officer.born_on else "",

@@ -14,6 +14,7 @@ def _export_offices(archive: ExportArchive) -> None:
     archive.add_records(
         (folder, _("Bodies")), {N_("Name"): Committee.name, N_("Type"): Committee.kind, N_("Seats"): Committee.seats}
     )
+
     archive.add_rows(
         (folder, _("Mandates")),
         load_mandate_rows(archive.session, archive.today),
@@ -29,6 +30,7 @@ def _export_offices(archive: ExportArchive) -> None:
             N_("Reason"): lambda row: row.end_reason,
         },
     )
+
     archive.add_records(
         (folder, _("Declarations of officers")),
         {

@@ -60,7 +60,7 @@ class Mandate(Record):
     ratified_on: Mapped[date | None] = mapped_column(default=None)
     end_reason: Mapped[str] = mapped_column(default="")
     signature: Mapped[SignaturePower | None] = mapped_column(EnumType(SignaturePower), default=None)
-    # The last date at whose end an election shows the holder still in office, although the term was due.
+    # The last date on which an election confirmed that the holder stayed in office, although the term was due.
     confirmed_on: Mapped[date | None] = mapped_column(default=None)
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
+from enum import Enum
 from typing import Any
 
 from sqlalchemy import func, select
@@ -65,8 +66,8 @@ class CommitteeNameTakenError(UserError):
 class ElectedPerson:
     """Describe what a person won. ``title`` names an office outside the usual ones.
 
-    Other offices held are kept, unless ``replaces_offices``. A newcomer was entered as holding the office since always,
-    but took it at this election.
+    The person keeps her other offices, unless ``replaces_offices``. ``is_newcomer`` means that she was entered as
+    having always held the office, but in fact took it at this election.
     """
 
     offices: Sequence[MandateFunction] = ()
@@ -75,6 +76,11 @@ class ElectedPerson:
     replaces_offices: bool = False
     is_newcomer: bool = False
     is_reelected: bool = False
+
+    @property
+    def sets_title(self) -> bool:
+        """Return whether ``title``, even if empty, replaces the title that the person had."""
+        return bool(self.title) or self.replaces_offices
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -92,7 +98,10 @@ class CommitteeRenewal:
 
 
 def resolve_committee(unit: WriteUnit, choice: int | CommitteeKind) -> Committee:
-    """Return the committee with an id, or the one of a kind as :func:`get_or_create_committee` does."""
+    """Return the committee with an id, or the one of a kind as :func:`get_or_create_committee` does.
+
+    Raises ``CommitteeNameTakenError`` if the committee to create has the name of another.
+    """
     if isinstance(choice, CommitteeKind):
         return get_or_create_committee(unit, choice)
     return unit.get(Committee, choice)
@@ -105,6 +114,7 @@ def get_or_create_committee(unit: WriteUnit, kind: CommitteeKind) -> Committee:
     """
     if committee := find_committee_by_kind(unit.session, kind):
         return committee
+
     name = _(kind.label)
     if other := find_committee_by_name(unit.session, name):
         raise CommitteeNameTakenError(
@@ -115,6 +125,7 @@ def get_or_create_committee(unit: WriteUnit, kind: CommitteeKind) -> Committee:
             name=name,
             kind=_(other.kind.label),
         )
+
     return unit.add(Committee(kind=kind, name=name))
 
 
@@ -133,11 +144,18 @@ def resolve_officers(
     """Return the offices of each person id, both in order of rank. A person given by name is added once."""
     new_ids: dict[str, int] = {}
     offices_by_person: dict[int, list[MandateFunction]] = {}
-    for office, person in sorted(officers, key=lambda pair: PROTOCOL_ORDER[pair[0]]):
-        if isinstance(person, str) and name_key(person) not in new_ids:
-            new_ids[name_key(person)] = add_person_by_name(unit, person).id
-        offices = offices_by_person.setdefault(new_ids[name_key(person)] if isinstance(person, str) else person, [])
-        if office not in offices and not (offices and office is MandateFunction.MEMBER):
+    for office, person in sorted(officers, key=get_office_rank):
+        if isinstance(person, str):
+            key = name_key(person)
+            if key not in new_ids:
+                new_ids[key] = add_person_by_name(unit, person).id
+            person_id = new_ids[key]
+        else:
+            person_id = person
+
+        offices = offices_by_person.setdefault(person_id, [])
+        is_implied = office is MandateFunction.MEMBER and bool(offices)
+        if office not in offices and not is_implied:
             offices.append(office)
     return offices_by_person
 
@@ -145,23 +163,21 @@ def resolve_officers(
 def find_successor_start(unit: WriteUnit, mandate: Mandate, after: date) -> date | None:
     """Return the first date after ``after`` on which the person's next mandate starts, or another takes the office."""
     offices = expand_presidency(_get_offices(mandate) & SINGLE_OFFICES)
-    return min(
-        (
-            other.starts_on
-            for other in load_committee_mandates(unit.session, mandate.body_id)
-            if other.starts_on > after
-            and other.id != mandate.id
-            and (other.person_id == mandate.person_id or offices & _get_offices(other))
-        ),
-        default=None,
-    )
+    starts = []
+    for other in load_committee_mandates(unit.session, mandate.body_id):
+        if other.starts_on <= after or other.id == mandate.id:
+            continue
+        if other.person_id == mandate.person_id or offices & _get_offices(other):
+            starts.append(other.starts_on)
+    return min(starts, default=None)
 
 
 def seat_officers(unit: WriteUnit, renewal: CommitteeRenewal) -> dict[str, Any]:
-    """Give the elected their offices, end those of the former holders and of who leaves, and replace the signatories.
+    """Give the elected their offices, end those of former holders and leavers, and replace the signatories.
 
     Seats outside the bureau must already be granted. Returns the JSON record of the changes, for
-    :func:`unseat_officers`.
+    :func:`unseat_officers`. Raises ``CommitteeNameTakenError`` if a bureau must be created and another committee has
+    its name.
     """
     seating = _Seating(unit, renewal)
     seating.carry_over_offices()
@@ -170,42 +186,80 @@ def seat_officers(unit: WriteUnit, renewal: CommitteeRenewal) -> dict[str, Any]:
     seating.keep_seats()
     seating.mark_reelections()
     seating.replace_signatories()
+
     unit.session.flush()
     return seating.changes
 
 
 def unseat_officers(unit: WriteUnit, changes: Mapping[str, Any]) -> None:
     """Reverse :func:`seat_officers`. Values that the user changed since are kept."""
-    session = unit.session
     day = date.fromisoformat(changes["day"])
-    for mandate in filter(None, (session.get(Mandate, mandate_id) for mandate_id in changes["added"])):
+    _delete_added_mandates(unit, changes["added"])
+
+    reopened = _revert_updates(unit, changes["updated"])
+    reopened += _reopen_later_entries(unit, day, changes["last_id"])
+    for mandate in reopened:
+        end_at_successor(unit, mandate, day - timedelta(days=1))
+
+    _restore_signatories(unit, changes, reopened)
+    unit.session.flush()
+
+
+def _delete_added_mandates(unit: WriteUnit, mandate_ids: Iterable[int]) -> None:
+    """Delete the mandates that still exist. The successor of each then replaces its predecessor."""
+    session = unit.session
+    for mandate_id in mandate_ids:
+        mandate = session.get(Mandate, mandate_id)
+        if mandate is None:
+            continue
+
         for successor in session.scalars(select(Mandate).where(Mandate.replaces_id == mandate.id)):
             successor.replaces_id = mandate.replaces_id
         session.flush()
         unit.delete(mandate)
+
+
+def _revert_updates(unit: WriteUnit, updates: Sequence[Sequence[Any]]) -> list[Mandate]:
+    """Restore the fields that still have the election's value, and return the mandates whose end was restored."""
     reopened = []
-    for mandate_id, field, before, after in reversed(changes["updated"]):
-        if (changed := session.get(Mandate, mandate_id)) and _to_json(getattr(changed, field)) == after:
-            setattr(changed, field, _from_json(field, before))
-            if field == "ended_on":
-                reopened.append(changed)
-    # The former officers may have been entered after the election, and so ended by it from the start.
-    entered_since = (Mandate.id > changes["last_id"], Mandate.starts_on == SINCE_ALWAYS, Mandate.ended_on == day)
-    for mandate in session.scalars(select(Mandate).where(*entered_since, Mandate.end_reason == "")).all():
+    for mandate_id, field, before, after in reversed(updates):
+        mandate = unit.session.get(Mandate, mandate_id)
+        if mandate is None or _to_json(getattr(mandate, field)) != after:
+            continue
+
+        setattr(mandate, field, _from_json(field, before))
+        if field == "ended_on":
+            reopened.append(mandate)
+    return reopened
+
+
+def _reopen_later_entries(unit: WriteUnit, day: date, last_id: int) -> Sequence[Mandate]:
+    """Reopen and return the mandates of former officers who were entered after the election, already ended by it."""
+    query = select(Mandate).where(
+        Mandate.id > last_id, Mandate.starts_on == SINCE_ALWAYS, Mandate.ended_on == day, Mandate.end_reason == ""
+    )
+    mandates = unit.session.scalars(query).all()
+    for mandate in mandates:
         mandate.ended_on = None
-        reopened.append(mandate)
-    for mandate in reopened:
-        end_at_successor(unit, mandate, day - timedelta(days=1))
+    return mandates
+
+
+def _restore_signatories(unit: WriteUnit, changes: Mapping[str, Any], reopened: Iterable[Mandate]) -> None:
+    """Delete the signatories that the election added, and restore the former ones unless the user deleted a new one."""
+    session = unit.session
     added = [session.get(AssociationSignatory, signatory_id) for signatory_id in changes["added_signatories"]]
-    for signatory in filter(None, added):
-        unit.delete(signatory)
+    for signatory in added:
+        if signatory is not None:
+            unit.delete(signatory)
+
     if all(added):
         for values in changes["removed_signatories"]:
             unit.add(AssociationSignatory(**values | {"signature_digest": _find_signature(unit, values)}))
+
+    # If that leaves no signatory, the president who is back in office signs.
     if added and session.scalar(select(AssociationSignatory.id).limit(1)) is None:
         for mandate in reopened:
             add_president_as_signatory(unit, mandate)
-    session.flush()
 
 
 def add_president_as_signatory(unit: WriteUnit, mandate: Mandate) -> None:
@@ -234,24 +288,22 @@ class _Seating:
         self._unit = unit
         self._renewal = renewal
         self._day = day
-        # Those who enter the bureau. The president of a commission is no officer of the association.
-        self._elected = {
+
+        # The offices of those who enter the bureau. The president of a commission is no officer of the association.
+        self._elected_offices = {
             person_id: person.offices
             for person_id, person in renewal.elected.items()
             if body.kind is CommitteeKind.BUREAU or (body.kind is CommitteeKind.BOARD and person.offices)
         }
-        if body.kind is CommitteeKind.BUREAU:
-            self._bureau_id: int | None = body.id
-        elif self._elected:
-            self._bureau_id = get_or_create_committee(unit, CommitteeKind.BUREAU).id
-        else:
-            self._bureau_id = unit.session.scalar(select(Committee.id).filter_by(kind=CommitteeKind.BUREAU))
+        self._filled_offices = expand_presidency(set().union(*self._elected_offices.values()))
+        self._filled_offices.discard(MandateFunction.MEMBER)
+
+        self._bureau_id = self._resolve_bureau_id()
         is_concerned = Committee.kind.in_(GOVERNING_KINDS) if body.kind in GOVERNING_KINDS else Committee.id == body.id
         self._mandates = list(
             unit.session.scalars(select(Mandate).join(Committee).where(is_concerned).order_by(Mandate.id))
         )
-        self._filled = expand_presidency({office for offices in self._elected.values() for office in offices})
-        self._filled.discard(MandateFunction.MEMBER)
+
         self.changes: dict[str, Any] = {
             "day": day.isoformat(),
             "last_id": unit.session.scalar(select(func.max(Mandate.id))) or 0,
@@ -270,6 +322,14 @@ class _Seating:
             if self._rows[mandate.id].is_sitting
         }
 
+    def _resolve_bureau_id(self) -> int | None:
+        """Return the id of the bureau, which is created if it is missing and somebody enters it."""
+        if self._renewal.body.kind is CommitteeKind.BUREAU:
+            return self._renewal.body.id
+        if self._elected_offices:
+            return get_or_create_committee(self._unit, CommitteeKind.BUREAU).id
+        return self._unit.session.scalar(select(Committee.id).filter_by(kind=CommitteeKind.BUREAU))
+
     def _confirm_due_terms(self) -> None:
         """Record that the people whom the election names were in office until then, and that some stay after it."""
         renewal = self._renewal
@@ -284,7 +344,9 @@ class _Seating:
                 continue
 
             # Offices given to others with their seats on the board say nothing about this person's office.
-            keeps_office = bool(self._elected) and row.person_id in renewal.elected and row.body_id != renewal.body.id
+            keeps_office = (
+                bool(self._elected_offices) and row.person_id in renewal.elected and row.body_id != renewal.body.id
+            )
             if row.person_id in renewal.staying_ids or keeps_office:
                 self._update(mandates[row.id], confirmed_on=self._day)
             elif not row.is_in_office_after(eve):
@@ -294,10 +356,13 @@ class _Seating:
         """Give each renewed seat the office and the power of signature of the seat that it follows."""
         body_id = self._renewal.body.id
         former_seats = {mandate.person_id: mandate for mandate in self._held_before if mandate.body_id == body_id}
+
         for seat in self._mandates:
             is_won = seat.body_id == body_id and seat.starts_on == self._day and seat.person_id in self._renewal.elected
             former = former_seats.get(seat.person_id)
-            if is_won and former and body_id != self._bureau_id and not (_get_offices(seat) or seat.title):
+            if not is_won or former is None or body_id == self._bureau_id:
+                continue
+            if not (_get_offices(seat) or seat.title):
                 signature = seat.signature or former.signature
                 self._update(seat, function=former.function, title=former.title, signature=signature)
 
@@ -317,9 +382,11 @@ class _Seating:
                     self._update(mandate, origin=MandateOrigin.REELECTED)
 
     def end_seats(self) -> None:
+        """End the mandates of those who leave. Somebody who leaves the bureau keeps a plain seat on the board."""
         body = self._renewal.body
         body_ids = {body.id, self._bureau_id} if body.includes_officers else {body.id}
         leaving_ids = set(self._renewal.leaving_ids) - set(self._renewal.elected)
+
         for mandate in self._mandates:
             if mandate.person_id not in leaving_ids or mandate.starts_on >= self._day or not self._is_running(mandate):
                 continue
@@ -329,21 +396,27 @@ class _Seating:
                 self._change_offices(mandate, set())
 
     def change_mandates(self) -> None:
+        """Give each elected or sitting person the offices that result from the election."""
         running = [mandate for mandate in self._mandates if self._is_running(mandate)]
         bodies_with_offices = {self._bureau_id, *(mandate.body_id for mandate in running if _get_offices(mandate))}
-        for person_id in dict.fromkeys((*self._elected, *(mandate.person_id for mandate in running))):
+        person_ids = dict.fromkeys((*self._elected_offices, *(mandate.person_id for mandate in running)))
+
+        for person_id in person_ids:
             won = self._renewal.elected.get(person_id, ElectedPerson())
+            enters_bureau = person_id in self._elected_offices
             mandates = [mandate for mandate in running if mandate.person_id == person_id]
-            held = {office for mandate in mandates for office in _get_offices(mandate)}
+            held = _collect_offices(mandates)
             offices = self._compute_offices(won, held)
-            if person_id not in self._elected and offices == held and not (won.title or won.replaces_offices):
+            if not enters_bureau and offices == held and not won.sets_title:
                 continue
+
             for mandate in mandates:
                 if won.is_newcomer and mandate.starts_on == SINCE_ALWAYS:
                     self._redate(mandate)
                 if mandate.body_id in bodies_with_offices or mandate.starts_on == self._day:
                     self._change_offices(mandate, offices)
-            if person_id in self._elected and all(mandate.body_id != self._bureau_id for mandate in mandates):
+
+            if enters_bureau and all(mandate.body_id != self._bureau_id for mandate in mandates):
                 organisation_id = won.organisation_id or next((mandate.organisation_id for mandate in mandates), None)
                 self._add(self._build_bureau_mandate(person_id, organisation_id), offices)
 
@@ -351,10 +424,12 @@ class _Seating:
         """Give a plain seat, for the rest of their term, to those who stay and sat only through their office."""
         body_id = self._renewal.body.id
         ended_ids = {mandate_id for mandate_id, field, *_values in self.changes["updated"] if field == "ended_on"}
+
         for person_id in self._renewal.staying_ids:
             mandates = load_records_by(self._unit.session, Mandate.person_id, person_id)
             if any(row.body_id in (body_id, self._bureau_id) and self._is_running(row) for row in mandates):
                 continue
+
             if former := next((row for row in mandates if row.id in ended_ids), None):
                 seat = build_mandate(
                     body_id=body_id,
@@ -372,11 +447,17 @@ class _Seating:
         return mandate.id in self.changes["added"] or self._rows[mandate.id].is_in_office_after(self._day)
 
     def _compute_offices(self, person: ElectedPerson, held: set[MandateFunction]) -> set[MandateFunction]:
+        """Return the offices that a person has after the election, given those ``held`` before it."""
         won = set(person.offices) - {MandateFunction.MEMBER}
-        if person.replaces_offices or (person.offices and not won):
+        is_plain_member = bool(person.offices) and not won
+        if person.replaces_offices or is_plain_member:
             return won
-        given_up = {office for group in _EXCLUSIVE_OFFICES if group & won for office in group}
-        return (held - self._filled - given_up) | won
+
+        given_up: set[MandateFunction] = set()
+        for group in _EXCLUSIVE_OFFICES:
+            if group & won:
+                given_up |= group
+        return (held - self._filled_offices - given_up) | won
 
     def _redate(self, mandate: Mandate) -> None:
         """Make an office start at the election. A board seat is older than the office, and keeps its start."""
@@ -388,11 +469,13 @@ class _Seating:
     def _change_offices(self, mandate: Mandate, offices: set[MandateFunction]) -> None:
         """Change a mandate that starts at the election; end an older one, and continue it under the new offices."""
         is_bureau = mandate.body_id == self._bureau_id
-        is_elected = mandate.person_id in self._elected
+        is_elected = mandate.person_id in self._elected_offices
         won = self._renewal.elected.get(mandate.person_id, ElectedPerson())
         is_same = _get_offices(mandate) == offices
-        if (won.title or won.replaces_offices) and (is_elected or not is_bureau):
-            is_same = is_same and won.title == parse_offices(mandate.title)[1]
+        if won.sets_title and (is_elected or not is_bureau):
+            _offices, other_title = parse_offices(mandate.title)
+            is_same = is_same and won.title == other_title
+
         if mandate.starts_on == self._day:
             if not is_same:
                 self._update(mandate, **self._build_office_values(mandate, offices))
@@ -408,6 +491,7 @@ class _Seating:
             following = build_rest_of_term(mandate, self._day)
         following.ended_on = mandate.ended_on
         following.end_reason = mandate.end_reason
+
         self._update(mandate, ended_on=self._day)
         if offices or is_elected or not is_bureau:
             self._add(following, offices)
@@ -421,6 +505,7 @@ class _Seating:
             starts_on=self._day,
             planned_end_on=self._renewal.ends_on,
         )
+
         if self._bureau_id == self._renewal.body.id:
             mandate.lot = self._renewal.lot
         elif term_months := self._unit.get(Committee, self._bureau_id).term_months:
@@ -434,9 +519,11 @@ class _Seating:
         civility = self._unit.get(Party, mandate.person_id).civility
         usual_title = format_stored_title(ranked, civility)
         values: dict[str, Any] = {"function": ranked[0], "title": won.title or usual_title}
-        if offices and (former := self._former_mandates.get((mandate.person_id, frozenset(offices)))):
+
+        former = self._former_mandates.get((mandate.person_id, frozenset(offices)))
+        if offices and former:
             values["signature"] = former.signature
-            if not (won.title or won.replaces_offices):
+            if not won.sets_title:
                 values |= {"function": former.function, "title": former.title}
         return values
 
@@ -445,10 +532,12 @@ class _Seating:
             mandate.planned_end_on = max(mandate.planned_end_on, self._day)
         for field, value in self._build_office_values(mandate, offices).items():
             setattr(mandate, field, value)
+
         end_at_successor(self._unit, mandate, self._day)
         self.changes["added"].append(self._unit.add(mandate).id)
 
     def _update(self, mandate: Mandate, **values: Any) -> None:
+        """Set fields of a mandate, and record each change as ``[mandate id, field, before, after]``."""
         for field, value in values.items():
             if value != getattr(mandate, field):
                 self.changes["updated"].append([mandate.id, field, _to_json(getattr(mandate, field)), _to_json(value)])
@@ -456,35 +545,44 @@ class _Seating:
 
     def replace_signatories(self) -> None:
         """Replace each signatory whose title is an office that was filled, unless it changed hands again since."""
-        unit = self._unit
-        signatories = list(unit.session.scalars(select(AssociationSignatory).order_by(AssociationSignatory.id)))
-        later = {
-            office for mandate in self._mandates if mandate.starts_on > self._day for office in _get_offices(mandate)
-        }
-        for office in sorted(self._filled - {MandateFunction.CO_PRESIDENT}, key=PROTOCOL_ORDER.__getitem__):
+        query = select(AssociationSignatory).order_by(AssociationSignatory.id)
+        signatories = list(self._unit.session.scalars(query))
+        later_offices = _collect_offices(mandate for mandate in self._mandates if mandate.starts_on > self._day)
+
+        for office in sorted(self._filled_offices - {MandateFunction.CO_PRESIDENT}, key=PROTOCOL_ORDER.__getitem__):
             group = expand_presidency({office})
-            former = [signatory for signatory in signatories if guess_office(signatory.title) in group]
-            if group & later or not (former or (group == PRESIDENCY and not signatories)):
+            if group & later_offices:
                 continue
-            people = {
-                unit.get(Party, person_id): offices
-                for person_id, offices in self._elected.items()
-                if group & {*offices}
-            }
-            place = {"position": former[0].position, "is_default": former[0].is_default} if former else {}
-            for signatory in former:
-                person = next((person for person in people if is_same_name(person.name, signatory.name)), None)
-                if person is not None and guess_office(signatory.title) in people[person]:
-                    del people[person]
-                else:
-                    self.changes["removed_signatories"].append(AssociationSignatory.column_values(signatory))
-                    unit.delete(signatory)
-            for person, offices in people.items():
-                title = format_offices_title([held for held in offices if held in group], person.civility)
-                if len(offices) == 1:
-                    title = find_feminine_title(self._renewal.elected[person.id].title) or title
-                added = unit.add(AssociationSignatory(name=person.name, title=title, **place))
-                self.changes["added_signatories"].append(added.id)
+
+            former = [signatory for signatory in signatories if guess_office(signatory.title) in group]
+            is_first_signatory = group == PRESIDENCY and not signatories
+            if former or is_first_signatory:
+                self._replace_office_signatories(group, former)
+
+    def _replace_office_signatories(self, group: set[MandateFunction], former: Sequence[AssociationSignatory]) -> None:
+        """Replace the ``former`` signatories of one office, or of the presidency, by the people elected to it."""
+        unit = self._unit
+        successors = {
+            unit.get(Party, person_id): offices
+            for person_id, offices in self._elected_offices.items()
+            if group.intersection(offices)
+        }
+        inherited = {"position": former[0].position, "is_default": former[0].is_default} if former else {}
+
+        for signatory in former:
+            person = next((person for person in successors if is_same_name(person.name, signatory.name)), None)
+            if person is not None and guess_office(signatory.title) in successors[person]:
+                del successors[person]  # Somebody who is re-elected keeps her signatory.
+            else:
+                self.changes["removed_signatories"].append(AssociationSignatory.column_values(signatory))
+                unit.delete(signatory)
+
+        for person, offices in successors.items():
+            title = format_offices_title([office for office in offices if office in group], person.civility)
+            if len(offices) == 1:
+                title = find_feminine_title(self._renewal.elected[person.id].title) or title
+            added = unit.add(AssociationSignatory(name=person.name, title=title, **inherited))
+            self.changes["added_signatories"].append(added.id)
 
 
 def end_at_successor(unit: WriteUnit, mandate: Mandate, after: date) -> None:
@@ -498,12 +596,26 @@ def _get_offices(mandate: Mandate) -> set[MandateFunction]:
     return set(list_held_offices(mandate.function, mandate.title))
 
 
+def _collect_offices(mandates: Iterable[Mandate]) -> set[MandateFunction]:
+    offices: set[MandateFunction] = set()
+    for mandate in mandates:
+        offices |= _get_offices(mandate)
+    return offices
+
+
 def _to_json(value: Any) -> Any:
-    return value.isoformat() if isinstance(value, date) else getattr(value, "value", value)
+    if isinstance(value, date):
+        return value.isoformat()
+    if isinstance(value, Enum):
+        return value.value
+    return value
 
 
 def _from_json(field: str, value: Any) -> Any:
     if value is None or field == "title":
         return value
+
     enums = {"function": MandateFunction, "signature": SignaturePower, "origin": MandateOrigin}
-    return enums.get(field, date.fromisoformat)(value)
+    if field in enums:
+        return enums[field](value)
+    return date.fromisoformat(value)

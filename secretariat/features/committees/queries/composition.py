@@ -12,6 +12,7 @@ from secretariat.core.date_parsing import add_months
 from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_list, format_short_date
 from secretariat.features.association.queries import load_statute_rows
+from secretariat.features.association.rows import StatuteRow
 from secretariat.features.association.rules import MeetingKind, Statutes, resolve_statutes
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.queries.mandates import load_committee_rows, load_mandate_rows, select_seats
@@ -37,6 +38,8 @@ from secretariat.features.members.rows import CompanyGroup
 # Mandates that expired longer ago than this no longer get a warning.
 _RECENT_DAYS = 730
 
+MEETING_KIND_BY_COMMITTEE = {CommitteeKind.BOARD: MeetingKind.BOARD, CommitteeKind.BUREAU: MeetingKind.BUREAU}
+
 
 def build_committee_warnings(
     body: CommitteeRow,
@@ -60,7 +63,8 @@ def build_committee_warnings(
         *_check_size(body, body.sitting_count),
         *_check_signing_powers(seats),
         *_check_seat_limits(seats, statutes, groups or {}),
-        *_check_end_dates(body, mandates, seats, on=on, assembly_on=assembly_on),
+        *_check_expired_terms(body, mandates, on),
+        *_check_end_dates(body, seats, on=on, assembly_on=assembly_on),
         *_check_holders(mandates, seats, statutes, on, unpaid),
     )
 
@@ -72,6 +76,7 @@ def _check_size(body: CommitteeRow, count: int) -> Iterator[CommitteeWarning]:
             message=N_("{count} in office, but the statutes require at least {least}."),
             values={"count": count, "least": body.min_seats},
         )
+
     if body.seats is not None and count > body.seats:
         yield CommitteeWarning(
             kind=CommitteeWarningKind.ABOVE_SEATS,
@@ -99,6 +104,7 @@ def _check_seat_limits(
 ) -> Iterator[CommitteeWarning]:
     represented = [mandate for mandate in seats if mandate.organisation_id is not None]
     names = {mandate.organisation_id: mandate.organisation for mandate in represented}
+
     limit = statutes.seats_per_organisation
     for organisation_id, count in Counter(mandate.organisation_id for mandate in represented).items():
         if limit is not None and count > limit:
@@ -107,10 +113,11 @@ def _check_seat_limits(
                 message=N_("{name} holds {count} seats: the statutes allow {limit}."),
                 values={"name": names[organisation_id], "count": count, "limit": limit},
             )
+
     limit = statutes.seats_per_group
-    members = (mandate.organisation_id for mandate in represented if mandate.organisation_id is not None)
-    held = Counter(groups[organisation_id] for organisation_id in members if organisation_id in groups)
-    for (_group_id, name), count in held.items():
+    organisation_ids = (mandate.organisation_id for mandate in represented if mandate.organisation_id is not None)
+    seat_counts = Counter(groups[organisation_id] for organisation_id in organisation_ids if organisation_id in groups)
+    for (_group_id, name), count in seat_counts.items():
         if limit is not None and count > limit:
             yield CommitteeWarning(
                 kind=CommitteeWarningKind.GROUP,
@@ -119,29 +126,33 @@ def _check_seat_limits(
             )
 
 
-def _check_end_dates(
-    body: CommitteeRow,
-    mandates: Sequence[MandateRow],
-    seats: Iterable[MandateRow],
-    *,
-    on: date,
-    assembly_on: date | None,
-) -> Iterator[CommitteeWarning]:
-    replaced = {mandate.replaces_id for mandate in mandates}
-    latest: dict[int, date] = {}
+def _check_expired_terms(body: CommitteeRow, mandates: Sequence[MandateRow], on: date) -> Iterator[CommitteeWarning]:
+    """Warn about each person's last mandate if its term ran out recently and it was neither renewed nor ended."""
+    replaced_ids = {mandate.replaces_id for mandate in mandates}
+    latest_starts: dict[int, date] = {}
     for mandate in mandates:
-        latest[mandate.person_id] = max(latest.get(mandate.person_id, date.min), mandate.starts_on)
+        latest_starts[mandate.person_id] = max(latest_starts.get(mandate.person_id, date.min), mandate.starts_on)
+
     for mandate in mandates:
         end = mandate.planned_end_on
-        is_last = mandate.id not in replaced and latest[mandate.person_id] == mandate.starts_on
+        if end is None or end >= on or (on - end).days > _RECENT_DAYS:
+            continue
+
+        is_last = mandate.id not in replaced_ids and latest_starts[mandate.person_id] == mandate.starts_on
         is_unsettled = mandate.awaits_renewal or (body.kind not in GOVERNING_KINDS and mandate.ended_on is None)
-        if is_unsettled and end is not None and end < on and is_last and (on - end).days <= _RECENT_DAYS:
+        if is_last and is_unsettled:
             yield CommitteeWarning(
                 kind=CommitteeWarningKind.OVER,
                 message=N_("The mandate of {name} was due to end on {date}. Renew it or enter its end date."),
                 values={"name": mandate.person, "date": format_short_date(end)},
                 mandate_id=mandate.id,
             )
+
+
+def _check_end_dates(
+    body: CommitteeRow, seats: Iterable[MandateRow], *, on: date, assembly_on: date | None
+) -> Iterator[CommitteeWarning]:
+    """Warn about the seats that end before the next assembly, then about those that lack a planned end."""
     endless = []
     for mandate in seats:
         if mandate.last_on is None and body.term_months is not None:
@@ -158,6 +169,7 @@ def _check_end_dates(
                 },
                 mandate_id=mandate.id,
             )
+
     if endless:
         yield CommitteeWarning(
             kind=CommitteeWarningKind.NO_END,
@@ -170,8 +182,8 @@ def _check_end_dates(
 def _check_holders(
     mandates: Sequence[MandateRow], seats: Iterable[MandateRow], statutes: Statutes, on: date, unpaid: frozenset[int]
 ) -> Iterator[CommitteeWarning]:
+    limit = statutes.max_successive_mandates
     for mandate in seats:
-        limit = statutes.max_successive_mandates
         if limit is not None and (count := count_successive_mandates(mandates, mandate.person_id, on)) > limit:
             yield CommitteeWarning(
                 kind=CommitteeWarningKind.SUCCESSIVE,
@@ -179,6 +191,7 @@ def _check_holders(
                 values={"name": mandate.person, "count": count, "limit": limit},
                 mandate_id=mandate.id,
             )
+
         if mandate.origin is MandateOrigin.CO_OPTED and mandate.ratified_on is None:
             yield CommitteeWarning(
                 kind=CommitteeWarningKind.TO_RATIFY,
@@ -186,6 +199,7 @@ def _check_holders(
                 values={"name": mandate.person, "date": format_short_date(mandate.starts_on)},
                 mandate_id=mandate.id,
             )
+
         payer = mandate.organisation_id or mandate.person_id
         if statutes.candidates_up_to_date and payer in unpaid:
             yield CommitteeWarning(
@@ -196,12 +210,13 @@ def _check_holders(
             )
 
 
-MEETING_KIND_BY_COMMITTEE = {CommitteeKind.BOARD: MeetingKind.BOARD, CommitteeKind.BUREAU: MeetingKind.BUREAU}
-
-
 def load_committee_statutes(session: Session, kind: CommitteeKind, on: date) -> Statutes:
     """Load the statute rules that apply to a kind of committee on a date."""
-    return resolve_statutes(load_statute_rows(session), MEETING_KIND_BY_COMMITTEE.get(kind, MeetingKind.COMMISSION), on)
+    return _resolve_committee_statutes(load_statute_rows(session), kind, on)
+
+
+def _resolve_committee_statutes(rules: Sequence[StatuteRow], kind: CommitteeKind, on: date) -> Statutes:
+    return resolve_statutes(rules, MEETING_KIND_BY_COMMITTEE.get(kind, MeetingKind.COMMISSION), on)
 
 
 def load_committee_details(session: Session, on: date, assembly_on: date | None) -> tuple[CommitteeDetail, ...]:
@@ -210,42 +225,36 @@ def load_committee_details(session: Session, on: date, assembly_on: date | None)
     ``assembly_on`` is the date of the next general assembly, if known.
     """
     rules = load_statute_rows(session)
-    mandates_by_committee: dict[int, list[MandateRow]] = {}
     all_mandates = load_mandate_rows(session, on)
-    for mandate in all_mandates:
-        mandates_by_committee.setdefault(mandate.body_id, []).append(mandate)
     committees = [
         committee for committee in load_committee_rows(session, on) if committee.kind is not CommitteeKind.ASSEMBLY
     ]
-    payers = {
-        row.organisation_id or row.person_id
-        for rows in mandates_by_committee.values()
-        for row in rows
-        if row.is_sitting
-    }
-    statuses = load_dues_statuses(session, on, payers) if payers else {}
-    unpaid = frozenset(party_id for party_id, status in statuses.items() if not status.is_up_to_date)
+    unpaid = _load_unpaid_ids(session, all_mandates, on)
     groups = load_company_groups(session)
     until = assembly_on or add_months(on, 12)
+
     details = []
     for body in committees:
-        mandates = mandates_by_committee.get(body.id, [])
         seats = tuple(select_seats(body, all_mandates, on))
-        # The assembly elects the board; other committees renew themselves.
         ending = tuple(row for row in seats if row.last_on is not None and row.last_on <= until)
+
+        # The assembly elects the board; other committees renew themselves.
+        is_governing = body.kind in GOVERNING_KINDS
+        warnings = build_committee_warnings(
+            body,
+            [mandate for mandate in all_mandates if mandate.body_id == body.id],
+            _resolve_committee_statutes(rules, body.kind, on),
+            on=on,
+            assembly_on=assembly_on if is_governing else None,
+            unpaid=unpaid if is_governing else frozenset(),
+            groups=groups,
+        )
+
         details.append(
             CommitteeDetail(
                 body=body,
                 seats=seats,
-                warnings=build_committee_warnings(
-                    body,
-                    mandates,
-                    resolve_statutes(rules, MEETING_KIND_BY_COMMITTEE.get(body.kind, MeetingKind.COMMISSION), on),
-                    on=on,
-                    assembly_on=assembly_on if body.kind in GOVERNING_KINDS else None,
-                    unpaid=unpaid if body.kind in GOVERNING_KINDS else frozenset(),
-                    groups=groups,
-                ),
+                warnings=warnings,
                 ending=ending,
                 vacancy_count=max(0, (body.seats or 0) - len(seats)),
                 assembly_on=until,
@@ -253,3 +262,13 @@ def load_committee_details(session: Session, on: date, assembly_on: date | None)
             )
         )
     return tuple(details)
+
+
+def _load_unpaid_ids(session: Session, mandates: Iterable[MandateRow], on: date) -> frozenset[int]:
+    """Load the ids of the people in office, or of the organisations that they represent, whose dues are late."""
+    payer_ids = {row.organisation_id or row.person_id for row in mandates if row.is_sitting}
+    if not payer_ids:
+        return frozenset()
+
+    statuses = load_dues_statuses(session, on, payer_ids)
+    return frozenset(party_id for party_id, status in statuses.items() if not status.is_up_to_date)
