@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from argparse import Namespace
+from collections.abc import Sequence
 from decimal import Decimal
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -52,11 +53,12 @@ from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
     from secretariat.application import Application
+    from secretariat.features.bank.importing import UnansweredImportQuestionError
     from secretariat.features.bank.rows import BankImportResult, ReconciliationLineRow, StatementImportResult
     from secretariat.features.bank.service import BankService
 
 
-_HEADINGS = {
+_CATEGORY_KEYS_BY_HEADING = {
     "fees": CategoryKey.BANK_FEES,
     "gift": CategoryKey.GIFTS,
     "grant": CategoryKey.GRANTS,
@@ -70,6 +72,7 @@ def add_matching_commands(bank: Subparsers) -> None:
         bank, "waiting", list_unmatched_lines, _("list the unmatched lines and their suggestions"), has_json=True
     )
     add_command(bank, "accept", accept_certain_matches, _("accept all automatic matches"), has_json=True)
+
     match_parser = add_command(
         bank, "match", match_bank_line, _("match a line with a suggestion or with dues"), has_json=True
     )
@@ -80,6 +83,7 @@ def add_matching_commands(bank: Subparsers) -> None:
     reopen_parser = add_command(bank, "reopen", reopen_bank_line, _("unmatch a line"), has_json=True)
     for parser in (match_parser, class_parser, ignore_parser, reopen_parser):
         parser.add_argument("line", type=parse_positive_int, metavar="N")
+
     exclusive_group = match_parser.add_mutually_exclusive_group()
     exclusive_group.add_argument(
         "--proposal",
@@ -90,9 +94,11 @@ def add_matching_commands(bank: Subparsers) -> None:
     )
     exclusive_group.add_argument("--dues", nargs="+", metavar="COT-…", help=_("the dues to pay, in order"))
     match_parser.add_argument("--rest", metavar=_("NAME"), help=_("the category of any excess (default: credit)"))
+
     heading_help = _("a category, another account, or fees, gift, grant, event, transfer or other")
     class_parser.add_argument("heading", metavar=_("NAME"), help=heading_help)
     class_parser.add_argument("--label", metavar="TEXT", default="")
+
     list_parser = add_command(
         bank, "explained", list_matched_lines, _("list the matched, categorised and ignored lines"), has_json=True
     )
@@ -110,6 +116,7 @@ def list_unmatched_lines(context: CommandContext, arguments: Namespace) -> None:
             ]
         )
         return
+
     for row in rows:
         echo(
             f"{row.id}  {format_short_date(row.line.booked_on)}  "
@@ -125,50 +132,71 @@ def accept_certain_matches(context: CommandContext, arguments: Namespace) -> Non
     """Match all bank lines that have a certain proposal, in one undoable step."""
     app = context.app
     rows = _get_service(app).unmatched_lines()
-    certain = [MatchLine(line_id=row.id, shares=row.proposals[0].shares) for row in rows if row.is_certain]
-    total = _get_service(app).match(certain)
+    certain = [(row, row.proposals[0].shares) for row in rows if row.is_certain]
+    total = _get_service(app).match([MatchLine(line_id=row.id, shares=shares) for row, shares in certain])
+
     unmatched_count = _get_service(app).detail().waiting_count
     if arguments.json:
-        echo_json({"accepted": [match.line_id for match in certain], "total": total, "waiting": unmatched_count})
+        echo_json({"accepted": [row.id for row, _shares in certain], "total": total, "waiting": unmatched_count})
     else:
-        echo(
-            f"{format_accepted_lines(len(certain), total, app.association.detail().currency)}."
-            f"{format_late_booking([(row, row.proposals[0].shares) for row in rows if row.is_certain])} "
-            f"{_format_unmatched_count(unmatched_count)}"
-        )
+        accepted = format_accepted_lines(len(certain), total, app.association.detail().currency)
+        echo(f"{accepted}.{format_late_booking(certain)} {_format_unmatched_count(unmatched_count)}")
 
 
 def match_bank_line(context: CommandContext, arguments: Namespace) -> None:
     """Match a bank line with one of its proposals, or with the dues named by ``--dues``.
 
-    Any remainder becomes credit of the last due's member, unless ``--rest`` gives a heading.
+    Any remainder becomes credit of the last due's member, unless ``--rest`` gives a heading. Raises ``NotFoundError``
+    for an unknown line, proposal, due or heading.
     """
     row = _find_unmatched_line(context.app, arguments.line)
-    if not arguments.dues:
-        if arguments.proposal > len(row.proposals):
-            raise NotFoundError(N_("There is no such suggestion. See “bank waiting”, or name the dues."))
-        *shares, last = row.proposals[arguments.proposal - 1].shares
-        if arguments.rest and not (last.receivable_id or last.transaction_id or last.payment_id or last.is_called):
-            last = _build_share(context.app, row, last.amount, arguments.rest)
-        _record_match(context, arguments, row, *shares, last)
-        return
+    if arguments.dues:
+        shares = _build_dues_shares(context.app, row, arguments.dues, arguments.rest)
+    else:
+        shares = _build_proposal_shares(context.app, row, arguments.proposal, arguments.rest)
+    _record_match(context, arguments, row, *shares)
+
+
+def _build_proposal_shares(
+    app: Application, row: ReconciliationLineRow, rank: int, rest_heading: str | None
+) -> list[BankLineShare]:
+    """Return the shares of the proposal of this rank, from 1, with any excess put under ``rest_heading``."""
+    if rank > len(row.proposals):
+        raise NotFoundError(N_("There is no such suggestion. See “bank waiting”, or name the dues."))
+
+    *shares, last = row.proposals[rank - 1].shares
+    is_excess = not (last.receivable_id or last.transaction_id or last.payment_id or last.is_called)
+    if rest_heading and is_excess:
+        last = _build_share(app, row, last.amount, rest_heading)
+    return [*shares, last]
+
+
+def _build_dues_shares(
+    app: Application, row: ReconciliationLineRow, references: Sequence[str], rest_heading: str | None
+) -> list[BankLineShare]:
+    """Share a line among dues in the given order. The rest goes under ``rest_heading``, or else becomes credit."""
+    dues = [find_due_by_reference(app, reference) for reference in references]
     shares = []
     rest = row.line.amount
-    dues = [find_due_by_reference(context.app, reference) for reference in arguments.dues]
     for due in dues:
         if part := min(rest, due.balance):
             shares.append(
                 BankLineShare(MatchKind.PAYMENT, part, due.party_id, due.id, name=due.name, number=due.reference)
             )
             rest -= part
-    if rest:
-        credit = BankLineShare(MatchKind.PAYMENT, rest, dues[-1].party_id, name=dues[-1].name)
-        shares.append(_build_share(context.app, row, rest, arguments.rest) if arguments.rest else credit)
-    _record_match(context, arguments, row, *shares)
+
+    if rest and rest_heading:
+        shares.append(_build_share(app, row, rest, rest_heading))
+    elif rest:
+        shares.append(BankLineShare(MatchKind.PAYMENT, rest, dues[-1].party_id, name=dues[-1].name))
+    return shares
 
 
 def classify_bank_line(context: CommandContext, arguments: Namespace) -> None:
-    """Put a bank line in a category, or record it as a transfer."""
+    """Put a bank line in a category, or record it as a transfer.
+
+    Raises ``NotFoundError`` for an unknown line or heading.
+    """
     row = _find_unmatched_line(context.app, arguments.line)
     _record_match(
         context, arguments, row, _build_share(context.app, row, row.line.amount, arguments.heading, arguments.label)
@@ -190,19 +218,18 @@ def _build_share(
     ]
     by_key = {item.key: item for item in offered}
     accounts = [item for item in offered if item.account_kind]
+
     counterpart: Counterpart | None
     if name == "transfer":
-        proposed = [share.counterpart for item in row.proposals for share in item.shares if share.account_kind]
-        others = [item for item in accounts if item.account_kind is not AccountKind.CASH] or accounts
-        only = others[0] if len(others) == 1 else None
-        counterpart = find_named_counterpart(accounts, label, amount) or next(iter(proposed), only)
+        counterpart = find_named_counterpart(accounts, label, amount) or _guess_transfer_account(row, accounts)
     elif name == "other":
         sundry = by_key.get(CategoryKey.OTHER_INCOME if amount > 0 else CategoryKey.OTHER_EXPENSES)
         counterpart = find_named_counterpart([item for item in offered if item.category_id], label, amount) or sundry
-    elif name in _HEADINGS:
-        counterpart = by_key.get(choose_category_key(_HEADINGS[name], amount))
+    elif name in _CATEGORY_KEYS_BY_HEADING:
+        counterpart = by_key.get(choose_category_key(_CATEGORY_KEYS_BY_HEADING[name], amount))
     else:
         counterpart = find_named_counterpart(offered, name, amount)
+
     if counterpart is None:
         choices = accounts if name == "transfer" else offered
         names = format_list([item.name for item in choices])
@@ -210,8 +237,19 @@ def _build_share(
     return attribute_to_payer(build_category_share(amount, counterpart, label), row.proposals)
 
 
+def _guess_transfer_account(row: ReconciliationLineRow, accounts: Sequence[Counterpart]) -> Counterpart | None:
+    """Return the account proposed for a line, or else the only possible one. Cash counts only if nothing else does."""
+    for proposal in row.proposals:
+        for share in proposal.shares:
+            if share.account_kind:
+                return share.counterpart
+
+    candidates = [account for account in accounts if account.account_kind is not AccountKind.CASH] or accounts
+    return candidates[0] if len(candidates) == 1 else None
+
+
 def ignore_bank_line(context: CommandContext, arguments: Namespace) -> None:
-    """Mark an unmatched bank line as ignored."""
+    """Mark an unmatched bank line as ignored. Raises ``NotFoundError`` if no unmatched line has the number."""
     row = _find_unmatched_line(context.app, arguments.line)
     _record_match(context, arguments, row, BankLineShare(MatchKind.IGNORED, row.line.amount))
 
@@ -226,7 +264,7 @@ def reopen_bank_line(context: CommandContext, arguments: Namespace) -> None:
 
 
 def list_matched_lines(context: CommandContext, arguments: Namespace) -> None:
-    """Print the bank lines that were matched, classified or ignored."""
+    """Print the bank lines that were matched, classified or ignored, optionally of one financial year."""
     rows = _get_service(context.app).matched_lines(arguments.year)
     if arguments.json:
         echo_json(
@@ -237,6 +275,7 @@ def list_matched_lines(context: CommandContext, arguments: Namespace) -> None:
             ]
         )
         return
+
     echo_table(
         (_("No."), _("Date"), _("Text"), _("Amount"), _("Recorded as")),
         [
@@ -253,9 +292,10 @@ def list_matched_lines(context: CommandContext, arguments: Namespace) -> None:
 
 
 def _find_unmatched_line(app: Application, line_id: int) -> ReconciliationLineRow:
-    if (line := next((row for row in _get_service(app).unmatched_lines() if row.id == line_id), None)) is None:
-        raise NotFoundError(N_("No unmatched line has the number {number}. See “bank waiting”."), number=str(line_id))
-    return line
+    for row in _get_service(app).unmatched_lines():
+        if row.id == line_id:
+            return row
+    raise NotFoundError(N_("No unmatched line has the number {number}. See “bank waiting”."), number=str(line_id))
 
 
 def _record_match(
@@ -277,17 +317,24 @@ def _serialize_line(row: ReconciliationLineRow) -> dict[str, object]:
 
 
 def _serialize_shares(shares: tuple[BankLineShare, ...]) -> list[dict[str, object]]:
-    headings: dict[CategoryKey | None, str] = {key: name for name, key in _HEADINGS.items()}
-    headings[CategoryKey.EVENT_COSTS] = "event"
-    return [
-        {key: value for key, value in share._asdict().items() if not key.endswith("_id")}
-        | {
-            "counterpart": share.counterpart and share.counterpart.name,
-            "heading": share.counterpart
-            and ("transfer" if share.account_kind else headings.get(share.category_key, "other")),
-        }
-        for share in shares
-    ]
+    serialized = []
+    for share in shares:
+        fields = {key: value for key, value in share._asdict().items() if not key.endswith("_id")}
+        fields["counterpart"] = share.counterpart.name if share.counterpart else None
+        fields["heading"] = _get_heading(share)
+        serialized.append(fields)
+    return serialized
+
+
+def _get_heading(share: BankLineShare) -> str | None:
+    """Return the word that ``bank class`` takes for a share's category or account, or None if it has neither."""
+    if not share.counterpart:
+        return None
+    if share.account_kind:
+        return "transfer"
+    if share.category_key == CategoryKey.EVENT_COSTS:
+        return "event"
+    return next((heading for heading, key in _CATEGORY_KEYS_BY_HEADING.items() if key == share.category_key), "other")
 
 
 def _format_clues(proposal: BankMatchProposal, row: ReconciliationLineRow) -> list[str]:
@@ -312,6 +359,8 @@ def add_commands(commands: Subparsers) -> None:
     import_parser.add_argument("--dry-run", action="store_true", help=_("show the new lines without importing them"))
     import_parser.add_argument("--new-account", action="store_true", help=_("create an account for this statement"))
     import_parser.add_argument("--column", metavar="N", help=_("the amount column, if it is not detected"))
+
+    # These options answer the questions that a file may raise.
     import_parser.add_argument("--sign", choices=("in", "out"), help=_("amounts without a sign: received, or spent"))
     import_parser.add_argument("--days", choices=("dmy", "mdy"), help=_("whether the day or the month comes first"))
     duplicates_help = _("how to treat lines that differ from known ones only by name")
@@ -328,18 +377,22 @@ def add_commands(commands: Subparsers) -> None:
         import_parser.add_argument(f"--{name}", choices=choices, help=_(QUESTIONS[name]))
     state_help = _("whether to import lines with this status: yes or no")
     import_parser.add_argument("--state", nargs=2, action="append", metavar=(_("NAME"), "yes|no"), help=state_help)
+
     list_parser = add_command(bank, "list", list_bank_lines, _("the lines of the statements"), has_json=True)
     list_parser.add_argument("--year", type=parse_financial_year_argument, metavar="Y")
     for parser in (import_parser, list_parser):
         parser.add_argument("--account", metavar=_("NAME"), help=_("the account, by its name or number"))
+
     add_command(bank, "check", check_statements, _("check for missing statements and lines"), has_json=True)
+
     add_matching_commands(bank)
 
 
 def import_statements(context: CommandContext, arguments: Namespace) -> None:
     """Import bank statement files, each as one undoable action.
 
-    A file that fails does not stop the others, but the exit code is then 1.
+    A file that fails does not stop the others, but ``CommandFailedError`` is raised at the end. Raises
+    ``NotFoundError`` for an unknown account.
     """
     from secretariat.features.bank.importing import AmbiguousAccountError, UnansweredImportQuestionError
     from secretariat.features.bank.reading.statement_file import build_columns_answer
@@ -348,12 +401,15 @@ def import_statements(context: CommandContext, arguments: Namespace) -> None:
     account_id = _find_account_id(context.app, arguments.account)
     answers = {name: value for name in QUESTIONS if name != "state" and (value := getattr(arguments, name))}
     answers |= {f"state {state}": answer for state, answer in arguments.state or ()}
+
     results = []
     has_failed = False
-    pointed = parse_map_option(arguments.mapping)
+    pointed_columns = parse_map_option(arguments.mapping)
     for source in arguments.sources:
         try:
-            columns = build_columns_answer(bank.propose_columns(Path(source)), pointed) if pointed else {}
+            columns = {}
+            if pointed_columns:
+                columns = build_columns_answer(bank.propose_columns(Path(source)), pointed_columns)
             results.append(
                 bank.import_file(
                     Path(source),
@@ -366,11 +422,7 @@ def import_statements(context: CommandContext, arguments: Namespace) -> None:
             )
         except UnansweredImportQuestionError as unanswered:
             has_failed = True
-            echo_error(f"{Path(source).name} : {unanswered}")
-            for line in unanswered.question.sample.splitlines():
-                echo_error(f"  {line}")
-            for answer, meaning in unanswered.question.choices:
-                echo_error(f"  --{unanswered.question.about} {answer}   {meaning}")
+            _echo_question(Path(source).name, unanswered)
         except SecretariatError as error:
             has_failed = True
             name = Path(source).name
@@ -381,10 +433,20 @@ def import_statements(context: CommandContext, arguments: Namespace) -> None:
         else:
             if not arguments.json:
                 _echo_import_result(results[-1])
+
     if arguments.json:
         echo_json(results)
     if has_failed:
         raise CommandFailedError
+
+
+def _echo_question(file_name: str, error: UnansweredImportQuestionError) -> None:
+    """Print a question about a file, with the lines that it concerns and the options that answer it."""
+    echo_error(f"{file_name} : {error}")
+    for line in error.question.sample.splitlines():
+        echo_error(f"  {line}")
+    for answer, meaning in error.question.choices:
+        echo_error(f"  --{error.question.about} {answer}   {meaning}")
 
 
 def _echo_import_result(result: BankImportResult) -> None:
@@ -412,11 +474,15 @@ def _echo_statement(statement: StatementImportResult) -> None:
 
 
 def list_bank_lines(context: CommandContext, arguments: Namespace) -> None:
-    """Print the bank statement lines, optionally of one account or year."""
+    """Print the bank statement lines, optionally of one account or financial year.
+
+    Raises ``NotFoundError`` for an unknown account.
+    """
     rows = _get_service(context.app).lines(_find_account_id(context.app, arguments.account), arguments.year)
     if arguments.json:
         echo_json_rows(rows, "id account booked_on amount currency text payer iban email reference")
         return
+
     echo_table(
         (_("Date"), _("Account"), _("Text"), _("Payer"), _("Amount")),
         [
@@ -433,11 +499,12 @@ def list_bank_lines(context: CommandContext, arguments: Namespace) -> None:
 
 
 def check_statements(context: CommandContext, arguments: Namespace) -> None:
-    """Print the bank accounts with their gaps and their balance check; exit with code 1 if there is a gap."""
+    """Print the bank accounts with their gaps and their balance check. Raises ``CommandFailedError`` for a gap."""
     bank = _get_service(context.app)
     accounts = bank.accounts()
-    missing = bank.statement_issues()
+    gaps = bank.statement_issues()
     checks = [(detail.account.name, *describe_balance_check(detail)) for detail in bank.detail().accounts]
+
     if arguments.json:
         echo_json(
             {
@@ -451,7 +518,7 @@ def check_statements(context: CommandContext, arguments: Namespace) -> None:
                         "last_on": gap.finding.last_on,
                         "amount": gap.finding.amount,
                     }
-                    for gap in missing
+                    for gap in gaps
                 ],
             }
         )
@@ -468,19 +535,20 @@ def check_statements(context: CommandContext, arguments: Namespace) -> None:
                 for row in accounts
             ],
         )
-        for gap in missing:
+        for gap in gaps:
             echo_error(f"{gap.account.name} : {format_statement_issue(gap)}")
         for name, _tone, text in checks:
-            if all(gap.account.name != name for gap in missing):
+            if all(gap.account.name != name for gap in gaps):
                 echo(f"{name}\u00a0: {text}")
-    if missing:
+
+    if gaps:
         raise CommandFailedError
 
 
 def _find_account_id(app: Application, name_or_number: str | None) -> int | None:
     """Return the id of the bank account with this name or number, or None if none is given.
 
-    Raises a not-found error for an unknown account.
+    Raises ``NotFoundError`` for an unknown account.
     """
     if not name_or_number:
         return None

@@ -23,19 +23,24 @@ class MatchLine:
         check = FieldValidator(self)
         if not self.shares or not all(map(_is_share_complete, self.shares)):
             check.add_error("shares", N_("Choose a member or a category for each amount."))
-        elif any(
-            share.kind is MatchKind.PAYMENT and share.amount <= 0 and not share.receivable_id for share in self.shares
-        ):
+        elif any(map(_is_outgoing_dues_payment, self.shares)):
             check.add_error("shares", N_("An outgoing amount cannot pay dues."))
         check.finish()
 
 
 def _is_share_complete(share: BankLineShare) -> bool:
-    target_by_kind = {
-        MatchKind.PAYMENT: share.receivable_id or share.party_id,
-        MatchKind.SLIP: False,
-        MatchKind.CLASSED: share.counterpart,
-        MatchKind.IGNORED: True,
-        MatchKind.CREDIT: share.amount < 0 and share.payment_id,
-    }
-    return bool(share.transaction_id or target_by_kind.get(share.kind, share.payment_id))
+    if share.transaction_id or share.kind is MatchKind.IGNORED:
+        return True
+    if share.kind is MatchKind.SLIP:
+        return False  # a slip is named by its transaction
+    if share.kind is MatchKind.PAYMENT:
+        return bool(share.receivable_id or share.party_id)
+    if share.kind is MatchKind.CLASSED:
+        return bool(share.counterpart)
+    if share.kind is MatchKind.CREDIT:
+        return share.amount < 0 and bool(share.payment_id)
+    return bool(share.payment_id)
+
+
+def _is_outgoing_dues_payment(share: BankLineShare) -> bool:
+    return share.kind is MatchKind.PAYMENT and share.amount <= 0 and not share.receivable_id

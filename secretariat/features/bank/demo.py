@@ -33,12 +33,15 @@ def import_sample_statement(app: Application) -> BankImportResult:
         for text, due in zip(_TRANSFERS, overdue_by_party.values(), strict=False)
     ]
     lines += ((text, Decimal(amount)) for text, amount in _OTHER_LINES)
+
+    # There is one line a day, and the last one is of today.
     today = app.today
     rows = ["Date;Libellé;Montant;Solde"]
     balance = compute_sample_opening(app, today - timedelta(days=len(lines) - 1))
     for days, (text, amount) in enumerate(lines, 1 - len(lines)):
         balance += amount
         rows.append(f"{today + timedelta(days=days)};{text};{amount:.2f};{balance:.2f}")
+
     return app.service(BankService).import_file("\n".join(rows).encode(), file_name="exemple.csv")
 
 

@@ -21,7 +21,7 @@ class ErasedPayers:
         self._session = session
 
     def hide(self, line: StatementLine) -> StatementLine:
-        """Return a line without its payer if its order names an erased person and the payer is nobody still known."""
+        """Return a line with a pseudonym as payer if its order names an erased person and the payer is unknown."""
         if not self._pseudonyms or line.reference not in self._orders:
             return line
 
@@ -32,9 +32,9 @@ class ErasedPayers:
             return line
 
         details = line.details or OnlinePaymentDetails()
-        kept = OnlinePaymentDetails(receipt_number=details.receipt_number, paid_out_on=details.paid_out_on)
+        anonymous_details = OnlinePaymentDetails(receipt_number=details.receipt_number, paid_out_on=details.paid_out_on)
         text = line.text.replace(line.payer, pseudonym) if line.payer else line.text
-        return line._replace(text=text, payer=pseudonym, email="", iban="", details=kept)
+        return line._replace(text=text, payer=pseudonym, email="", iban="", details=anonymous_details)
 
     def _iter_names(self, order: OnlineOrder) -> Iterator[str | None]:
         """Yield the names of those who paid an order, then of those whom it is for."""

@@ -1,4 +1,4 @@
-"""Store what HelloAsso's list of payments tells besides the money: receipts, addresses, payouts and refusals."""
+"""Store what HelloAsso's list of payments holds besides the money: receipts, addresses, payouts and refusals."""
 
 from collections.abc import Mapping, Sequence
 from datetime import date

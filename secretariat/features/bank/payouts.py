@@ -38,12 +38,14 @@ def cover_payout(unit: WriteUnit, line: BankMovement, online: Account) -> None:
     session = unit.session
     if not (payments := _load_card_payments(session, line)):
         return
+
     to_match = select(func.sum(BankLine.amount)).where(
         BankLine.account_id == online.id, BankLine.booked_on <= line.booked_on, build_unmatched_filter()
     )
     balance = load_account_balances(session, line.booked_on)[online.id] + (session.scalar(to_match) or ZERO)
     if balance >= 0:
         return
+
     payments = _choose_payments(payments, -balance)
     if _confirm_move(unit, payments, online, -balance):
         for payment in payments:
@@ -67,12 +69,16 @@ def _load_card_payments(session: Session, line: BankMovement) -> Sequence[Transa
 
 def _choose_payments(payments: Sequence[Transaction], missing: Decimal) -> Sequence[Transaction]:
     """Choose consecutive payments that add up to an amount, or else the oldest ones that cover it."""
-    totals = accumulate((payment.amount for payment in payments), initial=ZERO)
-    counts = {total: count for count, total in enumerate(totals)}
-    for total, count in counts.items():
-        if total + missing in counts:
-            return payments[count : counts[total + missing]]
-    return payments[: sum(total < missing for total in counts)]
+    running_totals = accumulate((payment.amount for payment in payments), initial=ZERO)
+    counts_by_total = {total: count for count, total in enumerate(running_totals)}
+
+    # Two running totals that differ by the amount enclose payments that add up to it.
+    for total, count in counts_by_total.items():
+        if total + missing in counts_by_total:
+            return payments[count : counts_by_total[total + missing]]
+
+    covering_count = sum(total < missing for total in counts_by_total)
+    return payments[:covering_count]
 
 
 @screen_language()
@@ -81,6 +87,7 @@ def _confirm_move(unit: WriteUnit, payments: Sequence[Transaction], online: Acco
     currency = load_currency(unit.session)
     name = online.display_name
     total = sum((payment.amount for payment in payments), ZERO)
+
     title = ngettext(
         "Was this payment made through {name}?",
         "Were these {count} payments made through {name}?",
@@ -94,6 +101,7 @@ def _confirm_move(unit: WriteUnit, payments: Sequence[Transaction], online: Acco
         missing=format_money(missing, currency),
         total=format_money(total, currency),
     )
+
     lines = [explanation, ""]
     for payment in payments[:_MAX_LISTED_PAYMENTS]:
         payer = unit.get(Party, payment.party_id).name if payment.party_id else payment.payer
@@ -102,6 +110,7 @@ def _confirm_move(unit: WriteUnit, payments: Sequence[Transaction], online: Acco
     if len(payments) > _MAX_LISTED_PAYMENTS:
         lines.append("…")
     text = "\n".join(lines)
+
     move = _("Move to {name}", name=name)
     leave = _("Leave in the bank account")
     ordered_ids = set(unit.session.scalars(select(OrderItem.payment_id)))

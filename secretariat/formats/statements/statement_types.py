@@ -112,6 +112,17 @@ class StatementReader:
     newest_first: bool = False
 
 
+class RefundedOrderPayment(NamedTuple):
+    """Describe the payment of an online order that a file marks as refunded."""
+
+    iso_day: str
+    amount: int
+    email: str
+    reference: str
+    text: str
+    payment_reference: str
+
+
 @dataclass(slots=True, kw_only=True)
 class StatementSection:
     """Summarise an unbroken run of lines of one account."""
@@ -130,8 +141,7 @@ class StatementSection:
     unread_count: int = 0
     unread: list[tuple[int, str]] = field(default_factory=list)
     """The first unreadable lines, as (line number, cell)."""
-    refunded: list[tuple[str, int, str, str, str, str]] = field(default_factory=list)
-    """Refunded orders, as (ISO 8601 date, amount, e-mail, reference, text, payment reference)."""
+    refunded: list[RefundedOrderPayment] = field(default_factory=list)
     refused: list[tuple[str, int, str, str]] = field(default_factory=list)
     """Refused payments of orders, as (ISO 8601 date, amount, reference, payment reference)."""
 

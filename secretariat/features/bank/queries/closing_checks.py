@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from datetime import date, timedelta
 
 from sqlalchemy import func, select
@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 from secretariat.features.bank.queries.reconciliation import load_reconciliations
 from secretariat.features.bank.queries.statements import iter_statement_issues, load_bank_accounts, load_bank_statements
 from secretariat.features.bank.rows import StatementRow
-from secretariat.features.bank.rules.statement_checks import FindingKind, find_opening_balance
+from secretariat.features.bank.rules.statement_checks import FindingKind, StatementFinding, find_opening_balance
 from secretariat.features.closing.queries.closing_checks import build_balance_issue, summarise_amounts
 from secretariat.features.closing.queries.period_lists import list_period_bank_lines
 from secretariat.features.closing.rows import ClosingIssue, ClosingIssueKind
@@ -37,41 +37,50 @@ def _find_statement_issues(session: Session, span: AccountingPeriod, today: date
         statements = load_bank_statements(session, account.id)
         if account.is_online or not statements or statements[0].first_on > span.last_on:
             continue
-        account_findings = [item.finding for item in all_findings if item.account.id == account.id]
-        days = [
-            AccountingPeriod(finding.first_on, finding.last_on)
-            for finding in account_findings
-            if finding.kind is not FindingKind.DIFFERENT
-        ]
-        for finding in account_findings:
-            if (
-                finding.kind is FindingKind.DIFFERENT
-                and finding.first_on <= span.last_on
-                and finding.last_on >= span.first_on
-            ):
-                yield ClosingIssue(
-                    lack=ClosingIssueKind.DISAGREEING,
-                    days=AccountingPeriod(finding.first_on, finding.last_on),
-                    account=account.name,
-                )
-        covered_from = _find_first_covered_date(session, statements[0])
-        if covered_from - span.first_on > _QUIET_DAYS:
-            days.insert(0, AccountingPeriod(span.first_on, covered_from - DAY))
-        reached = max(statement.last_on for statement in statements)
-        closed = sorted(
-            statement.closing_on or statement.last_on for statement in statements if statement.closing is not None
-        )
-        if (
-            closed and closed[0] <= reached and not account_findings
-        ):  # two balances prove that nothing moved until the later one
-            reached = max(reached, closed[-1])
-        is_expected = span.last_on < today or today - reached > _STATEMENT_DELAY
-        if is_expected and reached < span.last_on and not _is_quiet_end(session, account.id, reached, span):
-            days.append(AccountingPeriod(reached + DAY, today))
-        for first_on, last_on in days:
-            within = AccountingPeriod(max(first_on, span.first_on), min(last_on, span.last_on))
+
+        findings = [item.finding for item in all_findings if item.account.id == account.id]
+        for finding in findings:
+            is_in_period = finding.first_on <= span.last_on and finding.last_on >= span.first_on
+            if finding.kind is FindingKind.DIFFERENT and is_in_period:
+                days = AccountingPeriod(finding.first_on, finding.last_on)
+                yield ClosingIssue(lack=ClosingIssueKind.DISAGREEING, days=days, account=account.name)
+
+        for gap in _find_gaps(session, statements, findings, span, today):
+            within = AccountingPeriod(max(gap.first_on, span.first_on), min(gap.last_on, span.last_on))
             if within.first_on <= within.last_on:
                 yield ClosingIssue(lack=ClosingIssueKind.STATEMENT, days=within, account=account.name)
+
+
+def _find_gaps(
+    session: Session,
+    statements: Sequence[StatementRow],
+    findings: Sequence[StatementFinding],
+    span: AccountingPeriod,
+    today: date,
+) -> list[AccountingPeriod]:
+    """Return the days missing before, between and after one account's statements; they may exceed the period."""
+    gaps = []
+    first = statements[0]
+    covered_from = _find_first_covered_date(session, first)
+    if covered_from - span.first_on > _QUIET_DAYS:
+        gaps.append(AccountingPeriod(span.first_on, covered_from - DAY))
+
+    for finding in findings:
+        if finding.kind is not FindingKind.DIFFERENT:
+            gaps.append(AccountingPeriod(finding.first_on, finding.last_on))
+
+    reached = max(statement.last_on for statement in statements)
+    balance_dates = sorted(
+        statement.closing_on or statement.last_on for statement in statements if statement.closing is not None
+    )
+    # Two balances prove that nothing moved until the later one.
+    if balance_dates and balance_dates[0] <= reached and not findings:
+        reached = max(reached, balance_dates[-1])
+
+    is_expected = span.last_on < today or today - reached > _STATEMENT_DELAY
+    if is_expected and reached < span.last_on and not _is_quiet_end(session, first.account_id, reached, span):
+        gaps.append(AccountingPeriod(reached + DAY, today))
+    return gaps
 
 
 def _find_first_covered_date(session: Session, first: StatementRow) -> date:
@@ -90,7 +99,7 @@ def _is_quiet_end(session: Session, account_id: int, reached: date, span: Accoun
     return all(moved_id != account_id for moved_id, _day, _amount in movements)
 
 
-def _check_has_statement(session: Session, span: AccountingPeriod) -> Iterator[ClosingIssue]:
+def _iter_no_statement_issue(session: Session, span: AccountingPeriod) -> Iterator[ClosingIssue]:
     """Yield an issue if a bank transaction is not ticked and no statement starts by the end of the period."""
     unticked = select(Transaction.id).join(Account).where(Account.kind == AccountKind.BANK, ~Transaction.is_cleared)
     if session.scalar(unticked.where(Transaction.booked_on.between(*span)).limit(1)):
@@ -106,9 +115,11 @@ def _check_has_statement(session: Session, span: AccountingPeriod) -> Iterator[C
 def _iter_reconciliation_issues(session: Session, span: AccountingPeriod) -> Iterator[ClosingIssue]:
     waiting = [line for line in list_period_bank_lines(session, span) if line.is_waiting]
     yield from summarise_amounts(ClosingIssueKind.LINES, [line.amount for line in waiting])
+
     for reconciliation in load_reconciliations(session, span.last_on).values():
         overdue = [item.amount for item in reconciliation.overdue if span.contains(item.booked_on)]
         yield from summarise_amounts(ClosingIssueKind.UNSEEN, overdue)
+
         on = reconciliation.on
         is_under_way = any(line.account == reconciliation.account and line.on <= on for line in waiting)
         if reconciliation.difference and span.contains(on) and not is_under_way:
@@ -137,7 +148,7 @@ def _find_overdue_cheques(session: Session, span: AccountingPeriod) -> list[Clos
 def find_bank_issues(session: Session, span: AccountingPeriod, today: date) -> list[ClosingIssue]:
     """Return the warnings of the bank page that concern a period."""
     return [
-        *_check_has_statement(session, span),
+        *_iter_no_statement_issue(session, span),
         *_find_statement_issues(session, span, today),
         *_iter_reconciliation_issues(session, span),
         *_find_overdue_cheques(session, span),

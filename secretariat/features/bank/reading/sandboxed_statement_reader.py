@@ -22,6 +22,7 @@ from secretariat.formats.statements.sign_check import confirm_signs
 from secretariat.formats.statements.statement_types import (
     AmbiguousStatementError,
     ParsedTransaction,
+    RefundedOrderPayment,
     SkippedStatementLine,
     StatementEnd,
     StatementEvent,
@@ -222,7 +223,9 @@ def _add_pending(section: StatementSection, skipped: SkippedStatementLine) -> No
     section.pending += 1
     if (order := skipped.refunded) is not None:
         day = order.booked_on.isoformat()
-        section.refunded.append((day, order.amount, order.email, order.reference, order.text, order.payment_reference))
+        section.refunded.append(
+            RefundedOrderPayment(day, order.amount, order.email, order.reference, order.text, order.payment_reference)
+        )
     if (order := skipped.refused) is not None and order.reference and 0 < order.amount < _MAX_AMOUNT:
         section.refused.append((order.booked_on.isoformat(), order.amount, order.reference, order.payment_reference))
 

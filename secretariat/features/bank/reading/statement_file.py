@@ -13,6 +13,7 @@ from secretariat.core.sandbox import run_in_sandbox
 from secretariat.formats.sandboxed_readers import translate_sandbox_errors
 from secretariat.formats.statements.statement_types import (
     OnlinePaymentDetails,
+    RefundedOrderPayment,
     StatementFile,
     StatementLine,
     StatementQuestion,
@@ -97,7 +98,8 @@ def build_columns_answer(proposal: ColumnProposal, pointed: PointedColumns) -> d
 
 def _decode_section(encoded: dict[str, Any]) -> StatementSection:
     days = {key: parse_optional_iso_date(value) for key, value in encoded.items() if key.endswith("_on")}
-    values: dict[str, Any] = encoded | days
+    refunded = [RefundedOrderPayment(*refund) for refund in encoded["refunded"]]
+    values: dict[str, Any] = encoded | days | {"refunded": refunded}
     return StatementSection(**values)
 
 
