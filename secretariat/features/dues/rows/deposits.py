@@ -19,7 +19,10 @@ PayerKey = int | str
 
 
 def get_payer_key(party_id: int | None, name: str) -> PayerKey:
-    """Return a payer's party id or, for somebody who is not in the directory, the key of her name."""
+    """Return a payer's party id or, for somebody who is not in the directory, the key of her name.
+
+    For such a payer, ``party_id`` is None, 0 or an ``OutsiderId``.
+    """
     return party_id if party_id is not None and party_id > 0 else name_key(name)
 
 

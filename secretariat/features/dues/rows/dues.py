@@ -49,7 +49,7 @@ class OutsiderId(int):
     """Stand for the party id of a debtor or a payer who is not in the directory.
 
     It is an ``int`` that no party has, so that both kinds share the same mappings. It is negative, as mail expects of
-    a guest recipient. Recognise it by its type, never by its value.
+    a guest recipient.
     """
 
     __slots__ = ()

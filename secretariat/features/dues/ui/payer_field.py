@@ -65,17 +65,17 @@ class PayerCache:
         accounts = self.accounts
         payments = changes.tables.get("payment", frozenset())
         dues = changes.tables.get("due", frozenset())
-        if (
-            accounts is None
-            or not 0 < len(payments | dues) <= _MAX_PARTIAL_RELOAD
-            or changes.tables.keys() - PAYMENT_TABLES
-        ):
+        if accounts is None or changes.tables.keys() - PAYMENT_TABLES:
+            return None
+        if not 0 < len(payments | dues) <= _MAX_PARTIAL_RELOAD:
             return None
         return lambda app: {**accounts, **app.dues.reload_payer_accounts(payments, dues, self.late_on)}
 
     def get_account(self, payer: PayerChoice | PayerRow | None) -> PayerAccount:
         """Return a payer's open debts and payment habits; an empty account for an unknown payer."""
-        return (self.accounts or {}).get(get_payer_key(payer.party_id, payer.name) if payer else 0, _EMPTY_ACCOUNT)
+        if payer is None or self.accounts is None:
+            return _EMPTY_ACCOUNT
+        return self.accounts.get(get_payer_key(payer.party_id, payer.name), _EMPTY_ACCOUNT)
 
     def list_payers(self) -> list[PayerRow]:
         """List the members, then the others who owe or have paid something; without a record, the party id is 0."""
@@ -109,6 +109,14 @@ class PayerChoice:
     debt_ids: tuple[int, ...] = ()  # to pay first, such as those of the invoice whose number was typed
 
 
+_NO_PAYER = PayerChoice(party_id=None, name="", display_text="")
+
+
+def _join_suggestion(title: str, detail: str, amount: str) -> str:
+    """Return the text of a suggestion: three lines, which screen readers announce and the delegate lays out."""
+    return "\n".join((title, detail, amount))
+
+
 class _PayerSuggestionDelegate(QStyledItemDelegate):
     """Paint a suggestion: the name, the reason for it, and the amount owed on the right."""
 
@@ -124,9 +132,11 @@ class _PayerSuggestionDelegate(QStyledItemDelegate):
         assert isinstance(view, TextList)
         if index.row() == view.currentRow():
             painter.fillRect(option.rect, look.color("selected"))
+
         box = option.rect.adjusted(8, 6, -8, -5)
         title, detail, amount = str(index.data()).split("\n")
         text_width = box.width() - QFontMetrics(look.font("body", 600)).horizontalAdvance(amount) - 8
+
         for text, font, colour, alignment in (
             (title, look.font("bodym"), "text", flag.AlignTop),
             (detail, look.font("small"), "text2", flag.AlignBottom),
@@ -158,8 +168,10 @@ class PayerNameEdit(QLineEdit):
         self._matches: list[PayerChoice] = []
         self.choice: PayerChoice | None = None
         self.searched_text = ""  # what was typed to find the choice
+
         self.setPlaceholderText(_("Name or number"))
         FieldIcon(self, "people")
+
         self._frame = QFrame(screen)
         self._frame.setProperty("popup", True)
         self._frame.hide()
@@ -169,6 +181,7 @@ class PayerNameEdit(QLineEdit):
         self.proposals.setStyleSheet("border: 0; padding: 0; background: transparent")
         self.proposals.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.proposals.setItemDelegate(_PayerSuggestionDelegate(self.proposals))
+
         keys = row(
             KeyCap("Return"),
             label(_("choose the selected name"), "small"),
@@ -180,6 +193,7 @@ class PayerNameEdit(QLineEdit):
             margins=(8, 2),
         )
         self._frame.setLayout(column((self.proposals, 1), divider_line(), keys, spacing=3, margins=(4,)))
+
         self.proposals.clicked.connect(lambda _index: self.accept_suggestion())
         self.proposals.selectionModel().currentChanged.connect(self._announce_proposal)
         self.textEdited.connect(self._on_text_edited)
@@ -238,43 +252,47 @@ class PayerNameEdit(QLineEdit):
         if self.choice is not None or not words or cache.accounts is None or not self.hasFocus():
             self._close_popup()
             return
-        others = [payer for payer in cache.list_payers() if payer.party_id != self._main_payer.party_id]
-        others = [payer for payer in others if payer.party_id or self._payer is None]
+
+        candidates = [payer for payer in cache.list_payers() if payer.party_id != self._main_payer.party_id]
+        if self._payer is not None:
+            candidates = [payer for payer in candidates if payer.party_id]
         matches = [
             payer
-            for payer in others
+            for payer in candidates
             if all(word in payer.search_key or word in cache.get_account(payer).search_key for word in words)
         ]
-        payers = nsmallest(_MAX_SUGGESTIONS, matches, key=lambda payer: self._get_sort_key(payer, words))
-        near: Sequence[str] = ()
-        if not matches:
-            near = find_similar_names(text, (payer.name for payer in others))
-            payers = [
-                payer
-                for payer in others
-                if payer.name in near or all(word in payer.search_key or word in payer.details for word in words)
-            ][: _MAX_SUGGESTIONS - 1]
-        self._matches = [
-            PayerChoice(
-                party_id=payer.party_id or None,
-                name=payer.name,
-                display_text=format_payer_label(payer),
-                debt_ids=self._find_invoiced(payer),
-            )
-            for payer in payers
-        ]
-        lines = [self._format_suggestion(payer, is_near=payer.name in near) for payer in payers]
+
+        similar_names: Sequence[str] = ()
+        if matches:
+            payers = nsmallest(_MAX_SUGGESTIONS, matches, key=lambda payer: self._get_sort_key(payer, words))
+        else:
+            similar_names = find_similar_names(text, (payer.name for payer in candidates))
+            payers = _list_near_matches(candidates, words, similar_names)[: _MAX_SUGGESTIONS - 1]
+
+        self._matches = [self._build_match(payer) for payer in payers]
+        lines = [self._format_suggestion(payer, is_near=payer.name in similar_names) for payer in payers]
         if not matches and self._payer is None:
             self._matches.append(PayerChoice(party_id=None, name=text, display_text=text))
-            lines.append("\n".join((_("Record without a member"), text, "")))
+            lines.append(_join_suggestion(_("Record without a member"), text, ""))
+
         self.setAccessibleDescription("")
         self.proposals.set_texts(lines)
         self.proposals.setCurrentRow(0 if matches or not payers else -1)
         self._position_popup(len(lines))
 
+    def _build_match(self, payer: PayerRow) -> PayerChoice:
+        return PayerChoice(
+            party_id=payer.party_id or None,
+            name=payer.name,
+            display_text=format_payer_label(payer),
+            debt_ids=self._find_invoiced(payer),
+        )
+
     @property
     def _main_payer(self) -> PayerChoice:
-        return (self._payer and self._payer.choice) or PayerChoice(party_id=None, name="", display_text="")
+        if self._payer is None or self._payer.choice is None:
+            return _NO_PAYER
+        return self._payer.choice
 
     def _get_sort_key(self, payer: PayerRow, words: Sequence[str]) -> tuple[bool, ...]:
         """Rank by quality of the name match, then debtors first; a company may pay twice."""
@@ -303,7 +321,8 @@ class PayerNameEdit(QLineEdit):
             balance = sum((due.balance for due in account.dues if due.id in invoiced_ids), ZERO)
             numbers = ", ".join(sorted({account.invoice_numbers[id_] for id_ in invoiced_ids}))
             invoice = _("Invoice {number}", number=numbers)
-            return "\n".join((title, invoice, format_money(balance, self._cache.currency)))
+            return _join_suggestion(title, invoice, format_money(balance, self._cache.currency))
+
         expected = [due.id for due in account.dues if due.id in account.expected or not due.is_due]
         detail = format_account_debts(account, expected) or format_no_dues_reason(account)
         if account.guardian and account.dues:
@@ -311,8 +330,9 @@ class PayerNameEdit(QLineEdit):
         elif account.paid_by and account.dues:
             name = self._main_payer.name if self._main_payer.name in account.paid_by else [*account.paid_by][-1]
             detail = _("Previously paid by {name}", name=name)
+
         amount = format_money(account.expected_amount, self._cache.currency) if account.dues else ""
-        return "\n".join((_("{name} (similar name)", name=title) if is_near else title, detail, amount))
+        return _join_suggestion(_("{name} (similar name)", name=title) if is_near else title, detail, amount)
 
     def _position_popup(self, count: int) -> None:
         look = theme.current()
@@ -356,6 +376,17 @@ class PayerNameEdit(QLineEdit):
             self._close_popup()
         else:
             super().keyPressEvent(event)
+
+
+def _list_near_matches(
+    payers: Sequence[PayerRow], words: Sequence[str], similar_names: Container[str]
+) -> list[PayerRow]:
+    """List the payers whose name is similar to the text, or whose details hold the words that their name lacks."""
+    return [
+        payer
+        for payer in payers
+        if payer.name in similar_names or all(word in payer.search_key or word in payer.details for word in words)
+    ]
 
 
 def format_account_debts(account: PayerAccount, ids: Container[int]) -> str:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from functools import partial
+from typing import NamedTuple
 
 from PySide6.QtCore import QPoint, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QResizeEvent
@@ -41,6 +42,13 @@ from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 
 
+class _DeferredEntry(NamedTuple):
+    """Hold an entry that was refused, or set aside for a correction, until the entry row is empty again."""
+
+    entry: PaymentEntry
+    error: UserError | None
+
+
 class PaymentBatchView(QWidget):
     """Enter a batch of payments.
 
@@ -56,17 +64,20 @@ class PaymentBatchView(QWidget):
         self._context = context
         self._app = context.opened
         self.column_context = DuesColumnContext()
+
         self._detail: PaymentBatchDetail | None = None
         self._ids = set[int]()
         self._added_ids = set[int]()
-        self._deferred: list[tuple[PaymentEntry, UserError | None]] = []  # shown once the entry row is empty
+        self._deferred: list[_DeferredEntry] = []
         self._pending_saves = 0
         self._is_print_pending = False
         self._is_creating_deposit = False
+
         self.row = PaymentForm(context, self)
         self.model = RowTableModel(batch_columns(self.column_context))
         self.table = RowTableView(self.model, row_height=48, name=_("Payments entered"))
         self.total = PaymentBatchSummary(self)
+
         self._build()
         self._connect()
         self.live = LiveQuery(self, context)
@@ -83,6 +94,7 @@ class PaymentBatchView(QWidget):
             label(pgettext("pile", "Received on"), "small"),
             self.row.paid_on,
         )
+
         self.empty = EmptyState("cheque", "")
         self.footer = StatusFooter()
         self.footer.setFixedHeight(32)
@@ -90,10 +102,12 @@ class PaymentBatchView(QWidget):
         self._lists = make_stack(make_centred_panel(self.empty), self.table)
         self._foot = wrap_layout(column(divider_line(), self.footer, spacing=0))
         self._lists.setMinimumHeight(48)
+
         card = CardPanel(margins=(1,), spacing=0)
         left = Panel("window", margins=(16, 12, 16, 12), spacing=12)
         card.add((self._lists, 1), self._foot)
         left.add(head, self.row, (card, 1))
+
         self._side = wrap_layout(row(divider_line(vertical=True), self.total.panel, spacing=0))
         self.setLayout(column((row((left, 1), self._side, spacing=0), 1), self.total.bar, spacing=0))
         self.total.bar.hide()
@@ -107,10 +121,12 @@ class PaymentBatchView(QWidget):
         entry_row.method.value_changed.connect(self._update_list)
         entry_row.list_requested.connect(self._go_to_list)
         entry_row.payment_requested.connect(self.payment_requested)
+
         self.table.activated_row.connect(self.edit_record)
         self.table.edit_requested.connect(self.edit_record)
         self.table.remove_requested.connect(lambda rows: self._remove_line(rows[0].line))
         self.table.menu_requested.connect(lambda position, rows: self.build_line_menu(rows[0].line).popup(position))
+
         total.changed.connect(self._update_totals)
         total.entered.connect(self.new_record)
         total.print_requested.connect(self.print_deposit_slip)
@@ -159,17 +175,22 @@ class PaymentBatchView(QWidget):
         is_cheques = self.is_cheques
         has_grown = len(lines) > len(self.model.rows)
         had_focus = self.table.hasFocus()
+
         self.model.replace(number_batch_lines(lines))
         if has_grown:
             self.table.scrollToTop()
         if had_focus and not lines:
             self.new_record()
+
+        if is_cheques:
+            prompt = _("Type the start of the name on the first cheque")
+            count = ngettext("{count} cheque", "{count} cheques", len(lines))
+        else:
+            prompt = _("Type the start of the first payer’s name")
+            count = ngettext("{count} payment", "{count} payments", len(lines))
         self._lists.setCurrentIndex(1 if lines else 0)
-        prompt = _("Type the start of the name on the first cheque")
-        prompt = prompt if is_cheques else _("Type the start of the first payer’s name")
         self.empty.set_texts(self._context.find_lasting_refusal(Permission.MONEY) or prompt)
-        count = ngettext("{count} cheque", "{count} cheques", len(lines))
-        count = count if is_cheques else ngettext("{count} payment", "{count} payments", len(lines))
+
         keys = _("↓: go to the list · Del: delete the line · F2: edit it") if lines else ""
         self.footer.set_texts(count, format_money(sum_batch_lines(lines), self.column_context.currency), right=keys)
         self._update_totals()
@@ -178,9 +199,12 @@ class PaymentBatchView(QWidget):
         self.empty.setVisible(self.row.is_blank)  # in a short window the entry row needs the space
         if self._detail is None:
             return
+
         entry = self.row.read_entry()
         lines = self.lines()
         pending = entry.amount if not self.row.is_blank and entry.corrected is None else None
+
+        # The control total may leave out the cheques that were recorded earlier and added to the batch.
         entered_here = [payment for payment in lines if payment.id not in self._added_ids]
         counted = entered_here if sum_batch_lines(entered_here) == self.total.control_total() else lines
         self.total.show_batch(self._detail, lines, counted, pending, is_cheques=self.is_cheques)
@@ -203,18 +227,11 @@ class PaymentBatchView(QWidget):
             nonlocal is_answered
             is_answered = True
             if error is not None:
-                self._is_print_pending = False
-                self._deferred.append((entry, error))
-                if not self.row.is_blank and entry.payer is not None:
-                    message = _(
-                        "The payment from {name} was not recorded. It will be shown again after this one. {reason}"
-                    )
-                    self._context.notify(message.format(name=entry.payer.name, reason=error), kind="warning")
-                self.row.accounts_query.reload()
+                self._defer_refused_entry(entry, error)
 
         def on_done(payment_ids: list[int]) -> None:
             on_result(None)
-            self._deferred = [deferred for deferred in self._deferred if deferred[0].operation != entry.operation]
+            self._deferred = [deferred for deferred in self._deferred if deferred.entry.operation != entry.operation]
             if self.row.read_entry().operation == entry.operation:  # the save was retried after a failure
                 self.row.show_entry(PaymentEntry(method=entry.method, paid_on=None))
             self._ids.update(payment_ids)
@@ -233,6 +250,14 @@ class PaymentBatchView(QWidget):
         act(self._context, work, on_done=on_done, on_refused=on_result, owner=self).ended.connect(on_ended)
         self._restore_deferred()
 
+    def _defer_refused_entry(self, entry: PaymentEntry, error: UserError) -> None:
+        self._is_print_pending = False
+        self._deferred.append(_DeferredEntry(entry, error))
+        if not self.row.is_blank and entry.payer is not None:
+            message = _("The payment from {name} was not recorded. It will be shown again after this one. {reason}")
+            self._context.notify(message.format(name=entry.payer.name, reason=error), kind="warning")
+        self.row.accounts_query.reload()
+
     def _restore_deferred(self) -> None:
         """Put a deferred entry back into the row once the row is empty."""
         if self.row.is_blank and self._deferred:
@@ -242,6 +267,7 @@ class PaymentBatchView(QWidget):
                 self.row.show_error(error)
             if entry.payer is None:
                 self._restore_deferred()
+
         corrected = self.row.read_entry().corrected
         self.row.exclude_payment(corrected.id if corrected else None)
 
@@ -253,7 +279,8 @@ class PaymentBatchView(QWidget):
 
     def edit_record(self) -> None:
         """Load the selected payment, or the last one entered, into the entry row for correction (F2)."""
-        chosen = (self.table.hasFocus() and self.table.current_row()) or self.model.row_at(0)
+        selected = self.table.current_row() if self.table.hasFocus() else None
+        chosen = selected or self.model.row_at(0)
         if chosen is not None:
             self._begin_correction(chosen.line)
 
@@ -263,7 +290,7 @@ class PaymentBatchView(QWidget):
             self._context.notify(_("Correct this payment in “Accounts”, where it was entered."), kind="refused")
         else:
             if self.row.read_entry().corrected is None:
-                self._deferred.append((self.row.read_entry(), None))
+                self._deferred.append(_DeferredEntry(self.row.read_entry(), None))
             self.row.show_entry(build_correction_entry(line, self.row.cache))
             self.row.exclude_payment(line.id)
 
@@ -300,8 +327,13 @@ class PaymentBatchView(QWidget):
     def _make_deposit_slip(self) -> None:
         lines = self.lines()
         cheques = [cheque for cheque in lines if cheque.kept_until is None]
-        ids = [cheque.id for cheque in cheques]
         banks = self.row.cache.destinations.list_accounts(PaymentMethod.CHEQUE)
+        ids = [cheque.id for cheque in cheques]
+        if not ids:
+            self._context.notify(_("Enter a cheque first, or add the pending cheques."), kind="refused")
+            return
+        if self._is_creating_deposit or not self._confirm_discrepancy():
+            return
 
         def on_created(deposit_slip: DepositSlipRow) -> None:
             # Keep the ids of deposited cheques, so that they reappear if the slip is undone.
@@ -314,31 +346,27 @@ class PaymentBatchView(QWidget):
         def on_ended() -> None:
             self._is_creating_deposit = False
 
-        if not ids:
-            self._context.notify(_("Enter a cheque first, or add the pending cheques."), kind="refused")
-        elif self._is_creating_deposit or not self._confirm_discrepancy():
-            return
-        elif len(banks) > 1 or any(cheque.paid_on < self.column_context.today for cheque in cheques):
-            self._is_creating_deposit = True
+        self._is_creating_deposit = True
+        if len(banks) > 1 or any(cheque.paid_on < self.column_context.today for cheque in cheques):
             dialog = DepositSlipDialog(self, self._context, cheques, banks, self.column_context.currency)
             dialog.created.connect(on_created)
             dialog.finished.connect(on_ended)
             dialog.open()
         else:  # there is neither a date nor a bank to choose
-            self._is_creating_deposit = True
-            act(
+            job = act(
                 self._context, lambda _progress: self._app.dues.create_deposit_slip(ids), on_done=on_created, owner=self
-            ).ended.connect(on_ended)
+            )
+            job.ended.connect(on_ended)
 
     def _confirm_discrepancy(self) -> bool:
         """Return whether to proceed, asking the user if the batch differs from the control total."""
+        if not self.total.gap:
+            return True
         message = _(
             "The payments entered differ from your control total by {gap}.",
             gap=format_money(self.total.gap, self.column_context.currency),
         )
-        return not self.total.gap or self._context.ask(
-            self, _("Make the slip anyway?"), message, verb=_("Make the slip")
-        )
+        return self._context.ask(self, _("Make the slip anyway?"), message, verb=_("Make the slip"))
 
     def _print(self, deposit_slip: DepositSlipRow) -> None:
         print_deposit_slip(self._context, self, deposit_slip.id, deposit_slip.number)

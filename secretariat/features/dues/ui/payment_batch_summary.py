@@ -14,7 +14,13 @@ from PySide6.QtCore import QObject, Signal
 from PySide6.QtWidgets import QPushButton, QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_list, format_money, format_short_day_month, format_short_money
+from secretariat.core.locale_formatting import (
+    format_list,
+    format_money,
+    format_short_day_month,
+    format_short_money,
+    join_details,
+)
 from secretariat.core.money import get_currency
 from secretariat.core.roles import Permission
 from secretariat.core.tones import OptionalTone
@@ -69,10 +75,11 @@ class NumberedBatchLine:
 
 def number_batch_lines(lines: Sequence[PaymentBatchLine]) -> list[NumberedBatchLine]:
     """Return the payments of a batch with their ranks and running totals, latest first."""
-    sums = accumulate(line.amount for line in lines)
-    return [
-        NumberedBatchLine(id=line.id, rank=rank, line=line, so_far=next(sums)) for rank, line in enumerate(lines, 1)
-    ][::-1]
+    totals = accumulate(line.amount for line in lines)
+    numbered = [
+        NumberedBatchLine(id=line.id, rank=rank, line=line, so_far=next(totals)) for rank, line in enumerate(lines, 1)
+    ]
+    return numbered[::-1]
 
 
 def sum_batch_lines(lines: Sequence[PaymentBatchLine]) -> Decimal:
@@ -85,6 +92,7 @@ def get_control_total_hint(
     """Return the (state, text) hint that compares a payment batch with its control total."""
     if total is None:
         return "", ""
+
     left = total - sum_batch_lines(lines)
     gap = format_money(abs(left), currency_code)
     match compare_control_total(total, [line.amount for line in lines], pending):
@@ -93,9 +101,9 @@ def get_control_total_hint(
         case ControlTotalStatus.RIGHT_NEXT:
             return "ok", _("The total will match with this payment")
         case ControlTotalStatus.TWICE:
-            alike = [line.name for line in lines if line.amount == -left]
-            name = max(reversed(alike), key=alike.count)
-            if len(alike) > alike.count(name) == 1:  # several payers have this amount
+            names = [line.name for line in lines if line.amount == -left]
+            name = max(reversed(names), key=names.count)  # the most frequent, or else the latest
+            if len(names) > 1 and names.count(name) == 1:  # several payers have this amount, each of them once
                 return "warning", _(
                     "{amount} too much. Was a payment entered twice, or left out of your total?", amount=gap
                 )
@@ -124,10 +132,11 @@ def _build_status_pill(line: PaymentBatchLine, today: date, code: str) -> PillSp
         return PillSpec(text=text if line.party_id else _("To be matched"), tone="warn", sign="part")
     if left := sum((share.left for share in line.shares), ZERO):
         return PillSpec(text=_("Left: {amount}", amount=format_short_money(left, code)), tone="warn", sign="part")
+
     count = sum(part.is_due for part in line.parts)
-    text = pgettext("dues", "Paid") if count else pgettext("dues", "Received")
-    several = ngettext("{count} settled", "{count} settled", count)
-    return PillSpec(text=several if count > 1 else text, tone="ok", sign="done")
+    if count > 1:
+        return PillSpec(text=ngettext("{count} settled", "{count} settled", count), tone="ok", sign="done")
+    return PillSpec(text=pgettext("dues", "Paid") if count else pgettext("dues", "Received"), tone="ok", sign="done")
 
 
 def batch_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]:
@@ -199,6 +208,7 @@ def batch_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]:
 
 
 _MAX_HELD_CHEQUES = 5
+_STATE_TONES: dict[str, OptionalTone] = {"ok": "ok", "warning": "warn", "error": "bad"}
 
 
 class PaymentBatchSummary(QObject):
@@ -217,16 +227,22 @@ class PaymentBatchSummary(QObject):
     def __init__(self, parent: QWidget) -> None:
         super().__init__(parent)
         self._currency_code = "EUR"
-        self._listed: object = None
+        self._listed: object = None  # what the lists of held cheques and of slips were last built from
         self._batch: PaymentBatchDetail | None = None
         self.gap = ZERO  # between the control total and the entered payments
+
         self.control_total_edit = MoneyEdit()
         self._bar_total_edit = with_accessible_name(MoneyEdit(), _("Control total (optional)"), width=120)
         self._bar_total_edit.setPlaceholderText(_("Your total"))
-        self._bars = StackBar(thickness=8), StackBar(thickness=8)
-        self.print_buttons = self._build_print_button(), self._build_print_button()
+        self._panel_progress = StackBar(thickness=8)
+        self._bar_progress = StackBar(thickness=8)
+        self._panel_print_button = self._build_print_button()
+        self._bar_print_button = self._build_print_button()
+        self.print_buttons = (self._panel_print_button, self._bar_print_button)
+
         self.panel = self._build_panel()
         self.bar = self._build_bar()
+
         for edit, other in (
             (self.control_total_edit, self._bar_total_edit),
             (self._bar_total_edit, self.control_total_edit),
@@ -244,66 +260,83 @@ class PaymentBatchSummary(QObject):
         self.number = label("", "small")
         panel.set_head(4, self._title, None, self.number, 4, can_close=False)
         panel.head.setContentsMargins(12, 12, 12, 8)
+
+        top = self._build_control_total_section()
+        self._deposit_section = self._build_deposit_section()
+        self._waiting_section = self._build_waiting_section()
+        self._latest = SidePanelSection(_("Latest slips"))
+        self._deposit_slips = column(spacing=4)
+        self._latest.add(self._deposit_slips)
+        self.held_section = SidePanelSection(_("Deferred cheques"))
+        self._held_list = column(spacing=6)
+        self.held_section.add(self._held_list)
+
+        # Each section is shown or hidden together with the line above it.
+        self._parts = {
+            section: wrap_layout(column(divider_line(), section, spacing=0))
+            for section in (self._deposit_section, self._waiting_section, self.held_section, self._latest)
+        }
+        panel.body.add(top, *self._parts.values(), None)
+
+        self._key = KeyCap("Ctrl+P")
+        panel.set_foot(self._panel_print_button, self._key, None)
+        panel.setFixedWidth(theme.current().px(SIDE_PANEL_WIDTH))
+        return panel
+
+    def _build_control_total_section(self) -> Panel:
         self.field = FieldRow(_("Control total (optional)"), self.control_total_edit)
         self.entered_label = label("", "strong")
         self.remaining_label = label("", "strong")
         self._remaining_title = label("", "muted")
-        top = Panel("surface", margins=(16, 4, 16, 12), spacing=10)
-        top.add(
+
+        section = Panel("surface", margins=(16, 4, 16, 12), spacing=10)
+        section.add(
             self.field,
-            self._bars[0],
+            self._panel_progress,
             row(label(pgettext("pile", "Total entered"), "muted"), None, self.entered_label),
             row(self._remaining_title, None, self.remaining_label),
         )
+        return section
+
+    def _build_deposit_section(self) -> SidePanelSection:
         self.to_bank = label("", "fig")
         self.count = label("", "medium")
         self.held_label = label(wrap=True)
         self._held_total = label()
         self._held_row = wrap_layout(row(ThemedIcon("clock", "info"), (self.held_label, 1), self._held_total))
-        self._deposit_section = SidePanelSection()
         self.checks_label = label("", "small", wrap=True)
-        self._deposit_section.add(
-            label(_("To deposit"), "small"),
-            row(self.to_bank, None, self.count),
-            self._held_row,
-            self.checks_label,
+
+        section = SidePanelSection()
+        section.add(
+            label(_("To deposit"), "small"), row(self.to_bank, None, self.count), self._held_row, self.checks_label
         )
+        return section
+
+    def _build_waiting_section(self) -> SidePanelSection:
         self.waiting = label("", "medium", wrap=True)
         self._waiting_total = label("", "small")
         self.add_waiting_button = button(
             _("Join"), compact=True, on=self.add_waiting_requested.emit, needs=Permission.MONEY
         )
-        self._waiting_section = SidePanelSection()
-        self._latest = SidePanelSection(_("Latest slips"))
-        self._deposit_slips = column(spacing=4)
-        self._waiting_section.add(
+
+        section = SidePanelSection()
+        section.add(
             row(
                 IconTile("cheque", "warn", 32),
                 (column(self.waiting, self._waiting_total, spacing=0), 1),
                 self.add_waiting_button,
             )
         )
-        self._latest.add(self._deposit_slips)
-        self.held_section = SidePanelSection(_("Deferred cheques"))
-        self._held_list = column(spacing=6)
-        self.held_section.add(self._held_list)
-        self._parts = {
-            section: wrap_layout(column(divider_line(), section, spacing=0))
-            for section in (self._deposit_section, self._waiting_section, self.held_section, self._latest)
-        }
-        panel.body.add(top, *self._parts.values(), None)
-        self._key = KeyCap("Ctrl+P")
-        panel.set_foot(self.print_buttons[0], self._key, None)
-        panel.setFixedWidth(theme.current().px(SIDE_PANEL_WIDTH))
-        return panel
+        return section
 
     def _build_bar(self) -> QWidget:
         self._bar_entered = label("", "strong")
         self._bar_status = ElidedLabel("", "small")
         self._bar_add_button = button("", icon="cheque", on=self.add_waiting_requested.emit, needs=Permission.MONEY)
         self.more = icon_button("more", _("Other actions"), on=self.more_requested.emit, kind="secondary")
+
         bar = Panel("surface", margins=(0,), spacing=0)
-        figures = column(row(self._bar_entered, (self._bar_status, 1)), self._bars[1], spacing=2)
+        figures = column(row(self._bar_entered, (self._bar_status, 1)), self._bar_progress, spacing=2)
         bar.add(
             divider_line(),
             row(
@@ -311,7 +344,7 @@ class PaymentBatchSummary(QObject):
                 (figures, 1),
                 self._bar_add_button,
                 self.more,
-                self.print_buttons[1],
+                self._bar_print_button,
                 margins=(16, 8),
             ),
         )
@@ -345,48 +378,60 @@ class PaymentBatchSummary(QObject):
             self._currency_code = code
             self.control_total_edit.set_currency(get_currency(code))
             self._bar_total_edit.set_currency(get_currency(code))
+        self._batch = batch
+        self._title.setText(_("Cheque deposit") if is_cheques else _("Payments entered"))
+        self.number.setText(batch.number if is_cheques else "")
+
         total = self.control_total()
-        entered = sum_batch_lines(counted)
         state, text = get_control_total_hint(total, counted, pending, code)
         if total is None and self.control_total_edit.text().strip():
             state = "error"
             text = _("Type an amount, for example {example}.", example=get_currency(code).example)
         if len(counted) < len(lines):
             text = _("The total matches, without the cheques entered earlier")
-        self.field.set_state(state, text)
-        self._title.setText(_("Cheque deposit") if is_cheques else _("Payments entered"))
-        self.number.setText(batch.number if is_cheques else "")
-        self.entered_label.setText(format_money(entered, code))
+
+        entered = sum_batch_lines(counted)
+        self._show_control_total(total, entered, state, text)
+        self._show_deposit(batch, lines)
+        self._show_checks(lines)
+        self._show_other_cheques(batch, is_cheques=is_cheques)
+        self._update_print_buttons(lines, is_cheques=is_cheques, is_done=total == entered and pending is None)
+        self._update_lists(batch)
+
+    def _show_control_total(self, total: Decimal | None, entered: Decimal, state: str, hint: str) -> None:
+        """Show in the panel and in the bar how the entered payments compare with the control total."""
+        code = self._currency_code
         left = None if total is None else total - entered
-        self._batch = batch
         self.gap = abs(left or ZERO)
+
+        self.field.set_state(state, hint)
+        self.entered_label.setText(format_money(entered, code))
         if left is None:
             self._remaining_title.setText("")
             self.remaining_label.setText("")
         else:
             self._remaining_title.setText(_("Left to enter") if left >= 0 else _("Too much"))
             self.remaining_label.setText(format_money(abs(left), code))
+
         self._bar_entered.setText(_("Entered: {amount}", amount=format_money(entered, code)))
-        self._bar_status.setText(text or (_("{amount} left", amount=format_money(left, code)) if left else ""))
-        tones: dict[str, OptionalTone] = {"ok": "ok", "warning": "warn", "error": "bad"}
-        theme.set_prop(self._bar_status, tone=tones.get(state, ""))
-        for bar in self._bars:
+        left_text = _("{amount} left", amount=format_money(left, code)) if left else ""
+        self._bar_status.setText(hint or left_text)
+        theme.set_prop(self._bar_status, tone=_STATE_TONES.get(state, ""))
+
+        for progress in (self._panel_progress, self._bar_progress):
             part = BarPart(value=float(entered), token="warn_fill" if state == "warning" else "ok_fill", text="")
-            bar.set_parts(
+            progress.set_parts(
                 [part] if entered else [], total=float(max(total or 1, entered)), sentence=self._bar_entered.text()
             )
-            bar.setVisible(total is not None)
-        self._update_deposit_sections(batch, lines, is_cheques=is_cheques, is_done=left == 0 and pending is None)
+            progress.setVisible(total is not None)
 
-    def _update_deposit_sections(
-        self, batch: PaymentBatchDetail, lines: Sequence[PaymentBatchLine], *, is_cheques: bool, is_done: bool
-    ) -> None:
-        code = batch.currency
-        waiting = batch.waiting
+    def _show_deposit(self, batch: PaymentBatchDetail, lines: Sequence[PaymentBatchLine]) -> None:
+        """Show the totals of the batch's cheques to deposit, and of its held ones."""
         to_deposit = [payment for payment in lines if not payment.kept_until]
-        held = [payment for payment in lines if payment.kept_until]
-        self.to_bank.setText(format_money(sum_batch_lines(to_deposit), code))
+        self.to_bank.setText(format_money(sum_batch_lines(to_deposit), batch.currency))
         self.count.setText(ngettext("{count} cheque", "{count} cheques", len(to_deposit)))
+
+        held = [payment for payment in lines if payment.kept_until]
         first = min((payment.kept_until for payment in held if payment.kept_until), default=batch.on)
         self.held_label.setText(
             ngettext(
@@ -396,14 +441,16 @@ class PaymentBatchSummary(QObject):
                 day=format_short_day_month(first, batch.on),
             )
         )
-        self._held_total.setText(format_money(sum_batch_lines(held), code))
+        self._held_total.setText(format_money(sum_batch_lines(held), batch.currency))
         self._held_row.setVisible(bool(held))
-        unnumbered = sum(not payment.cheque_number for payment in lines)
+
+    def _show_checks(self, lines: Sequence[PaymentBatchLine]) -> None:
+        """Warn of repeated or missing cheque numbers."""
         numbers = Counter(payment.cheque_number for payment in lines if payment.cheque_number)
         warnings = [
             _("Several cheques have the number {number}", number=number) for number in numbers if numbers[number] > 1
         ]
-        if unnumbered:
+        if unnumbered := sum(not payment.cheque_number for payment in lines):
             warnings.append(
                 ngettext(
                     "{count} cheque has no number (F2 to edit)",
@@ -411,45 +458,59 @@ class PaymentBatchSummary(QObject):
                     unnumbered,
                 )
             )
+
         self.checks_label.setText("\n".join(warnings) or _("No duplicate cheque"))
         theme.set_prop(self.checks_label, tone="warn" if warnings else "ok")
         self.checks_label.setVisible(bool(warnings) or len(lines) > 1)
+
+    def _show_other_cheques(self, batch: PaymentBatchDetail, *, is_cheques: bool) -> None:
+        """Show the cheques that wait outside the batch, and hide the sections that have nothing to show."""
+        waiting = batch.waiting
         self.waiting.setText(_format_waiting_cheques(waiting, batch))
-        self._waiting_total.setText(_("{amount}, not banked yet", amount=format_money(waiting.total, code)))
+        self._waiting_total.setText(_("{amount}, not banked yet", amount=format_money(waiting.total, batch.currency)))
         self._bar_add_button.setText(ngettext("Add {count} cheque", "Add {count} cheques", len(waiting.ids)))
         self._bar_add_button.setToolTip(self.waiting.text())
         self._bar_add_button.setVisible(is_cheques and bool(waiting.ids))
-        for part, has_content in zip(
-            self._parts.values(), (True, waiting.ids, waiting.kept, batch.deposit_slips), strict=True
-        ):
-            part.setVisible(is_cheques and bool(has_content))
+
+        self._parts[self._deposit_section].setVisible(is_cheques)
+        self._parts[self._waiting_section].setVisible(is_cheques and bool(waiting.ids))
+        self._parts[self.held_section].setVisible(is_cheques and bool(waiting.kept))
+        self._parts[self._latest].setVisible(is_cheques and bool(batch.deposit_slips))
+
+    def _update_print_buttons(self, lines: Sequence[PaymentBatchLine], *, is_cheques: bool, is_done: bool) -> None:
+        can_deposit = any(not payment.kept_until for payment in lines)
+        kind: ButtonKind = "primary" if is_done and can_deposit else "secondary"
+
         self._key.setVisible(is_cheques)
-        kind: ButtonKind = "primary" if is_done and to_deposit else "secondary"
         for print_button in self.print_buttons:
             print_button.setVisible(is_cheques)
-            print_button.setEnabled(bool(to_deposit))
+            print_button.setEnabled(can_deposit)
             if print_button.property("kind") != kind:
                 theme.set_prop(print_button, kind=kind)
                 set_icon(print_button, "printer")
-        if (batch.deposit_slips, waiting.kept, batch.on) != self._listed:
-            self._listed = (batch.deposit_slips, waiting.kept, batch.on)
-            clear_layout(self._held_list)
-            for cheque in waiting.kept[:_MAX_HELD_CHEQUES]:
-                self._held_list.addWidget(self._build_held_cheque_line(cheque, batch))
-            if more := len(waiting.kept[_MAX_HELD_CHEQUES:]):
-                self._held_list.addWidget(label(_("And {count} more in “Payments”.", count=more), "small"))
-            clear_layout(self._deposit_slips)
-            for deposit_slip in batch.deposit_slips:
-                self._deposit_slips.addWidget(self._build_deposit_slip_line(deposit_slip, batch))
+
+    def _update_lists(self, batch: PaymentBatchDetail) -> None:
+        """Rebuild the lists of held cheques and of recent slips, if they have changed."""
+        held = batch.waiting.kept
+        if (batch.deposit_slips, held, batch.on) == self._listed:
+            return
+        self._listed = (batch.deposit_slips, held, batch.on)
+
+        clear_layout(self._held_list)
+        for cheque in held[:_MAX_HELD_CHEQUES]:
+            self._held_list.addWidget(self._build_held_cheque_line(cheque, batch))
+        if more := len(held[_MAX_HELD_CHEQUES:]):
+            self._held_list.addWidget(label(_("And {count} more in “Payments”.", count=more), "small"))
+
+        clear_layout(self._deposit_slips)
+        for deposit_slip in batch.deposit_slips:
+            self._deposit_slips.addWidget(self._build_deposit_slip_line(deposit_slip, batch))
 
     def _build_deposit_slip_line(self, deposit_slip: DepositSlipRow, batch: PaymentBatchDetail) -> QWidget:
-        count = ngettext("{count} cheque", "{count} cheques", deposit_slip.cheque_count)
-        text = " · ".join(
-            (
-                format_short_day_month(deposit_slip.deposited_on, batch.on),
-                count,
-                format_money(deposit_slip.total, batch.currency),
-            )
+        text = join_details(
+            format_short_day_month(deposit_slip.deposited_on, batch.on),
+            ngettext("{count} cheque", "{count} cheques", deposit_slip.cheque_count),
+            format_money(deposit_slip.total, batch.currency),
         )
         reprint = icon_button(
             "printer",
@@ -460,10 +521,13 @@ class PaymentBatchSummary(QObject):
         see = icon_button(
             "search", _format_cheques_label(deposit_slip), on=partial(self.payment_requested.emit, deposit_slip.number)
         )
+
         title = row(label(deposit_slip.number, "medium"), None, spacing=8)
         layout = row((column(title, ElidedLabel(text, "small"), spacing=0), 1), see, reprint, spacing=2)
+
         if deposit_slip.is_matched:
-            title.insertWidget(1, credited := label(pgettext("slip", "Credited"), "small"))
+            credited = label(pgettext("slip", "Credited"), "small")
+            title.insertWidget(1, credited)
             theme.set_prop(credited, tone="ok")
         else:
             layout.addWidget(
@@ -493,11 +557,13 @@ class PaymentBatchSummary(QObject):
         """Add to a menu the held cheques and deposit slip actions that do not fit in the bar."""
         if (batch := self._batch) is None:
             return
+
         menu.addSeparator()
         cheques = menu.add_group(_("Cheques kept"))
         for cheque in batch.waiting.kept[:_MAX_HELD_CHEQUES]:
             text = f"{cheque.name} · {format_held_cheque(cheque, batch.on, batch.currency)}"
             cheques.addAction(text, partial(self.payment_requested.emit, cheque.number))
+
         slips = menu.add_group(_("Deposit slips"))
         for deposit_slip in batch.deposit_slips:
             slips.addSeparator()

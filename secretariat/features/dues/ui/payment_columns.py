@@ -22,6 +22,7 @@ from secretariat.features.dues.text.dues_phrases import (
     format_payment_reversal,
 )
 from secretariat.features.ledger.rules.kinds import PaymentReversal
+from secretariat.ui.indicator_painting import PillSpec
 from secretariat.ui.widgets.table_column import TableColumn
 
 
@@ -72,6 +73,7 @@ def build_payment_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]
     cheque = TableColumn(key="cheque_number", title=lambda: _("Cheque no."))
     reference = TableColumn(key="reference", title=lambda: _("Reference"))
     received = TableColumn(key="amount", title=lambda: pgettext("payment", "Amount"), value=lambda row: row.received)
+
     return (
         TableColumn(
             key="paid_on",
@@ -145,38 +147,38 @@ def build_payment_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]
             text=format_payment_status,
             width=124,
             kind="pill",
-            tone=lambda row: get_payment_status_style(row)[0],
-            sign=lambda row: get_payment_status_style(row)[1],
+            tone=lambda row: _get_status_pill(row).tone,
+            sign=lambda row: _get_status_pill(row).sign,
         ),
     )
 
 
-def _get_status_pill(row: PaymentRow) -> tuple[str, Tone, str]:
+def _get_status_pill(row: PaymentRow) -> PillSpec:
     if row.cancelled_on:
-        return (
-            format_payment_reversal(row.ending),
-            "bad" if row.ending is PaymentReversal.BOUNCED else "neutral",
-            "none",
-        )
+        tone: Tone = "bad" if row.ending is PaymentReversal.BOUNCED else "neutral"
+        return PillSpec(text=format_payment_reversal(row.ending), tone=tone, sign="none")
     if row.kept_until:
-        return pgettext("payment", "Deferred"), "info", "wait"
+        return PillSpec(text=pgettext("payment", "Deferred"), tone="info", sign="wait")
     if row.is_waiting:
-        return pgettext("payment", "To be banked"), "info", "wait"
+        return PillSpec(text=pgettext("payment", "To be banked"), tone="info", sign="wait")
     if not row.is_received:
-        return format_payment_reversal(PaymentReversal.REFUNDED), "neutral", "none"
+        return PillSpec(text=format_payment_reversal(PaymentReversal.REFUNDED), tone="neutral", sign="none")
     if row.credit:
-        return pgettext("payment", "Credit"), "warn", "part"
-    return pgettext("payment", "Partly refunded") if row.refunds else pgettext("payment", "Received"), "ok", "done"
+        return PillSpec(text=pgettext("payment", "Credit"), tone="warn", sign="part")
+
+    text = pgettext("payment", "Partly refunded") if row.refunds else pgettext("payment", "Received")
+    return PillSpec(text=text, tone="ok", sign="done")
 
 
 def format_payment_status(row: PaymentRow) -> str:
     """Return the status label of a payment, such as « Encaissé », « À remettre » or « Impayé »."""
-    return _get_status_pill(row)[0]
+    return _get_status_pill(row).text
 
 
 def get_payment_status_style(row: PaymentRow) -> tuple[Tone, str]:
     """Return the (tone, symbol) of a payment's status badge."""
-    return _get_status_pill(row)[1:]
+    pill = _get_status_pill(row)
+    return pill.tone, pill.sign
 
 
 def describe_payment_reversals(row: PaymentRow, currency_code: str) -> list[str]:

@@ -52,7 +52,10 @@ class TickedDebts:
         return min(splits, key=lambda split: split.rest)
 
     def compute_renewals(self, parts: Mapping[int, Decimal]) -> dict[int, tuple[int, ...]]:
-        """Return by year whom a payment enrols: those it pays for and, with them, those who have nothing to pay."""
+        """Return whom a payment enrols, by the season's starting year.
+
+        These are the members whom it pays for and, with them, those who have nothing to pay.
+        """
         dues = [due for due in self.dues if due.enrollees]
         renewals: dict[int, tuple[int, ...]] = {due.charge.year: () for due in dues if due.charge.id in parts}
         for due in dues:
@@ -111,12 +114,12 @@ class PaymentEntry:
     def suggest_amount(self, cache: PayerCache) -> Decimal:
         """Return what the payer is expected to pay, with the other members' parts."""
         account = self.get_account(cache)
-        own = account.expected_amount
+        for_payer = account.expected_amount
         if self.is_whole:
-            own = ZERO
+            for_payer = ZERO
         elif self.ticked is None and self.payer is not None and self.payer.debt_ids:
-            own = sum((due.balance for due in account.dues if due.id in self.payer.debt_ids), ZERO)
-        return sum((part for _member, part in self.others), own)
+            for_payer = sum((due.balance for due in account.dues if due.id in self.payer.debt_ids), ZERO)
+        return sum((part for _member, part in self.others), for_payer)
 
     def split_own_amount(self, cache: PayerCache) -> PaymentSplit:
         """Split the payer's part among the payer's debts."""
@@ -143,12 +146,11 @@ class PaymentEntry:
         The user must choose this if the excess may be a typo, a gift or another member's dues.
         """
         excess = self.compute_excess(cache)
-        return self.keeps_credit or (
-            bool(excess)
-            and not self.list_owing_housemates(cache)
-            and not _is_likely_typo(self.own_amount, excess)
-            and all(account.remaining != excess for account in (cache.accounts or {}).values())
-        )
+        if self.keeps_credit:
+            return True
+        if not excess or self.list_owing_housemates(cache) or _is_likely_typo(self.own_amount, excess):
+            return False
+        return all(account.remaining != excess for account in (cache.accounts or {}).values())
 
     def needs_excess_confirmed(self, cache: PayerCache) -> bool:
         """Return whether to ask before keeping the excess. Beside a list of debts to tick, only a typo is feared."""
@@ -159,10 +161,11 @@ class PaymentEntry:
 
     def list_unpaid_others(self, cache: PayerCache) -> list[Charge]:
         """List the payer's places, sales and dues of earlier seasons to which nothing of this payment goes."""
-        parts = self.split_own_amount(cache).parts if self.amount and not self.is_whole else None
-        debts = self.get_account(cache).dues
-        if parts is None or self.ticked is not None:
+        if not self.amount or self.is_whole or self.ticked is not None:
             return []
+
+        parts = self.split_own_amount(cache).parts
+        debts = self.get_account(cache).dues
         paid_year = max((debt.year for debt in debts if debt.is_due and debt.id in parts), default=0)
         return [debt for debt in debts if debt.id not in parts and (not debt.is_due or debt.year < paid_year)]
 
@@ -171,6 +174,7 @@ class PaymentEntry:
         payer_account = self.get_account(cache)
         accounts = (payer_account, *(cache.get_account(member) for member, _part in self.others))
         seen_ids = {due.id for account in accounts for due in account.dues}
+
         owing = []
         for party_id in payer_account.housemate_ids:
             account = (cache.accounts or {}).get(party_id)
@@ -186,6 +190,7 @@ class PaymentEntry:
         for member, part in self.others:
             for due_id, share in split_account_amount(cache.get_account(member), part).parts.items():
                 parts[due_id] = parts.get(due_id, ZERO) + share
+
         is_cheque = self.method is PaymentMethod.CHEQUE
         is_chosen = self.ticked or self.others or (self.payer and self.payer.debt_ids)
         return RecordPayment(
@@ -222,10 +227,13 @@ class PaymentEntry:
             return "", ""
         if not self.amount or not (self.party_id or account.dues) or (self.category_id and not split.parts):
             return "", ""
+
         if excess := self.compute_excess(cache):
-            is_kept = self.is_excess_kept(cache)
-            hint = ("ok", _("{amount} as credit")) if is_kept else ("warning", _("{amount} too much"))
-            return hint[0], hint[1].format(amount=format_money(excess, cache.currency))
+            amount = format_money(excess, cache.currency)
+            if self.is_excess_kept(cache):
+                return "ok", _("{amount} as credit").format(amount=amount)
+            return "warning", _("{amount} too much").format(amount=amount)
+
         # A payment for a place says nothing of the dues, and the reverse.
         is_for_dues = not split.parts or any(due.is_due for due in account.dues if due.id in split.parts)
         concerned = (due for due in account.dues if due.id in split.parts or (due.is_due and is_for_dues))
@@ -273,7 +281,7 @@ class PaymentEntry:
     def get_bank_hint(self, cache: PayerCache) -> FieldHint:
         """Return a hint if the bank is that of the payer's last cheque."""
         account = self.get_account(cache)
-        return ("ok", _("Same as last time")) if self.bank == account.bank != "" else ("", "")
+        return ("ok", _("Same as last time")) if self.bank and self.bank == account.bank else ("", "")
 
 
 def get_member_hint(cache: PayerCache, member: PayerChoice | None, parts: Mapping[int, Decimal]) -> FieldHint:
@@ -283,12 +291,14 @@ def get_member_hint(cache: PayerCache, member: PayerChoice | None, parts: Mappin
     account = cache.get_account(member)
     if not account.dues:
         return "warning", _("Member to identify later") if member.party_id is None else format_no_dues_reason(account)
+
     paid = [due for due in account.dues if due.id in (parts or account.expected)]
     owed = sum((due.balance for due in paid), ZERO)
     amount = format_money(owed, cache.currency)
     if not all(due.is_due for due in paid):
         names = format_account_debts(account, {due.id for due in paid})
         return "ok", _("{name}: {amount}", name=names, amount=amount)
+
     years = format_list(list(dict.fromkeys(account.labels[due.id] for due in paid)))
     if sum(parts.values()) == owed:
         return "ok", _("Dues {year}: will be settled", year=years)
@@ -304,16 +314,21 @@ def can_correct_in_row(line: PaymentBatchLine) -> bool:
 def build_correction_entry(line: PaymentBatchLine, cache: PayerCache) -> PaymentEntry:
     """Convert a recorded batch payment back into an entry, so that it can be corrected."""
     others: dict[PayerChoice, Decimal] = {}
-    own = []
-    for share in (share for share in line.shares if share.receivable_id):
+    payer_shares = []
+    for share in line.shares:
+        if not share.receivable_id:
+            continue
         if share.party_id in (line.party_id, None):
-            own.append(share)
+            payer_shares.append(share)
         else:
             other = cache.build_choice(share.party_id, share.name)
             others[other] = others.get(other, ZERO) + share.part.amount
+
     category_id = next((share.category_id for share in line.shares if share.category_id), None)
     # A place or a sale comes first, or a due that was paid in part would take its share.
-    paid_ids = tuple(share.receivable_id or 0 for share in sorted(own, key=lambda share: share.part.is_due)[:1])
+    paid_ids = tuple(
+        share.receivable_id or 0 for share in sorted(payer_shares, key=lambda share: share.part.is_due)[:1]
+    )
     return PaymentEntry(
         method=line.method,
         paid_on=line.paid_on,
@@ -327,7 +342,7 @@ def build_correction_entry(line: PaymentBatchLine, cache: PayerCache) -> Payment
         kept_until=line.kept_until,
         keeps_credit=bool(line.credit),
         category_id=category_id,
-        is_whole=category_id is not None and not own,
+        is_whole=category_id is not None and not payer_shares,
         description=line.description,
         account_id=None if line.method is PaymentMethod.CHEQUE else line.account_id,
         corrected=line,
