@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
@@ -59,7 +59,19 @@ from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.inspector_items import FactButton, ListEntry, PillFlow
 from secretariat.ui.widgets.layout_containers import Panel
 
+DraftAction = tuple[str, Callable[[], object]]
+
 _NOT_ADMITTED_STATES = (State.PROSPECT, State.CANDIDATE)
+_RECENT_LINE_COUNT = 4
+_MAX_TITLE_WIDTH = 132
+_MAX_NOTE_LINES = 5
+_MAX_NOTE_CHARS = 260
+_DUE_STYLES = {
+    DuesStatus.UP_TO_DATE: ("checkcircle", "ok_fill"),
+    DuesStatus.EXEMPT: ("checkcircle", "text2"),
+    DuesStatus.LATE: ("alert", "bad"),
+    DuesStatus.PARTLY: ("clock", "warn"),
+}
 
 
 class MemberHeader(Panel):
@@ -76,6 +88,7 @@ class MemberHeader(Panel):
         self._short_name.setSizePolicy(QSizePolicy.Policy.Maximum, QSizePolicy.Policy.Fixed)
         self._facts = ElidedLabel("", "small")
         self.pills = PillFlow()
+
         self._title = row(self.name, self._short_name, spacing=12)
         self.phone = FactButton("phone")
         names = column(self._title, self._facts, self.phone, spacing=2)
@@ -87,7 +100,7 @@ class MemberHeader(Panel):
     def set_large(self, is_large: bool) -> None:
         """Switch between the horizontal full-width layout and the stacked one."""
         self.content.setDirection(QBoxLayout.Direction.LeftToRight if is_large else QBoxLayout.Direction.TopToBottom)
-        self.content.setStretch(0, int(is_large))
+        self.content.setStretch(0, 1 if is_large else 0)
         self.name.setVisible(not is_large)
         self._short_name.setVisible(is_large)
         if is_large:
@@ -98,72 +111,79 @@ class MemberHeader(Panel):
     def set_member(self, member: MemberOverview, setting: MemberPageSettings, *, is_large: bool) -> None:
         """Show the name, key facts and status pills of a member."""
         detail = member.detail
-        membership = member.detail.membership
         self._avatar.set_name(detail.name)
         self._avatar.setVisible(detail.kind is not PartyKind.PERSON)
         self.photo.setVisible(detail.kind is PartyKind.PERSON)
         self.name.setText(detail.name)
         self._short_name.setText(detail.name)
-        since = (
-            membership.joined_on if membership is not None and membership.state not in _NOT_ADMITTED_STATES else None
-        )
-        parts = (
-            _("No. {number}", number=membership.number) if membership is not None and membership.number else "",
-            detail.legal_form or detail.short_name,
-            cell_values.format_employee_count(member.headcount) if is_large and member.headcount is not None else "",
-            _("since {year}", year=since.year) if since is not None else "",
-        )
-        facts_text = join_details(*parts)
-        self._facts.setText(facts_text[:1].upper() + facts_text[1:])
-        pills = []
-        if not setting.is_season_running:
-            pills.append(PillSpec(text=setting.season.label, tone="info"))
-        if member.status is not None and member.status is not MemberStatus.TO_RENEW:
-            tone, sign = cell_values.STATUS_STYLES[member.status]
-            if setting.member_kind.has_organisations:
-                status_text = cell_values.format_member_status(member.status)
-            else:
-                status_text = format_member_payment_status(
-                    member.status,
-                    member.dues_status.unpaid,
-                    setting.currency,
-                    sum((due.unpaid for due in member.dues if due.covered), Decimal(0)),
-                    renewal=None,
-                )
-            pills.append(PillSpec(text=status_text, tone=tone, sign=sign))
-        if member.dues_status.is_to_renew:
-            tone, sign = cell_values.STATUS_STYLES[MemberStatus.TO_RENEW]
-            pills.append(
-                PillSpec(text=format_renewal(member.dues_status.renewal, setting.currency), tone=tone, sign=sign)
-            )
-        if membership is not None and membership.scheduled_state is not None:
-            coming = membership.scheduled_state
-            text = _(
-                "{state} on {date}",
-                state=_(STATE_LABELS[coming.state]),
-                date=locale_formatting.format_short_date(coming.since),
-            )
-            pills.append(PillSpec(text=text, tone="warn", sign="wait"))
-        if membership is not None:
-            college = membership.college if setting.member_kind.has_organisations else ""
-            pills += [PillSpec(text=name) for name in dict.fromkeys((member.rate, college)) if name]
-        if member.is_enrolled or member.dues_status.renewal is not None:
-            pills += [PillSpec(text=name) for name in member.activities]
-        if member.discount is not None:
-            size = format_discount_size(member.discount, setting.currency)
-            pills.append(PillSpec(text=_("{name}: {value}", name=_("Discount"), value=size)))
-        if detail.is_archived:
-            pills.append(PillSpec(text=_("Archived"), sign="none"))
-        self.pills.set_pills(pills)
+
+        self._facts.setText(_format_key_facts(member, with_headcount=is_large))
+        self.pills.set_pills([*_iter_status_pills(member, setting), *_iter_detail_pills(member, setting)])
 
 
-_RECENT_LINE_COUNT = 4
-_DUE_STYLES = {
-    DuesStatus.UP_TO_DATE: ("checkcircle", "ok_fill"),
-    DuesStatus.EXEMPT: ("checkcircle", "text2"),
-    DuesStatus.LATE: ("alert", "bad"),
-    DuesStatus.PARTLY: ("clock", "warn"),
-}
+def _format_key_facts(member: MemberOverview, *, with_headcount: bool) -> str:
+    """Format the line under a member's name: number, legal form, headcount and year of joining."""
+    detail = member.detail
+    membership = detail.membership
+
+    parts = []
+    if membership is not None and membership.number:
+        parts.append(_("No. {number}", number=membership.number))
+    parts.append(detail.legal_form or detail.short_name)
+    if with_headcount and member.headcount is not None:
+        parts.append(cell_values.format_employee_count(member.headcount))
+    if membership is not None and membership.state not in _NOT_ADMITTED_STATES and membership.joined_on is not None:
+        parts.append(_("since {year}", year=membership.joined_on.year))
+
+    text = join_details(*parts)
+    return text[:1].upper() + text[1:]
+
+
+def _iter_status_pills(member: MemberOverview, setting: MemberPageSettings) -> Iterator[PillSpec]:
+    """Yield the pills of the season, if it is not the running one, the status, the renewal and a coming state."""
+    if not setting.is_season_running:
+        yield PillSpec(text=setting.season.label, tone="info")
+
+    if member.status is not None and member.status is not MemberStatus.TO_RENEW:
+        if setting.member_kind.has_organisations:
+            text = cell_values.format_member_status(member.status)
+        else:
+            household_balance = sum((due.unpaid for due in member.dues if due.covered), Decimal(0))
+            text = format_member_payment_status(
+                member.status, member.dues_status.unpaid, setting.currency, household_balance, renewal=None
+            )
+        tone, sign = cell_values.STATUS_STYLES[member.status]
+        yield PillSpec(text=text, tone=tone, sign=sign)
+
+    if member.dues_status.is_to_renew:
+        tone, sign = cell_values.STATUS_STYLES[MemberStatus.TO_RENEW]
+        yield PillSpec(text=format_renewal(member.dues_status.renewal, setting.currency), tone=tone, sign=sign)
+
+    membership = member.detail.membership
+    if membership is not None and membership.scheduled_state is not None:
+        coming = membership.scheduled_state
+        day = locale_formatting.format_short_date(coming.since)
+        text = _("{state} on {date}", state=_(STATE_LABELS[coming.state]), date=day)
+        yield PillSpec(text=text, tone="warn", sign="wait")
+
+
+def _iter_detail_pills(member: MemberOverview, setting: MemberPageSettings) -> Iterator[PillSpec]:
+    """Yield the pills of the rate, the college, the activities, the discount and the archiving."""
+    membership = member.detail.membership
+    if membership is not None:
+        if member.rate:
+            yield PillSpec(text=member.rate)
+        if setting.member_kind.has_organisations and membership.college and membership.college != member.rate:
+            yield PillSpec(text=membership.college)
+
+    if member.is_enrolled or member.dues_status.renewal is not None:
+        for name in member.activities:
+            yield PillSpec(text=name)
+    if member.discount is not None:
+        size = format_discount_size(member.discount, setting.currency)
+        yield PillSpec(text=_("{name}: {value}", name=_("Discount"), value=size))
+    if member.detail.is_archived:
+        yield PillSpec(text=_("Archived"), sign="none")
 
 
 def build_contact_entry(contact: ContactRow, today: date) -> ListEntry:
@@ -200,36 +220,40 @@ def build_relative_entries(detail: MemberDetail) -> dict[int, ListEntry]:
 
 def build_due_entry(due: DueRow, setting: MemberPageSettings) -> ListEntry:
     """Build the list entry of a due, with its payment status and remaining amount."""
-    icon, tone = _DUE_STYLES.get(due.standing, ("clock", "info"))
     currency = setting.currency
-    if due.is_cancelled:
-        detail = _("cancelled")
-    elif due.held:
-        detail = _("Cheques handed in: {amount}", amount=locale_formatting.format_money(due.held, currency))
-    elif due.settled and not due.called:
-        detail = _("Settled before the import")
-    elif due.balance <= 0:
-        detail = (
-            _("paid on {date}", date=locale_formatting.format_short_date(due.last_paid_on)) if due.last_paid_on else ""
-        )
-    else:
-        detail = _(
-            "{paid} paid of {called}",
-            paid=locale_formatting.format_money(due.paid, currency),
-            called=locale_formatting.format_money(due.called, currency),
-        )
-    amount = due.called + due.settled if due.unpaid <= 0 or due.is_cancelled else due.unpaid
-    right = locale_formatting.format_money(amount, currency)
     if due.unpaid > 0 and not due.is_cancelled:
-        right = _("{amount} left", amount=right)
+        right = _("{amount} left", amount=locale_formatting.format_money(due.unpaid, currency))
+    else:
+        right = locale_formatting.format_money(due.called + due.settled, currency)
+
+    icon, tone = _DUE_STYLES.get(due.standing, ("clock", "info"))
     return ListEntry(
         title=join_details(due.label, due.reference),
-        detail=detail,
+        detail=_format_due_payment(due, currency),
         right=right,
         icon=icon,
         icon_tone=tone,
         tip=_("See the dues"),
     )
+
+
+def _format_due_payment(due: DueRow, currency: str) -> str:
+    if due.is_cancelled:
+        return _("cancelled")
+    if due.held:
+        return _("Cheques handed in: {amount}", amount=locale_formatting.format_money(due.held, currency))
+    if due.settled and not due.called:
+        return _("Settled before the import")
+
+    if due.balance > 0:
+        return _(
+            "{paid} paid of {called}",
+            paid=locale_formatting.format_money(due.paid, currency),
+            called=locale_formatting.format_money(due.called, currency),
+        )
+    if due.last_paid_on:
+        return _("paid on {date}", date=locale_formatting.format_short_date(due.last_paid_on))
+    return ""
 
 
 def build_attendance_entry(attendance: AttendedRow, member_name: str, today: date) -> ListEntry:
@@ -292,11 +316,6 @@ def _format_delivery_status(message: MessageRow, setting: MemberPageSettings) ->
     )
 
 
-_MAX_TITLE_WIDTH = 132
-
-DraftAction = tuple[str, Callable[[], object]]
-
-
 class MemberDraftList(QWidget):
     """Show one line with a Resume button per draft. Hidden when there is no draft."""
 
@@ -327,21 +346,22 @@ class PhoneSuggestionPanel(Panel):
         self.add(self._message, (self.add_button, Qt.AlignmentFlag.AlignRight))
         self.hide()
 
-    def set_suggestion(self, new: PhoneSuggestion | None) -> None:
+    def set_suggestion(self, suggestion: PhoneSuggestion | None) -> None:
         """Show a suggested phone number, or hide the panel for None."""
-        if new is not None:
+        if suggestion is not None:
             self._message.setText(
                 _(
                     "The e-mail from {name} gives a number that is not on the record: {number}.",
-                    name=new.contact.name,
-                    number=locale_formatting.format_phone(new.number),
+                    name=suggestion.contact.name,
+                    number=locale_formatting.format_phone(suggestion.number),
                 )
             )
-            replacing = new.replaced_number and _(
-                "Replace {number}", number=locale_formatting.format_phone(new.replaced_number)
-            )
-            self.add_button.setText(replacing or _("Add to the contact"))
-        self.setVisible(new is not None)
+            if suggestion.replaced_number:
+                replaced_number = locale_formatting.format_phone(suggestion.replaced_number)
+                self.add_button.setText(_("Replace {number}", number=replaced_number))
+            else:
+                self.add_button.setText(_("Add to the contact"))
+        self.setVisible(suggestion is not None)
 
 
 class CustomFieldValuesPanel(QWidget):
@@ -359,6 +379,7 @@ class CustomFieldValuesPanel(QWidget):
         """Show the values by field title, or a placeholder if there are none."""
         if values == self._values:
             return
+
         self._values = values
         clear_layout(self._grid)
         for index, (title, text) in enumerate(values.items()):
@@ -369,10 +390,6 @@ class CustomFieldValuesPanel(QWidget):
         if not values:
             self._grid.addWidget(label(_("No field is filled in."), "small"), 0, 0, 1, 2)
         show_added_widgets(self._grid)
-
-
-_MAX_LINES = 5
-_MAX_CHARS = 260
 
 
 class PinnedNoteBox(Panel):
@@ -395,8 +412,10 @@ class PinnedNoteBox(Panel):
     def set_record(self, record: FullMemberRecord, today: date, *, is_large: bool) -> None:
         """Show the pinned note and next task of a member's record."""
         pinned = record.pinned_line
-        self._is_expanded &= pinned == self._pinned
+        if pinned != self._pinned:
+            self._is_expanded = False
         self._pinned = pinned
+
         self._byline = ""
         if is_large and pinned and pinned.note and pinned.on:
             byline_parts = (
@@ -405,6 +424,7 @@ class PinnedNoteBox(Panel):
             )
             self._byline = ", ".join(filter(None, byline_parts))
         self._show_note()
+
         self.tasks.set_tasks(record.tasks)
         has_tasks = bool(self.tasks.lines()) and not is_large
         self.note.setVisible(pinned is not None)
@@ -414,7 +434,7 @@ class PinnedNoteBox(Panel):
 
     def _show_note(self) -> None:
         text = self._pinned.text if self._pinned else ""
-        start = "\n".join(text.splitlines()[:_MAX_LINES])[:_MAX_CHARS].rstrip()
+        start = "\n".join(text.splitlines()[:_MAX_NOTE_LINES])[:_MAX_NOTE_CHARS].rstrip()
         is_cut = len(start) < len(text) and not self._is_expanded
         self.note.set_texts(f"{start}…" if is_cut else text, self._byline)
         self.expand_button.setVisible(is_cut)

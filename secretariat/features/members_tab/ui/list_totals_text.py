@@ -36,14 +36,16 @@ def _format_member_counts(rows: Sequence[MemberRow]) -> str:
     candidates = sum(1 for row in rows if get_member_group(row) == CANDIDATES)
     prospects = sum(1 for row in rows if row.state is State.PROSPECT)
     members = len(rows) - candidates - prospects
-    *first, last = filter(
-        None,
-        (
-            cell_values.format_member_count(members) if members or not rows else "",
-            ngettext("{count} candidate", "{count} candidates", candidates) if candidates else "",
-            ngettext("{count} prospect", "{count} prospects", prospects) if prospects else "",
-        ),
-    )
+
+    parts = []
+    if members or not rows:
+        parts.append(cell_values.format_member_count(members))
+    if candidates:
+        parts.append(ngettext("{count} candidate", "{count} candidates", candidates))
+    if prospects:
+        parts.append(ngettext("{count} prospect", "{count} prospects", prospects))
+
+    *first, last = parts
     return _("{members} and {candidates}", members=", ".join(first), candidates=last) if first else last
 
 
@@ -67,6 +69,7 @@ def format_member_totals(
     parts = [_format_job_total(rows)] if member_kind.has_organisations else []
     if totals is None:
         return tuple(parts)
+
     amounts = (
         (N_("{amount} requested"), totals.asked if member_kind.has_organisations else None),
         (N_("{amount} owed"), totals.owed),

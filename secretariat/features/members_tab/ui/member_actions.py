@@ -19,7 +19,7 @@ from secretariat.features.dues.routes import SendDuesCertificatesRoute, SendRemi
 from secretariat.features.dues.rules.settlement import DuesStatus
 from secretariat.features.mail.routes import WriteToMembersRoute
 from secretariat.features.members.routes import CustomFieldsRoute
-from secretariat.features.members.rows import ContactRow
+from secretariat.features.members.rows import ContactRow, MemberDetail
 from secretariat.features.members.rules.members import ENDED, PartyKind, State
 from secretariat.features.members_tab.member_display_status import UNPAID_STATUSES
 from secretariat.features.members_tab.routes import DuplicatesRoute, UnmergeRoute
@@ -96,16 +96,19 @@ class MemberActions(QObject):
         dues = menu.add_group(pgettext("menu", "Dues"))
         dues.addAction(_("Has paid"), partial(self.mark_paid, rows))
         self._add_dues_actions(dues, rows)
+
         self._add_bulk_changes(menu.add_group(_("Edit")), rows)
         printing = menu.add_group(_("Print"))
         printing.addAction(_("Cards"), partial(self.make_cards, rows))
         printing.addAction(_("Labels"), partial(self.make_labels, rows))
         printing.addAction(_("Print the list"), partial(self.print_list, rows))
+
         exports = menu.add_group(_("Export"))
         exports.addAction(_("Export the list…"), partial(self.export, rows))
         if self._has_organisations:
             exports.addAction(_("Export full records…"), partial(self.export_records, rows))
         exports.addAction(_("Copy for Excel"), self.page.view.copy_selection)
+
         menu.addSeparator()
         if self._filtering.is_archived:
             menu.addAction(_("Unarchive"), partial(self.archive, rows, archived=False))
@@ -140,18 +143,22 @@ class MemberActions(QObject):
             menu.addAction(_("Readmit…"), self.readmit).setData(_("comes back joins again"))
         elif row.is_unpaid or row.renewal:
             menu.addAction(_("Has paid"), partial(self.mark_paid, rows))
+
         menu.addSeparator()
         dues = menu.add_group(pgettext("menu", "Dues"))
         dues.addAction(_("Record a payment"), self.record_payment)
         self._add_dues_actions(dues, rows)
+
         if row.kind is PartyKind.ORGANISATION:
             contacts = menu.add_group(_("Contacts"))
             contacts.addAction(_("Add a contact…"), self.add_contact)
             self._add_contact_submenus(contacts, row)
+
         printing = menu.add_group(_("Print"))
         printing.addAction(_("Print card…"), partial(self.make_cards, rows))
         printing.addAction(_("Print label…"), partial(self.make_labels, rows))
         self._add_record_actions(menu.add_group(pgettext("menu", "Record")), row)
+
         menu.addSeparator()
         removal = menu.addAction(pgettext("member", "Remove…"), partial(self.choose_removal, rows))
         removal.setData(_("departure leaves archive delete"))
@@ -174,9 +181,10 @@ class MemberActions(QObject):
             menu.addAction(_("Add a file…"), self._notes.choose_file).setData(_("attach attachment document scan keep"))
         if row.state not in ENDED:
             keywords = _("resignation resigns dissolution liquidation strike off exclusion suspension")
-            # for an organisation, a death is recorded on a contact
+            # For an organisation, a death is recorded on a contact.
             death_keywords = _("death deceased died") if is_person else ""
             menu.addAction(_("Change status…"), self.change_state).setData(f"{keywords} {death_keywords}")
+
         if not is_person:
             menu.addAction(_("Record a headcount…"), self.record_headcount)
             menu.addAction(_("Convert to a person"), partial(self.toggle_party_kind, row))
@@ -194,18 +202,21 @@ class MemberActions(QObject):
         page = self.page
         today = self.page.context.today()
         contacts = page.member.detail.contacts if page.member is not None and page.member.detail.id == row.id else ()
-        if present := [contact for contact in contacts if contact.is_present(today)]:
-            employer_menu = PlainMenu(_("A contact changes employer"), menu)
-            death_menu = PlainMenu(_("Death of a contact"), menu)
-            menu.addMenu(employer_menu)
-            menu.addMenu(death_menu)
-            restrict(Permission.SECRETARIAT, employer_menu.menuAction(), death_menu.menuAction())
-            for contact in present:
-                name = f"{contact.name}…"
-                employer_menu.addAction(name, partial(open_employer_change_dialog, page, contact.id))
-                death_menu.addAction(name, partial(open_death_dialog, page, contact.id)).setData(
-                    _("death deceased died")
-                )
+        present_contacts = [contact for contact in contacts if contact.is_present(today)]
+        if not present_contacts:
+            return
+
+        employer_menu = PlainMenu(_("A contact changes employer"), menu)
+        death_menu = PlainMenu(_("Death of a contact"), menu)
+        menu.addMenu(employer_menu)
+        menu.addMenu(death_menu)
+        restrict(Permission.SECRETARIAT, employer_menu.menuAction(), death_menu.menuAction())
+
+        for contact in present_contacts:
+            name = f"{contact.name}…"
+            employer_menu.addAction(name, partial(open_employer_change_dialog, page, contact.id))
+            death_action = death_menu.addAction(name, partial(open_death_dialog, page, contact.id))
+            death_action.setData(_("death deceased died"))
 
     # Changing
 
@@ -220,6 +231,7 @@ class MemberActions(QObject):
             ways[Removal.OTHER_REASON] = (
                 self.change_state if len(rows) == 1 else partial(self.open_bulk_change, "state")
             )
+
         if not self._filtering.is_archived:
             ways[Removal.ARCHIVE] = partial(self.archive, rows)
         ways[Removal.DELETE] = partial(self.delete, rows)
@@ -338,14 +350,14 @@ class MemberActions(QObject):
 
         page = self.page
         members = self.page.app.members
-        act(
-            page.context,
-            lambda _progress: members.member(party_id),
-            on_done=lambda detail: (
-                page.show_record(party_id) if detail.membership else open_guardian_dialog(page, detail)
-            ),
-            owner=self,
-        )
+
+        def open_person(detail: MemberDetail) -> None:
+            if detail.membership:
+                page.show_record(party_id)
+            else:
+                open_guardian_dialog(page, detail)
+
+        act(page.context, lambda _progress: members.member(party_id), on_done=open_person, owner=self)
 
     @needs(Permission.COMMON)
     def admit(self, rows: Sequence[MemberRow]) -> None:
@@ -393,7 +405,8 @@ class MemberActions(QObject):
         """Merge the selected records, one after the other."""
         from secretariat.features.members_tab.ui.merge_dialogs import merge_records_in_sequence
 
-        if len(rows := self._selected_rows()) > _MAX_MERGED:
+        rows = self._selected_rows()
+        if len(rows) > _MAX_MERGED:
             message = _("{count} records are selected. Select only the records of one member.", count=len(rows))
             self.page.context.notify(message, kind="refused")
         else:
@@ -415,14 +428,13 @@ class MemberActions(QObject):
 
     def go_to(self, route: Route) -> None:
         """Handle the routes for duplicates, unmerging and saved lists."""
-        from secretariat.features.members_tab.ui import merge_dialogs as merge_dialog
-        from secretariat.features.members_tab.ui import merge_dialogs as unmerge_dialog
+        from secretariat.features.members_tab.ui.merge_dialogs import open_unmerge_dialog, review_duplicates
 
         match route:
             case DuplicatesRoute():
-                merge_dialog.review_duplicates(self.page)
+                review_duplicates(self.page)
             case UnmergeRoute(merge_id):
-                unmerge_dialog.open_unmerge_dialog(self.page, merge_id)
+                open_unmerge_dialog(self.page, merge_id)
             case SavedListRoute(list_id):
                 self._filtering.show_list(list_id)
             case _:
@@ -496,23 +508,26 @@ class MemberActions(QObject):
     def export_records(self, rows: Sequence[MemberRow]) -> None:
         """Ask for a file and export the members' complete records, as a table or as vCards."""
         context = self.page.context
-        directory = self.page.app.overview
+        overview = self.page.app.overview
         ids = {row.id for row in rows}
         year = self.page.year
+
         name = safe_file_name(f"{self._format_export_title()} {context.today().isoformat()}.xlsx")
         kinds = (*get_spreadsheet_file_types(), (_("vCard contacts"), "*.vcf"))
         target = context.ask_save(self.page, _("Export full records"), name, kinds)
-        if target is not None:
-            write_file(
-                context,
-                target,
-                lambda progress: directory.export_members(target, only=ids, progress=progress, year=year),
-                title=_("Exporting the records"),
-                owner=self.page,
-                format_message=lambda done: "\n".join(
-                    (ngettext("{count} record exported", "{count} records exported", done.count), *done.notes)
-                ),
-            )
+        if target is None:
+            return
+
+        write_file(
+            context,
+            target,
+            lambda progress: overview.export_members(target, only=ids, progress=progress, year=year),
+            title=_("Exporting the records"),
+            owner=self.page,
+            format_message=lambda done: "\n".join(
+                (ngettext("{count} record exported", "{count} records exported", done.count), *done.notes)
+            ),
+        )
 
     def print_list(self, rows: Sequence[MemberRow]) -> None:
         """Preview the rows with the visible columns, for printing or saving."""

@@ -43,10 +43,23 @@ class _LoadedCards(NamedTuple):
     years: list[tuple[int | None, str]]
 
 
+def _load_year_options(app: Application, draft: CardsDraft, chosen_year: int | None) -> list[tuple[int | None, str]]:
+    """List the (starting year, label) of the seasons on offer. None stands for the running season."""
+    current = app.association.period()
+    years: list[tuple[int | None, str]] = [(None, current.label)]
+    if draft.association.year_kind is not MembershipYearKind.ROLLING:
+        coming = app.association.period(current.ends_on + timedelta(days=1))
+        years.append((coming.year, coming.label))
+    if chosen_year not in dict(years):
+        years.append((chosen_year, draft.year_label))
+    return years
+
+
 class MembershipCardsDialog(LabelSheetDialog):
     """Print the cards of this year or the next, and show how many members get none.
 
     If ``are_ticked``, each member of ``party_ids`` gets a card; otherwise only those enrolled, if anybody is.
+    ``year`` is the starting year of the season that is chosen at first.
     """
 
     help_page = "cartes"
@@ -69,6 +82,7 @@ class MembershipCardsDialog(LabelSheetDialog):
             is_cards=True,
             subtitle=_("The square code on each card can be scanned to check members in. Using it is optional."),
         )
+
         self._party_ids = None if party_ids is None else tuple(party_ids)
         self._first_year = year
         self._are_ticked = are_ticked
@@ -113,18 +127,11 @@ class MembershipCardsDialog(LabelSheetDialog):
 
         def read(_progress: Progress) -> _LoadedCards:
             draft = app.cards.draft(year=year, party_ids=ticked_ids, listed_ids=listed_ids, with_contacts=with_contacts)
-            late = {row.id for row in app.overview.rows() if row.status is MemberStatus.LATE}
-            late &= {card.party_id for card in draft.cards}
+            late_ids = {row.id for row in app.overview.rows() if row.status is MemberStatus.LATE}
+            late_ids &= {card.party_id for card in draft.cards}
             if no_late:
-                draft = replace(draft, cards=tuple(card for card in draft.cards if card.party_id not in late))
-            current = app.association.period()
-            years: list[tuple[int | None, str]] = [(None, current.label)]
-            if draft.association.year_kind is not MembershipYearKind.ROLLING:
-                coming = app.association.period(current.ends_on + timedelta(days=1))
-                years.append((coming.year, coming.label))
-            if year not in dict(years):
-                years.append((year, draft.year_label))
-            return _LoadedCards(draft, late, years)
+                draft = replace(draft, cards=tuple(card for card in draft.cards if card.party_id not in late_ids))
+            return _LoadedCards(draft, late_ids, _load_year_options(app, draft, year))
 
         act(self.context, read, on_done=self._on_loaded, owner=self)
 
@@ -138,33 +145,39 @@ class MembershipCardsDialog(LabelSheetDialog):
             self.form.set_values(dict(zip(_FIELD_CHOICES, draft.field_keys, strict=False)))
         self.draft = draft
         self._update_late_checkbox(len(loaded.late_ids))
-        count = len(draft.cards)
+
         excluded_count = len(set(self._party_ids or ()) - {card.party_id for card in draft.cards} - loaded.late_ids)
-        if self._are_ticked:
-            left_out = ngettext(
-                "{count} selected member gets no card, because the membership is not active.",
-                "{count} selected members get no card, because their membership is not active.",
-                excluded_count,
-            )
-        else:
-            left_out = ngettext(
-                "{count} member of the list gets no card, not being active or enrolled for {year}.",
-                "{count} members of the list get no card, not being active or enrolled for {year}.",
-                excluded_count,
-                year=draft.year_label,
-            )
-        summary = ngettext(
-            "{count} card, valid for {year}", "{count} cards, valid for {year}", count, year=draft.year_label
-        )
-        if draft.cards and (until := draft.cards[0].valid_until) - self.context.today() < _EXPIRY_WARNING_DELAY:
-            summary += ". " + _("They expire on {date}.", date=format_date(until))
         self.set_ready(
             [(card.number, card.year_label) for card in draft.cards],
             today=draft.year_label,
             season=draft.year_label,
-            summary=summary,
-            left_out=left_out,
+            summary=self._format_summary(draft),
+            left_out=self._format_excluded(excluded_count, draft.year_label),
             missing=("",) * excluded_count,
+        )
+
+    def _format_summary(self, draft: CardsDraft) -> str:
+        summary = ngettext(
+            "{count} card, valid for {year}", "{count} cards, valid for {year}", len(draft.cards), year=draft.year_label
+        )
+        if draft.cards:
+            valid_until = draft.cards[0].valid_until
+            if valid_until - self.context.today() < _EXPIRY_WARNING_DELAY:
+                summary += ". " + _("They expire on {date}.", date=format_date(valid_until))
+        return summary
+
+    def _format_excluded(self, count: int, year_label: str) -> str:
+        if self._are_ticked:
+            return ngettext(
+                "{count} selected member gets no card, because the membership is not active.",
+                "{count} selected members get no card, because their membership is not active.",
+                count,
+            )
+        return ngettext(
+            "{count} member of the list gets no card, not being active or enrolled for {year}.",
+            "{count} members of the list get no card, not being active or enrolled for {year}.",
+            count,
+            year=year_label,
         )
 
     def _update_late_checkbox(self, count: int) -> None:

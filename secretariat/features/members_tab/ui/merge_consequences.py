@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QLabel, QRadioButton, QSizePolicy, QWidget
@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QLabel, QRadioButton, QSizePolicy, QWidget
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_money, join_details
 from secretariat.features.ledger.rules.kinds import ZERO
-from secretariat.features.merge.rows import DuplicateDues, MergeEffect, MergePreview
+from secretariat.features.merge.rows import DuplicateDues, MergeEffect, MergePreview, RecordCard
 from secretariat.ui import theme
 from secretariat.ui.design_tokens import LabelRole
 from secretariat.ui.widgets.basic_controls import ThemedIcon, button, column, label, row
@@ -30,23 +30,31 @@ def build_wrapped_label(text: str, role: LabelRole) -> QLabel:
     return widget
 
 
+def _format_affected_rows(rows: Sequence[str]) -> str:
+    lines = list(rows[:_MAX_ROWS])
+    if len(rows) > _MAX_ROWS:
+        lines.append(ngettext("and {count} more", "and {count} more", len(rows) - _MAX_ROWS))
+    return "\n".join(lines)
+
+
 class ConsequenceLine(QWidget):
     """Show one consequence, with an expandable list of the affected rows."""
 
     def __init__(self, consequence: MergeEffect) -> None:
         super().__init__()
-        detail = [build_wrapped_label(consequence.detail, "small")] if consequence.detail else []
-        labels = column(build_wrapped_label(consequence.title, "medium"), *detail, spacing=0)
+        texts = [build_wrapped_label(consequence.title, "medium")]
+        if consequence.detail:
+            texts.append(build_wrapped_label(consequence.detail, "small"))
+        labels = column(*texts, spacing=0)
         line = row(
             (ThemedIcon(consequence.icon, "warn" if consequence.icon == "alert" else "text2"), _TOP),
             (labels, 1),
             spacing=10,
         )
         self.setLayout(line)
+
         if consequence.rows:
-            hidden_count = len(consequence.rows) - _MAX_ROWS
-            more = [ngettext("and {count} more", "and {count} more", hidden_count)] if hidden_count > 0 else []
-            self.rows = build_wrapped_label("\n".join((*consequence.rows[:_MAX_ROWS], *more)), "small")
+            self.rows = build_wrapped_label(_format_affected_rows(consequence.rows), "small")
             self.rows.setContentsMargins(0, 4, 0, 0)
             self.rows.hide()
             labels.addWidget(self.rows)
@@ -70,37 +78,50 @@ class DuplicateDueBox(Panel):
         self._duplicate = duplicate
         self._currency = comparison.currency
         self.is_chosen = any(due.id in chosen for due in duplicate.calls)
+
         one, other = (format_money(due.amount, comparison.currency) for due in duplicate.calls)
         if one == other:
             title = _("Two dues requests of {amount} for {year}", amount=one, year=duplicate.year)
         else:
             title = _("Two dues requests for {year}: {one} and {other}", one=one, other=other, year=duplicate.year)
         self.add(row((ThemedIcon("alert", "warn"), _TOP), (build_wrapped_label(title, "strong"), 1)))
+
         self.choices: dict[int, QRadioButton] = {}
-        for call, amount, card in zip(
-            duplicate.calls, (one, other), (comparison.kept, comparison.absorbed), strict=True
-        ):
-            name = self.fontMetrics().elidedText(
-                card.name, Qt.TextElideMode.ElideMiddle, theme.current().px(_NAME_WIDTH)
-            )
-            caption = join_details(card.number and _("No. {number}", number=card.number), call.reference)
-            choice = self.choices[call.id] = QRadioButton(f"{amount} · {name}".replace("&", "&&"), self)
-            choice.setAccessibleName(f"{amount} · {card.name} · {caption}")
-            choice.setChecked(call is duplicate.pick_due_to_keep(chosen)[0])
-            below = label(caption, "small")
-            below.setIndent(theme.current().px(_INDENT))
-            self.add(column(choice, below, spacing=0))
+        kept_due, _other_due = duplicate.pick_due_to_keep(chosen)
+        cards = (comparison.kept, comparison.absorbed)
+        for due, amount, card in zip(duplicate.calls, (one, other), cards, strict=True):
+            self.choices[due.id] = self._add_choice(card, amount, due.reference, is_checked=due is kept_due)
+
         self.explanation = build_wrapped_label("", "small")
         self.add(self.explanation)
         for choice in self.choices.values():
             choice.clicked.connect(self._on_chosen)
-            choice.toggled.connect(lambda is_on: self._on_chosen() if is_on else None)  # for the arrow keys
+            choice.toggled.connect(self._on_toggled)  # for the arrow keys
         self._update_explanation()
+
+    def _add_choice(self, card: RecordCard, amount: str, reference: str, *, is_checked: bool) -> QRadioButton:
+        """Add the radio button of one record's due, with the record's number and the due's reference under it."""
+        name = self.fontMetrics().elidedText(card.name, Qt.TextElideMode.ElideMiddle, theme.current().px(_NAME_WIDTH))
+        number = _("No. {number}", number=card.number) if card.number else ""
+        caption = join_details(number, reference)
+
+        choice = QRadioButton(f"{amount} · {name}".replace("&", "&&"), self)
+        choice.setAccessibleName(f"{amount} · {card.name} · {caption}")
+        choice.setChecked(is_checked)
+
+        below = label(caption, "small")
+        below.setIndent(theme.current().px(_INDENT))
+        self.add(column(choice, below, spacing=0))
+        return choice
 
     @property
     def kept_due_id(self) -> int:
         """Return the id of the due selected to be kept."""
         return next(id_ for id_, radio in self.choices.items() if radio.isChecked())
+
+    def _on_toggled(self, is_checked: bool) -> None:
+        if is_checked:
+            self._on_chosen()
 
     def _on_chosen(self) -> None:
         self.is_chosen = True

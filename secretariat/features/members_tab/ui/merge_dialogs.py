@@ -6,10 +6,10 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 
 from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtGui import QGuiApplication, QKeyEvent, QPainter, QPaintEvent, QPen
-from PySide6.QtWidgets import QAbstractButton, QGridLayout, QSizePolicy, QWidget
+from PySide6.QtWidgets import QAbstractButton, QBoxLayout, QGridLayout, QSizePolicy, QWidget
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import NOTHING, format_date, format_list, join_details
 from secretariat.core.roles import Permission
 from secretariat.core.tones import Tone
@@ -39,6 +39,7 @@ from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
     Avatar,
     KeyCap,
+    LayoutItem,
     Pill,
     ThemedIcon,
     button,
@@ -61,7 +62,10 @@ from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 
+MergeCallback = Callable[[int], object]
+
 _TITLE_WIDTH = 104
+_NARROW_WIDTH = 1100
 _STEP_BY_KEY = {Qt.Key.Key_Up: -1, Qt.Key.Key_Down: 1, Qt.Key.Key_Return: 1, Qt.Key.Key_Enter: 1}
 _SIDE_BY_KEY = {Qt.Key.Key_Left: 0, Qt.Key.Key_Right: 1}
 
@@ -76,9 +80,12 @@ class MergeValueButton(QAbstractButton):
         super().__init__()
         self.setCheckable(True)
         self.setAccessibleName(" ".join((name, value.text or _("Not filled in"), value.note)))
-        # lets a long e-mail wrap
+
+        # The zero-width space lets a long e-mail address wrap.
         self.value_label = label(value.text.replace("@", "\u200b@") or NOTHING, wrap=True)
-        parts = [self.value_label, *([label(value.note, "small", wrap=True)] if value.note else [])]
+        parts = [self.value_label]
+        if value.note:
+            parts.append(label(value.note, "small", wrap=True))
         for part in parts:
             part.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
             part.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
@@ -112,6 +119,7 @@ class MergeValueButton(QAbstractButton):
         painter = QPainter(self)
         width = 2 if self.hasFocus() else 1
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+
         if self.hasFocus():
             edge = "focus"
         elif self.isChecked():
@@ -121,6 +129,7 @@ class MergeValueButton(QAbstractButton):
         painter.setPen(QPen(current_theme.color(edge), width))
         painter.setBrush(current_theme.color("accent_soft" if self.isChecked() else "surface"))
         painter.drawRoundedRect(self.rect().toRectF().adjusted(width / 2, width / 2, -width / 2, -width / 2), 6, 6)
+
         if self.isChecked():
             tick = icon_pixmap("check", "accent_text", 16, self.devicePixelRatioF())
             painter.drawPixmap(self.width() - 27, (self.height() - 16) // 2, tick)
@@ -140,26 +149,22 @@ class MergeFieldChooser(QWidget):
         self.chosen = {field.key: chosen[field.key] for field in comparison.differences if field.key in chosen}
         self.sources = {field.key: field.source for field in comparison.differences} | self.chosen
         self.value_buttons: dict[str, tuple[MergeValueButton, MergeValueButton]] = {}
+
         grid = _build_grid()
-        for index, point in enumerate(comparison.differences):
-            self._add_field_row(grid, index, point, comparison)
+        for index, field in enumerate(comparison.differences):
+            self._add_field_row(grid, index, field, comparison)
         for index, enrolment in enumerate(comparison.enrolments, len(comparison.differences)):
             _add_enrolment_row(grid, index, enrolment)
 
         self.same = wrap_layout(_build_identical_fields_grid(comparison))
         self.unfold = button("", "link", compact=True, on=lambda: self._show_same(self.same.isHidden()))
         same_text = ngettext("{count} field is the same.", "{count} fields are the same.", len(comparison.same))
-        keys = (
-            KeyCap("←"),
-            KeyCap("→"),
-            label(_("choose"), "small"),
-            6,
-            KeyCap("Up"),
-            KeyCap("Down"),
-            label(_("field"), "small"),
-        )
-        foot = row(label(same_text, "small"), self.unfold, None, *(keys if comparison.differences else ()), spacing=5)
-        self.setLayout(column(grid, foot, self.same, None, spacing=10))
+        foot_items: list[LayoutItem] = [label(same_text, "small"), self.unfold, None]
+        if comparison.differences:
+            foot_items += (KeyCap("←"), KeyCap("→"), label(_("choose"), "small"), 6)
+            foot_items += (KeyCap("Up"), KeyCap("Down"), label(_("field"), "small"))
+        self.setLayout(column(grid, row(*foot_items, spacing=5), self.same, None, spacing=10))
+
         self._show_same(shows_same)
         self.unfold.setEnabled(bool(comparison.same))
         self._set_focus_target(next(iter(self.value_buttons), ""))
@@ -175,14 +180,13 @@ class MergeFieldChooser(QWidget):
         self._set_focus_target(key)
         self.setFocus()
 
-    def _add_field_row(self, grid: QGridLayout, index: int, point: FieldComparison, comparison: MergePreview) -> None:
-        key = point.key
-        grid.addWidget(label(point.title, "muted", wrap=True), index, 0)
-        kept, absorbed = (
-            MergeValueButton(value, f"{point.title}, {card.name}")
-            for value, card in ((point.kept, comparison.kept), (point.absorbed, comparison.absorbed))
-        )
+    def _add_field_row(self, grid: QGridLayout, index: int, field: FieldComparison, comparison: MergePreview) -> None:
+        key = field.key
+        grid.addWidget(label(field.title, "muted", wrap=True), index, 0)
+        kept = MergeValueButton(field.kept, f"{field.title}, {comparison.kept.name}")
+        absorbed = MergeValueButton(field.absorbed, f"{field.title}, {comparison.absorbed.name}")
         self.value_buttons[key] = kept, absorbed
+
         for side, value_button in enumerate(self.value_buttons[key]):
             value_button.choose(self.sources[key] == self._ids[side])
             value_button.clicked.connect(lambda _checked=False, side=side: self.choose(key, side))
@@ -200,9 +204,9 @@ class MergeFieldChooser(QWidget):
         self.setFocusProxy(self.unfold)
         for name, both in self.value_buttons.items():
             for value_button in both:
-                is_here = name == key and value_button.isChecked()
-                value_button.setFocusPolicy(Qt.FocusPolicy.StrongFocus if is_here else Qt.FocusPolicy.ClickFocus)
-                if is_here:
+                is_target = name == key and value_button.isChecked()
+                value_button.setFocusPolicy(Qt.FocusPolicy.StrongFocus if is_target else Qt.FocusPolicy.ClickFocus)
+                if is_target:
                     self.setFocusProxy(value_button)
 
     def _show_same(self, is_shown: bool) -> None:
@@ -225,13 +229,17 @@ def build_merge_headers(comparison: MergePreview, *, is_narrow: bool) -> QWidget
     """Build the column headers of the kept and absorbed records, without avatars if ``is_narrow``."""
     grid = _build_grid()
     grid.addWidget(QWidget(), 0, 0)
-    both: tuple[tuple[RecordCard, str, Tone], ...] = (
+    sides: tuple[tuple[RecordCard, str, Tone], ...] = (
         (comparison.kept, _("Kept record"), "accent"),
         (comparison.absorbed, _("Merged record"), "neutral"),
     )
-    for index, (card, caption, tone) in enumerate(both, 1):
-        initials = [] if is_narrow else [Avatar(card.name, 36, square=not comparison.is_person)]
-        grid.addLayout(row(*initials, (_build_header(card, Pill(caption, tone, small=True)), 1), spacing=10), 0, index)
+
+    for index, (card, caption, tone) in enumerate(sides, 1):
+        items: list[LayoutItem] = []
+        if not is_narrow:
+            items.append(Avatar(card.name, 36, square=not comparison.is_person))
+        items.append((_build_header(card, Pill(caption, tone, small=True)), 1))
+        grid.addLayout(row(*items, spacing=10), 0, index)
     return wrap_layout(grid)
 
 
@@ -245,9 +253,9 @@ def _build_header(card: RecordCard, pill: Pill) -> QWidget:
 
 def _build_identical_fields_grid(comparison: MergePreview) -> QGridLayout:
     grid = _build_grid()
-    for index, point in enumerate(comparison.same):
-        grid.addWidget(label(point.title, "small", wrap=True), index, 0)
-        grid.addWidget(ElidedLabel(join_details(point.kept.text, point.kept.note)), index, 1, 1, 2)
+    for index, field in enumerate(comparison.same):
+        grid.addWidget(label(field.title, "small", wrap=True), index, 0)
+        grid.addWidget(ElidedLabel(join_details(field.kept.text, field.kept.note)), index, 1, 1, 2)
     return grid
 
 
@@ -259,10 +267,6 @@ def _build_grid() -> QGridLayout:
     for index in (1, 2):
         grid.setColumnStretch(index, 1)
     return grid
-
-
-MergeCallback = Callable[[int], object]
-_NARROW_WIDTH = 1100
 
 
 class MergeDialog(ModalDialog):
@@ -277,13 +281,18 @@ class MergeDialog(ModalDialog):
     def __init__(
         self, page: BaseMembersPage, comparison: MergePreview, *, step: str = "", then: MergeCallback | None = None
     ) -> None:
-        titles = N_("Merge the two records of this person"), N_("Merge the two records of this organisation")
-        super().__init__(page, _(titles[not comparison.is_person]), size=QSize(1224, 640))
+        if comparison.is_person:
+            title = _("Merge the two records of this person")
+        else:
+            title = _("Merge the two records of this organisation")
+        super().__init__(page, title, size=QSize(1224, 640))
+
         self._page = page
         self._then = then
         self.comparison = comparison
         self.field_chooser = MergeFieldChooser(comparison, {})
         self.duplicate_due_boxes: list[DuplicateDueBox] = []
+
         self.swap = button(
             _("Keep the other record"),
             icon="refresh",
@@ -291,15 +300,18 @@ class MergeDialog(ModalDialog):
             on=self._swap,
             tip=_("The kept record keeps its number and joining date"),
         )
-        for index, widget in enumerate((Pill(step, "info"), self.swap), 1):
-            self.head.insertWidget(index, widget, 0, Qt.AlignmentFlag.AlignTop)
+        self.head.insertWidget(1, Pill(step, "info"), 0, Qt.AlignmentFlag.AlignTop)
+        self.head.insertWidget(2, self.swap, 0, Qt.AlignmentFlag.AlignTop)
+
         self._build_body()
         self._build_footer()
+
         self._repeat_guard = make_debounce_timer(
             self, QGuiApplication.styleHints().mouseDoubleClickInterval(), lambda: None
         )
         if step:
             self._repeat_guard.start()
+
         self._show_comparison(comparison)
         self.live = LiveQuery(self, page.context)
         self._load_comparison(comparison.kept.id)
@@ -313,6 +325,7 @@ class MergeDialog(ModalDialog):
         for part in (left, right):
             part.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Expanding)
         right.setMinimumWidth(theme.current().px(326))
+
         self.problems = FormErrorSummary()
         self.body.setContentsMargins(0, 0, 0, 0)
         self.body.setSpacing(0)
@@ -345,50 +358,40 @@ class MergeDialog(ModalDialog):
 
     def _on_comparison_loaded(self, comparison: MergePreview) -> None:
         before = self.comparison
-        if comparison != before:
-            self._show_comparison(comparison)
-            if comparison.kept.id == before.kept.id and (comparison.kept, comparison.absorbed) != (
-                before.kept,
-                before.absorbed,
-            ):
-                self.problems.show_message(_("One of these records has just changed. Check them again."))
+        if comparison == before:
+            return
+
+        self._show_comparison(comparison)
+        is_swapped = comparison.kept.id != before.kept.id
+        has_changed = comparison.kept != before.kept or comparison.absorbed != before.absorbed
+        if has_changed and not is_swapped:
+            self.problems.show_message(_("One of these records has just changed. Check them again."))
 
     def _show_comparison(self, comparison: MergePreview) -> None:
         self.comparison = comparison
         before = self.field_chooser
         had_focus = self.focusWidget() is not self.swap
+
+        # Rebuild the widgets, carrying over what the user has chosen.
         chosen = {box.kept_due_id for box in self.duplicate_due_boxes if box.is_chosen}
         self.field_chooser = MergeFieldChooser(comparison, before.chosen, shows_same=not before.same.isHidden())
         self.duplicate_due_boxes = [
             DuplicateDueBox(duplicate, comparison, chosen) for duplicate in comparison.duplicate_dues
         ]
         before.deleteLater()
-        for layout, parts in (
-            (
-                self._headers,
-                (
-                    build_merge_headers(
-                        comparison, is_narrow=self._page.window().width() < theme.current().px(_NARROW_WIDTH)
-                    ),
-                ),
-            ),
-            (self._left.content, (self.field_chooser,)),
-            (
-                self._right.content,
-                (
-                    label(_("Result of the merge"), "sub"),
-                    *self.duplicate_due_boxes,
-                    *map(ConsequenceLine, comparison.effects),
-                    None,
-                ),
-            ),
-        ):
-            clear_layout(layout)
-            fill_layout(layout, *parts)
-            show_added_widgets(layout)
+
+        is_narrow = self._page.window().width() < theme.current().px(_NARROW_WIDTH)
+        headers = build_merge_headers(comparison, is_narrow=is_narrow)
+        result_title = label(_("Result of the merge"), "sub")
+        consequences = [ConsequenceLine(effect) for effect in comparison.effects]
+        _refill_layout(self._headers, headers)
+        _refill_layout(self._left.content, self.field_chooser)
+        _refill_layout(self._right.content, result_title, *self.duplicate_due_boxes, *consequences, None)
+
         signs = _("In common: {fields}.", fields=format_list(comparison.signs)) if comparison.signs else ""
         rule = _("For each difference, the more recent value is proposed.") if comparison.differences else ""
         self.set_subtitle(" ".join(filter(None, (signs, rule))))
+
         set_shown(self.swap, comparison.can_swap)
         self.merge_button.setEnabled(not comparison.obstacle)
         if warning := comparison.obstacle or comparison.doubt:
@@ -403,6 +406,7 @@ class MergeDialog(ModalDialog):
         """Merge the two records with the selected values."""
         if self._repeat_guard.isActive():
             return
+
         kept = self.comparison.kept
         absorbed = self.comparison.absorbed
         service = self._page.app.merge
@@ -449,6 +453,12 @@ class MergeDialog(ModalDialog):
         self._load_comparison(self.comparison.absorbed.id)
 
 
+def _refill_layout(layout: QBoxLayout, *items: LayoutItem) -> None:
+    clear_layout(layout)
+    fill_layout(layout, *items)
+    show_added_widgets(layout)
+
+
 def open_merge_dialog(
     page: BaseMembersPage, one_id: int, other_id: int, *, step: str = "", then: MergeCallback | None = None
 ) -> None:
@@ -459,16 +469,16 @@ def open_merge_dialog(
     service = page.app.merge
     context = page.context
 
-    def attach() -> None:
+    def add_as_contact() -> None:
         from secretariat.features.members_tab.ui.become_contact_dialog import open_become_contact_dialog
 
-        both = (row for row in page.model.rows if row.id in (one_id, other_id))
-        person, firm = sorted(both, key=lambda row: row.kind is not PartyKind.PERSON)
+        rows = (row for row in page.model.rows if row.id in (one_id, other_id))
+        person, firm = sorted(rows, key=lambda row: row.kind is not PartyKind.PERSON)
         open_become_contact_dialog(page, person, firm.id)
 
     def on_error(error: UserError) -> None:
         action = _("Add the person as a contact") if isinstance(error, PartyKindMismatchError) else ""
-        context.notify(str(error), kind="refused", action=action, on_action=attach)
+        context.notify(str(error), kind="refused", action=action, on_action=add_as_contact)
 
     act(
         context,
@@ -516,6 +526,22 @@ def review_duplicates(page: BaseMembersPage, done: int = 0) -> None:
     act(page.context, lambda _progress: members.duplicates(), on_done=open_first_pair, owner=page)
 
 
+def _build_picker_columns(similar_ids: Collection[int]) -> tuple[TableColumn, ...]:
+    def format_status(row: MemberRow) -> str:
+        return _("Possible duplicate") if row.id in similar_ids else cell_values.format_member_status(row.status)
+
+    return (
+        TableColumn(
+            key="number", title=lambda: _("No."), kind="muted", width=58, sort=cell_values.member_number_sort_key
+        ),
+        TableColumn(key="name", title=lambda: _("Name"), kind="strong", width=220, stretch=3),
+        TableColumn(
+            key="city", title=lambda: _("Town"), text=cell_values.format_city, kind="muted", width=150, stretch=1
+        ),
+        TableColumn(key="status", title=lambda: _("Status"), kind="muted", width=130, text=format_status),
+    )
+
+
 class MergeTargetPicker(ModalDialog):
     """Pick the record to compare with ``member``. The records in ``similar_ids`` are listed first."""
 
@@ -523,45 +549,21 @@ class MergeTargetPicker(ModalDialog):
         super().__init__(page, _("Merge {name} with…", name=member.name), size=QSize(720, 480))
         self._page = page
         self._member = member
-        columns = (
-            TableColumn(
-                key="number",
-                title=lambda: _("No."),
-                kind="muted",
-                width=58,
-                sort=cell_values.member_number_sort_key,
-            ),
-            TableColumn(key="name", title=lambda: _("Name"), kind="strong", width=220, stretch=3),
-            TableColumn(
-                key="city",
-                title=lambda: _("Town"),
-                text=cell_values.format_city,
-                kind="muted",
-                width=150,
-                stretch=1,
-            ),
-            TableColumn(
-                key="status",
-                title=lambda: _("Status"),
-                kind="muted",
-                width=130,
-                text=lambda row: (
-                    _("Possible duplicate") if row.id in similar_ids else cell_values.format_member_status(row.status)
-                ),
-            ),
-        )
-        self.model = RowTableModel(columns, parent=self)
+        self.model = RowTableModel(_build_picker_columns(similar_ids), parent=self)
         self.view = RowTableView(self.model, name=_("Members"))
+
         self.search = SearchField(
             _("Name, SIRET, town…") if page.context.member_kind.has_organisations else _("Name, town…")
         )
         self.search.connect_table(self.view)
         self.search.entered.connect(self.compare)
+
         self.problems = FormErrorSummary()
         self.body.addWidget(self.search)
         self.body.addWidget(wrap_in_card(self.view), 1)
         self.body.addWidget(self.problems)
         self.add_form_buttons(_("Compare"), icon="right", on=self.compare)
+
         self.view.activated_row.connect(lambda _row: self.compare())
         self.model.shown_changed.connect(self._select_first_row)
         others = (row for row in page.model.rows if row.id != member.id)
@@ -607,16 +609,20 @@ class UnmergeDialog(ModalDialog):
                 date=format_date(merge.merged_on),
                 number=merge.number,
             )
+
         super().__init__(page, _("Separate {name}", name=merge.name), subtitle, size=QSize(600, 480))
         self._page = page
         self._merge = merge
+
         lines = Panel("surface", margins=(0, 0, 8, 0), spacing=8)
         for title, part in preview.sections:
             lines.add(label(title, "strong"), *map(ConsequenceLine, part), 6)
         lines.add(None)
+
         self.problems = FormErrorSummary()
         self.body.addWidget(ScrollColumn(lines), 1)
         self.body.addWidget(self.problems)
+
         self.unmerge_button = self.add_form_buttons(_("Separate"), icon="split", on=self.submit)
         self.form_footer.close_button.setFocus()
         self.unmerge_button.setEnabled(not preview.obstacle)
