@@ -54,6 +54,7 @@ class MemberNotesController(QObject):
         self._pending_route: MemberRoute | None = None  # kept until the member's record is loaded
         self._type_ahead = KeystrokeBuffer(page)
         self.drop_overlay = FileDropOverlay(page.inspector, self._writable_member_name, self.attach_files)
+
         page.inspector.line_requested.connect(self.open_line)
         page.inspector.journal_created.connect(self._connect_journal)
         page.inspector.pinned_box.note.clicked.connect(self._edit_pinned)
@@ -73,7 +74,7 @@ class MemberNotesController(QObject):
         self._pending_route = route
         self._type_ahead.discard()
         if isinstance(route, LogCallRoute):
-            # buffer keys: the caller is already speaking while members load
+            # Buffer the keys: the caller is already speaking while the members load.
             self._type_ahead.begin(anywhere=True)
         self.apply_pending_route()
         if self._pending_route is not None:
@@ -91,27 +92,37 @@ class MemberNotesController(QObject):
                 self._pending_route = None
                 self._type_ahead.discard()
             return
+
         if record is None and any(map(is_submit_key, self._type_ahead.keys)):
             return  # wait for the record: the tasks of a call name its contact
+
         inspector.composer.set_caller(route.person_id)
         if isinstance(route, MemberJournalRoute):
             if record is None:
                 return
-            self._layout.editing.close_keeping()
-            self._layout.set_large(True)
-            matches = [journal_line for journal_line in record.journal if _matches_route(journal_line, route)]
-            inspector.journal.clear_filters()
-            inspector.journal.view.setFocus()
-            for line in matches[-1:]:
-                inspector.journal.view.select_line(line.key)
+            self._show_journal_line(record, route)
         elif isinstance(route, OfficerDetailsRoute):
             if record is None:
                 return
             self._open_personal_details(route)
-        elif isinstance(route, LogCallRoute) and self.start_note() and inspector.composer.is_writable:
-            self._type_ahead.replay()
+        elif isinstance(route, LogCallRoute):
+            has_member = self.start_note()
+            if has_member and inspector.composer.is_writable:
+                self._type_ahead.replay()
+
         self._type_ahead.discard()
         self._pending_route = None
+
+    def _show_journal_line(self, record: FullMemberRecord, route: MemberJournalRoute) -> None:
+        """Open the full history, and select the line that the route names if it is there."""
+        self._layout.editing.close_keeping()
+        self._layout.set_large(True)
+
+        journal = self._inspector.journal
+        journal.clear_filters()
+        journal.view.setFocus()
+        if matches := [line for line in record.journal if _matches_route(line, route)]:
+            journal.view.select_line(matches[-1].key)
 
     def _open_personal_details(self, route: OfficerDetailsRoute) -> None:
         from secretariat.features.members_tab.ui.contact_dialog import open_contact_dialog
@@ -119,9 +130,8 @@ class MemberNotesController(QObject):
         page = self._page
         assert page.member is not None
         detail = page.member.detail
-        if contact := next(
-            (candidate for candidate in detail.contacts if candidate.person_id == route.person_id), None
-        ):
+        contact = next((candidate for candidate in detail.contacts if candidate.person_id == route.person_id), None)
+        if contact is not None:
             open_contact_dialog(page, detail.id, detail.name, contact).form.focus("profession")
         elif route.person_id == detail.id:
             self._layout.editing.open_edit(detail.id)
@@ -132,6 +142,7 @@ class MemberNotesController(QObject):
         composer = self._inspector.composer
         if composer.party_id is None:
             return False
+
         self._layout.editing.close_keeping()
         self._layout.open_panel()
         if page.member is None or page.member.detail.id != composer.party_id:
@@ -191,12 +202,15 @@ class MemberNotesController(QObject):
         note = line.note
         task = line.task
         record = self._inspector.record
+
         if line.files and note is not None:
             actions.append((_("Open in the mail program"), "mail", partial(self._open_file, line.files[0])))
         elif line.files:
             actions.append((_("Save a copy…"), "download", partial(self._save_file, line.files[0])))
+
         if not self._writable_member_name():
             return actions
+
         pinned = record.pinned_line.note if record and record.pinned_line else None
         if self._is_editable(line):
             actions.append((_("Edit"), "edit", partial(self._edit, line)))
@@ -204,12 +218,13 @@ class MemberNotesController(QObject):
             pin = self._build_callback(lambda app: app.notes.pin_note(note.id, pinned=note != pinned))
             actions.append((_("Unpin") if note == pinned else _("Pin"), "star", pin))
         elif line.key == RECORD_NOTES_KEY and pinned is not None:
-            actions.append(
-                (_("Pin"), "star", self._build_callback(lambda app: app.notes.pin_note(pinned.id, pinned=False)))
-            )
+            # The record's own notes are shown as pinned when no other note is.
+            unpin = self._build_callback(lambda app: app.notes.pin_note(pinned.id, pinned=False))
+            actions.append((_("Pin"), "star", unpin))
         if task is not None:
             reopen = self._build_callback(lambda app: app.notes.finish_task(task.id, done=False))
             actions.append((_("Mark as not done"), "undo", reopen))
+
         if note or task or line.files:
             actions.append((_("Delete"), "trash", partial(self.remove, line)))
         return actions
@@ -218,10 +233,8 @@ class MemberNotesController(QObject):
         """Show the context menu of a history line."""
         menu = PlainMenu(self._inspector)
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        for text, icon_name, call in (
-            (_("Open"), "expand", partial(self.open_line, line)),
-            *self.build_line_actions(line),
-        ):
+        open_action = (_("Open"), "expand", partial(self.open_line, line))
+        for text, icon_name, call in (open_action, *self.build_line_actions(line)):
             menu.addAction(icon(icon_name), text, call)
         menu.popup(position)
 
@@ -234,11 +247,11 @@ class MemberNotesController(QObject):
         if not self._writable_member_name():
             self._context.notify(self._inspector.composer.text.placeholderText(), kind="refused")
         elif note is not None:
-            self._build_callback(lambda app: app.notes.remove_note(note.id))()
+            self._run(lambda app: app.notes.remove_note(note.id))
         elif task is not None:
-            self._build_callback(lambda app: app.notes.remove_task(task.id))()
+            self._run(lambda app: app.notes.remove_task(task.id))
         elif files:
-            self._build_callback(lambda app: app.notes.remove_file(files[0].id))()
+            self._run(lambda app: app.notes.remove_file(files[0].id))
         else:
             message = _("Only notes and files can be deleted here. Open this line to change it.")
             self._context.notify(message, kind="refused")
@@ -255,10 +268,20 @@ class MemberNotesController(QObject):
     @needs(Permission.COMMON)
     def _edit_pinned(self) -> None:
         record = self._inspector.record
-        if record is not None and (line := record.pinned_line) is not None:
-            (self._edit if self._is_editable(line) else self.open_line)(line)
+        line = record.pinned_line if record is not None else None
+        if line is None:
+            return
+        if self._is_editable(line):
+            self._edit(line)
+        else:
+            self.open_line(line)
+
+    def _run(self, call: Callable[[Application], Any]) -> None:
+        callback = self._build_callback(call)
+        callback()
 
     def _build_callback(self, call: Callable[[Application], Any]) -> Callable[[], object]:
+        """Return a callback that runs a service call as a user action."""
         app = self._page.app
         return lambda: act(self._context, lambda _progress: call(app))
 
@@ -273,9 +296,8 @@ class MemberNotesController(QObject):
     @needs(Permission.COMMON)
     def choose_file(self) -> None:
         """Ask for a file and attach it to the displayed member."""
-        if path := self._context.ask_open(
-            self._page, _("Attach to the record of {name}", name=self._writable_member_name())
-        ):
+        title = _("Attach to the record of {name}", name=self._writable_member_name())
+        if path := self._context.ask_open(self._page, title):
             self.attach_files((path,))
 
     @needs(Permission.COMMON)
@@ -286,7 +308,8 @@ class MemberNotesController(QObject):
         """
         notes = self._page.app.notes
         composer = self._inspector.composer
-        if (party_id := composer.party_id) is None:
+        party_id = composer.party_id
+        if party_id is None:
             return
 
         def show(ids: list[int]) -> None:
@@ -326,17 +349,21 @@ class MemberNotesController(QObject):
     @needs(Permission.COMMON)
     def _add_phone(self) -> None:
         record = self._inspector.record
-        if record is not None and (new := record.new_phone) is not None:
-            command = EditContact(
-                contact_id=new.contact.id,
-                version=new.contact.version,
-                territory=self._page.setting.territory,
-                **{"mobile" if new.is_mobile else "phone": new.number},
-            )
-            self._build_callback(lambda app: app.members.edit_contact(command))()
+        suggestion = record.new_phone if record is not None else None
+        if suggestion is None:
+            return
+
+        field = "mobile" if suggestion.is_mobile else "phone"
+        command = EditContact(
+            contact_id=suggestion.contact.id,
+            version=suggestion.contact.version,
+            territory=self._page.setting.territory,
+            **{field: suggestion.number},
+        )
+        self._run(lambda app: app.members.edit_contact(command))
 
 
 def _matches_route(line: MemberTimelineEntry, route: MemberJournalRoute) -> bool:
     if route.file_id is not None:
-        return any(file.id == route.file_id for file in line.files[:1])
+        return bool(line.files) and line.files[0].id == route.file_id
     return line.note is not None and line.note.id == route.note_id

@@ -18,9 +18,9 @@ if TYPE_CHECKING:
 
 def load_other_debt_entries(app: Application, party_id: int) -> list[tuple[ListEntry, Route]]:
     """Load the unsettled places, sales, bills and claims of a party, each with the screen where it is settled."""
-    chosen = ReceivableFilter(party_id=party_id, kinds=(ReceivableKind.OTHER, ReceivableKind.TICKET))
+    receivable_filter = ReceivableFilter(party_id=party_id, kinds=(ReceivableKind.OTHER, ReceivableKind.TICKET))
     entries: list[tuple[ListEntry, Route]] = []
-    for row in app.ledger.receivables(chosen):
+    for row in app.ledger.receivables(receivable_filter):
         side = _("To be paid by the member") if row.balance > 0 else _("To be paid by the association")
         if row.is_covered_by_cheques:
             side = _("Cheques handed in")
@@ -29,6 +29,7 @@ def load_other_debt_entries(app: Application, party_id: int) -> list[tuple[ListE
             detail=join_details(side, format_short_date(row.called_on)),
             right=format_money(abs(row.balance), app.association.detail().currency),
         )
+
         if row.kind is ReceivableKind.TICKET and row.event_id is not None:
             entries.append((entry, EventRoute(row.event_id)))
         else:

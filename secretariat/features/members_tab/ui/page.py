@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from functools import partial
-from typing import Any
+from typing import Any, NamedTuple
 
 from PySide6.QtCore import QObject, Qt
 from PySide6.QtGui import QKeySequence, QShortcut
@@ -67,6 +68,30 @@ from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_pa
 from secretariat.ui.widgets.list_footer import BulkActionBar, ListFooterStack, StatusFooter
 from secretariat.ui.widgets.table_model import LARGE_TABLE_ROWS
 
+_FOLLOW_MS = 80
+_COUNT_MS = 60
+_MAX_SUGGESTED_NAME_LENGTH = 30
+
+# Pages of the stack that shows the list.
+_TABLE_PAGE = 0
+_EMPTY_PAGE = 1
+
+# These come from figures and suggestions about today.
+_RUNNING_SEASON_ROUTES = (
+    MembersRoute,
+    ActivityMembersRoute,
+    ApplicantsRoute,
+    UnreachableMembersRoute,
+    UndatedMembersRoute,
+    SavedListRoute,
+    MissingPapersRoute,
+)
+
+
+class _ListCounts(NamedTuple):
+    by_chip: dict[str, int]
+    footer_texts: tuple[str, ...]
+
 
 class MemberFooterController(QObject):
     """Keep the counts of the state chips and of the footer up to date."""
@@ -99,20 +124,23 @@ class MemberFooterController(QObject):
         is_filtered = page.filtering.is_archived or bool(page.filtering.collect_active_criteria())
         kind = page.setting.member_kind
         saved_at = "" if is_compact else self.saved_at
+
         self._last_request_id += 1
         request_id = self._last_request_id
 
-        def count(_progress: Progress | None = None) -> tuple[dict[str, int], tuple[str, ...]]:
+        def count(_progress: Progress | None = None) -> _ListCounts:
             # Unfiltered, the totals are those of the other screens, which include what former members still owe.
             party_ids = frozenset(row.id for row in visible_rows) if is_filtered else None
             totals = calculate(party_ids) if calculate else None
             total_texts = () if is_compact else format_member_totals(visible_rows, totals, kind)
-            return count_states(matching_rows), (format_visible_member_count(rows, visible_rows), *total_texts)
+            footer_texts = (format_visible_member_count(rows, visible_rows), *total_texts)
+            return _ListCounts(count_states(matching_rows), footer_texts)
 
-        def show_counts(result: tuple[dict[str, int], tuple[str, ...]]) -> None:
+        def show_counts(counts: _ListCounts) -> None:
             if request_id == self._last_request_id:
-                page.toolbar.set_counts(result[0])
-                page.footer.set_texts(*result[1], right=_("Saved at {time}", time=saved_at) if saved_at else "")
+                page.toolbar.set_counts(counts.by_chip)
+                saved_text = _("Saved at {time}", time=saved_at) if saved_at else ""
+                page.footer.set_texts(*counts.footer_texts, right=saved_text)
 
         if len(rows) > LARGE_TABLE_ROWS:
             act(page.context, count, on_done=show_counts, lane="files", owner=self)
@@ -154,30 +182,33 @@ def update_members_empty_state(page: MembersPage) -> None:
             ]
         )
         return
+
     typed = page.toolbar.search.text().strip()
     state = page.toolbar.chips.current()
     filters_text = page.filtering.format_active_filters()
     title = _("No member found for “{text}”", text=typed) if typed else _("No members in this list")
-    former = sum(1 for row in page.model.matching_rows(ignoring="state") if get_member_group(row) == FORMER)
+    former_count = sum(1 for row in page.model.matching_rows(ignoring="state") if get_member_group(row) == FORMER)
     if filters_text:
         text = filters_text
-    elif former and state == ALL:
-        text = ngettext("{count} former member matches.", "{count} former members match.", former)
+    elif former_count and state == ALL:
+        text = ngettext("{count} former member matches.", "{count} former members match.", former_count)
     else:
         text = _("Check the spelling, or type less.")
     page.empty.set_texts(title, text)
+
     names = (name for row in page.model.filtered_rows() for name in (row.name, row.representative))
     page.empty.suggest_similar_names(typed, names, page.toolbar.search.setText)
+
     actions = [button(_("Remove the filters"), "primary" if not typed else "secondary", on=page.filtering.clear)]
     renewals = page.toolbar.with_renewals
     if not renewals.isHidden() and not renewals.isChecked():
         actions = [button(_("See the members to renew"), "primary", on=renewals.click)]
-    if former and state == ALL:
+    if former_count and state == ALL:
         actions.append(button(_("See the former members"), on=lambda: page.toolbar.chips.choose(FORMER)))
     if typed:
         actions.append(
             button(
-                _("Create “{name}”", name=typed[:30]),
+                _("Create “{name}”", name=typed[:_MAX_SUGGESTED_NAME_LENGTH]),
                 icon="plus",
                 on=lambda: page.editing.open_new(name=typed),
                 needs=Permission.COMMON,
@@ -190,9 +221,11 @@ def list_member_drafts(page: MembersPage) -> list[DraftAction]:
     """Return the displayed member's unsaved drafts as ``(label, callback that resumes it)``."""
     if page.member is None:
         return []
+
     detail = page.member.detail
     actions = page.actions_
     draft_names = page.context.drafts.names()
+
     drafts: dict[str, DraftAction] = {
         f"member:{detail.id}": (_("Draft: changes to the record"), page.edit_record),
         f"contact:new:{detail.id}": (_("Draft: new contact"), actions.add_contact),
@@ -205,20 +238,6 @@ def list_member_drafts(page: MembersPage) -> list[DraftAction]:
     for contact in detail.contacts:
         drafts[f"contact:{contact.id}"] = _("Draft: {name}", name=contact.name), partial(actions.edit_contact, contact)
     return [draft for name, draft in drafts.items() if name in draft_names]
-
-
-# These come from figures and suggestions about today.
-_RUNNING_SEASON_ROUTES = (
-    MembersRoute,
-    ActivityMembersRoute,
-    ApplicantsRoute,
-    UnreachableMembersRoute,
-    UndatedMembersRoute,
-    SavedListRoute,
-    MissingPapersRoute,
-)
-_FOLLOW_MS = 80
-_COUNT_MS = 60
 
 
 class MembersPage(BaseMembersPage):
@@ -234,9 +253,11 @@ class MembersPage(BaseMembersPage):
         self.filtering = MemberFilterController(self)
         self.actions_ = MemberActions(self, self.filtering, self.note_actions)
         self.footer_controller = MemberFooterController(self)
+
         self._build_list()
         self._fill_header()
         self.setLayout(column(self.header, self.toolbar, (self.split, 1), spacing=0))
+
         self._record_timer = make_debounce_timer(self, _FOLLOW_MS, self.load_current_record)
         self._count_timer = make_debounce_timer(self, _COUNT_MS, self.footer_controller.update_counts)
         self._live_record = LiveQuery(self.right, context)
@@ -261,29 +282,41 @@ class MembersPage(BaseMembersPage):
 
     def _build_list(self) -> None:
         self.model.set_filter("state", build_state_predicate(ALL))
-        self.view.notes = lambda rows: (
-            self.filtering.format_active_filters(self.toolbar.search.text().strip()),
-            *format_print_summary(rows, self.setting.member_kind),
-            locale_formatting.join_details(
-                self._format_season(self.setting.season.label), self.setting.format_listed_day()
-            ),
-        )
+        self.view.notes = self._format_print_notes
+
         self.footer = StatusFooter()
         self.bulk = BulkActionBar(self.actions_.build_bulk_bar_actions(), self.actions_.fill_selection_menu)
         self.foot = ListFooterStack(self.footer, self.bulk)
         self.foot.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
         self.empty = EmptyState("people", "", tone="accent")
         self.lists = make_stack(self.view, make_centred_panel(self.empty))
+
         self.left.setProperty("panel", "surface")
         self.left.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
         self.left.setLayout(column((self.lists, 1), divider_line(), self.foot, spacing=0))
 
+    def _format_print_notes(self, rows: Sequence[MemberRow]) -> tuple[str, ...]:
+        season = self._format_season(self.setting.season.label)
+        return (
+            self.filtering.format_active_filters(self.toolbar.search.text().strip()),
+            *format_print_summary(rows, self.setting.member_kind),
+            locale_formatting.join_details(season, self.setting.format_listed_day()),
+        )
+
     def _connect(self) -> None:
+        self._connect_toolbar()
+        self._connect_list()
+        self._connect_inspector()
+        self.page_layout.compact_changed.connect(self.footer_controller.update_counts)
+        self.split.layout_changed.connect(self.page_layout.update_layout)
+        self.context.feed.changed.connect(self._on_data_changed)
+
+    def _connect_toolbar(self) -> None:
         toolbar = self.toolbar
         view = self.view
-        inspector = self.inspector
         actions = self.actions_
         filtering = self.filtering
+
         toolbar.search.searched.connect(filtering.search)
         toolbar.search.list_focus_requested.connect(view.setFocus)
         toolbar.state_chosen.connect(filtering.choose_state)
@@ -297,6 +330,11 @@ class MembersPage(BaseMembersPage):
         toolbar.papers_requested.connect(lambda: actions.ask_for_papers(self._selected_or_visible_rows()))
         toolbar.reminders_requested.connect(self._remind_listed_members)
         toolbar.departure_requested.connect(lambda: actions.mark_as_left(view.selected_rows() or self.current_rows()))
+
+    def _connect_list(self) -> None:
+        view = self.view
+        actions = self.actions_
+
         self.model.shown_changed.connect(self._on_visible_rows_changed)
         view.current_changed.connect(self._on_current_row_changed)
         view.selection_count.connect(self.footer_controller.show_selection_count)
@@ -304,18 +342,27 @@ class MembersPage(BaseMembersPage):
         view.clicked.connect(lambda _index: self.page_layout.reopen_hidden_panel())
         view.edit_requested.connect(lambda _row: self.edit_record())
         view.remove_requested.connect(actions.choose_removal)
+
         scope = Qt.ShortcutContext
         for part, context in ((view, scope.WidgetShortcut), (self.empty, scope.WindowShortcut)):
             paste = QShortcut(QKeySequence("Ctrl+V"), part, context=context, autoRepeat=False)
             paste.activated.connect(actions.paste_list)
+
         view.menu_requested.connect(actions.show_menu)
         view.columns_changed.connect(self.page_layout.on_columns_changed)
         self.bulk.clear_requested.connect(self.footer_controller.deselect)
+
+    def _connect_inspector(self) -> None:
+        view = self.view
+        inspector = self.inspector
+        actions = self.actions_
+
         inspector.previous_requested.connect(lambda: view.step(-1))
         inspector.next_requested.connect(lambda: view.step(1))
         inspector.enlarge_requested.connect(self.page_layout.toggle_enlarged)
         inspector.back_requested.connect(self._return_to_list)
         inspector.closed.connect(self.page_layout.close_panel)
+
         inspector.edit_requested.connect(self.edit_record)
         inspector.email_requested.connect(lambda: actions.write_to(self.current_rows()))
         inspector.address_clicked.connect(lambda: actions.write_to(self.current_rows(), by_email=True))
@@ -326,20 +373,22 @@ class MembersPage(BaseMembersPage):
         inspector.menu_requested.connect(lambda position: actions.show_menu(position, self.current_rows()))
         inspector.add_contact_requested.connect(actions.add_contact)
         inspector.contact_requested.connect(actions.edit_contact)
+
         inspector.occasion_requested.connect(self._open_occasion)
         inspector.message_requested.connect(self._open_message)
         inspector.all_messages_requested.connect(self._show_all_messages)
         inspector.copied.connect(lambda text: self.context.notify(_("Copied: {text}", text=text)))
-        self.page_layout.compact_changed.connect(self.footer_controller.update_counts)
-        self.split.layout_changed.connect(self.page_layout.update_layout)
-        self.context.feed.changed.connect(self._on_data_changed)
 
     # Page interface, called by the main window
 
     def activate(self) -> None:
         """Focus the list, or the inspector if it covers the list. Do nothing while the editor is open."""
-        if not self.editing.is_open:
-            (self.inspector.panel if self.left.isHidden() else self.view).setFocus()
+        if self.editing.is_open:
+            return
+        if self.left.isHidden():
+            self.inspector.panel.setFocus()
+        else:
+            self.view.setFocus()
 
     def search_field(self) -> SearchInput:
         """Return the history's search if the enlarged inspector has the focus, otherwise the toolbar's."""
@@ -354,7 +403,7 @@ class MembersPage(BaseMembersPage):
         widgets: list[QWidget] = [
             self.header,
             self.toolbar,
-            self.view if self.lists.currentIndex() == 0 else self.empty,
+            self.view if self.lists.currentIndex() == _TABLE_PAGE else self.empty,
         ]
         if self.split.is_panel_shown:
             widgets.append(self.right)
@@ -385,6 +434,7 @@ class MembersPage(BaseMembersPage):
             self.page_layout.set_large(False)
         if self.year is not None and type(route) in _RUNNING_SEASON_ROUTES:
             self.show_season(None)
+
         match route:
             case MemberRoute(party_id):
                 self.inspector.composer.warn_of_unsaved_note(party_id)
@@ -427,23 +477,27 @@ class MembersPage(BaseMembersPage):
         return ticked if len(ticked) > 1 else self.view.shown_rows()
 
     def show_record(self, record_id: int) -> None:
-        if (current := self.view.current_row()) is not None and current.id != record_id:
+        current = self.view.current_row()
+        if current is not None and current.id != record_id:
             self.inspector.panel.scroller.verticalScrollBar().setValue(0)
         if not self._is_loaded:
             self._wanted_id = record_id
             return
+
         if self.view.select_id(record_id):
             self.page_layout.open_panel_on_current_row()
             return
+
         self.filtering.clear()
-        row = next((member for member in self.model.rows if member.id == record_id), None)
-        if row is None and (ward := next((row for row in self.model.rows if row.guardian_id == record_id), None)):
-            self.show_record(ward.id)  # a guardian who is no member appears on the child's record
+        if all(row.id != record_id for row in self.model.rows):
+            ward = next((row for row in self.model.rows if row.guardian_id == record_id), None)
+            if ward is not None:
+                self.show_record(ward.id)  # a guardian who is no member appears on the child's record
+            else:
+                self._wanted_id = record_id
+                self.load_members()
             return
-        if row is None:
-            self._wanted_id = record_id
-            self.load_members()
-            return
+
         if not self.view.select_id(record_id):
             self.toolbar.chips.choose(FORMER)
             self.view.select_id(record_id)
@@ -509,10 +563,11 @@ class MembersPage(BaseMembersPage):
         self.footer_controller.load_totals()
 
     def _on_members_loaded(self, data: MembersPageData) -> None:
-        first = not self._is_loaded
+        is_first_load = not self._is_loaded
         self._is_loaded = True
-        if not first and data.setting.season != self.setting.season:
+        if not is_first_load and data.setting.season != self.setting.season:
             self._record_timer.start()
+
         self.setting = data.setting
         self._show_seasons(data.season_labels)
         self.page_layout.update_custom_field_columns()
@@ -520,30 +575,33 @@ class MembersPage(BaseMembersPage):
             self.model.replace(data.rows)
         self.toolbar.set_territory(data.setting.territory)
         self.filtering.refresh_filters(data.rows)
-        self.page_layout.update_layout(keeps_panel=not first)
-        wanted = self._wanted_id
-        if wanted is not None:
-            wanted = data.survivors.get(wanted, wanted)
+        self.page_layout.update_layout(keeps_panel=not is_first_load)
+
+        wanted_id = self._wanted_id
         self._wanted_id = None
-        if wanted is not None and (
-            self.filtering.is_archived or any(wanted in (row.id, row.guardian_id) for row in data.rows)
-        ):
-            self.show_record(wanted)  # leaves the archive view if necessary
-        elif wanted is not None and self.year is not None:
-            self._wanted_id = wanted
-            self.show_season(None)
-        elif wanted is not None:
-            self.context.notify(_("This record is not in the list of members."), kind="refused")
-        elif first and data.rows and self.view.current_row() is None and self.model.rowCount():
+        if wanted_id is not None:
+            self._show_wanted_record(data.survivors.get(wanted_id, wanted_id), data.rows)
+        elif is_first_load and data.rows and self.view.current_row() is None and self.model.rowCount():
             self.view.selectRow(0)
         else:
             current = self.view.current_row()
             if current is not None and (self.member is None or self.member.detail.id != current.id):
                 self._record_timer.start()
+
         self.show_pending_drafts()
         self._on_visible_rows_changed()
-        if first and self.view.isVisible() and not self.inspector.isAncestorOf(self.window().focusWidget()):
+        if is_first_load and self.view.isVisible() and not self.inspector.isAncestorOf(self.window().focusWidget()):
             self.view.setFocus()
+
+    def _show_wanted_record(self, party_id: int, rows: Sequence[MemberRow]) -> None:
+        """Show a record that was asked for before these rows were loaded, or look for it in the running season."""
+        if self.filtering.is_archived or any(party_id in (row.id, row.guardian_id) for row in rows):
+            self.show_record(party_id)  # leaves the archive view if necessary
+        elif self.year is not None:
+            self._wanted_id = party_id
+            self.show_season(None)
+        else:
+            self.context.notify(_("This record is not in the list of members."), kind="refused")
 
     def _on_data_changed(self, changes: Any) -> None:
         if self.context.app is not None and changes.workstation == self.app.store.workstation:
@@ -567,10 +625,10 @@ class MembersPage(BaseMembersPage):
         row = self.view.current_row()
         if row is None:
             return
-        wanted = row.id
+        wanted_id = row.id
         year = self.year
         self._live_record.set_query(
-            lambda app: app.overview.load_record(wanted, year), self._on_record_loaded, on_refused=_ignore_error
+            lambda app: app.overview.load_record(wanted_id, year), self._on_record_loaded, on_refused=_ignore_error
         )
 
     def _on_record_loaded(self, record: FullMemberRecord) -> None:
@@ -588,7 +646,7 @@ class MembersPage(BaseMembersPage):
 
     def _on_visible_rows_changed(self) -> None:
         has_rows = self.model.rowCount() > 0
-        self.lists.setCurrentIndex(0 if has_rows or not self._is_loaded else 1)
+        self.lists.setCurrentIndex(_TABLE_PAGE if has_rows or not self._is_loaded else _EMPTY_PAGE)
         if not has_rows and self._is_loaded:
             update_members_empty_state(self)
         self._update_position()

@@ -27,9 +27,10 @@ class BaseMembersPage(Page):
         super().__init__()
         self.context = context
         self.setting: MemberPageSettings = build_default_page_settings(context.member_kind)
-        self.year: int | None = None  # the season chosen, unless it is the running one
+        self.year: int | None = None  # the starting year of the season chosen, unless it is the running one
         self.member: MemberOverview | None = None
         self._wanted_id: int | None = None
+
         self.header = PageHeader(_("Members"), export=self.export_records)
         self.toolbar = MemberFilterBar(context.member_kind)
         self.model = RowTableModel(build_member_columns(lambda: self.setting), parent=self)

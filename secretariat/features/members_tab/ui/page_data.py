@@ -91,9 +91,11 @@ def build_default_page_settings(member_kind: MemberKind = MemberKind.BOTH) -> Me
 def load_members_page(app: Application, *, archived: bool = False, year: int | None = None) -> MembersPageData:
     """Load the current or archived members and the page settings. Do not call from the GUI thread.
 
-    First applies the scheduled state changes that have come due, which is a write that cannot be undone.
+    ``year`` is the starting year of the season to list, by default the running one. First applies the scheduled state
+    changes that have come due, which is a write that cannot be undone.
     """
     app.members.apply_scheduled_states()  # the window may have been open since yesterday
+
     association = app.association.detail()
     rows = app.overview.rows(archived=archived, year=year)
     setting = replace(
@@ -108,7 +110,10 @@ def load_members_page(app: Application, *, archived: bool = False, year: int | N
 def load_member_page_settings(
     app: Application, association: AssociationDetail, year: int | None = None
 ) -> MemberPageSettings:
-    """Load the association settings that member screens need. Do not call from the GUI thread."""
+    """Load the association settings that member screens need. Do not call from the GUI thread.
+
+    ``year`` is the starting year of the season on screen, by default the running one.
+    """
     today = app.clock.today(association.time_zone)
     period = app.association.period(today if year is None else date(year, 12, 31))
     return MemberPageSettings(
@@ -168,8 +173,8 @@ def load_member_editor_data(
 ) -> MemberEditorData:
     """Load the editor's data for a member, or for a new one of ``kind`` if ``party_id`` is None.
 
-    ``year`` is that of the season on screen. Do not call from the GUI thread.
-    Raises a not-found error for an unknown member.
+    ``year`` is the starting year of the season on screen. Do not call from the GUI thread.
+    Raises ``NotFoundError`` for an unknown member.
     """
     setting = load_member_page_settings(app, app.association.detail())
     detail = None if party_id is None else app.members.member(party_id)
@@ -202,11 +207,13 @@ def format_dues_hint(data: MemberEditorData, category_id: int | None, headcount:
     category = next((candidate for candidate in data.setting.categories if candidate.id == category_id), None)
     if data.scale is None or category is None or category.is_honorary:
         return ""
+
     lines = [line for line in data.scale.lines if line.category_id == category.id]
     try:
         scale_line = find_scale_line(lines, headcount, category.name)
     except UserError:
         return ""
+
     amount = format_money(scale_line.amount, data.setting.currency)
     if scale_line.is_flat:
         return _("Dues: {amount}", amount=amount)

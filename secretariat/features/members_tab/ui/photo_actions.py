@@ -67,7 +67,8 @@ class MemberPhotoController(QObject):
     @needs(Permission.COMMON)
     def paste(self) -> None:
         """Make the copied picture or file the member's photograph."""
-        if (person := self._get_person()) is None:
+        person = self._get_person()
+        if person is None:
             return
         if source := _read_clipboard_picture():
             self._save(person, source)
@@ -114,10 +115,14 @@ def _read_clipboard_picture() -> Path | bytes | None:
         return None
     if files := [Path(url.toLocalFile()) for url in copied.urls() if url.isLocalFile()]:
         return files[0]
+
     # An encoded picture goes to the sandbox undecoded. Qt reads only what is offered in no such form.
     for media_type in ("image/png", "image/jpeg"):
-        if media_type in copied.formats() and (content := bytes(copied.data(media_type).data())):
+        if media_type not in copied.formats():
+            continue
+        if content := bytes(copied.data(media_type).data()):
             return content
+
     buffer = QBuffer()
     QImageWriter(buffer, QByteArray(b"png")).write(clipboard.image())
     return bytes(buffer.data().data()) or None
@@ -131,6 +136,7 @@ class PhotoFolderDialog(ModalDialog):
     def __init__(self, parent: QWidget, context: UiContext) -> None:
         super().__init__(parent, _("Photos of the members"), size=QSize(620, 220))
         self.context = context
+
         hint = _(
             "Put the photos in one folder, and give each the member’s name or number, such as “Anne Roy.jpg” or "
             "“42.jpg”. They replace the current photos of these members."
@@ -142,6 +148,7 @@ class PhotoFolderDialog(ModalDialog):
         fill_layout(self.body, label(hint, "muted", wrap=True), self.outcome, (self.problems, 1))
         self.outcome.hide()
         self.problems.hide()
+
         self.choose = self.add_form_buttons(
             _("Choose a folder…"), icon="folder", on=self._choose_folder, is_default=True
         )
@@ -164,6 +171,7 @@ class PhotoFolderDialog(ModalDialog):
         if not report.problems:
             self.accept()
             return
+
         self.outcome.setText(report.format_count())
         self.problems.setPlainText("\n".join(report.problems))
         self.outcome.show()

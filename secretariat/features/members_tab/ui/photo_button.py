@@ -43,6 +43,7 @@ class PhotoButton(RowButton):
         look = theme.current()
         ratio = self.devicePixelRatioF()
         frame = self.rect().adjusted(_FOCUS_MARGIN, _FOCUS_MARGIN, -_FOCUS_MARGIN, -_FOCUS_MARGIN)
+
         painter = QPainter(self)
         if self.has_photo:
             smooth = Qt.TransformationMode.SmoothTransformation

@@ -47,6 +47,7 @@ class RemovalDialog(ModalDialog):
             title = _("Remove {count} members", count=len(members))
         look = theme.current()
         super().__init__(parent, title, size=QSize(look.px(620), look.px(160 + 70 * len(ways))))
+
         self._ways = ways
         self.choices: dict[Removal, QRadioButton] = {}
         for way in ways:
@@ -57,6 +58,7 @@ class RemovalDialog(ModalDialog):
             self.body.addLayout(
                 column(choice, row(label(_(explanation), "small", wrap=True), margins=(26, 0, 0, 0)), spacing=2)
             )
+
         self.body.addStretch(1)
         self.add_form_buttons(_("Continue"), icon="", on=self._start_chosen_way, is_default=True)
         first_choice = next(iter(self.choices.values()))

@@ -35,6 +35,8 @@ from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.validated_form_grid import ORIGINAL_VALUES_KEY
 
 EDITOR_WIDTH = 744
+_LIST_WIDTH = 410  # beside an enlarged record
+_RECORD_WIDTH = 880  # at least
 
 
 class MemberEditorController(QObject):
@@ -104,6 +106,7 @@ class MemberEditorController(QObject):
             self._remove_editor()
         else:
             self._reduce_columns()
+
         names = [
             describe_member(row)
             for row in page.model.rows
@@ -113,11 +116,13 @@ class MemberEditorController(QObject):
         editor = MemberEditor(
             page.context, data, names, members=page.model.rows, extras=self._build_extra_widgets(data)
         )
+
         self.editor = editor
         editor.recorded.connect(self._save)
         editor.closed.connect(self._on_closed)
         editor.duplicate_requested.connect(self._open_duplicate)
         editor.merge_requested.connect(self._merge_with)
+
         self._layout.replace_panel(editor)
         page.split.show_panel(EDITOR_WIDTH)
         editor.start(self._name, self._typed)
@@ -135,11 +140,13 @@ class MemberEditorController(QObject):
             if data.kind is PartyKind.ORGANISATION:
                 boxes["contacts"] = ContactsBox(self.page, data.detail, self.refresh)
             return boxes
+
         if not data.setting.member_kind.has_organisations:
             return {}
-        organisation = pgettext("kind", "Organisation")
-        person = _("Person")
-        kinds = ((PartyKind.ORGANISATION.value, organisation), (PartyKind.PERSON.value, person))
+        kinds = (
+            (PartyKind.ORGANISATION.value, pgettext("kind", "Organisation")),
+            (PartyKind.PERSON.value, _("Person")),
+        )
         segment = SegmentedControl(kinds, name=_("Member type"))
         segment.choose(data.kind.value)
         segment.chosen.connect(self._change_kind)
@@ -172,12 +179,14 @@ class MemberEditorController(QObject):
     def _on_closed(self) -> None:
         self._remove_editor()
         page = self.page
+
         self._layout.set_arranging(True)
         if self.columns_before is not None:
             page.view.column_layout.set_shown("tick", True)
             page.view.restore_columns_state(self.columns_before)
         self._layout.set_arranging(False)
         self.columns_before = None
+
         self._layout.update_custom_field_columns()
         self._layout.replace_panel(None)
         page.show_pending_drafts()
@@ -209,6 +218,7 @@ class MemberEditorController(QObject):
         app = self.page.app
         if editor is None:
             return
+
         headcount = build_headcount_command(editor.data, editor.form.values())
         tasks = [(task.text, task.due_on) for task in editor.note_tasks.tasks()]
 
@@ -251,6 +261,7 @@ class MemberEditorController(QObject):
                 owner=self,
             )
             return
+
         if isinstance(error, NotAdmittedError):
             editor.form.focus("admitted_by")
         editor.show_error(error)
@@ -261,6 +272,7 @@ class MemberEditorController(QObject):
         editor = self.editor
         if editor is None:
             return
+
         edits = ConcurrentMemberEdits(editor, fresh)
         if not edits.conflicts:
             self._resolve_conflict(fresh, edits.merge())
@@ -279,10 +291,6 @@ class MemberEditorController(QObject):
             editor.form.set_values(build_member_form_values(fresh))
             editor.form.restore_draft(chosen)
             editor.submit()
-
-
-_LIST_WIDTH = 410  # beside an enlarged record
-_RECORD_WIDTH = 880  # at least
 
 
 class MembersPageLayout(QObject):
@@ -337,10 +345,12 @@ class MembersPageLayout(QObject):
         columns = build_member_columns(lambda: page.setting)
         if self.editing.is_open:
             return
+
         saved_columns = self._saved_columns
         self._saved_columns = None
         if [spec.title() for spec in columns] == [spec.title() for spec in page.model.columns]:
             return
+
         was_compact = self.is_compact
         self._set_compact(False)
         self._is_arranging = True
@@ -364,9 +374,10 @@ class MembersPageLayout(QObject):
         """Open the inspector and scroll the current row away from the bottom, where notifications appear."""
         self.open_panel()
         view = self._page.view
-        if (rect := view.visualRect(view.currentIndex())).bottom() > view.viewport().height() - 2 * rect.height():
+        row_rect = view.visualRect(view.currentIndex())
+        if row_rect.bottom() > view.viewport().height() - 2 * row_rect.height():
             bar = view.horizontalScrollBar()
-            scroll_x = view.horizontalScrollBar().value()
+            scroll_x = bar.value()
             view.scrollTo(view.currentIndex(), view.ScrollHint.PositionAtCenter)
             bar.setValue(scroll_x)
 
@@ -419,6 +430,7 @@ class MembersPageLayout(QObject):
         page = self._page
         if not (is_compact or self.is_compact):
             return
+
         self._is_arranging = True
         if not self.is_compact:
             self._columns_before = page.view.columns_state()
@@ -427,6 +439,7 @@ class MembersPageLayout(QObject):
         elif not is_compact:
             page.view.restore_columns_state(self._full_columns_state())
             self._columns_before = None
+
         page.view.column_layout.set_shown("tick", not page.inspector.is_large)
         self._is_arranging = False
         self.compact_changed.emit()
@@ -454,12 +467,15 @@ class MembersPageLayout(QObject):
     def _set_list_visible(self, is_shown: bool) -> None:
         """Show or hide the list and toolbar, so that they get no keys while the inspector covers them."""
         page = self._page
-        if is_shown == page.toolbar.isHidden():
-            if not is_shown and not page.right.isAncestorOf(page.focusWidget() or page):
-                page.inspector.panel.setFocus()
-            page.header.setVisible(is_shown)
-            page.toolbar.setVisible(is_shown)
-            page.left.setVisible(is_shown)
+        was_shown = not page.toolbar.isHidden()
+        if is_shown == was_shown:
+            return
+
+        if not is_shown and not page.right.isAncestorOf(page.focusWidget() or page):
+            page.inspector.panel.setFocus()
+        page.header.setVisible(is_shown)
+        page.toolbar.setVisible(is_shown)
+        page.left.setVisible(is_shown)
 
     def update_layout(self, *, keeps_panel: bool = False) -> None:
         """Show or hide the panel and the optional columns according to the window width.
@@ -469,11 +485,13 @@ class MembersPageLayout(QObject):
         page = self._page
         if self.editing.is_open:
             return
+
         is_beside = self._is_panel_wanted and not self._is_temporarily_hidden and not page.split.is_narrow
         if is_beside or page.inspector.is_large or (keeps_panel and page.split.is_panel_shown):
             self._show_panel()
         else:
             self._hide_panel()
+
         if page.setting.member_kind.has_organisations and not self._has_custom_columns and not self.is_compact:
             self._is_arranging = True
             for key in WIDE_COLUMNS:
@@ -484,12 +502,16 @@ class MembersPageLayout(QObject):
     def on_columns_changed(self) -> None:
         """Record whether the user's columns differ from the automatic ones, and save the layout."""
         page = self._page
-        if not self._is_arranging and not self.editing.is_open and not self.is_compact:
-            visible_keys = {column.key for column in page.view.shown_columns()}
-            default_keys = {column.key for column in page.model.columns if not column.is_hidden} - {"tick"}
-            automatic = default_keys | (set(WIDE_COLUMNS) if page.split.is_wide else set())
-            self._has_custom_columns = visible_keys != automatic and visible_keys != default_keys
-            self.save()
+        if self._is_arranging or self.editing.is_open or self.is_compact:
+            return
+
+        visible_keys = {column.key for column in page.view.shown_columns()}
+        default_keys = {column.key for column in page.model.columns if not column.is_hidden} - {"tick"}
+        automatic_keys = set(default_keys)
+        if page.split.is_wide:
+            automatic_keys.update(WIDE_COLUMNS)
+        self._has_custom_columns = visible_keys not in (automatic_keys, default_keys)
+        self.save()
 
     def set_arranging(self, is_arranging: bool) -> None:
         """Set whether column changes come from the program, and so must not be saved as the user's choice."""
