@@ -17,6 +17,7 @@ from secretariat.features.association.queries import load_currency
 from secretariat.features.member_import.amount_cells import is_blank
 from secretariat.features.member_import.hookspecs import OrderedChoice
 from secretariat.features.member_import.imported_value_hashes import hash_imported_value
+from secretariat.features.member_import.member_refs import resolve_ref
 from secretariat.features.member_import.rows import Difference
 from secretariat.features.members.mutations.dues_options import set_activities, set_discount
 from secretariat.features.members.queries.dues_options import load_activity_names, load_discounts, load_taken_activities
@@ -137,6 +138,6 @@ class ListedOptions:
         """Save the changes on the records. ``new_ids`` gives the party ids of the new members."""
         ids = {normalize(name): id_ for id_, name in load_activity_names(unit.session).items()}
         for ref, names in self.activities.items():
-            set_activities(unit, new_ids.get(ref, ref), {ids[normalize(name)] for name in names})
+            set_activities(unit, resolve_ref(ref, new_ids), {ids[normalize(name)] for name in names})
         for ref, discount in self.discounts.items():
-            set_discount(unit, new_ids.get(ref, ref), discount)
+            set_discount(unit, resolve_ref(ref, new_ids), discount)

@@ -38,7 +38,7 @@ TICKET_LIST_CHECKS: Hook[Callable[[Sequence[str]], bool]] = Hook()
 class ListedMember(NamedTuple):
     """Hold one imported line, whose cells may tell of a payment.
 
-    Persons are given by reference: the party id, or a negative number for a new member.
+    Persons are given by reference; see ``member_refs``.
 
     Attributes:
         values: The member's imported fields. A known member's rate and state are there only if they change.

@@ -40,7 +40,7 @@ _ARTICLES = frozenset(("d", "de", "des", "du", "l", "la", "le", "les"))
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Resident:
-    """Hold what shows with whom a person lives. ``ref`` is the party id, or a negative number for a new member."""
+    """Hold what shows with whom a person lives. ``ref`` is her reference; see ``member_refs``."""
 
     ref: int
     name: str

@@ -85,6 +85,7 @@ from secretariat.features.member_import.member_comparison import (
     iter_match_evidence,
     warn_about_ignored_history,
 )
+from secretariat.features.member_import.member_refs import build_unsaved_ref, is_saved_ref, is_unsaved_ref
 from secretariat.features.member_import.new_custom_fields import guess_custom_fields
 from secretariat.features.member_import.newsletter_answers import NEWSLETTER_KEY, StoredNewsletterConsents
 from secretariat.features.member_import.opt_out_list import match_opt_out_lines
@@ -313,7 +314,7 @@ class MemberImporter:
             for index, first in self._matches.repeated.items()
             if self._resolve_action(index, self._matches.doubts[index]) is not MemberImportAction.CREATE
         }
-        self._refs = self._members | {index: -1 - index for index in self._new_indexes}
+        self._refs = self._members | {index: build_unsaved_ref(index) for index in self._new_indexes}
 
     def _read_rates_and_options(self, session: Session) -> None:
         """Read the rate, the activities and the discount of each member."""
@@ -562,7 +563,7 @@ class MemberImporter:
         """Show a member's further purchase as part of her first line, not as a possible duplicate."""
         del self._matches.doubts[index]
         self._matches.folded.add(index)
-        self._drafts[index].done = _("Added to line {line}", line=self._drafts[self._repeats[index]].line)
+        self._drafts[index].handling = _("Added to line {line}", line=self._drafts[self._repeats[index]].line)
 
     @cached_property
     def _exported_refs(self) -> set[int]:
@@ -575,7 +576,7 @@ class MemberImporter:
 
     def _keeps_family(self, ref: int) -> bool:
         """Return whether a line is the export of a known member, whose family may have changed since."""
-        return ref > 0 and ref in self._exported_refs
+        return is_saved_ref(ref) and ref in self._exported_refs
 
     def _read_households(self, links: FamilyLinks) -> Iterator[list[int]]:
         """Yield the references of the persons who have the same cell under « Foyer », unless all had it last time."""
@@ -626,7 +627,7 @@ class MemberImporter:
         needs_rates = not set(prices.values()) <= set(self._dues.rate_amounts.values())
 
         for index, section in sections.items():
-            if self._refs[index] >= 0:
+            if is_saved_ref(self._refs[index]):
                 continue
             is_known_rate = self.rates.find_name(section) in self.rates.names
             if is_known_rate or (needs_rates and section in prices):
@@ -696,10 +697,10 @@ class MemberImporter:
         for index, ref in sorted(self._refs.items()):
             values = self._drafts[index].values
             price = self._read_rate_price(index)
-            if not values.get("category") and ref < 0 and self._has_only_persons and self._dues:
+            if not values.get("category") and is_unsaved_ref(ref) and self._has_only_persons and self._dues:
                 values["category"] = find_rate_by_price(self._dues.rate_amounts, price)
             if not values.get("category"):
-                if ref < 0:
+                if is_unsaved_ref(ref):
                     defaulted_count += 1
             elif self._drafts[index].kind is PartyKind.PERSON:
                 values["category"] = self.rates.resolve(values["category"], asks=self._has_only_persons, price=price)

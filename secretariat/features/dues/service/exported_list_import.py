@@ -18,6 +18,7 @@ from secretariat.features.dues.service.prior_settlements import settle_dues
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.amount_cells import sum_cell
 from secretariat.features.member_import.hookspecs import LinePaymentsPreview, ListedDuesSource, ListedMember, NewPrices
+from secretariat.features.member_import.member_refs import is_saved_ref, is_unsaved_ref, resolve_ref
 from secretariat.features.member_import.rows import Difference
 from secretariat.features.members.fields.importable_fields import get_dues_headers, get_season_headers
 
@@ -44,7 +45,7 @@ class ExportedListImporter(DuesPaymentImporter):
         self, iter_lines: Callable[[], Iterable[ListedMember]], new_prices: NewPrices
     ) -> Iterator[tuple[int, LinePaymentsPreview]]:
         self.findings.unenrolled_refs = {
-            line.ref for line in iter_lines() if line.ref < 0 and self._is_unenrolled(line)
+            line.ref for line in iter_lines() if is_unsaved_ref(line.ref) and self._is_unenrolled(line)
         }
 
         def iter_other_lines() -> Iterator[ListedMember]:
@@ -103,7 +104,7 @@ class ExportedDuesImporter(ExportedListImporter):
             note = _("The amounts of this list are for {season}. They are not imported.", season=season)
         elif self.context.year not in self.context.years:
             note = _("The dues are not imported. Enter the rates in “Dues”, then import this list again.")
-        elif line.ref > 0 and not (self.context.source.was_imported and line.imported_hashes):
+        elif is_saved_ref(line.ref) and not (self.context.source.was_imported and line.imported_hashes):
             # The database that exported the list has the exact figures, with taxes, refunds and later corrections.
             note = _("The amounts of this list are not imported for the members who are already recorded.")
         else:
@@ -131,7 +132,7 @@ class ExportedDuesImporter(ExportedListImporter):
         if not self._settled_amounts:
             return unrecorded
 
-        amounts = {new_ids.get(ref, ref): amount for ref, amount in self._settled_amounts.items()}
+        amounts = {resolve_ref(ref, new_ids): amount for ref, amount in self._settled_amounts.items()}
         unit.session.flush()
         for due in load_due_rows(unit.session, self.context.today):
             amount = sum((amounts.get(party_id, ZERO) for party_id in due.party_ids), ZERO)

@@ -18,12 +18,13 @@ from secretariat.features.dues.service.member_list_ledger import ListedLedger
 from secretariat.features.dues.text.dues_phrases import format_payment_method
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.hookspecs import ListedMember
+from secretariat.features.member_import.member_refs import is_unsaved_ref
 from secretariat.features.member_import.rows import Difference
 
 
 def find_other_season(context: ListImportContext, member: ListedMember, entry: ParsedDuesEntry) -> int | None:
     """Return the starting year of another season for which a listed payment is already recorded, or None."""
-    if not entry.is_paid or member.ref < 0 or len(context.dues_columns.groups) > 1:
+    if not entry.is_paid or is_unsaved_ref(member.ref) or len(context.dues_columns.groups) > 1:
         return None
 
     refs = member.rate_sharers | member.couple

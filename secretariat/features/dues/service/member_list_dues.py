@@ -20,6 +20,7 @@ from secretariat.features.dues.service.due_changes import compute_new_total
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.apply_import import build_category_finder
 from secretariat.features.member_import.hookspecs import ListedMember, NewPrices
+from secretariat.features.member_import.member_refs import is_saved_ref, is_unsaved_ref
 from secretariat.features.member_import.rows import RateAnswer
 from secretariat.features.members.queries.dues_options import load_activity_names
 from secretariat.features.members.rules.age import AGE_OF_MAJORITY, is_younger_than
@@ -28,7 +29,9 @@ from secretariat.features.members.rules.members import State
 
 @dataclass(slots=True, eq=False)
 class ListedDue:
-    """Hold one due as an import would leave it. A new member, rate or activity has a negative id.
+    """Hold one due as an import would leave it.
+
+    The ``party_id`` of each member is a reference (see ``member_refs``). A new rate or activity has a negative id.
 
     Attributes:
         states: The dues that its members have now.
@@ -65,7 +68,7 @@ class ListedDue:
     @property
     def only_adds_new_members(self) -> bool:
         """Return whether the list leaves what was charged as it is, and adds new people at the usual prices."""
-        is_one_due = len(self.states) == 1 and min(self.refs) < 0
+        is_one_due = len(self.states) == 1 and any(map(is_unsaved_ref, self.refs))
         return is_one_due and not self.has_known_edit and self.listed_price is None
 
 
@@ -145,7 +148,7 @@ class ListedSeason:
         joiners = {}
         last_id = max((member.membership_id for member in members.values()), default=0)
         for ref, line in self.lines.items():
-            state = line.values.get("state", State.ACTIVE if ref < 0 else None)
+            state = line.values.get("state", State.ACTIVE if is_unsaved_ref(ref) else None)
             joined_on = line.values.get("joined_on")
             if ref in members or state is not State.ACTIVE or self.terms.is_closed:
                 continue
@@ -174,6 +177,7 @@ class ListedSeason:
 
     def _group(self, stored: Mapping[int, Enrollee]) -> None:
         """Fill ``dues``. Those who share a due go on sharing it unless their rate or their household changes."""
+        # A new household gets a provisional id that no stored one has.
         household_ids = {ref: -1 - line.position for line in self.lines.values() for ref in line.new_household}
         by_key: dict[Hashable, ListedDue] = {}
         for ref, before in stored.items():
@@ -194,9 +198,9 @@ class ListedSeason:
             due.members.append(member)
             if member != before or (line is not None and ref not in self.enrolled):
                 due.is_edited = True
-                due.has_known_edit |= ref > 0 and (
-                    ref not in self.enrolled or not _is_same_but_for_household(member, before)
-                )
+                is_own_change = ref not in self.enrolled or not _is_same_but_for_household(member, before)
+                if is_saved_ref(ref) and is_own_change:
+                    due.has_known_edit = True
             if state is not None and state not in due.states:
                 due.states.append(state)
             self.dues[ref] = due

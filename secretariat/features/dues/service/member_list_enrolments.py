@@ -19,6 +19,7 @@ from secretariat.features.dues.service.repricing import Repricing, accept_change
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.hookspecs import ListedMember
 from secretariat.features.member_import.imported_value_hashes import hash_imported_value
+from secretariat.features.member_import.member_refs import is_saved_ref, is_unsaved_ref, resolve_ref
 from secretariat.features.member_import.rows import Difference, ImportAnswers
 from secretariat.features.members.mutations.dues_options import set_discount
 from secretariat.features.members.queries.dues_options import load_activity_names, load_discounts
@@ -114,18 +115,18 @@ class ListedEnrolments:
         refs = {*season.enrolled, *payer_refs}
         if season.terms.last_day_to_pay is not None:
             self.renewed_refs = {ref for ref in asked_refs if ref in season.dues and ref not in season.enrolled}
-            refs |= self.renewed_refs | {ref for ref in season.lines if ref < 0}
+            refs |= self.renewed_refs | {ref for ref in season.lines if is_unsaved_ref(ref)}
             self._asked_refs = refs
 
         joining_refs = (refs & self.kept_refs) - season.enrolled.keys()
-        self.unannounced_refs = {ref for ref in joining_refs if ref > 0 and season.dues[ref].states}
+        self.unannounced_refs = {ref for ref in joining_refs if is_saved_ref(ref) and season.dues[ref].states}
         self._accepted = [due for due in self._accepted if due.total is not None and refs.intersection(due.refs)]
 
     @property
     def growing_household_refs(self) -> set[int]:
         """Return the known members who renew, and whose new due will also be that of a new member."""
-        dues = [due for due in self._accepted if not due.states and min(due.refs) < 0]
-        return {ref for due in dues for ref in due.refs if ref > 0} & self._asked_refs
+        dues = [due for due in self._accepted if not due.states and any(map(is_unsaved_ref, due.refs))]
+        return {ref for due in dues for ref in due.refs if is_saved_ref(ref)} & self._asked_refs
 
     @property
     def accepted_refs(self) -> set[int]:
@@ -179,7 +180,7 @@ class ListedEnrolments:
     def _save_dues(
         self, unit: WriteUnit, new_ids: Mapping[int, int], dues: Sequence[ListedDue], on: date | None
     ) -> None:
-        party_ids = [new_ids.get(ref, ref) for due in dues for ref in due.refs]
+        party_ids = [resolve_ref(ref, new_ids) for due in dues for ref in due.refs]
         repricing = Repricing(unit, self._season.terms.year, party_ids if on else None, on=on)
         rate_ids = self._season.find_saved_rate_ids(unit.session)
         ids_by_name = {normalize(name): id_ for id_, name in load_activity_names(unit.session).items()}
@@ -188,7 +189,7 @@ class ListedEnrolments:
         for due in dues:
             members = []
             for planned in due.members:
-                member = repricing.members.get(new_ids.get(planned.party_id, planned.party_id))
+                member = repricing.members.get(resolve_ref(planned.party_id, new_ids))
                 if member is None:
                     continue
                 if rate_id := rate_ids.get(planned.category_id, planned.category_id):
@@ -222,7 +223,7 @@ class ListedEnrolments:
 
         for due in dues:
             for ref in due.refs:
-                party_id = new_ids.get(ref, ref)
+                party_id = resolve_ref(ref, new_ids)
                 discount = given.get(party_id)
                 former = stored.get(party_id)
                 has_listed_discount = ref in self._season.lines and self._season.lines[ref].has_discount

@@ -90,6 +90,7 @@ from secretariat.features.member_import.hookspecs import (
     NewPrices,
 )
 from secretariat.features.member_import.imported_value_hashes import hash_imported_value
+from secretariat.features.member_import.member_refs import is_saved_ref, is_unsaved_ref, resolve_ref
 from secretariat.features.member_import.rows import (
     Difference,
     ListedDebt,
@@ -319,7 +320,7 @@ class DuesPaymentImporter:
         is_about_dues = is_about_dues or self.context.itemised.is_used
 
         for line in lines:
-            has_new_rate = line.ref > 0 and "category" in line.values
+            has_new_rate = is_saved_ref(line.ref) and "category" in line.values
             if is_about_dues or has_new_rate or line.discount or line.activities is not None or line.new_household:
                 self._lines.setdefault(line.ref, line._replace(cells=()))
 
@@ -565,7 +566,7 @@ class DuesPaymentImporter:
         campaign = self.context.campaigns.get(year)
         if campaign is not None and not campaign.is_open:
             return False
-        if member.ref < 0 or campaign is None or (self.context.is_club and year == self.context.year):
+        if is_unsaved_ref(member.ref) or campaign is None or (self.context.is_club and year == self.context.year):
             return True
         price, _problem = self._find_price(member, year)
         return price is not None
@@ -872,7 +873,7 @@ class DuesPaymentImporter:
         commands = []
         credit = ZERO
         for account in self.findings.accounts.values():
-            party_ids = [new_ids.get(ref, ref) for ref in sorted(account.refs)]
+            party_ids = [resolve_ref(ref, new_ids) for ref in sorted(account.refs)]
             if dues := ledger.list_dues(party_ids, account.year):
                 account.price = sum_account_dues([due.amount for due in dues], is_household=account.is_household)
             elif not self._keeps_unpriced_payments:
@@ -880,7 +881,7 @@ class DuesPaymentImporter:
                 continue
 
             for claim, amount in merge_payment_parts(list_new_amounts(self.context, account, party_ids, ledger)):
-                payer_id = new_ids.get(claim.member.ref, claim.member.ref)
+                payer_id = resolve_ref(claim.member.ref, new_ids)
                 debtor_ids = [payer_id] if account.is_household else [payer_id, *party_ids]
                 allocation = _take_from_balances(amount, ledger.list_dues(debtor_ids, account.year), balances)
                 credit += amount - sum(allocation.values(), ZERO)
@@ -920,7 +921,7 @@ class DuesPaymentImporter:
         """Waive the dues of those whom the list exempts, and return by position why some could not be."""
         unrecorded = {}
         for member, entry in self._exemptions:
-            party_id = new_ids.get(member.ref, member.ref)
+            party_id = resolve_ref(member.ref, new_ids)
             due = ledger.dues.get((party_id, entry.year))
             if due is None:
                 unrecorded[member.position] = reasons.get(party_id, "")
@@ -984,7 +985,7 @@ class DuesPaymentImporter:
         """Return whom to enrol for some references: a whole household for a new due, else only those who are listed."""
         listed = refs & self._lines.keys()
         sharers = {ref for due in self._get_season(year).list_dues(listed) if not due.states for ref in due.refs}
-        return {new_ids.get(ref, ref) for ref in sharers | listed}
+        return {resolve_ref(ref, new_ids) for ref in sharers | listed}
 
     def _enrol_payers(self, unit: WriteUnit, new_ids: Mapping[int, int], paid_on: date) -> dict[int, str]:
         reasons: dict[int, str] = {}

@@ -11,6 +11,7 @@ from secretariat.features.dues.service.member_list_claims import ListedClaim, bu
 from secretariat.features.dues.service.member_list_context import ListImportContext
 from secretariat.features.dues.service.member_list_findings import ListFindings
 from secretariat.features.ledger.rules.kinds import ZERO
+from secretariat.features.member_import.member_refs import is_unsaved_ref
 from secretariat.features.member_import.rows import ListedPaymentsSummary
 from secretariat.features.members.queries.membership_history_completeness import precedes_member_list
 
@@ -52,7 +53,7 @@ def _is_estimated(context: ListImportContext, claim: ListedClaim) -> bool:
     terms = context.campaigns.get(year) or context.scale
     if terms is None or (claim.member.ref, year) in context.ledger.dues:
         return False
-    return claim.member.ref < 0 and context.has_reductions
+    return is_unsaved_ref(claim.member.ref) and context.has_reductions
 
 
 def format_payment_headers(context: ListImportContext, columns: Collection[int]) -> str:

@@ -25,6 +25,7 @@ from secretariat.features.ledger.models import ReceivableAdjustment
 from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind
 from secretariat.features.member_import.club_columns import build_rate_key
 from secretariat.features.member_import.hookspecs import ListedMember, NewPrices
+from secretariat.features.member_import.member_refs import resolve_ref
 from secretariat.features.member_import.rows import DepositQuestion, ImportAnswers
 
 
@@ -269,7 +270,7 @@ class OrderedEnrolments(ListedEnrolments):
                 if not amount or purchase.ordered_on <= first_on:
                     continue
 
-                party_id = new_ids.get(listed.refs[0], listed.refs[0])
+                party_id = resolve_ref(listed.refs[0], new_ids)
                 query = select(Due).join(Enrolment).where(Enrolment.party_id == party_id)
                 due = unit.session.scalar(query.where(Enrolment.year == self._season.terms.year))
                 if due is not None and (listed.total or ZERO) - listed.before >= amount:

@@ -35,6 +35,7 @@ from secretariat.features.dues.service.promotion_codes import withdraw_promotion
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.club_columns import build_rate_key
 from secretariat.features.member_import.hookspecs import ListedDuesSource, ListedMember, ListedOrders
+from secretariat.features.member_import.member_refs import resolve_ref
 from secretariat.features.member_import.order_columns import OrderColumns
 from secretariat.features.member_import.rows import ListedPaymentsSummary, ListedSeasonSummary
 from secretariat.features.members.rules.members import State
@@ -389,7 +390,7 @@ class OrderListImporter(DuesPaymentImporter):
         for order in self._new_orders.values():
             for item in order.items:
                 if item.party_id is not None:
-                    item.party_id = new_ids.get(item.party_id, item.party_id)
+                    item.party_id = resolve_ref(item.party_id, new_ids)
 
         recorder = OrderRecorder(unit)
         move_to_season(unit, recorder, list(self._moved), self.context.year)

@@ -20,6 +20,7 @@ from secretariat.features.dues.service.online_orders import is_imported_payment
 from secretariat.features.ledger.models import Refund
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.member_import.hookspecs import ListedMember
+from secretariat.features.member_import.member_refs import pick_representative_ref
 from secretariat.features.member_import.order_columns import OrderColumns
 from secretariat.features.members.fields.cell_parsers import parse_cancelled_status
 from secretariat.formats.statements import bank_keywords
@@ -150,8 +151,7 @@ def is_couple_partner(line: ListedMember) -> bool:
     """
     if not line.couple:
         return False
-    representative_ref = min(line.couple, key=abs)  # a new member's reference is negative
-    return line.ref != representative_ref
+    return line.ref != pick_representative_ref(line.couple)
 
 
 def is_same_money(recorded: UnlinkedPayment, entry: ParsedDuesEntry) -> bool:
