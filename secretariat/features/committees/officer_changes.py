@@ -23,6 +23,7 @@ from secretariat.features.committees.new_mandates import build_mandate, build_re
 from secretariat.features.committees.queries.mandates import (
     find_committee_by_kind,
     find_committee_by_name,
+    get_office_rank,
     load_committee_mandates,
     load_mandate_rows,
 )

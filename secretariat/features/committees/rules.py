@@ -59,6 +59,10 @@ class SignaturePower(TextChoices):
 GOVERNING_KINDS = frozenset({CommitteeKind.BOARD, CommitteeKind.BUREAU})
 # Committees that members join, freely or by admission, rather than being elected.
 JOINABLE_KINDS = frozenset({CommitteeKind.COMMISSION, CommitteeKind.CLUB, CommitteeKind.COMMITTEE})
+DECLARATION_MONTHS = 3
+# Assemblies are not held on the same day each year: a shorter gap does not interrupt a series of mandates.
+MAX_GAP = timedelta(days=183)
+
 PRESIDENCY = frozenset({MandateFunction.PRESIDENT, MandateFunction.CO_PRESIDENT})
 SINGLE_OFFICES = frozenset({MandateFunction.PRESIDENT, MandateFunction.TREASURER, MandateFunction.SECRETARY})
 ELECTED_ORIGINS = frozenset({MandateOrigin.ELECTED, MandateOrigin.REELECTED})
@@ -83,6 +87,8 @@ PROTOCOL_ORDER = {
     )
 }
 
+# Separates the offices in a title such as « Trésorier et secrétaire ».
+_TITLE_SEPARATOR = re.compile(r", | et | and ")
 
 # The first match wins: « vice-présidente » is not a president.
 _OFFICE_PATTERNS = (
@@ -99,12 +105,12 @@ _OFFICE_PATTERNS = (
 
 def compute_precedence(function: MandateFunction, title: str) -> tuple[int, float]:
     """Return a sort key that puts « 1re vice-présidente » before « 2e », and unnumbered titles last."""
-    rank = re.match(r"[0-9]{1,2}", title)
-    return PROTOCOL_ORDER[function], int(rank[0]) if rank else float("inf")
+    number = re.match(r"[0-9]{1,2}", title)
+    return PROTOCOL_ORDER[function], int(number.group()) if number else float("inf")
 
 
 def find_dated_committees(mandates: Iterable[M]) -> set[int]:
-    """Return the ids of the committees that have a history. In the others, a new member has sat since always."""
+    """Return the ids of the committees that have a dated mandate. In the others, a new member needs no start date."""
     return {mandate.body_id for mandate in mandates if mandate.starts_on != SINCE_ALWAYS or mandate.ended_on}
 
 
@@ -113,21 +119,27 @@ def guess_office(text: str) -> MandateFunction | None:
     folded = normalize(text)
     if re.search(r"\b(ancien\w*|ex|honneur|honoraire)\b", folded):
         return None
-    return next((office for office, pattern in _OFFICE_PATTERNS if re.search(rf"\b({pattern})\b", folded)), None)
+
+    for office, pattern in _OFFICE_PATTERNS:
+        if re.search(rf"\b({pattern})\b", folded):
+            return office
+    return None
 
 
 def parse_offices(text: str) -> tuple[tuple[MandateFunction, ...], str]:
     """Return the offices that a text names, and the text itself unless it is made of the usual titles."""
-    usual = {
-        normalize(format_offices_title([office], civility)): office
-        for office in MandateFunction
-        for civility in ("", "Mme")
-    }
+    office_by_usual_title = {}
+    for office in MandateFunction:
+        for civility in ("", "Mme"):
+            office_by_usual_title[normalize(format_offices_title([office], civility))] = office
+
     title = " ".join(text.split())
-    parts = [normalize(part) for part in re.split(r", | et | and ", title) if part]
-    named_offices = {usual.get(part) or guess_office(part) for part in parts} - {MandateFunction.MEMBER}
+    parts = [normalize(part) for part in _TITLE_SEPARATOR.split(title) if part]
+    named_offices = {office_by_usual_title.get(part) or guess_office(part) for part in parts} - {MandateFunction.MEMBER}
     offices = tuple(office for office in PROTOCOL_ORDER if office in named_offices)
-    return offices, "" if all(part in usual for part in parts) else title
+
+    is_usual = all(part in office_by_usual_title for part in parts)
+    return offices, "" if is_usual else title
 
 
 def find_feminine_title(text: str) -> str:
@@ -149,8 +161,13 @@ def list_held_offices(function: MandateFunction, title: str) -> tuple[MandateFun
     """
     if function is MandateFunction.MEMBER:
         return ()
-    others = map(guess_office, re.split(r", | et | and ", title)[1:])
-    return (function, *(office for office in others if office not in (None, MandateFunction.MEMBER) and office))
+
+    offices = [function]
+    for part in _TITLE_SEPARATOR.split(title)[1:]:
+        office = guess_office(part)
+        if office is not None and office is not MandateFunction.MEMBER:
+            offices.append(office)
+    return tuple(offices)
 
 
 def expand_presidency(offices: set[MandateFunction]) -> set[MandateFunction]:
@@ -175,10 +192,13 @@ def select_in_office(mandates: Iterable[M], on: date, *, before_renewal: bool = 
     running = [mandate for mandate in mandates if mandate.is_in_office(on)]
     outgoing = [mandate for mandate in running if mandate.starts_on < on == mandate.in_office_until]
     entering = [mandate for mandate in running if mandate.starts_on == on]
+
     if before_renewal:
-        # a new committee has no former members
+        # A new committee has no former members, so its first ones count.
         return [mandate for mandate in running if mandate not in entering] or running
-    return [mandate for mandate in running if mandate not in outgoing] if entering else running
+    if entering:
+        return [mandate for mandate in running if mandate not in outgoing]
+    return running
 
 
 def do_periods_overlap(first: tuple[date, date | None], second: tuple[date, date | None]) -> bool:
@@ -186,16 +206,11 @@ def do_periods_overlap(first: tuple[date, date | None], second: tuple[date, date
 
     This allows re-election on a mandate's last date.
     """
-    one_start, one_end = first
-    two_start, two_end = second
-    if one_start == two_start:
+    first_start, first_end = first
+    second_start, second_end = second
+    if first_start == second_start:
         return True
-    return (two_end is None or one_start < two_end) and (one_end is None or two_start < one_end)
-
-
-DECLARATION_MONTHS = 3
-# Assemblies are not held on the same day each year: a shorter gap does not interrupt a series of mandates.
-MAX_GAP = timedelta(days=183)
+    return (second_end is None or first_start < second_end) and (first_end is None or second_start < first_end)
 
 
 def compute_renewal_lots(seats: int, count: int = 3) -> tuple[int, ...]:
@@ -225,7 +240,8 @@ def count_successive_terms(terms: Iterable[MandateTerm], on: date) -> int:
     for term in started:
         if term.ends_on is not None and next_start - term.ends_on > MAX_GAP:
             break
-        count += term.counts
+        if term.counts:
+            count += 1
         next_start = term.starts_on
     return count
 
@@ -268,6 +284,7 @@ def neutralise_title(title: str, civility: str) -> str:
     """Name the office, « Trésorerie », in place of its holder if the civility is unknown. Custom titles are kept."""
     if infer_gender(civility) is not Gender.NONE:
         return title
+
     neutral_by_label = {
         _(function.label).lower(): neutral
         for function, neutral in (
@@ -281,7 +298,8 @@ def neutralise_title(title: str, civility: str) -> str:
             (MandateFunction.MEMBER, pgettext("function", "Member").lower()),
         )
     }
-    parts = re.split(r", | et | and ", title.lower())
+
+    parts = _TITLE_SEPARATOR.split(title.lower())
     if not all(part in neutral_by_label for part in parts):
         return title
     return format_list([neutral_by_label[part] for part in parts]).capitalize()

@@ -18,7 +18,7 @@ from secretariat.db.errors import UndoDependencyError
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import BaseService, query_method, today_query_method
-from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS, Statutes
 from secretariat.features.committees import documents
 from secretariat.features.committees.commands import (
     EndMandate,
@@ -82,6 +82,18 @@ class InvalidPredecessorError(UserError):
     """Raised when a mandate would replace itself or a mandate of another committee."""
 
 
+class CommitteeInUseError(UserError):
+    """Raised when deleting a committee or mandate that other records refer to."""
+
+
+class NotCoOptedError(UserError):
+    """Raised when ratifying a mandate that is not a co-option."""
+
+
+class MandateDateOrderError(UserError):
+    """Raised when a mandate would end or be ratified before it starts."""
+
+
 def resolve_planned_end(
     unit: WriteUnit, body: Committee, command: SaveMandate, predecessor: Mandate | None
 ) -> date | None:
@@ -120,37 +132,46 @@ def check_mandate_allowed(
     _check_no_overlap(unit, body, command, end_on, person)
     if body.kind not in GOVERNING_KINDS:
         return
+
     statutes = load_committee_statutes(unit.session, body.kind, command.starts_on)
     if body.kind is CommitteeKind.BOARD and command.origin is MandateOrigin.CO_OPTED and not statutes.co_option_allowed:
         raise CoOptionForbiddenError(
             N_("The statutes do not allow co-option. Leave the seat vacant until the assembly.")
         )
+    _check_seat_limits(unit, command, end_on, statutes)
+
+
+def _check_seat_limits(unit: WriteUnit, command: SaveMandate, end_on: date | None, statutes: Statutes) -> None:
+    """Raise ``SeatLimitExceededError`` if the organisation represented, or its group, has no seat left."""
     if command.organisation_id is None:
         return
     others = _load_concurrent_mandates(unit.session, command, end_on)
+
     organisation = unit.get(Party, command.organisation_id).name
     limit = statutes.seats_per_organisation
-    held = sum(mandate.organisation_id == command.organisation_id for mandate in others)
-    if limit is not None and held >= limit:
+    seat_count = sum(mandate.organisation_id == command.organisation_id for mandate in others)
+    if limit is not None and seat_count >= limit:
         raise SeatLimitExceededError(
             N_("{name} already holds {count} of the {limit} seats allowed by the statutes. End a mandate first."),
             name=organisation,
-            count=held,
+            count=seat_count,
             limit=limit,
         )
+
     groups = load_company_groups(unit.session)
     group = groups.get(command.organisation_id)
     limit = statutes.seats_per_group
     if group is None or limit is None:
         return
-    held = sum(
+
+    seat_count = sum(
         mandate.organisation_id is not None and groups.get(mandate.organisation_id) == group for mandate in others
     )
-    if held >= limit:
+    if seat_count >= limit:
         raise SeatLimitExceededError(
             N_("The group {name} already holds {count} of the {limit} seats allowed by the statutes."),
             name=group.name,
-            count=held,
+            count=seat_count,
             limit=limit,
         )
 
@@ -179,17 +200,19 @@ def _check_no_overlap(unit: WriteUnit, body: Committee, command: SaveMandate, en
         end_on=get_mandate_end(end_on, command.ended_on),
         excluded_id=command.mandate_id,
     )
-    if other is not None and other.starts_on == SINCE_ALWAYS:
+    if other is None:
+        return
+
+    if other.starts_on == SINCE_ALWAYS:
         raise OverlappingMandateError(
             N_("{person} is already in “{body}”: end that mandate first."), person=person, body=body.name
         )
-    if other is not None:
-        raise OverlappingMandateError(
-            N_("{person} has been in “{body}” since {date}. End that mandate first."),
-            person=person,
-            body=body.name,
-            date=format_short_date(other.starts_on),
-        )
+    raise OverlappingMandateError(
+        N_("{person} has been in “{body}” since {date}. End that mandate first."),
+        person=person,
+        body=body.name,
+        date=format_short_date(other.starts_on),
+    )
 
 
 def _add_commission_members(unit: WriteUnit, body: Committee, command: NameOfficers, starts_on: date) -> None:
@@ -216,19 +239,10 @@ def _add_commission_members(unit: WriteUnit, body: Committee, command: NameOffic
 
 
 def _find_next_assembly_date(session: Session, today: date) -> date | None:
-    return min((day for load in ASSEMBLY_DATES.all() for day in load(session, today)), default=None)
-
-
-class CommitteeInUseError(UserError):
-    """Raised when deleting a committee or mandate that other records refer to."""
-
-
-class NotCoOptedError(UserError):
-    """Raised when ratifying a mandate that is not a co-option."""
-
-
-class MandateDateOrderError(UserError):
-    """Raised when a mandate would end or be ratified before it starts."""
+    days: list[date] = []
+    for load_dates in ASSEMBLY_DATES.all():
+        days += load_dates(session, today)
+    return min(days, default=None)
 
 
 class CommitteesService(BaseService):
@@ -238,7 +252,6 @@ class CommitteesService(BaseService):
     proposed_officers = query_method(propose_officers)
     former_signatories = today_query_method(officers.load_former_signatories)
     next_assembly_date = today_query_method(_find_next_assembly_date)
-    officers_change = query_method(officers.load_officers_change)
 
     def committees(self, on: date | None = None) -> tuple[CommitteeRow, ...]:
         """Return all committees, with the number of people in office on a date (default: today)."""
@@ -278,6 +291,7 @@ class CommitteesService(BaseService):
                 raise CommitteeInUseError(
                     N_("“{name}” has mandates and cannot be deleted. End its mandates instead."), name=body.name
                 )
+
             name = body.name
             try:
                 unit.delete(body)
@@ -314,9 +328,10 @@ class CommitteesService(BaseService):
         """Record the people already in office in a committee, which is no change to declare to the prefecture.
 
         An office that somebody took on a known date is held until then. The president becomes the signatory of letters
-        if there is none. Raises ``UserError`` if the committee's first members are already recorded.
+        if there is none. The seats of a commission start on the command's date instead.
 
-        The seats of a commission start on the command's date instead.
+        Raises ``UserError`` if the first members of a board or bureau are already recorded, and
+        ``CommitteeNameTakenError`` if the committee to create has the name of another.
         """
         with self._store.write(N_("Officers recorded")) as unit:
             if command.body_id:
@@ -329,6 +344,7 @@ class CommitteesService(BaseService):
 
             if any(row.starts_on == SINCE_ALWAYS for row in load_committee_mandates(unit.session, body.id)):
                 raise UserError(N_("The officers are already recorded. Use “New mandate” to add a person."))
+
             needs_signatory = not association_queries.load_signatories(unit.session)
             for person_id, offices in resolve_officers(unit, command.officers).items():
                 mandate = build_mandate(
@@ -362,45 +378,61 @@ class CommitteesService(BaseService):
                 mandate.starts_on = starts_on
 
     def end_mandate(self, command: EndMandate) -> None:
-        """Record a mandate's actual end date and the reason."""
+        """Record a mandate's actual end date and the reason.
+
+        Raises ``MandateDateOrderError`` if that date is before the mandate's start.
+        """
         with self._store.write() as unit:
             mandate = unit.load(Mandate, command.mandate_id, command.version)
             person = unit.get(Party, mandate.person_id)
             unit.label(
                 N_("Mandate of {person} ended on {date}"), person=person.name, date=format_short_date(command.ended_on)
             )
+
             if command.ended_on < mandate.starts_on:
                 raise MandateDateOrderError(N_("The mandate ends before it starts. Check both dates."))
             mandate.ended_on = command.ended_on
             mandate.end_reason = collapse_spaces(command.reason)
 
     def ratify(self, mandate_id: int, on: date, version: int | None = None) -> None:
-        """Record the date on which the assembly ratified a co-option (CA-4). Raises ``NotCoOptedError``."""
+        """Record the date on which the assembly ratified a co-option (CA-4).
+
+        Raises ``NotCoOptedError`` for any other mandate, and ``MandateDateOrderError`` if ``on`` is before its start.
+        """
         with self._store.write() as unit:
             mandate = unit.load(Mandate, mandate_id, version)
             person = unit.get(Party, mandate.person_id)
             unit.label(N_("Co-option of {person} ratified"), person=person.name)
+
             if mandate.origin is not MandateOrigin.CO_OPTED:
                 raise NotCoOptedError(N_("{person} was not co-opted: there is nothing to ratify."), person=person.name)
             if on < mandate.starts_on:
                 raise MandateDateOrderError(
                     N_("The ratification is dated before the start of the mandate. Check both dates.")
                 )
+
             mandate.ratified_on = on
 
     def remove_mandate(self, mandate_id: int, version: int | None = None) -> None:
-        """Delete a mandate entered by mistake; real mandates should be ended instead."""
+        """Delete a mandate entered by mistake; real mandates should be ended instead.
+
+        Raises ``CommitteeInUseError`` if somebody took over the seat, or if an election refers to the mandate.
+        """
         with self._store.write() as unit:
             mandate = unit.load(Mandate, mandate_id, version)
             person = unit.get(Party, mandate.person_id)
             unit.label(N_("Mandate of {person} removed"), person=person.name)
+
             if is_mandate_replaced(unit.session, mandate_id):
                 raise CommitteeInUseError(
                     N_("This mandate cannot be deleted, because somebody took over the seat of {person}."),
                     person=person.name,
                 )
-            used = N_("{person} was elected at a meeting. If this is a mistake, correct the election in its minutes.")
-            unit.delete(mandate, while_used=CommitteeInUseError(used, person=person.name))
+
+            message = N_(
+                "{person} was elected at a meeting. If this is a mistake, correct the election in its minutes."
+            )
+            unit.delete(mandate, while_used=CommitteeInUseError(message, person=person.name))
 
     def committee_details(self, on: date | None = None, assembly_on: date | None = None) -> tuple[CommitteeDetail, ...]:
         """Return each committee's members, vacancies and warnings on a date (default: today).
@@ -416,10 +448,12 @@ class CommitteesService(BaseService):
             session = unit.session
             today = self._today(unit)
             assembly_on = _find_next_assembly_date(session, today)
+
             warnings = defaultdict(list)
             for load_warnings in COMMITTEE_WARNINGS.all():
                 for body_id, warning in load_warnings(session, today):
                     warnings[body_id].append(warning)
+
             return tuple(
                 replace(detail, warnings=(*detail.warnings, *warnings[detail.body.id]))
                 for detail in composition.load_committee_details(session, today, assembly_on)
@@ -456,11 +490,15 @@ class CommitteesService(BaseService):
     def print_officers(
         self, target: Path, changed_on: date, progress: Progress | None = None, *, invariant: bool = False
     ) -> int:
-        """Write the PDF list of officers after a change, for the prefecture; return the number of pages."""
+        """Write the PDF list of officers after a change, for the prefecture; return the number of pages.
+
+        Raises ``PdfWriteError`` if the file cannot be written.
+        """
         with self._store.read() as unit:
             association = association_queries.load_association_detail(unit.session)
             logo = association_queries.load_logo(unit.session)
             signatories = officers.load_signatories_on(unit.session, changed_on)
             change = officers.load_change_to_declare(unit.session, changed_on, self._today(unit))
+
         document = documents.build_officers_list(association, logo, change, signatories)
         return write_officers(target, document, progress=progress, invariant=invariant)

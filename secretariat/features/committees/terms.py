@@ -19,7 +19,8 @@ from secretariat.features.committees.rules import (
     count_successive_terms,
 )
 
-# One assembly is skipped and the next is late. An older term is history whose sequel nobody entered.
+# How long a term may be extended: enough for one skipped assembly and a late one. Beyond that, the mandate is taken
+# to have ended without its successor being entered.
 MAX_EXTENSION = timedelta(days=365) + MAX_GAP
 
 
@@ -101,12 +102,13 @@ def _iter_successions(mandate: MandateRow, planned_end: date, committee: Iterabl
 
 def _iter_renewals(mandate: MandateRow, planned_end: date, committee: Sequence[MandateRow]) -> Iterator[date]:
     """Yield the dates of the elections that renew the seats expiring with this one."""
-    elected_counts = Counter(
-        other.starts_on
-        for other in committee
-        if other.starts_on > (mandate.confirmed_on or mandate.starts_on) and planned_end - other.starts_on <= MAX_GAP
-        if other.origin in ELECTED_ORIGINS and not other.is_continuation
-    )
+    held_since = mandate.confirmed_on or mandate.starts_on
+    elected_counts: Counter[date] = Counter()
+    for other in committee:
+        is_election = other.origin in ELECTED_ORIGINS and not other.is_continuation
+        if is_election and other.starts_on > held_since and planned_end - other.starts_on <= MAX_GAP:
+            elected_counts[other.starts_on] += 1
+
     expiring = [row for row in committee if row.planned_end_on and abs(row.planned_end_on - planned_end) <= MAX_GAP]
 
     for day, elected_count in elected_counts.items():

@@ -13,6 +13,7 @@ from secretariat.core.errors import ValidationError
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.commands import EndMandate, RecordDeclaration, SaveCommittee, SaveMandate
+from secretariat.features.committees.queries.officers import load_officers_change
 from secretariat.features.committees.rows import CommitteeWarningKind
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin, SignaturePower
 from secretariat.features.committees.service import (
@@ -211,11 +212,14 @@ def officers_of(app: Application) -> int:
 
 def test_a_change_of_officers_tells_who_left_who_came_and_who_stayed(app: Application) -> None:
     officers_of(app)
-    change = app.committees.officers_change(date(2027, 5, 16), date(2027, 5, 17))
+    with app.store.read() as unit:
+        change = load_officers_change(unit.session, date(2027, 5, 16), date(2027, 5, 17))
+        later_change = load_officers_change(unit.session, date(2027, 5, 17), TODAY)
+
     assert [officer.last_name for officer in change.outgoing] == ["Ray"]
     assert [(officer.last_name, officer.functions) for officer in change.incoming] == [("Zeller", ("Président",))]
     assert [officer.last_name for officer in change.unchanged] == ["Petit"]
-    assert app.committees.officers_change(date(2027, 5, 17), TODAY).is_empty
+    assert later_change.is_empty
 
 
 def test_a_change_is_to_be_declared_within_three_months_and_what_was_declared_is_kept(app: Application) -> None:

@@ -14,6 +14,7 @@ from secretariat.core.errors import UserError
 from secretariat.features.committees.commands import SaveMandate
 from secretariat.features.committees.models import Mandate
 from secretariat.features.committees.officer_changes import add_person_by_name
+from secretariat.features.committees.queries.officers import load_officers_change
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.meetings.commands import SaveMinutes
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut
@@ -498,5 +499,6 @@ def test_the_minutes_of_a_live_count_name_who_is_not_re_elected(
     app.voting.close_election(election)
 
     assert "Yves Briand quitte ses fonctions." in minutes_text(board)
-    change = app.committees.officers_change(HELD_ON - timedelta(days=1), HELD_ON)
+    with app.store.read() as unit:
+        change = load_officers_change(unit.session, HELD_ON - timedelta(days=1), HELD_ON)
     assert [row.first_name for row in change.outgoing] == ["Yves"]

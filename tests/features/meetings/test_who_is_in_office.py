@@ -11,6 +11,7 @@ from secretariat.core.questions import answering
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.commands import EndMandate, NameOfficers, RecordDeclaration, SaveMandate
+from secretariat.features.committees.queries.officers import load_officers_change
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.rules import MandateFunction as Office
 from secretariat.features.gifts.service import GiftsService
@@ -60,7 +61,8 @@ def renew(club, **fields):
 
 def read_change(club, day=None):
     day = day or club.day
-    change = club.app.committees.officers_change(day - timedelta(days=1), day)
+    with club.app.store.read() as unit:
+        change = load_officers_change(unit.session, day - timedelta(days=1), day)
     return {part: {row.first_name for row in getattr(change, part)} for part in RENEWAL if getattr(change, part)}
 
 

@@ -52,10 +52,11 @@ def load_officers_change(session: Session, since: date, on: date) -> OfficersDif
     mandates = _load_officer_mandates(session, on)
     held_before = _select_held_before(mandates, since, on)
     before = {officer.person_id: officer for officer in _build_officer_rows(session, held_before)}
-    after = {officer.person_id: officer for officer in _build_officer_rows(session, _select_held(mandates, on))}
+    held_after = _select_held(mandates, on)
+    after = {officer.person_id: officer for officer in _build_officer_rows(session, held_after)}
 
     old_titles = _list_titles_by_person(held_before)
-    new_titles = _list_titles_by_person(_select_held(mandates, on))
+    new_titles = _list_titles_by_person(held_after)
     stayed = [officer for officer in after.values() if officer.person_id in before]
     return OfficersDiff(
         changed_on=on,
@@ -93,7 +94,9 @@ def load_change_to_declare(session: Session, on: date, today: date) -> OfficersD
         return changes[0]
 
     # Somebody may have both arrived and left since the first change.
-    outgoing = {officer.person_id: officer for change in changes for officer in change.outgoing}
+    outgoing: dict[int, OfficerRow] = {}
+    for change in changes:
+        outgoing.update((officer.person_id, officer) for officer in change.outgoing)
     return replace(changes[0], outgoing=tuple(outgoing.values()), first_changed_on=days[0])
 
 
@@ -103,6 +106,7 @@ def load_signatories_on(session: Session, on: date) -> list[SignatoryRow]:
     for signatory in load_signatories(session):
         if not signatory.is_default:
             continue
+
         holders = find_other_holders(session, signatory.name, signatory.title, on)
         if holders is None:
             signatories[signatory.name] = signatory
@@ -136,8 +140,8 @@ def find_other_holders(session: Session, name: str, title: str, on: date) -> dic
         for row in _load_officer_mandates(session, on)
         if offices.intersection(list_held_offices(row.function, row.given_title))
     ]
-    own = [row for row in mandates if is_same_name(row.person, name)]
-    if not own or _select_held(own, on):
+    signatory_mandates = [row for row in mandates if is_same_name(row.person, name)]
+    if not signatory_mandates or _select_held(signatory_mandates, on):
         return None
 
     titles = {}
@@ -154,8 +158,9 @@ def build_remaining_bureau_notices(session: Session, day: date) -> list[str]:
     """
     rows = [mandate for mandate in _load_officer_mandates(session, day) if mandate.starts_on <= day]
     board = [mandate for mandate in rows if mandate.body_kind is CommitteeKind.BOARD]
-    staying = {mandate.person_id for mandate in board if mandate.is_in_office_after(day)}
-    departing_ids = {mandate.person_id for mandate in board if mandate.in_office_until == day} - staying
+    staying_ids = {mandate.person_id for mandate in board if mandate.is_in_office_after(day)}
+    departing_ids = {mandate.person_id for mandate in board if mandate.in_office_until == day} - staying_ids
+
     return [
         _(
             "{name} is leaving the board but is still “{title}”. End that mandate too if necessary.",
@@ -172,19 +177,23 @@ def build_remaining_bureau_notices(session: Session, day: date) -> list[str]:
 def build_vacant_office_notices(session: Session, day: date) -> list[str]:
     """Return a notice if there are officers at the end of a date but no president or no treasurer."""
     mandates = _select_held(_load_officer_mandates(session, day), day)
-    held = {office for row in mandates for office in list_held_offices(row.function, row.given_title)}
+    held: set[MandateFunction] = set()
+    for row in mandates:
+        held.update(list_held_offices(row.function, row.given_title))
+
     offices = (
         (_("the presidency"), {MandateFunction.PRESIDENT, MandateFunction.CO_PRESIDENT}),
         (_("the treasurer’s office"), {MandateFunction.TREASURER}),
     )
-    empty = [name for name, functions in offices if not held & functions]
-    if not mandates or not empty:
+    vacant = [name for name, functions in offices if not held & functions]
+    if not mandates or not vacant:
         return []
+
     return [
         _(
             "Nobody holds {offices} on that date. If your statutes require it, complete “Officers and board”. If "
             "officers were appointed later, attach the documents of that meeting.",
-            offices=format_list(empty),
+            offices=format_list(vacant),
         )
     ]
 
@@ -217,6 +226,7 @@ def load_declarations(session: Session, territory: Territory, on: date) -> tuple
     declared = [row.changed_on for row in records.values() if row.declared_on is not None]
     covered_until = max(declared, default=date.min)
     days = {day for day in load_officer_change_dates(session, on) if day > covered_until} | set(records)
+
     rows = []
     for day in sorted(days, reverse=True):
         deadline = compute_declaration_deadline(day, territory)
@@ -265,10 +275,10 @@ def _select_held_before(mandates: Sequence[MandateRow], since: date, on: date) -
 
 def _group_by_person(mandates: Iterable[MandateRow]) -> dict[int, list[MandateRow]]:
     """Group mandates by person id, the highest office first."""
-    held: dict[int, list[MandateRow]] = {}
+    by_person: dict[int, list[MandateRow]] = {}
     for row in sorted(mandates, key=lambda row: (PROTOCOL_ORDER[row.function], row.body_kind is CommitteeKind.BOARD)):
-        held.setdefault(row.person_id, []).append(row)
-    return held
+        by_person.setdefault(row.person_id, []).append(row)
+    return by_person
 
 
 def _list_titles(mandates: Sequence[MandateRow]) -> tuple[str, ...]:
@@ -292,17 +302,22 @@ def _list_titles_by_person(mandates: Iterable[MandateRow]) -> dict[int, tuple[st
 
 
 def _build_officer_rows(session: Session, mandates: Iterable[MandateRow]) -> tuple[OfficerRow, ...]:
-    held = _group_by_person(mandates)
-    people = {row.id: row for row in session.scalars(select(Party).where(Party.id.in_(held)))} if held else {}
-    order = sorted(
-        held,
-        key=lambda id_: (*compute_precedence(held[id_][0].function, held[id_][0].title), people[id_].sort_key, id_),
-    )
-    return tuple(_build_officer_row(people[person_id], held[person_id]) for person_id in order)
+    by_person = _group_by_person(mandates)
+    if not by_person:
+        return ()
+    people = {row.id: row for row in session.scalars(select(Party).where(Party.id.in_(by_person)))}
+
+    def get_sort_key(person_id: int) -> tuple[object, ...]:
+        highest = by_person[person_id][0]
+        return (compute_precedence(highest.function, highest.title), people[person_id].sort_key, person_id)
+
+    person_ids = sorted(by_person, key=get_sort_key)
+    return tuple(_build_officer_row(people[person_id], by_person[person_id]) for person_id in person_ids)
 
 
 def _build_officer_row(person: Party, mandates: list[MandateRow]) -> OfficerRow:
     town = f"{person.postcode} {person.city}".strip()
+    powers = {mandate.signature for mandate in mandates}
     return copy_fields(
         OfficerRow,
         person,
@@ -312,7 +327,5 @@ def _build_officer_row(person: Party, mandates: list[MandateRow]) -> OfficerRow:
         functions=_list_titles(mandates),
         organisation=next((mandate.organisation for mandate in mandates if mandate.organisation), ""),
         # The power to sign alone in any committee takes precedence.
-        signature=next(
-            (power for power in SignaturePower if power in {mandate.signature for mandate in mandates}), None
-        ),
+        signature=next((power for power in SignaturePower if power in powers), None),
     )

@@ -50,6 +50,21 @@ def _format_predecessor(mandate: MandateRow) -> str:
     return _("{name} ({body}, since {date})", name=mandate.person, body=mandate.body, date=since)
 
 
+def _find_holder_choice(people: Sequence[CommitteePersonChoice], mandate: MandateRow) -> CommitteePersonChoice:
+    """Return the choice for a mandate's holder and organisation, or build one if the list lacks it."""
+    for choice in people:
+        if choice.person_id == mandate.person_id and choice.organisation_id == mandate.organisation_id:
+            return choice
+
+    return CommitteePersonChoice(
+        person_id=mandate.person_id,
+        name=mandate.person,
+        organisation="",
+        search_key="",
+        organisation_id=mandate.organisation_id,
+    )
+
+
 class MandateEditor(FormPanel):
     """Edit a mandate and produce a ``SaveMandate`` command for the parent view to run."""
 
@@ -57,8 +72,9 @@ class MandateEditor(FormPanel):
         self._mandate: MandateRow | None = None
         self._today = read_system_date()
         self._dated_body_ids: set[int] = set()
-        self.person = build_person_picker()
         self._kinds: dict[int, CommitteeKind] = {}
+
+        self.person = build_person_picker()
         self.body = ComboField([(None, "")])
         self.function = ComboField([(function, _(function.label)) for function in MandateFunction])
         form = FormWidget()
@@ -66,6 +82,7 @@ class MandateEditor(FormPanel):
         form.add("person", _("Person"), self.person, required=True, check=announce_new_person)
         form.add("function", pgettext("mandate", "Position"), self.function, 6)
         form.add_text("title", _("Printed title"), span=6, help=_("For example “Co-president”"))
+
         signatures = ComboField(
             [(None, _("No signing authority")), *((power, _(SIGNATURE_LABELS[power])) for power in SignaturePower)]
         )
@@ -75,12 +92,15 @@ class MandateEditor(FormPanel):
             signatures,
             help=_("Authority to sign for the association, under your statutes."),
         )
+
         self._start = DateEdit(DateTense.EITHER, today=lambda: self._today)
         form.add("starts_on", _("Since"), self._start, 6, required=True)
         planned_end = DateEdit(DateTense.COMING, today=lambda: self._today)
         form.add("planned_end_on", _("Planned end"), planned_end, 6, help=_("Default: the usual term"))
         form.add("ended_on", _("Ended on"), DateEdit(DateTense.EITHER, today=lambda: self._today), 6)
         form.add_text("end_reason", _("Reason for ending"), span=6, help=_("Resignation, relocation…"))
+
+        # These fields concern the board and the bureau; see ``_on_committee_changed``.
         self.replaces = ComboField([(None, "—")])
         self._governing_fields = (
             signature,
@@ -88,6 +108,7 @@ class MandateEditor(FormPanel):
             form.add("lot", _("Renewal group"), CountEdit(), 6),
             form.add("replaces_id", _("Takes over the seat of"), self.replaces),
         )
+
         super().__init__(
             form, self._build_command, title=_("New mandate"), verb=_("Save"), drafts=drafts, parent=parent
         )
@@ -108,42 +129,34 @@ class MandateEditor(FormPanel):
         self._today = today
         self._dated_body_ids = find_dated_committees(mandates)
         self._kinds = {body.id: body.kind for body in committees}
+
         self.body.set_options([(body.id, body.name) for body in committees])
         self.person.set_choices(map(describe_person, people))
-        values = dict.fromkeys(self.form.fields) | {
-            "body_id": body_id or (committees[0].id if committees else None),
-            "function": MandateFunction.MEMBER,
-            "origin": MandateOrigin.ELECTED,
-        }
-        if mandate is not None:
-            chosen = next(
-                (
-                    choice
-                    for choice in people
-                    if choice.person_id == mandate.person_id and choice.organisation_id == mandate.organisation_id
-                ),
-                CommitteePersonChoice(
-                    person_id=mandate.person_id,
-                    name=mandate.person,
-                    organisation="",
-                    search_key="",
-                    organisation_id=mandate.organisation_id,
-                ),
-            )
+        latest_first = sorted(mandates, key=lambda other: (other.starts_on, other.id), reverse=True)
+        others = [other for other in latest_first if mandate is None or other.id != mandate.id]
+
+        if mandate is None:
+            values = self._build_new_values(body_id or (committees[0].id if committees else None))
+        else:
+            holder = _find_holder_choice(people, mandate)
             values = {key: getattr(mandate, key) for key in self.form.fields}
-            values |= {"title": mandate.given_title, "person": chosen}
-            self.person.add_choice(describe_person(chosen))
-        predecessors = sorted(mandates, key=lambda other: (other.starts_on, other.id), reverse=True)
-        others = [other for other in predecessors if mandate is None or other.id != mandate.id]
+            values |= {"title": mandate.given_title, "person": holder}
+            if mandate.starts_on == SINCE_ALWAYS:
+                values["starts_on"] = None
+            self.person.add_choice(describe_person(holder))
+
         self.replaces.set_options([(None, "—"), *((other.id, _format_predecessor(other)) for other in others)])
-        is_commission = any(body.id == values["body_id"] and body.kind in JOINABLE_KINDS for body in committees)
-        if mandate is None and is_commission:
-            values["starts_on"] = today
-        elif values["starts_on"] == SINCE_ALWAYS:
-            values["starts_on"] = None
-        name = f"mandate:{mandate.id}" if mandate else "mandate:new"
-        self.begin(values, title=_("Edit the mandate") if mandate else _("New mandate"), draft_name=name)
+        draft_name = f"mandate:{mandate.id}" if mandate else "mandate:new"
+        self.begin(values, title=_("Edit the mandate") if mandate else _("New mandate"), draft_name=draft_name)
         self._on_committee_changed()
+
+    def _build_new_values(self, body_id: int | None) -> dict[str, Any]:
+        """Build the values of a new mandate. One in a commission or a club starts today."""
+        values: dict[str, Any] = dict.fromkeys(self.form.fields)
+        values |= {"body_id": body_id, "function": MandateFunction.MEMBER, "origin": MandateOrigin.ELECTED}
+        if body_id is not None and self._kinds.get(body_id) in JOINABLE_KINDS:
+            values["starts_on"] = self._today
+        return values
 
     @property
     def _has_no_start(self) -> bool:
@@ -164,21 +177,23 @@ class MandateEditor(FormPanel):
         self.function.set_options(
             [(function, format_mandate_title(function, kind=self._kind)) for function in MandateFunction]
         )
+
         for key, field in self.form.fields.items():
             if field in self._governing_fields:
                 is_recorded = getattr(self._mandate, key, None) not in (None, MandateOrigin.ELECTED)
                 field.setVisible(self._kind not in JOINABLE_KINDS or is_recorded)
 
     def _build_command(self, values: dict[str, Any]) -> SaveMandate:
-        named = values.pop("person")
-        person = named if isinstance(named, CommitteePersonChoice) else None
+        choice = values.pop("person")
+        person = choice if isinstance(choice, CommitteePersonChoice) else None
         if self._has_no_start:
             values["starts_on"] = values["starts_on"] or SINCE_ALWAYS
+
         return SaveMandate(
             **{key: value for key, value in values.items() if not self.form.fields[key].isHidden()},
             person_id=person.person_id if person else None,
             organisation_id=person.organisation_id if person else None,
-            new_person=named if isinstance(named, str) else "",
+            new_person=choice if isinstance(choice, str) else "",
             mandate_id=self._mandate.id if self._mandate else None,
             version=self._mandate.version if self._mandate else None,
         )
@@ -192,6 +207,7 @@ class CommitteeEditor(FormPanel):
     def __init__(self, drafts: FormDrafts, kinds: Sequence[CommitteeKind], parent: QWidget | None = None) -> None:
         self._committee: CommitteeRow | None = None
         self._default_kind = kinds[0]
+
         form = FormWidget()
         form.add_text("name", _("Name"), required=True)
         form.add("kind", pgettext("body", "Kind"), ComboField([(kind, _(kind.label)) for kind in kinds]))
@@ -200,6 +216,7 @@ class CommitteeEditor(FormPanel):
         form.add("min_seats", _("Minimum members"), CountEdit(), 6)
         form.add("term_months", _("Term in months"), CountEdit(), 6, help=_("36 for three years"))
         form.add("lots", _("Renewal groups"), CountEdit(), 6, help=_("3 to renew by thirds"))
+
         self.officers = form.add(
             "includes_officers", _("Executive committee"), QCheckBox(_("The officers sit on the board"))
         )
@@ -209,10 +226,12 @@ class CommitteeEditor(FormPanel):
             ComboField([(option, _(JOINING_LABELS[option])) for option in (False, True)]),
             help=_("With “Subject to approval”, the group or the board approves each new member."),
         )
+
         super().__init__(
             form, self._build_command, title=_("New board or committee"), verb=_("Save"), drafts=drafts, parent=parent
         )
         form.changed.connect(lambda _key: self._on_kind_changed())
+
         self.delete_button = icon_button(
             "trash", _("Delete this committee"), kind="danger", on=lambda: self.delete_requested.emit(self._committee)
         )
@@ -222,6 +241,7 @@ class CommitteeEditor(FormPanel):
         """Open the form for a committee, or for a new one if None."""
         self._committee = body
         self.delete_button.setVisible(body is not None)
+
         values = dict.fromkeys(self.form.fields) | {
             "kind": self._default_kind,
             "is_by_admission": False,
@@ -229,6 +249,7 @@ class CommitteeEditor(FormPanel):
         }
         if body is not None:
             values = {key: getattr(body, key) for key in self.form.fields}
+
         name = f"body:{body.id}" if body else f"body:new:{self._default_kind}"
         is_joinable = self._default_kind in JOINABLE_KINDS
         new_title = _("New commission or club") if is_joinable else _("New board or committee")
@@ -241,8 +262,9 @@ class CommitteeEditor(FormPanel):
         self.joining.setVisible(self.form.value("kind") in JOINABLE_KINDS)
 
     def _build_command(self, values: dict[str, Any]) -> SaveCommittee:
+        is_by_admission = values["is_by_admission"] and values["kind"] in JOINABLE_KINDS
         return SaveCommittee(
-            **values | {"is_by_admission": values["is_by_admission"] and values["kind"] in JOINABLE_KINDS},
+            **values | {"is_by_admission": is_by_admission},
             position=self._committee.position if self._committee else 0,
             body_id=self._committee.id if self._committee else None,
             version=self._committee.version if self._committee else None,

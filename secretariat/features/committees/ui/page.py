@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QGridLayout, QWidget
 from secretariat.application import Application
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import _, for_document, ngettext
-from secretariat.core.locale_formatting import format_list, format_short_date
+from secretariat.core.locale_formatting import format_list, format_short_date, join_details
 from secretariat.core.roles import Permission
 from secretariat.core.routes import CommitteesRoute, Route
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
@@ -63,6 +63,8 @@ from secretariat.ui.widgets.layout_containers import (
 from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
+BOARD = "board"
+_KINDS = (CommitteeKind.BOARD, CommitteeKind.BUREAU, CommitteeKind.ASSEMBLY)
 _MAX_NAMES = 8
 
 
@@ -102,28 +104,35 @@ class CommitteeOverviewPage(QWidget):
             text = _("Name the president, the treasurer and the secretary. The president will sign your letters.")
             self._cards.add(40, EmptyState("people", _("Who are the officers?"), text, [name_officers]), None)
             return
+
         pending = [declaration for declaration in data.declarations if declaration.declared_on is None]
         if pending:
             self._cards.add(self._build_pending_declaration(pending[-1], pending[0]))
+
         for detail, seats in _list_shown_seats(data.details):
             self._cards.add(self._build_committee_card(detail, seats))
-        done = next((declaration for declaration in data.declarations if declaration.declared_on is not None), None)
+
         if not pending:
-            self._cards.add(self._build_last_declaration(done, data.today))
+            last = next((declaration for declaration in data.declarations if declaration.declared_on is not None), None)
+            self._cards.add(self._build_last_declaration(last, data.today))
         self._cards.add(None)
 
     def _build_pending_declaration(self, change: DeclarationRow, latest: DeclarationRow) -> QWidget:
-        """Give the deadline of the oldest undeclared change. Declaring the ``latest`` one covers them all."""
+        """Show the deadline of ``change``, the oldest undeclared one. Declaring the ``latest`` one covers them all."""
         if change.is_late:
-            left = _("The deadline has passed. Declare this change as soon as possible.")
+            time_left = _("The deadline has passed. Declare this change as soon as possible.")
         else:
-            left = ngettext("{count} day left.", "{count} days left.", change.days_left)
+            time_left = ngettext("{count} day left.", "{count} days left.", change.days_left)
+
         target = change.deadline.target
         rolled = change.deadline.rolled
         if target == rolled:
-            moved = ""
+            postponement = ""
         else:
-            moved = _("The registry is closed that day, so you have until {date}.", date=format_short_date(rolled))
+            postponement = _(
+                "The registry is closed that day, so you have until {date}.", date=format_short_date(rolled)
+            )
+
         strip = ResultStrip(
             "bad" if change.is_late else "warn",
             _(
@@ -131,8 +140,9 @@ class CommitteeOverviewPage(QWidget):
                 date=format_short_date(change.changed_on),
                 target=format_short_date(target),
             ),
-            " ".join(part for part in (left, moved) if part),
+            " ".join(part for part in (time_left, postponement) if part),
         )
+
         strip.add_action(
             button(_("List of officers"), icon="printer", on=lambda: self.list_requested.emit(latest.changed_on))
         )
@@ -141,31 +151,31 @@ class CommitteeOverviewPage(QWidget):
         )
         return strip
 
-    def _build_last_declaration(self, done: DeclarationRow | None, today: date) -> QWidget:
+    def _build_last_declaration(self, declaration: DeclarationRow | None, today: date) -> QWidget:
         text = _("There is no change of officers to declare.")
-        if done is not None and done.declared_on is not None:
-            receipt = f" · {done.receipt}" if done.receipt else ""
-            text = (
-                _(
-                    "Change of {date} declared on {declared}",
-                    date=format_short_date(done.changed_on),
-                    declared=format_short_date(done.declared_on),
-                )
-                + receipt
+        if declaration is not None and declaration.declared_on is not None:
+            text = _(
+                "Change of {date} declared on {declared}",
+                date=format_short_date(declaration.changed_on),
+                declared=format_short_date(declaration.declared_on),
             )
-        changed_on = done.changed_on if done is not None else today
+            text = join_details(text, declaration.receipt)
+
+        changed_on = declaration.changed_on if declaration is not None else today
         print_list = button(_("List of officers"), "link", on=lambda: self.list_requested.emit(changed_on))
         return wrap_layout(row((label(text, "muted", wrap=True), 1), print_list))
 
     def _build_committee_card(self, detail: CommitteeDetail, seats: Sequence[MandateRow]) -> CardPanel:
         body = detail.body
         card = CardPanel(margins=(16, 10, 16, 12), spacing=6)
+
         count = len(detail.seats)
         if body.seats is None:
             seats_text = ngettext("{count} person in office", "{count} persons in office", count)
         else:
             seats_text = _("{count} of {seats} seats", count=count, seats=body.seats)
         is_short = body.seats is not None and count < body.seats
+
         edit = button(
             _("Committee settings"),
             "link",
@@ -177,12 +187,14 @@ class CommitteeOverviewPage(QWidget):
         card.add(
             row(label(body.name, "sub"), Pill(seats_text, "warn" if is_short else "neutral", small=True), None, edit)
         )
+
         if len(seats) < count:
             card.add(label(_("The officers sit on the board"), "muted"))
         if seats:
             card.add(self._build_seats_grid(seats))
         elif not count:
             card.add(label(_("No members in this committee yet"), "muted"))
+
         if body.kind in GOVERNING_KINDS and detail.to_fill_count:
             card.add(label(_format_seats_to_fill(detail), "small", wrap=True))
         if detail.warnings:
@@ -201,24 +213,23 @@ class CommitteeOverviewPage(QWidget):
         warnings.setVisible(detail.body.id in self._unfolded_ids)
 
     def _build_warning(self, warning: CommitteeWarning) -> QWidget:
-        if warning.kind is CommitteeWarningKind.TO_RATIFY:
-            action = self.ratify_requested
-            name = _("Mark as ratified")
-        else:
-            action = self.mandate_requested
-            name = _("Edit")
-        return self._build_warning_row(_(warning.message, **warning.values), name, action.emit, warning.mandate_id)
-
-    def _build_warning_row(self, text: str, name: str, emit: Callable[[int], None], mandate_id: int | None) -> QWidget:
-        """Build a warning row, with an action link if it concerns one mandate."""
+        """Build a warning's row, with an action link if it concerns one mandate."""
+        text = _(warning.message, **warning.values)
         items: list[LayoutItem] = [
             ThemedIcon("alert", indicator_painting.get_tone_text_token("warn"), 16),
             (label(text, "small", wrap=True), 1),
         ]
+
+        if warning.kind is CommitteeWarningKind.TO_RATIFY:
+            signal = self.ratify_requested
+            name = _("Mark as ratified")
+        else:
+            signal = self.mandate_requested
+            name = _("Edit")
+
+        mandate_id = warning.mandate_id
         if mandate_id is not None:
-            link = button(
-                name, "link", compact=True, on=_bind_mandate_id(emit, mandate_id), needs=Permission.SECRETARIAT
-            )
+            link = button(name, "link", compact=True, on=lambda: signal.emit(mandate_id), needs=Permission.SECRETARIAT)
             link.setAccessibleName(f"{name} – {text}")
             items.append(link)
         return wrap_layout(row(*items))
@@ -228,12 +239,13 @@ class CommitteeOverviewPage(QWidget):
         grid = QGridLayout(holder)
         set_layout_spacing(grid, 0, 4, 0, 0, spacing=4)
         grid.setHorizontalSpacing(16)
+
         for row_index, seat in enumerate(seats):
             person = f"{seat.person} — {seat.organisation}" if seat.organisation else seat.person
-            for column_index, text in enumerate((seat.title, person, _format_term(seat))):
-                grid.addWidget(
-                    label(text, "strong" if column_index == 1 else "small", wrap=True), row_index, column_index
-                )
+            grid.addWidget(label(seat.title, "small", wrap=True), row_index, 0)
+            grid.addWidget(label(person, "strong", wrap=True), row_index, 1)
+            grid.addWidget(label(_format_term(seat), "small", wrap=True), row_index, 2)
+
         for column_index, stretch in enumerate((3, 5, 4)):
             grid.setColumnStretch(column_index, stretch)
         return holder
@@ -242,17 +254,16 @@ class CommitteeOverviewPage(QWidget):
 def _list_shown_seats(details: Sequence[CommitteeDetail]) -> list[tuple[CommitteeDetail, list[MandateRow]]]:
     """Pair each committee with its seats, the bureau first. A board that includes the officers does not repeat them."""
     bureaus = [detail for detail in details if detail.body.kind is CommitteeKind.BUREAU]
-    officer_ids = {seat.person_id for detail in bureaus for seat in detail.seats}
+    officer_ids: set[int] = set()
+    for detail in bureaus:
+        officer_ids.update(seat.person_id for seat in detail.seats)
+
     shown_seats = [(detail, list(detail.seats)) for detail in bureaus]
     for detail in details:
         if detail not in bureaus:
             repeated_ids = officer_ids if detail.body.includes_officers else set()
             shown_seats.append((detail, [seat for seat in detail.seats if seat.person_id not in repeated_ids]))
     return shown_seats
-
-
-def _bind_mandate_id(emit: Callable[[int], None], mandate_id: int) -> Callable[[], None]:
-    return lambda: emit(mandate_id)
 
 
 def _format_term(seat: MandateRow) -> str:
@@ -264,7 +275,8 @@ def _format_term(seat: MandateRow) -> str:
         text = _("since {date}", date=format_short_date(seat.starts_on))
     else:
         text = _("from {start} to {end}", start=format_short_date(seat.starts_on), end=format_short_date(end))
-    parts = [text] if text else []
+
+    parts = [text]
     if seat.is_overdue:
         parts.append(_("in office until the next election"))
     if seat.lot is not None:
@@ -273,7 +285,7 @@ def _format_term(seat: MandateRow) -> str:
         parts.append(_(SIGNATURE_LABELS[seat.signature]).lower())
     if seat.origin is not MandateOrigin.ELECTED:
         parts.append(_(ORIGIN_LABELS[seat.origin]).lower())
-    return " · ".join(parts)
+    return join_details(*parts)
 
 
 def _format_seats_to_fill(detail: CommitteeDetail) -> str:
@@ -293,24 +305,18 @@ def _format_seats_to_fill(detail: CommitteeDetail) -> str:
             count,
             date=format_short_date(detail.assembly_on),
         )
+
     names = [mandate.person for mandate in detail.ending[:_MAX_NAMES]]
     if len(detail.ending) > _MAX_NAMES:
         names.append(ngettext("{count} other", "{count} others", len(detail.ending) - _MAX_NAMES))
     parts = [format_list(names)] if names else []
     if detail.vacancy_count:
         parts.append(ngettext("{count} already vacant", "{count} already vacant", detail.vacancy_count))
+
     if detail.body.lots and detail.body.seats:
-        parts.append(
-            _(
-                "renewal groups of {sizes} seats",
-                sizes=" / ".join(str(size) for size in compute_renewal_lots(detail.body.seats, detail.body.lots)),
-            )
-        )
+        sizes = compute_renewal_lots(detail.body.seats, detail.body.lots)
+        parts.append(_("renewal groups of {sizes} seats", sizes=" / ".join(str(size) for size in sizes)))
     return f"{text} ({' ; '.join(parts)})" if parts else text
-
-
-BOARD = "board"
-_KINDS = (CommitteeKind.BOARD, CommitteeKind.BUREAU, CommitteeKind.ASSEMBLY)
 
 
 def _load_overview(app: Application) -> CommitteeOverviewData:
@@ -332,6 +338,7 @@ class CommitteesPage(MandatesPage):
         self._seats: list[MandateRow] = []
         self._set_parts({BOARD: (_("Today"), self.board), MANDATES: (_("Mandates"), self._mandates_part)})
         self._overview_query = LiveQuery(self, context, _load_overview, self._show_overview)
+
         self.board.ratify_requested.connect(self._ratify)
         self.board.mandate_requested.connect(self._open_mandate_by_id)
         self.board.committee_requested.connect(self._open_committee_by_id)
@@ -341,7 +348,8 @@ class CommitteesPage(MandatesPage):
 
     def go_to(self, route: Route) -> None:
         super().go_to(route)
-        if isinstance(route, CommitteesRoute) and route.asks_officers and not (self._loaded and self._loaded.mandates):
+        has_mandates = self._loaded is not None and bool(self._loaded.mandates)
+        if isinstance(route, CommitteesRoute) and route.asks_officers and not has_mandates:
             ask_officers(self)
 
     @needs(Permission.SECRETARIAT)
@@ -361,7 +369,10 @@ class CommitteesPage(MandatesPage):
 
     def _show_overview(self, overview: CommitteeOverviewData) -> None:
         self.board.show_overview(overview)
-        self._seats = [seat for _detail, seats in _list_shown_seats(overview.details) for seat in seats]
+        self._seats = []
+        for _detail, seats in _list_shown_seats(overview.details):
+            self._seats += seats
+
         people_count = len({mandate.person_id for mandate in self._seats})
         self.header.set_subtitle(ngettext("{count} person in office", "{count} persons in office", people_count))
 
