@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
@@ -25,7 +25,7 @@ from secretariat.features.dues.commands import Cheque
 from secretariat.features.dues.rows.deposits import PayerAccount, PayerKey, PaymentDestinations
 from secretariat.features.dues.rows.dues import PaymentDraft
 from secretariat.features.dues.rules.payer_names import is_relative_name
-from secretariat.features.dues.rules.settlement import apply_allocations
+from secretariat.features.dues.rules.settlement import PaymentSplit, apply_allocations
 from secretariat.features.dues.ui.debt_checklist import DebtChecklist
 from secretariat.features.dues.ui.payer_field import (
     PayerCache,
@@ -69,6 +69,11 @@ from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.tab_key_navigation import set_tab_order
 from secretariat.ui.widgets.value_edits import MoneyEdit, SelectOnFocusEdit
 
+_FIELD_STRETCHES = (34, 15, 13, 18, 32, 24)  # name, amount, cheque number, bank, reference, account
+
+_FieldCheck = tuple[FieldRow, str]
+"""A field and what is wrong with it; the text is empty if it is valid."""
+
 
 class PaymentForm(CardPanel):
     """Enter one payment, in a dialog or as the row of a batch.
@@ -84,106 +89,114 @@ class PaymentForm(CardPanel):
 
     def __init__(self, context: UiContext, screen: QWidget) -> None:
         super().__init__(margins=(16, 12, 16, 8), spacing=6)
-        cache = PayerCache()
-        today = context.today
-        self.cache = cache
+        self.cache = PayerCache()
         self._context = context
         self._screen = screen
-        self._today = today
+        self._today = context.today
+
         self._excluded_payment_id: int | None = None
         self._suggested_amount: Decimal | None = None
         self.keeps_input = False  # whether the other fields stay when another name is typed
+        self._always_offers_payer = False  # or else only for a child, to keep a batch's row short
         self._is_narrow = False
         self._is_changing_season = False
         self._duplicate_number = ""
         self._to_confirm: PaymentEntry | None = None  # possible duplicate; accepted if resubmitted unchanged
         self._is_excess_announced = False
         self._double_enter_timer = make_debounce_timer(self, 0, lambda: None)  # while active, Enter is a double press
-        self.method = PaymentMeansPicker(context, stretch=False)
-        self.paid_on = DateEdit(DateTense.PAST, today(), today=today)
+        self._base_entry = PaymentEntry(method=PaymentMethod.CHEQUE, paid_on=None)  # values that no control shows
+
+        self._create_fields()
+        self._create_optional_lines()
+        self._lay_out()
+        self._connect()
+        self.show_entry(self._base_entry)
+        self._start_queries()
+
+    def _create_fields(self) -> None:
+        self.method = PaymentMeansPicker(self._context, stretch=False)
+        self.paid_on = DateEdit(DateTense.PAST, self._today(), today=self._today)
         self.method.set_value(PaymentMethod.CHEQUE)
         with_accessible_name(self.paid_on, _("Received on"), width=140)
-        self.name = PayerNameEdit(cache, screen)
+
+        self.name = PayerNameEdit(self.cache, self._screen)
         self.amount = MoneyEdit()
         self.number = SelectOnFocusEdit()
         self.bank = SelectOnFocusEdit()
         self.reference = SelectOnFocusEdit()
         self.fields: dict[QWidget, FieldRow] = {
-            control: FieldRow(text, control)
-            for control, text in (
-                (self.name, _("Paid by")),
-                (self.amount, pgettext("payment", "Amount")),
-                (self.number, _("Cheque no.")),
-                (self.bank, _("Bank")),
-                (self.reference, _("Reference")),
-            )
+            self.name: FieldRow(_("Paid by"), self.name),
+            self.amount: FieldRow(pgettext("payment", "Amount"), self.amount),
+            self.number: FieldRow(_("Cheque no."), self.number),
+            self.bank: FieldRow(_("Bank"), self.bank),
+            self.reference: FieldRow(_("Reference"), self.reference),
         }
+
         self.payer_name = SelectOnFocusEdit()
         self.payer_field = FieldRow(_("Payer’s name"), self.payer_name)
         self.payer_field.setMaximumWidth(340)
-        self._always_offers_payer = False  # or else only for a child, to keep a batch's row short
+
         self.banks = QStringListModel(self)
         completer = make_completer(self.banks, self, _("Banks entered before"))
         completer.setCompletionMode(QCompleter.CompletionMode.InlineCompletion)
         completer.setFilterMode(Qt.MatchFlag.MatchStartsWith)
         self.bank.setCompleter(completer)
+
+        self.account = PaymentAccountComboBox()
+        self._account_field = FieldRow(_("Account"), self.account)
         self.record = button(pgettext("payment", "Record"), "primary", icon="check", on=self.submit)
+
+    def _create_optional_lines(self) -> None:
+        """Create the lines and the notices under the fields, and the links that open or act on them."""
         self.others: list[OtherMemberLine] = []
-        self.later = DeferredDepositLine(today)
+        self.later = DeferredDepositLine(self._today)
+        self.income = OtherIncomeLine(self._context)
+        self.debts = DebtChecklist()
+        self.cheques = ChequeList(self.cache, self._today)
+
         self.strip = ResultStrip("bad")
         self.see_duplicate_link = button(
             _("See"), "link", on=lambda: self.payment_requested.emit(self._duplicate_number)
         )
-        self.account = PaymentAccountComboBox()
-        self.income = OtherIncomeLine(context)
-        self.debts = DebtChecklist()
-        self.cheques = ChequeList(cache, today)
         self.also_owed = ResultStrip("info")
+        self.add_owed_link = button(_("Add to this payment"), "link", on=self._add_other_debts)
         self.household = ResultStrip("info")
         self.add_household_link = button(_("Add to this payment"), "link", on=self._add_housemates)
+
         self.cheques_link = button(_("Several cheques"), "link", icon="plus", on=self.add_cheque)
-        self.add_owed_link = button(_("Add to this payment"), "link", on=self._add_other_debts)
         self.income_link = button(_("Gift or other income"), "link", icon="plus", on=self.add_income)
         self.other_member_link = button(_("Also for another member"), "link", icon="plus", on=self.add_other_member)
         self.defer_link = button(_("To be banked later"), "link", icon="clock", on=self.defer_deposit)
-        self._base_entry = PaymentEntry(method=PaymentMethod.CHEQUE, paid_on=None)  # values that no control shows
-        self._build()
-        self.show_entry(self._base_entry)
-        self._destinations_query = LiveQuery(
-            screen, context, lambda app: app.dues.payment_destinations(), self.show_destinations
-        )
-        self._payers_query = LiveQuery(screen, context, lambda app: app.dues.payers(), self._show_payers)
-        self.accounts_query = LiveQuery(
-            screen,
-            context,
-            lambda app: app.dues.payer_accounts(self._excluded_payment_id, cache.late_on),
-            self._show_accounts,
-        )
-        self.accounts_query.find_incremental_query = lambda changes: (
-            None if self._excluded_payment_id else cache.get_partial_reload(changes)
-        )
 
-    def _build(self) -> None:
+    def _lay_out(self) -> None:
         cap = wrap_layout(row(None, KeyCap("Return"), None, margins=(0, 2)))
         self.record_box = align_with_fields(self.record, cap)
-        self._account_field = FieldRow(_("Account"), self.account)
         fields = (*self.fields.values(), self._account_field)
         top = row(*((field, ALIGN_TOP) for field in fields), self.record_box, spacing=12)
-        for index, share in enumerate((34, 15, 13, 18, 32, 24)):
-            top.setStretch(index, share)
+        for index, stretch in enumerate(_FIELD_STRETCHES):
+            top.setStretch(index, stretch)
+
         self._lines = column(spacing=6)
         links = row(self.other_member_link, self.income_link, self.defer_link, self.cheques_link, None)
         self._links = wrap_layout(column(divider_line(), links, spacing=6))
-        self._add_shortcut("Alt+A", self.other_member_link, self.add_other_member)
-        self._add_shortcut("Alt+D", self.income_link, self.add_income)
-        self._add_shortcut("Alt+P", self.defer_link, self.defer_deposit)
         self.household.add_action(self.add_household_link)
-        self.debts.ticked.connect(self._suggest_amount)
-        self.cheques.line_added.connect(self._watch_cheque)
-        self.cheques.remove_requested.connect(self._remove_cheque)
         self.strip.add_action(self.see_duplicate_link)
         self.see_duplicate_link.hide()
         self.also_owed.add_action(self.add_owed_link)
+
+        self.add(top, self.payer_field, self.debts, self.also_owed, self.household, self._lines, self.income)
+        self.add(self.later, self.cheques, self.strip, self._links)
+
+    def _connect(self) -> None:
+        self._add_shortcut("Alt+A", self.other_member_link, self.add_other_member)
+        self._add_shortcut("Alt+D", self.income_link, self.add_income)
+        self._add_shortcut("Alt+P", self.defer_link, self.defer_deposit)
+
+        self.debts.ticked.connect(self._suggest_amount)
+        self.cheques.line_added.connect(self._watch_cheque)
+        self.cheques.remove_requested.connect(self._remove_cheque)
+        self.later.closed.connect(lambda: self._close_line(self.later))
+
         self.income.closed.connect(lambda: self._close_line(self.income))
         for choice in (self.income.category, self.income.event_choice, self.account):
             choice.activated.connect(self._on_edited)
@@ -191,22 +204,41 @@ class PaymentForm(CardPanel):
         self.income.is_whole.clicked.connect(self._on_edited)
         for other_control in (self.income.category, self.income.event_choice, self.income.is_whole, self.account):
             other_control.installEventFilter(self)
-        self.add(top, self.payer_field, self.debts, self.also_owed, self.household, self._lines, self.income)
-        self.add(self.later, self.cheques, self.strip, self._links)
+
         for control in (*self.fields, self.payer_name, self.later.day, self.income.description, self.paid_on):
             self._watch(control)
         self.amount.value_changed.connect(self._reset_keep_credit)
         self.name.chosen.connect(self._on_payer_chosen)
         self.name.dropped.connect(self._on_payer_dropped)
-        self.later.closed.connect(lambda: self._close_line(self.later))
         self.method.value_changed.connect(self._on_edited)
         self.paid_on.value_changed.connect(self._follow_date)
 
+    def _start_queries(self) -> None:
+        screen = self._screen
+        self._destinations_query = LiveQuery(
+            screen, self._context, lambda app: app.dues.payment_destinations(), self.show_destinations
+        )
+        self._payers_query = LiveQuery(screen, self._context, lambda app: app.dues.payers(), self._show_payers)
+
+        self.accounts_query = LiveQuery(
+            screen,
+            self._context,
+            lambda app: app.dues.payer_accounts(self._excluded_payment_id, self.cache.late_on),
+            self._show_accounts,
+        )
+        self.accounts_query.find_incremental_query = lambda changes: (
+            None if self._excluded_payment_id else self.cache.get_partial_reload(changes)
+        )
+
     def _add_shortcut(self, key: str, link: QWidget, call: Callable[[], object]) -> None:
+        def call_if_allowed() -> None:
+            if self._context.check_permission(Permission.MONEY):
+                call()
+
         link.setToolTip(key)
         shortcut = QShortcut(QKeySequence(key), self._screen)
         shortcut.setContext(Qt.ShortcutContext.WidgetWithChildrenShortcut)
-        shortcut.activated.connect(lambda: self._context.check_permission(Permission.MONEY) and call())
+        shortcut.activated.connect(call_if_allowed)
         shortcut.activatedAmbiguously.connect(call)  # while the menus are shown
 
     def _add_housemates(self) -> None:
@@ -310,6 +342,7 @@ class PaymentForm(CardPanel):
 
     def read_entry(self) -> PaymentEntry:
         """Return the current field values, as far as they can be parsed."""
+        receipt_path = self.income.receipt.value()
         return replace(
             self._base_entry,
             method=self.method.value(),
@@ -324,7 +357,7 @@ class PaymentForm(CardPanel):
             category_id=None if self.income.isHidden() else self.income.category.value(),
             is_whole=not self.income.isHidden() and self.income.is_whole.isChecked(),
             description=self.income.description.text(),
-            receipt_path=Path(path) if (path := self.income.receipt.value()) else None,
+            receipt_path=Path(receipt_path) if receipt_path else None,
             event_id=self.income.event_choice.value(),
             cheques=self.cheques.value(),
             ticked=self.debts.value(),
@@ -345,24 +378,29 @@ class PaymentForm(CardPanel):
         self.method.set_value(entry.method)
         if entry.paid_on is not None:
             self.paid_on.set_value(entry.paid_on)
+
         self.payer_name.setText(entry.payer_name)
         self.amount.set_value(entry.amount)
         for control, text in ((self.number, entry.number), (self.bank, entry.bank), (self.reference, entry.reference)):
             control.setText(text)
+
         self.later.day.set_value(entry.kept_until)
         self.later.setVisible(entry.kept_until is not None)
         self.cheques.set_value(entry.cheques)
+
         self.income.setVisible(entry.is_whole or entry.category_id is not None)
         self.income.offer(self.cache.destinations.categories, entry.category_id)
         self.income.set_event(entry.event_id)
         self.income.description.setText(entry.description)
         self.income.receipt.set_value(str(entry.receipt_path or ""))
         self.income.is_whole.setChecked(entry.is_whole)
+
         self._update_accounts()
         if entry.account_id is not None and entry.method is PaymentMethod.VOUCHER:
             self.method.set_account_id(entry.account_id)
         elif entry.account_id is not None:
             self.account.set_value(entry.account_id)
+
         for old_line in self.others[:]:
             self._remove_other_line(old_line)
         for member, part in entry.others:
@@ -390,23 +428,28 @@ class PaymentForm(CardPanel):
         """Update the hints under the fields, and which fields are visible, from the input and the dues."""
         self._follow_date()
         self._update_method_fields()
+
         cache = self.cache
         entry = self.read_entry()
         split = entry.split_own_amount(cache)
+
         self._update_other_lines(entry)
         self._update_offers(entry)
         self._update_payer_field(entry)
         self.debts.setVisible(entry.ticked is not None and not entry.is_whole)
         self.debts.show_split(split)
+
         self.income.field.set_state(*entry.get_income_hint(cache))
         # The book edits one transaction at a time, and neither dues nor held cheques.
         self.income.split_link.setVisible(entry.is_whole and not (entry.cheques or entry.kept_until))
         self.income.is_whole.setVisible(bool(entry.get_account(cache).dues))
+
         self.fields[self.name].set_state(*entry.get_payer_hint(cache))
         self.fields[self.amount].set_state(*entry.get_amount_hint(cache))
         self.fields[self.number].set_state("")
         self.fields[self.bank].set_state(*entry.get_bank_hint(cache))
         self.later.field.set_state("")
+
         self.other_member_link.setVisible(not entry.is_whole)
         self.income_link.setVisible(self.income.isHidden())
         is_plain_income = entry.is_whole and entry.method is not PaymentMethod.CHEQUE
@@ -435,6 +478,7 @@ class PaymentForm(CardPanel):
             self.later.day.set_value(None)
             self.later.hide()
             self.cheques.set_value(())
+
         is_single = is_cheque and not self.cheques.lines
         self.fields[self.number].setVisible(is_single)
         self.fields[self.bank].setVisible(is_cheque)
@@ -442,6 +486,7 @@ class PaymentForm(CardPanel):
         self.defer_link.setVisible(is_single)
         self.cheques_link.setVisible(is_cheque and self._base_entry.corrected is None)
         self.cheques_link.setText(_("Add a cheque") if self.cheques.lines else _("Several cheques"))
+
         self.cheques.share(self.amount.value() or ZERO)
         for line in self.cheques.lines:
             for cheque_field in line.fields:
@@ -452,8 +497,12 @@ class PaymentForm(CardPanel):
         cache = self.cache
         excess = entry.compute_excess(cache)
         is_undecided = bool(excess) and not entry.is_excess_kept(cache)
+
+        # An excess without a use opens a line for another member. That line goes again if it is still blank once the
+        # excess is settled.
         if is_undecided and all(other.name.choice for other in self.others):
             self.add_other_line().setProperty("unasked", True)
+
         for other in self.others[:]:
             if not is_undecided and other.is_blank and other.property("unasked") and not other.name.hasFocus():
                 self._remove_other_line(other)
@@ -475,6 +524,7 @@ class PaymentForm(CardPanel):
             names=format_account_debts(cache.get_account(entry.payer), {debt.id for debt in unpaid}),
         )
         self.also_owed.set_result("info", also_owed if unpaid else "")
+
         housemates = [] if entry.ticked or entry.is_whole else entry.list_owing_housemates(cache)
         household = _(
             "The household also owes {amount}: {names}",
@@ -497,9 +547,8 @@ class PaymentForm(CardPanel):
 
     def add_other_member(self) -> None:
         """Add or focus a line for another member whose dues this payment covers (Alt+A)."""
-        self.focus(
-            (next((other for other in self.others if not other.name.choice), None) or self.add_other_line()).name
-        )
+        line = next((other for other in self.others if not other.name.choice), None) or self.add_other_line()
+        self.focus(line.name)
         self.update_hints()
 
     def add_income(self) -> None:
@@ -551,12 +600,11 @@ class PaymentForm(CardPanel):
 
         if self.income.is_whole.isChecked():
             self.name.accept_text()
-        if (
-            self.is_blank
-            or ((self._to_confirm is not None or self._is_excess_announced) and self._double_enter_timer.isActive())
-            or not self._validate()
-        ):
+        awaits_confirmation = self._to_confirm is not None or self._is_excess_announced
+        is_double_press = awaits_confirmation and self._double_enter_timer.isActive()
+        if self.is_blank or is_double_press or not self._validate():
             return
+
         entry = self.read_entry()
         try:
             accepted = replace(entry, keeps_credit=bool(entry.compute_excess(self.cache)))
@@ -576,6 +624,7 @@ class PaymentForm(CardPanel):
         message = str(error)
         detail = ""
         tone: Tone = "bad"
+
         if isinstance(error, DuplicatePaymentError):
             detail = _("If this is another payment, press Enter to record it.")
             tone = "warn"
@@ -591,6 +640,7 @@ class PaymentForm(CardPanel):
             self.focus(controls.get(key, self.name))
         elif isinstance(error, DuplicateChequeError):
             detail = _("Correct the cheque number, or type the next name.")
+
         if isinstance(error, (DuplicateChequeError, DuplicatePaymentError)):
             self._duplicate_number = str(error.values.get("number", ""))
         else:
@@ -599,63 +649,72 @@ class PaymentForm(CardPanel):
         set_shown(self.see_duplicate_link, bool(self._duplicate_number))
 
     def _validate(self) -> bool:
-        cache = self.cache
+        """Return whether the payment can be recorded. If not, show the first problem or ask about the excess."""
         entry = self.read_entry()
+        split = entry.split_own_amount(self.cache)
         checks = [
-            (self.fields[self.name], entry.find_payer_problem()),
-            (self.fields[self.amount], _get_field_error(self.amount, N_("Enter the amount."))),
+            *self._check_payer_fields(entry),
+            *self._check_other_members(entry, split),
+            *self._check_optional_lines(entry, split),
         ]
-        if entry.method is PaymentMethod.CHEQUE:
-            checks.append((self.fields[self.number], _get_number_error(self.number)))
-        for line in self.cheques.lines:
-            checks += [
-                (line.amount_field, _get_field_error(line.amount, N_("Enter the amount."))),
-                (line.number_field, _get_number_error(line.number)),
-            ]
-            if line.day.text().strip():
-                checks.append((line.day_field, _get_field_error(line.day, N_("Enter a future date."))))
-        split = entry.split_own_amount(cache)
-        seen_ids = {entry.party_id}
-        for other in (other for other in self.others if not other.is_blank):
-            party_id = other.name.party_id
-            part = other.part.value() or ZERO
-            is_new = party_id is not None and party_id not in seen_ids
-            debts = apply_allocations(cache.get_account(other.name.choice).dues, split.parts)
-            left = sum((debt.balance for debt in debts), ZERO)
-            seen_ids.add(party_id)
-            too_much = (
-                _("This member owes only {amount}.", amount=format_money(left, cache.currency)) if part > left else ""
-            )
-            checks += [
-                (other.name_field, "" if is_new else _("Choose another member in the list.")),
-                (other.part_field, _get_field_error(other.part, N_("Enter the amount.")) or too_much),
-            ]
-        checks.append(
-            (
-                self.fields[self.amount],
-                _("This amount is less than the total of the parts below.") if entry.own_amount < 0 else "",
-            )
-        )
-        if not self.income.isHidden() and entry.category_id is None and split.rest:
-            checks.append((self.income.field, _("Choose a category.")))
-        elif entry.category_id is not None and not split.rest:
-            checks.append((self.income.field, _("Nothing is left over. Raise the amount, or tick “The whole amount”.")))
-        if not self.later.isHidden():
-            is_over = entry.kept_until is not None and entry.kept_until <= self._today()
-            problem = _get_field_error(self.later.day, N_("Enter the agreed date, or remove this line."))
-            checks.append((self.later.field, problem or (_("Enter a future date.") if is_over else "")))
         for checked_field, problem in checks:
             if problem:
                 self.focus(checked_field.control)
                 checked_field.set_state("error", problem)
                 return False
+
         if problem := _get_field_error(self.paid_on, N_("Enter the date it was received.")):
             self.show_error(ValidationError({"paid_on": UserError("{text}", text=problem)}))
-        elif entry.needs_excess_confirmed(cache) and not self._is_excess_announced:
+            return False
+        if entry.needs_excess_confirmed(self.cache) and not self._is_excess_announced:
             self._announce_excess(entry)
-        else:
-            return True
-        return False
+            return False
+        return True
+
+    def _check_payer_fields(self, entry: PaymentEntry) -> Iterator[_FieldCheck]:
+        yield self.fields[self.name], entry.find_payer_problem()
+        yield self.fields[self.amount], _get_field_error(self.amount, N_("Enter the amount."))
+        if entry.method is PaymentMethod.CHEQUE:
+            yield self.fields[self.number], _get_number_error(self.number)
+
+        for line in self.cheques.lines:
+            yield line.amount_field, _get_field_error(line.amount, N_("Enter the amount."))
+            yield line.number_field, _get_number_error(line.number)
+            if line.day.text().strip():
+                yield line.day_field, _get_field_error(line.day, N_("Enter a future date."))
+
+    def _check_other_members(self, entry: PaymentEntry, split: PaymentSplit) -> Iterator[_FieldCheck]:
+        seen_ids = {entry.party_id}
+        for other in self.others:
+            if other.is_blank:
+                continue
+            party_id = other.name.party_id
+            if party_id is None or party_id in seen_ids:
+                yield other.name_field, _("Choose another member in the list.")
+            seen_ids.add(party_id)
+
+            yield other.part_field, _get_field_error(other.part, N_("Enter the amount."))
+            debts = apply_allocations(self.cache.get_account(other.name.choice).dues, split.parts)
+            owed = sum((debt.balance for debt in debts), ZERO)
+            if (other.part.value() or ZERO) > owed:
+                yield (
+                    other.part_field,
+                    _("This member owes only {amount}.", amount=format_money(owed, self.cache.currency)),
+                )
+
+        if entry.own_amount < 0:
+            yield self.fields[self.amount], _("This amount is less than the total of the parts below.")
+
+    def _check_optional_lines(self, entry: PaymentEntry, split: PaymentSplit) -> Iterator[_FieldCheck]:
+        if not self.income.isHidden() and entry.category_id is None and split.rest:
+            yield self.income.field, _("Choose a category.")
+        elif entry.category_id is not None and not split.rest:
+            yield self.income.field, _("Nothing is left over. Raise the amount, or tick “The whole amount”.")
+
+        if not self.later.isHidden():
+            yield self.later.field, _get_field_error(self.later.day, N_("Enter the agreed date, or remove this line."))
+            if entry.kept_until is not None and entry.kept_until <= self._today():
+                yield self.later.field, _("Enter a future date.")
 
     def _announce_excess(self, entry: PaymentEntry) -> None:
         self.add_other_member()
@@ -704,11 +763,13 @@ class PaymentForm(CardPanel):
         other.part.set_value(None)
         entry = self.read_entry()
         account = self.cache.get_account(other.name.choice)
-        payer_account = entry.get_account(self.cache)
-        spare = entry.own_amount - payer_account.expected_amount
-        if spare <= 0 and entry.own_amount == payer_account.expected_amount:
-            self.amount.set_value((entry.amount or ZERO) + account.expected_amount or None)
-        other.part.set_value((min(spare, account.remaining) if spare > 0 else account.expected_amount) or None)
+
+        spare = entry.own_amount - entry.get_account(self.cache).expected_amount
+        if spare == 0:
+            self.amount.set_value(((entry.amount or ZERO) + account.expected_amount) or None)
+        part = min(spare, account.remaining) if spare > 0 else account.expected_amount
+        other.part.set_value(part or None)
+
         self._on_edited()
         self.focus(other.part)
 
@@ -732,6 +793,7 @@ class PaymentForm(CardPanel):
         self._lines.addWidget(other)
         other.show()
         set_tab_order(self, (before, other.name, other.part, other.remove, other.credit, other.gift))
+
         self._watch(other.name)
         self._watch(other.part)
         other.name.chosen.connect(lambda: self._on_other_member_chosen(other))
@@ -783,6 +845,7 @@ class PaymentForm(CardPanel):
         if event.key() == Qt.Key.Key_Down and watched is self.name and self.is_blank:
             self.list_requested.emit()
             return True
+
         is_forced = is_submit_key(event) or event.matches(QKeySequence.StandardKey.Save)
         if event.key() not in (Qt.Key.Key_Return, Qt.Key.Key_Enter) and not is_forced:
             return False
@@ -791,6 +854,7 @@ class PaymentForm(CardPanel):
         return True
 
     def _on_enter(self, control: QObject, *, is_forced: bool) -> None:
+        """Accept a suggestion, move to the next field to fill, or submit. ``is_forced`` skips the remaining fields."""
         may_skip = is_forced or self.income.is_whole.isChecked()
         if isinstance(control, PayerNameEdit) and control.choice is None and (control.text() or not may_skip):
             if not control.accept_suggestion():
@@ -803,8 +867,11 @@ class PaymentForm(CardPanel):
             self.focus(self._get_next_field(control))
         elif following := [after for line, after in pairwise(self.cheques.lines) if line.number is control]:
             self.focus(following[0].number)
-        elif not (control is self.number and not self.number.text() and self._double_enter_timer.isActive()):
-            self.submit()
+        else:
+            # A double press of Enter on the name must not record a cheque without its number.
+            is_double_press = control is self.number and not self.number.text() and self._double_enter_timer.isActive()
+            if not is_double_press:
+                self.submit()
 
 
 def _get_number_error(control: QLineEdit) -> str:

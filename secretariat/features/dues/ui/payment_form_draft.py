@@ -40,10 +40,12 @@ def restore_draft(form: PaymentForm, saved: Draft) -> None:
     _restore_name(form.name, draft["payer"])
     if form.name.choice != payer:
         form.show_debts(None)
+
     form.method.set_value(draft["method"])
     form.method.set_account_id(draft["means_id"])
     form.account.set_value(draft["account_id"])
     form.debts.set_choices(dict(draft["ticks"]))
+
     for key, control in _get_text_fields(form).items():
         control.setText(draft[key])
     form.later.setVisible(bool(draft["deposit_from"]))
@@ -58,11 +60,13 @@ def _restore_lines(form: PaymentForm, draft: Draft) -> None:
         other = form.add_other_line()
         _restore_name(other.name, name)
         other.part.setText(part)
+
     for amount, number, day in draft["cheques"]:
         form.cheques.add(Cheque(ZERO, number, None))
         form.cheques.lines[-1].amount.setText(amount)
         form.cheques.lines[-1].day.setText(day)
     form.cheques.is_even = draft["are_cheques_even"]
+
     form.income.setVisible(draft["has_income"])
     form.income.is_whole.setChecked(draft["is_whole"])
     form.income.category.set_value(draft["category_id"])

@@ -134,9 +134,11 @@ class ChequeList(QWidget):
         line.amount.set_value(cheque.amount or None)
         line.number.setText(cheque.number)
         line.day.set_value(cheque.deposit_from)
+
         line.amount.textEdited.connect(self._stop_sharing)
         line.day.value_changed.connect(lambda _day: self._move_later_dates(line))
         line.remove.clicked.connect(lambda: self.remove_requested.emit(self.lines.index(line)))
+
         self.lines.append(line)
         self._column.addWidget(line)
         line.show()
@@ -174,7 +176,7 @@ class ChequeList(QWidget):
         if self.lines and self.is_even:
             first, *others = self.lines
             part = round_half_up(total / len(self.lines), get_currency(self._cache.currency))
-            first.amount.set_value(total - part * len(others) or None)
+            first.amount.set_value((total - part * len(others)) or None)
             for line in others:
                 line.amount.set_value(part or None)
 
@@ -203,14 +205,17 @@ class OtherIncomeLine(QWidget):
             align_with_fields(self.remove),
             spacing=12,
         )
+
         self.event_choice = ComboField()
         self.more = button(_("More options"), "link", on=self.expand)
         self.new_category = button(_("+ New category…"), "link")
         self.split_link = button(_("Record, then split between categories…"), "link")
+
         event_field = FieldRow(_("Event"), self.event_choice)
         event_field.setFixedWidth(340)
         links = row(self.new_category, self.split_link, None)
         self.options = wrap_layout(column(event_field, links, spacing=4))
+
         self.setLayout(column(fields, self.is_whole, row(self.more, None), self.options, spacing=4))
         self.more.hide()
         self.options.hide()
@@ -225,7 +230,7 @@ class OtherIncomeLine(QWidget):
         self.more.hide()
 
     def set_event(self, event_id: int | None) -> None:
-        """Choose an event and show it, so that no income counts for one unseen."""
+        """Choose an event, and show its field so that no income is counted for an event that the user cannot see."""
         self.event_choice.set_value(event_id)
         if self.event_choice.value() is not None:
             self.expand()

@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from datetime import date
 from decimal import Decimal
 from functools import partial
-from typing import Any
+from typing import Any, NamedTuple
 
 from PySide6.QtCore import QPoint, Signal
 from PySide6.QtWidgets import QWidget
@@ -78,10 +78,12 @@ class PaymentInspector(SidePanel):
         self._row: PaymentRow | None = None
         self.title = label("", "sub")
         self.set_head(4, self.title, None)
+
         self.pill = Pill()
         self.amount = label("", "fig")
         self.name = button("", "link", on=self._open_member)
         self.lines = label("", "", wrap=True)
+
         self.cancel = button(
             _("Cancel the payment…"), "danger", icon="x", on=self.cancel_requested.emit, needs=Permission.MONEY
         )
@@ -102,6 +104,7 @@ class PaymentInspector(SidePanel):
             _("Reserve the credit…"), icon="lock", on=self.reservation_requested.emit, needs=Permission.MONEY
         )
         self.bounce = button(_("Returned unpaid…"), icon="alert", on=self.bounce_requested.emit, needs=Permission.MONEY)
+
         body = Panel("surface", margins=(16, 4, 16, 14), spacing=10)
         self.edit_buttons = (
             self.edit,
@@ -125,33 +128,9 @@ class PaymentInspector(SidePanel):
         self.pill.set_state(format_payment_status(payment), *get_payment_status_style(payment))
         self.amount.setText(format_money(payment.amount, currency_code))
         self.name.setText(f"{payment.name} · {payment.member_number}".strip(" ·"))
-        details = [
-            _(
-                "Received on {day}, {means}",
-                day=format_short_date(payment.paid_on),
-                means=format_means(payment.method, payment.means_name),
-            )
-        ]
-        if payment.payer_name:
-            details.append(_("Payer: {name}", name=payment.payer_name))
-        if payment.cheque_number or payment.bank:
-            details.append(_("Cheque no. {number} {bank}", number=payment.cheque_number, bank=payment.bank).strip())
-        if payment.reference:
-            details.append(_("Reference: {reference}", reference=payment.reference))
-        if payment.kept_until:
-            details.append(_("To deposit from {day}", day=format_short_date(payment.kept_until)))
-        if payment.deposit_slip:
-            details.append(_("Deposited with slip {number}", number=payment.deposit_slip))
-        if parts := describe_payment_parts(payment, currency_code):
-            details.append(_("Allocated to {references}", references=", ".join(parts)))
-        if payment.credit:
-            details.append(_("Credit: {amount}.", amount=format_money(payment.credit, currency_code)))
-        if payment.credit and payment.is_reserved:
-            details.append(_("It is reserved for a season.") if payment.reserved_year else _("It is to be refunded."))
-        if payment.note:
-            details.append(payment.note)
-        self.lines.setText("\n".join((*details, *describe_payment_reversals(payment, currency_code))))
+        self.lines.setText("\n".join(_describe_payment(payment, currency_code)))
         self.name.setEnabled(payment.party_id is not None)
+
         self.deposit_slip.setVisible(payment.slip_id is not None)
         self.cancel.setVisible(payment.cancelled_on is None and not payment.refunds)
         self.edit.setVisible(payment.cancelled_on is None)
@@ -178,6 +157,39 @@ class PaymentInspector(SidePanel):
             self.use_credit_requested.emit(self._row.party_id)
 
 
+def _describe_payment(payment: PaymentRow, currency_code: str) -> list[str]:
+    """Return the lines that say how a payment was made, what it paid, and what became of it."""
+    means = format_means(payment.method, payment.means_name)
+    lines = [_("Received on {day}, {means}", day=format_short_date(payment.paid_on), means=means)]
+    if payment.payer_name:
+        lines.append(_("Payer: {name}", name=payment.payer_name))
+    if payment.cheque_number or payment.bank:
+        lines.append(_("Cheque no. {number} {bank}", number=payment.cheque_number, bank=payment.bank).strip())
+    if payment.reference:
+        lines.append(_("Reference: {reference}", reference=payment.reference))
+    if payment.kept_until:
+        lines.append(_("To deposit from {day}", day=format_short_date(payment.kept_until)))
+    if payment.deposit_slip:
+        lines.append(_("Deposited with slip {number}", number=payment.deposit_slip))
+
+    if parts := describe_payment_parts(payment, currency_code):
+        lines.append(_("Allocated to {references}", references=", ".join(parts)))
+    if payment.credit:
+        lines.append(_("Credit: {amount}.", amount=format_money(payment.credit, currency_code)))
+    if payment.credit and payment.is_reserved:
+        lines.append(_("It is reserved for a season.") if payment.reserved_year else _("It is to be refunded."))
+
+    if payment.note:
+        lines.append(payment.note)
+    return [*lines, *describe_payment_reversals(payment, currency_code)]
+
+
+class _LoadedPayments(NamedTuple):
+    rows: tuple[PaymentRow, ...]
+    scale: ScaleDetail  # gives the currency and the dates of the seasons
+    today: date
+
+
 class PaymentsView(QWidget):
     """List the payments, latest first."""
 
@@ -191,6 +203,7 @@ class PaymentsView(QWidget):
         self._context = context
         self._app = context.opened
         self.column_context = DuesColumnContext()
+
         method_filters = [
             (
                 str(method),
@@ -199,6 +212,7 @@ class PaymentsView(QWidget):
             )
             for method in PaymentMethod
         ]
+
         self.list = FilteredListCard(
             build_payment_columns(self.column_context),
             (
@@ -213,9 +227,11 @@ class PaymentsView(QWidget):
             nothing=_("No payment matches this filter"),
             several=True,
         )
+
         self.year = with_accessible_name(ComboField(), _("Year of the payments"), width=184)
         self._rows: Sequence[PaymentRow] = ()
-        self._years: dict[date, MembershipPeriod] = {}  # the association's year of each payment date
+        self._years: dict[date, MembershipPeriod] = {}  # the season of each payment date
+
         self.inspector = PaymentInspector()
         self.live = LiveQuery(self, context, self._load, self._show)
         self._build()
@@ -228,6 +244,7 @@ class PaymentsView(QWidget):
         empty_button = make_entry_button()
         empty.set_actions([empty_button])
         restrict(Permission.MONEY, self.entry_button, empty_button, *self.inspector.edit_buttons)
+
         self.header = PageHeader(_("Payments"), export=self.export_requested.emit)
         self.header.add_filters(self.year)
         self.header.add_actions(button(_("Print"), icon="printer", on=self.print_requested.emit))
@@ -246,9 +263,11 @@ class PaymentsView(QWidget):
         )
         self.year.activated.connect(lambda _index: self._show_rows())
         self.list.shown_changed.connect(self._update_totals)
+
         self.inspector.cancel_requested.connect(self.cancel_current)
         self.inspector.edit_requested.connect(self.edit_current)
         table.edit_requested.connect(lambda _row: self.edit_current())
+
         dues = self._app.dues
         self.inspector.refund_requested.connect(lambda: self._act_on_current(build_refund_form, dues.refund_credit))
         self.inspector.gift_requested.connect(lambda: self._act_on_current(build_gift_form, dues.give_credit))
@@ -261,20 +280,22 @@ class PaymentsView(QWidget):
         self.inspector.member_requested.connect(lambda party_id: self._context.go_to(MemberRoute(party_id)))
         self.inspector.use_credit_requested.connect(self._use_credit)
 
-    def _load(self, app: Application) -> tuple[tuple[PaymentRow, ...], ScaleDetail, date]:
-        return app.dues.payments(), app.dues.scale_detail(), self._context.today()
+    def _load(self, app: Application) -> _LoadedPayments:
+        return _LoadedPayments(app.dues.payments(), app.dues.scale_detail(), self._context.today())
 
-    def _show(self, loaded: tuple[tuple[PaymentRow, ...], ScaleDetail, date]) -> None:
+    def _show(self, loaded: _LoadedPayments) -> None:
         rows, scale, today = loaded
         self.column_context.currency = scale.currency
         self.column_context.today = today
         self._rows = rows
+
         self._years = {day: scale.get_membership_year(day) for day in {payment.paid_on for payment in rows}}
         years = sorted({(year.year, year.label) for year in self._years.values()}, reverse=True)
         choices = ((year, _("Paid in {year}", year=text)) for year, text in years)
         self.year.set_options([(0, _("All years")), *choices])
         self.year.set_value(self.year.value() or 0)
         self.year.setVisible(len(years) > 1)
+
         self._show_rows()
         self._split.set_empty(not rows)
         self.header.set_actions_shown(bool(rows))
@@ -388,8 +409,12 @@ class PaymentsView(QWidget):
 
     def offer_cancellation(self, payment_id: int, *, has_bounced: bool = False) -> None:
         """Select a payment and open the form that cancels it, or the one for a payment returned unpaid."""
-        if self.list.table.select_id(payment_id):
-            (self.bounce_current if has_bounced else self.cancel_current)()
+        if not self.list.table.select_id(payment_id):
+            return
+        if has_bounced:
+            self.bounce_current()
+        else:
+            self.cancel_current()
 
     @needs(Permission.MONEY)
     def _use_credit(self, party_id: int) -> None:
@@ -415,6 +440,7 @@ class PaymentsView(QWidget):
         payment = rows[0]
         is_single = len(rows) == 1
         party_id = payment.party_id if is_single else None
+
         if any(row.is_received for row in rows):
             menu.addAction(_("Send the payment receipt"), self.write_receipts)
         if is_single and payment.cancelled_on is None and self.inspector.cancel.isEnabled():
@@ -428,17 +454,15 @@ class PaymentsView(QWidget):
 
     def _update_totals(self) -> None:
         rows = self.list.table.selected_rows()
-        if len(rows) < 2:
+        if len(rows) > 1:
+            count_text = ngettext("{count} payment selected", "{count} payments selected", len(rows))
+        else:
             rows = self.list.model.shown_rows()
-            total = self.list.get_total_if_filtered()
-            if total:
+            count_text = ngettext("{count} payment", "{count} payments", len(rows))
+            if total := self.list.get_total_if_filtered():
                 count_text = ngettext(
                     "{count} payment of {total}", "{count} payments of {total}", len(rows), total=total
                 )
-            else:
-                count_text = ngettext("{count} payment", "{count} payments", len(rows))
-        else:
-            count_text = ngettext("{count} payment selected", "{count} payments selected", len(rows))
         self.list.footer.set_texts(count_text, self._format_received_total(rows))
 
     def _format_received_total(self, rows: Sequence[PaymentRow]) -> str:

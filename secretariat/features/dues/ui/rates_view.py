@@ -55,8 +55,9 @@ class RatesView(QWidget):
         super().__init__(parent)
         self._context = context
         self._seasons: dict[int, SeasonDraft] = {}
-        self._year = 0
+        self._year = 0  # the starting year of the season shown
         self._is_just_saved = False
+
         self.header = PageHeader(_("Rates"))
         self.title = self.header.title
         self.season_choice = with_accessible_name(ComboField(), _("Season"), min_width=290)
@@ -65,23 +66,27 @@ class RatesView(QWidget):
             _("New season…"), icon="plus", on=lambda: open_new_season_dialog(self, context), needs=Permission.MONEY
         )
         self.past_season = button(_("Add a past season…"), on=self._add_past_season, needs=Permission.MONEY)
+
         self.prices = SeasonPricesForm(context)
         self.editor = self.prices.rates
         self.save_button = button(_("Save"), "primary", icon="check", on=self.save, needs=Permission.MONEY)
         self.revert = button(_("Discard the draft"), "quiet", on=self._show_saved_prices)
         self.unsaved = label(_("Not saved"), "small", tone="warn")
         restrict(Permission.MONEY, self.prices)
+
         card = CardPanel(margins=(20, 16, 20, 16), spacing=12)
         card.setMaximumWidth(_CARD_WIDTH)
         card.add(self.prices, self.prices.strip)
         card.add(row(self.unsaved, self.revert, None, self.save_button))
         body = Panel("window", margins=(16, 12, 16, 12))
         body.add(row((card, 100), None), None)
+
         self.header.add_filters(self.season_choice)
         self.header.add_actions(self.past_season)
         self.header.add_main_action(self.new_season)
         self.setLayout(column(self.header, (ScrollColumn(body), 1), spacing=0))
         self.setFocusProxy(self.prices)
+
         self._show_unsaved()
         self.prices.changed.connect(self._show_unsaved)
         self.prices.finished.connect(self.save)
@@ -99,6 +104,7 @@ class RatesView(QWidget):
         is_just_opened = bool(self._seasons) and seasons[-1].period.year not in self._seasons
         self._is_just_saved = False
         self._seasons = {season.period.year: season for season in seasons}
+
         self.season_choice.set_options([(year, _name_season(season)) for year, season in self._seasons.items()])
         set_shown(self.season_choice, len(seasons) > 1)
         set_shown(self.new_season, seasons[-1].has_begun)
@@ -114,6 +120,7 @@ class RatesView(QWidget):
         self.title.setText(_("Rates {year}", year=season.period.label))
         self.season_choice.set_value(self._year)
         self.prices.set_season(season)
+
         header = (self.season_choice, self.past_season, self.new_season)
         stops = (*header, *self.prices.list_tab_stops(), self.revert, self.save_button)
         for before, after in pairwise(stops):
@@ -154,7 +161,7 @@ class RatesView(QWidget):
         self.editor.add_rate()
 
     def on_escape(self) -> None:
-        """Keep the input: only « Annuler » discards it."""
+        """Keep the input: only the button that discards the draft clears it."""
 
     def focus_areas(self) -> list[QWidget]:
         """Return the widgets that F6 cycles through."""
@@ -201,13 +208,16 @@ class NewSeasonDialog(ModalDialog):
             ends_on=format_date(period.ends_on),
         )
         title = _name_season(season) if season.is_over else _("New season {year}", year=period.label)
+
         super().__init__(parent, title, dates, size=QSize(680, 620))
         self._context = context
         self.accepted.connect(lambda: context.go_to(CampaignYearRoute(period.year)))
+
         self.prices = SeasonPricesForm(context)
         self.editor = self.prices.rates
         self.prices.set_season(season)
         self.prices.finished.connect(self.submit)
+
         rates = Panel("surface", margins=(0, 0, 8, 0))
         rates.add(label(_("Keep or change the rates"), "strong"), self.prices, None)
         note = ResultStrip("info", *_describe_opening(season))
@@ -271,7 +281,7 @@ def open_activities_dialog(parent: QWidget, context: UiContext, year: int) -> No
 
 
 class ActivityPricesDialog(ModalDialog):
-    """Edit a year's activities, for an association whose rates are in a scale."""
+    """Edit a season's activities, for an association whose rates are in a scale."""
 
     help_page = "activites"
 
@@ -283,8 +293,10 @@ class ActivityPricesDialog(ModalDialog):
         self.editor = ActivitiesEditor(get_currency(season.currency))
         self.editor.set_activities(season.activities)
         self.editor.finished.connect(self.submit)
+
         self.strip = ResultStrip("bad")
         self.strip.set_result("bad", "")
+
         rows = Panel("surface", margins=(0, 0, 8, 0))
         rows.add(self.editor, None)
         fill_layout(self.body, (ScrollColumn(rows), 1), self.strip)
@@ -322,6 +334,7 @@ class NewRateDialog(ModalDialog, FormFrame):
         super().__init__(parent, _("Add a rate"), size=QSize(520, 300))
         self._context = context
         self._scale_id = scale_id
+
         self.attach_form(FormWidget(), lambda values: Rate(**values), self._add)
         self.form.add_text("name", _("Name of the rate"), missing=_("Give this rate a name."))
         amount = MoneyEdit(currency=get_currency(currency))
@@ -329,6 +342,7 @@ class NewRateDialog(ModalDialog, FormFrame):
         if context.member_kind.has_persons:
             payer = ComboField([(False, _("per person")), (True, _("per household"))])
             self.form.add("is_per_household", _("Per person or per household"), payer, 6)
+
         fill_layout(self.body, self.form, self.problems, None)
         self.add_form_buttons(_("Add"), on=self.submit, is_default=True)
         self.enable_draft(context.drafts, "new-rate", self.form)
