@@ -99,6 +99,8 @@ def generate_headcounts(random: Random, count: int, total: int) -> list[int]:
     weights = [random.lognormvariate(0.0, 1.7) for _ in range(count)]
     scale = total / sum(weights)
     sizes = [min(int(weight * scale) + 1, max(2, total // 9)) for weight in weights]
+
+    # Spread what rounding and the cap left over, starting with the largest companies.
     difference = total - sum(sizes)
     order = sorted(range(count), key=lambda index: -sizes[index])
     position = 0

@@ -32,6 +32,8 @@ def draw_portrait(name: str, age: int, *, has_long_hair: bool) -> Image.Image:
     draw = ImageDraw.Draw(image)
     skin, shadow = random.choice(_SKINS_AND_SHADOWS)
     hair = random.choice(_GREY_HAIRS if age >= _GREY_HAIR_AGE else _HAIRS)
+
+    # Each shape covers those before it: the back of the hair, the body, the head, then the fringe.
     if has_long_hair:
         draw.rounded_rectangle((112, 110, 448, random.choice((500, 560, 640))), 160, hair)
     else:
@@ -40,10 +42,12 @@ def draw_portrait(name: str, age: int, *, has_long_hair: bool) -> Image.Image:
     draw.rounded_rectangle((226, 420, 334, 590), 52, shadow)  # neck
     draw.rounded_rectangle((128, 306, 432, 372), 30, shadow)  # ears
     draw.ellipse((150, 160, 410, 494), skin)
+
     parting = random.choice((225, 250, 310, 335))
     draw.pieslice((142, 124, 418, 330), 195, 345, hair)
     draw.ellipse((146, 160, parting + 20, 256), hair)
     draw.ellipse((parting - 20, 160, 414, 256), hair)
+
     _draw_face(draw, hair, shadow)
     if age >= _GLASSES_AGE and random.random() < 0.4:
         _draw_glasses(draw, random.choice(_CLOTHES))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import calendar
 from collections import Counter
 from collections.abc import Iterator
 from datetime import date, time, timedelta
@@ -12,6 +13,7 @@ from secretariat.demo.association_profiles import DemoProfile
 from secretariat.features.events.rules.events import EventKind
 from secretariat.features.events.rules.repetition import WEEK, NthWeekday
 
+# The first and last (month, day) of the year on which events are held.
 _OPENS = (1, 5)
 _CLOSES = (12, 21)
 
@@ -67,19 +69,31 @@ SERIES = (
 
 
 def schedule_events(profile: DemoProfile, year: int, count: int) -> list[tuple[date, DemoEventSeries]]:
-    """Return ``count`` sorted (date, series) pairs over the year, shared proportionally among the series."""
+    """Return ``count`` sorted (date, series) pairs over a calendar year, shared proportionally among the series."""
+    # Interleave the turns of all series, so that cutting the list short takes the same share from each.
     turns = sorted(
         ((turn + 0.5) / series.times, index) for index, series in enumerate(SERIES) for turn in range(series.times)
     )
+    times_by_index = Counter(index for _position, index in turns[:count])
+
+    # Spread each series evenly over its monthly dates, from a month that depends on the series.
     entries: list[tuple[date, DemoEventSeries]] = []
-    for index, times in Counter(index for _turn, index in turns[:count]).items():
-        days = list(iter_monthly_dates(profile, SERIES[index].rank, year))
-        entries += ((days[(turn * len(days) // times + index + 3) % len(days)], SERIES[index]) for turn in range(times))
-    return sorted(entries, key=lambda entry: (entry[0], entry[1].starts))
+    for index, times in times_by_index.items():
+        series = SERIES[index]
+        days = list(iter_monthly_dates(profile, series.rank, year))
+        for turn in range(times):
+            day = days[(turn * len(days) // times + index + 3) % len(days)]
+            entries.append((day, series))
+    return sorted(entries, key=_get_start)
+
+
+def _get_start(entry: tuple[date, DemoEventSeries]) -> tuple[date, time]:
+    day, series = entry
+    return day, series.starts
 
 
 def iter_monthly_dates(profile: DemoProfile, rank: NthWeekday, year: int) -> Iterator[date]:
-    """Yield the date given by ``rank`` (the nth weekday) in each month, except the summer break.
+    """Yield the date given by ``rank`` (the nth weekday) in each month of a calendar year, except the summer break.
 
     A date on a holiday moves to another week.
     """
@@ -101,7 +115,7 @@ def is_year_end_break(day: date) -> bool:
 
 def find_next_thursday(day: date) -> date:
     """Return the first Thursday on or after the date."""
-    return day + timedelta(days=(3 - day.weekday()) % 7)
+    return day + timedelta(days=(calendar.THURSDAY - day.weekday()) % 7)
 
 
 def compute_next_assembly_date(today: date) -> date:
@@ -110,12 +124,12 @@ def compute_next_assembly_date(today: date) -> date:
 
 
 def compute_report_year(today: date) -> int:
-    """Return the year reported on at the next assembly, which is also the year of the last assembly."""
+    """Return the calendar year reported on at the next assembly, which is also the year of the last assembly."""
     return compute_next_assembly_date(today).year - 1
 
 
 def compute_past_assembly_date(profile: DemoProfile, today: date, year: int) -> date:
-    """Return the date of a year's assembly.
+    """Return the date of the assembly held in a calendar year.
 
     It is in June, or in the next assembly's month if later, so that assemblies are about a year apart.
     """

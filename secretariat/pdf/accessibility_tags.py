@@ -6,7 +6,7 @@ numbers, so the tree is built once as a template.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from itertools import accumulate, count
 from typing import NamedTuple
 
@@ -28,6 +28,8 @@ HEADING = "TH"
 CELL = "TD"
 UP = ""
 """In a mark's ``begins``, closes the element that was just opened."""
+KEEP_ALL = -1
+"""As a mark's ``keep``, leaves all elements open."""
 _ATTRIBUTES = {LIST: "/A<</O/List/ListNumbering/Decimal>>", HEADING: "/A<</O/Table/Scope/Column>>"}
 # Private-use characters from here on stand for the leading digits of object numbers, which vary by letter.
 _HUNDREDS = 0xE000
@@ -55,7 +57,7 @@ class _Mark(NamedTuple):
 
 
 class StructureMark(_Mark):
-    """Open nested elements inside the first ``keep`` of those already open; −1 keeps them all.
+    """Open nested elements inside the first ``keep`` of those already open, or inside all for ``KEEP_ALL``.
 
     Marks compare by identity, so that pages are fast to compare.
     """
@@ -77,6 +79,16 @@ class StructureMark(_Mark):
         return StructureMark(self.keep, tuple(begins))
 
 
+class RowMarks(NamedTuple):
+    """Hold the marks of a table row's first cell, which opens the row, and of its following cells."""
+
+    first: StructureMark
+    following: StructureMark
+
+    def for_column(self, index: int) -> StructureMark:
+        return self.following if index else self.first
+
+
 PARAGRAPH = StructureMark(0, (P,))
 # Labelled list items: the first, the following ones, the body beside the label, and a paragraph below it.
 FIRST_ITEM = StructureMark(0, (LIST, ITEM, LABEL))
@@ -86,9 +98,9 @@ ITEM_PARAGRAPH = StructureMark(3, (P,))
 # Items without labels.
 FIRST_CHOICE = StructureMark(0, (PLAIN_LIST, ITEM, BODY))
 NEXT_CHOICE = StructureMark(1, (ITEM, BODY))
-# (first cell of a row, following cells), for the header row that opens the table and for data rows.
-HEADINGS = StructureMark(0, (TABLE, ROW, HEADING)), StructureMark(2, (HEADING,))
-CELLS = StructureMark(1, (ROW, CELL)), StructureMark(2, (CELL,))
+# The header row, which opens the table, and the data rows.
+HEADINGS = RowMarks(StructureMark(0, (TABLE, ROW, HEADING)), StructureMark(2, (HEADING,)))
+CELLS = RowMarks(StructureMark(1, (ROW, CELL)), StructureMark(2, (CELL,)))
 TITLE = StructureMark(0, (H1,))
 CHAPTER = StructureMark(0, (H2,))
 PART = StructureMark(0, (H3,))
@@ -122,18 +134,29 @@ class PageShape(NamedTuple):
     marks: tuple[StructureMark | StructureMarks | None, ...]
 
 
+class _MarkedContent(NamedTuple):
+    """Locate a marked-content sequence by the index of its page and its id (MCID) on that page."""
+
+    page: int
+    mcid: int
+
+
 class _StructureElement:
-    """Hold an element under construction. Its marked content is referenced as (page, MCID)."""
+    """Hold an element under construction."""
 
     __slots__ = ("inside", "kids", "kind", "number")
 
     def __init__(self, kind: str | FigureTag | LinkTag, inside: _StructureElement | None = None) -> None:
         self.kind = kind
         self.inside = inside
-        self.kids: list[_StructureElement | tuple[int, int]] = []
+        self.kids: list[_StructureElement | _MarkedContent] = []
         self.number = 0
         if inside is not None:
             inside.kids.append(self)
+
+    def iter_pages(self) -> Iterator[int]:
+        """Yield the page of each marked content that this element holds directly."""
+        return (kid.page for kid in self.kids if isinstance(kid, _MarkedContent))
 
 
 class SectionTemplate:
@@ -145,15 +168,19 @@ class SectionTemplate:
     def __init__(self, pages: Sequence[PageShape]) -> None:
         self.own_stream_count = sum(page.streams.count(0) for page in pages)
         elements, parents = _build_tree(pages)
+
+        # The objects are numbered in this order: own streams, pages, their parent arrays, elements, link annotations.
         self.hundreds = (self.own_stream_count + 2 * len(pages) + 2 * len(elements)) // 100 + 1
         self._pages = range(self.own_stream_count, self.own_stream_count + len(pages))
         for number, element in enumerate(elements, start=self.own_stream_count + 2 * len(pages)):
             element.number = number
         self.page_count = len(pages)
+
         links = [element for element in elements if isinstance(element.kind, LinkTag)]
         # Each link has an annotation object, numbered after the elements.
         self.links = dict(zip(count(elements[-1].number + 1), [link.number for link in links]))
-        self._annotations = {element: click for click, element in self.links.items()}
+        self._annotations = {element: annotation for annotation, element in self.links.items()}
+
         self.objects = [
             *self._serialize_pages(pages, links),
             *(f"[{' '.join([_ref(element.number) for element in page_parents])}]" for page_parents in parents),
@@ -161,16 +188,16 @@ class SectionTemplate:
             *(_serialize_link_annotation(link.kind, self._annotations[link.number]) for link in links),
         ]
         self.root = elements[0].number
-        self._packets: dict[int, list[tuple[int, list[int], str]]] = {}
+        self._streams_by_length: dict[int, list[tuple[int, list[int], str]]] = {}
 
     def get_object_streams(self, length: int) -> list[tuple[int, list[int], str]]:
         """Group the objects into object streams, for object numbers with ``length`` leading digits.
 
         Each stream is (first number, offsets of the objects and of the end, text for ``fill_object_numbers``).
         """
-        streams = self._packets.get(length)
+        streams = self._streams_by_length.get(length)
         if streams is None:
-            streams = self._packets[length] = []
+            streams = self._streams_by_length[length] = []
             for start in range(0, len(self.objects), MAX_OBJECTS_PER_STREAM):
                 texts = self.objects[start : start + MAX_OBJECTS_PER_STREAM]
                 offsets = list(accumulate((_compute_filled_length(text, length) + 1 for text in texts), initial=0))
@@ -178,18 +205,18 @@ class SectionTemplate:
         return streams
 
     def _serialize_pages(self, pages: Sequence[PageShape], links: Sequence[_StructureElement]) -> list[str]:
+        annotation_refs = [""] * len(pages)
+        for annotation, link in zip(self.links, links, strict=True):
+            annotation_refs[next(link.iter_pages())] += f"{_ref(annotation)} "
+
         texts = []
-        clicks = [""] * len(pages)
-        for click, link in zip(self.links, links, strict=True):
-            page = next(kid[0] for kid in link.kids if not isinstance(kid, _StructureElement))
-            clicks[page] += f"{_ref(click)} "
-        own = iter(range(self.own_stream_count))
-        for number, shape, annotation_refs in zip(self._pages, pages, clicks, strict=True):
-            contents = " ".join([f"{stream} 0 R" if stream else _ref(next(own)) for stream in shape.streams])
+        own_streams = iter(range(self.own_stream_count))
+        for number, shape, refs in zip(self._pages, pages, annotation_refs, strict=True):
+            contents = " ".join([f"{stream} 0 R" if stream else _ref(next(own_streams)) for stream in shape.streams])
+            annotations = f"/Annots[{refs}]" if refs else ""
             texts.append(
-                f"<</Type/Page/Parent {PAGES} 0 R/Resources {RESOURCES} 0 "
-                f"R/Tabs/S/StructParents {format_template_number(number)}"
-                f"/Contents[{contents}]{f'/Annots[{annotation_refs}]' if annotation_refs else ''}>>"
+                f"<</Type/Page/Parent {PAGES} 0 R/Resources {RESOURCES} 0 R"
+                f"/Tabs/S/StructParents {format_template_number(number)}/Contents[{contents}]{annotations}>>"
             )
         return texts
 
@@ -203,17 +230,19 @@ class SectionTemplate:
             type_entries = f"/S/Figure/Alt{format_pdf_string(kind.alternative)}/A<</O/Layout/BBox[{box}]>>"
         else:
             type_entries = f"/S/{kind}{_ATTRIBUTES.get(kind, '')}"
-        page = next((kid[0] for kid in element.kids if not isinstance(kid, _StructureElement)), None)
+
+        page = next(element.iter_pages(), None)
         kids = []
         for kid in element.kids:
             if isinstance(kid, _StructureElement):
                 kids.append(_ref(kid.number))
-            elif kid[0] == page:
-                kids.append(str(kid[1]))
+            elif kid.page == page:
+                kids.append(str(kid.mcid))
             else:
-                kids.append(f"<</Type/MCR/Pg {_ref(self._pages[kid[0]])}/MCID {kid[1]}>>")
+                kids.append(f"<</Type/MCR/Pg {_ref(self._pages[kid.page])}/MCID {kid.mcid}>>")
         if element.number in self._annotations:
             kids.append(f"<</Type/OBJR/Obj {_ref(self._annotations[element.number])}>>")
+
         parent_ref = _ref(element.inside.number) if element.inside else f"{DOCUMENT} 0 R"
         page_entry = "" if page is None else f"/Pg {_ref(self._pages[page])}"
         children = kids[0] if len(kids) == 1 else f"[{' '.join(kids)}]"
@@ -230,7 +259,7 @@ RESOURCES = 5
 class PdfSection(NamedTuple):
     """Hold one letter's pages: their template, their own streams and the numbers of their shared streams."""
 
-    stamp: SectionTemplate
+    template: SectionTemplate
     own_streams: Sequence[bytes]
     shared_numbers: frozenset[int]
     front_pages: list[int]
@@ -280,29 +309,31 @@ def _build_tree(pages: Sequence[PageShape]) -> tuple[list[_StructureElement], li
     root = _StructureElement("Sect")
     elements = [root]
     parents = []
-    stack = [root]
+    stack = [root]  # the open elements
+
+    def open_element(kind: str | FigureTag | LinkTag) -> None:
+        stack.append(_StructureElement(kind, stack[-1]))
+        elements.append(stack[-1])
+
     for page, shape in enumerate(pages):
         page_parents: list[_StructureElement] = []
         for mark in flatten_marks(shape.marks):
             if mark is None:
-                if len(stack) == 1:
-                    stack.append(_StructureElement(P, root))
-                    elements.append(stack[-1])
-                stack[-1].kids.append((page, len(page_parents)))
+                if len(stack) == 1:  # content outside any element starts a paragraph
+                    open_element(P)
+                stack[-1].kids.append(_MarkedContent(page, len(page_parents)))
                 page_parents.append(stack[-1])
-                continue
-            if mark is CONTINUE_PARAGRAPH:
+            elif mark is CONTINUE_PARAGRAPH:
                 if stack[-1].kind != P or not page_parents:
                     del stack[1:]
-                continue
-            if mark.keep >= 0:
-                del stack[mark.keep + 1 :]
-            for kind in mark.begins:
-                if kind == UP:
-                    stack.pop()
-                    continue
-                stack.append(_StructureElement(kind, stack[-1]))
-                elements.append(stack[-1])
+            else:
+                if mark.keep != KEEP_ALL:
+                    del stack[mark.keep + 1 :]
+                for kind in mark.begins:
+                    if kind == UP:
+                        stack.pop()
+                    else:
+                        open_element(kind)
         parents.append(page_parents)
     return elements, parents
 

@@ -88,6 +88,7 @@ def build_xmp_packet(info: PDFInfo, created_at: TimeStamp, embedded_files: Seque
         f"{year:04d}-{month:02d}-{day:02d}T{hour:02d}:{minute:02d}:"
         f"{second:02d}{created_at.dhh:+03d}:{created_at.dmm:02d}"
     )
+
     texts = {
         "title": info.title,
         "author": info.author,
@@ -96,9 +97,9 @@ def build_xmp_packet(info: PDFInfo, created_at: TimeStamp, embedded_files: Seque
         "producer": info.producer,
     }
     escaped = {name: escape(text, quote=False) for name, text in texts.items()}
-    return _PACKET.format(
-        **escaped, date=date, archive=_build_pdfa_section(any(file.name == _FACTUR_X for file in embedded_files))
-    ).encode()
+
+    archive = _build_pdfa_section(is_invoice=any(file.name == _FACTUR_X for file in embedded_files))
+    return _PACKET.format(**escaped, date=date, archive=archive).encode()
 
 
 def _build_pdfa_section(is_invoice: bool) -> str:

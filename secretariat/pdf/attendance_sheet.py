@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
+from typing import NamedTuple
 
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
@@ -36,6 +37,8 @@ _SIGNATURE_X = 130.0
 _NAME_WIDTH = _VOTES_X - _NAME_X - 3.0
 _RULE_THICKNESS = 0.15
 _MAX_REMARK_LINES = 40
+_HEADER_HEIGHT = 7.5
+_NUMBER_X = MARGIN + 1.2
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -97,6 +100,8 @@ def write_attendance_sheet(
 
     The header repeats and rows are never split. If the signature columns do not fit, they are spread over several
     sheets, four on each.
+
+    Raises ``PdfWriteError``.
     """
     per_sheet = MAX_SIGNING_COLUMNS if len(sheet.signing) <= MAX_SIGNING_COLUMNS else _COLUMNS_PER_SPLIT_SHEET
     parts = [sheet.signing[index : index + per_sheet] for index in range(0, len(sheet.signing) or 1, per_sheet)]
@@ -109,6 +114,7 @@ def _write(pdf: PdfWriter, sheet: AttendanceSheetContent, progress: Progress | N
     rows = [_build_row(row, lefts) for row in sheet.rows]
     spare = _build_row(AttendanceSheetRow(number="", name=""), lefts)
     leader = [_build_row(AttendanceSheetRow(number="", name=sheet.leader), lefts)] if sheet.leader else []
+
     ending = _build_totals(sheet.totals)
     if sheet.certification:
         ending += [gap(3.0), *paragraph(sheet.certification, keeps_with_next=True)]
@@ -127,10 +133,12 @@ def _write(pdf: PdfWriter, sheet: AttendanceSheetContent, progress: Progress | N
     # Add as many blank rows for unexpected attendees as fit without an extra page.
     least = min(sheet.spare_line_count, 1)
     pages = len(paginate_document(pdf, build_blocks(least)))
-    counts = range(sheet.spare_line_count, least, -1)
-    count = next(
-        (candidate for candidate in counts if len(paginate_document(pdf, build_blocks(candidate))) == pages), least
-    )
+    count = least
+    for candidate in range(sheet.spare_line_count, least, -1):
+        if len(paginate_document(pdf, build_blocks(candidate))) == pages:
+            count = candidate
+            break
+
     return write_block_pages(
         pdf, sheet.letterhead, sheet.running_title or sheet.title, build_blocks(count), progress=progress
     )
@@ -138,7 +146,9 @@ def _write(pdf: PdfWriter, sheet: AttendanceSheetContent, progress: Progress | N
 
 def _compute_signature_lefts(count: int) -> tuple[float, ...]:
     """Return the x of each signature column: one beside the votes, or ``count`` that replace the votes too."""
-    return tuple(_VOTES_X + (RIGHT - _VOTES_X) * index / count for index in range(count)) if count else (_SIGNATURE_X,)
+    if not count:
+        return (_SIGNATURE_X,)
+    return tuple(_VOTES_X + (RIGHT - _VOTES_X) * index / count for index in range(count))
 
 
 def _build_header(headings: tuple[str, str, str] | None, signing: tuple[str, ...] = ()) -> Strip:
@@ -147,61 +157,80 @@ def _build_header(headings: tuple[str, str, str] | None, signing: tuple[str, ...
         _("Votes held"),
         _("Signature, or represented by"),
     )
+    titles = [(_NUMBER_X, _("No.")), (_NAME_X, name)]
+    if not signing:
+        titles += [(_VOTES_X, votes), (_SIGNATURE_X + 2.0, signature)]
     texts = [
-        PlacedText(x, 5.0, ((Face.SEMIBOLD, title),), 8.5, HEADINGS[x > MARGIN + 1.2])
-        for x, title in (
-            (MARGIN + 1.2, _("No.")),
-            (_NAME_X, name),
-            *(() if signing else ((_VOTES_X, votes), (_SIGNATURE_X + 2.0, signature))),
-        )
+        PlacedText(x, 5.0, ((Face.SEMIBOLD, title),), 8.5, HEADINGS.for_column(column))
+        for column, (x, title) in enumerate(titles)
     ]
+
     for left, title in zip(_compute_signature_lefts(len(signing)), signing, strict=False):
         lines = title.split("\n")[:2]
+        baselines = (5.0,) if len(lines) == 1 else (3.3, 6.2)
         for rank, line in enumerate(lines):
-            baseline = 5.0 if len(lines) == 1 else (3.3, 6.2)[rank]
-            mark = ITEM_PARAGRAPH if rank else HEADINGS[1]
+            mark = ITEM_PARAGRAPH if rank else HEADINGS.following
             fitted = fit_lines(line, Face.SEMIBOLD, 7.5, 5.0, (RIGHT - _VOTES_X) / len(signing) - 1.5, 1)
-            texts.append(PlacedText(left + 1.0, baseline, fitted.lines[0], fitted.size, mark))
-    background = PlacedBox(MARGIN, 0.0, TEXT_WIDTH, 7.5, fill=PANEL)
-    return Strip(
-        7.5,
-        tuple(texts),
-        boxes=(background, PlacedBox(MARGIN, 7.5 - _RULE_THICKNESS, TEXT_WIDTH, _RULE_THICKNESS, fill=BORDER)),
-    )
+            texts.append(PlacedText(left + 1.0, baselines[rank], fitted.lines[0], fitted.size, mark))
+
+    background = PlacedBox(MARGIN, 0.0, TEXT_WIDTH, _HEADER_HEIGHT, fill=PANEL)
+    rule = PlacedBox(MARGIN, _HEADER_HEIGHT - _RULE_THICKNESS, TEXT_WIDTH, _RULE_THICKNESS, fill=BORDER)
+    return Strip(_HEADER_HEIGHT, tuple(texts), boxes=(background, rule))
+
+
+class _NameLine(NamedTuple):
+    """Hold a line of the name column, with its size in points and its height in mm."""
+
+    line: TextLine
+    size: float
+    pitch: float
+
+
+def _fit_name_lines(row: AttendanceSheetRow) -> list[_NameLine]:
+    remarks = [text for text in (row.proxies, row.hours) if text]
+    max_lines = 1 if remarks else 2
+
+    name = fit_lines(row.name, Face.SEMIBOLD, 9.5, 6.0, _NAME_WIDTH, max_lines)
+    lines = [_NameLine(line, name.size, 4.2) for line in name.lines]
+    if row.detail:
+        detail = fit_lines(row.detail, Face.REGULAR, 8.0, 5.0, _NAME_WIDTH, max_lines)
+        lines += [_NameLine(line, detail.size, 3.5) for line in detail.lines]
+    for remark in remarks:
+        fitted = fit_lines(remark, Face.REGULAR, 7.5, 5.0, _NAME_WIDTH, _MAX_REMARK_LINES)
+        lines += [_NameLine(line, fitted.size, 3.3) for line in fitted.lines]
+    return lines
 
 
 def _build_row(row: AttendanceSheetRow, lefts: Sequence[float]) -> Strip:
-    remarks = [text for text in (row.proxies, row.hours) if text]
-    max_lines = 1 if remarks else 2
-    name = fit_lines(row.name, Face.SEMIBOLD, 9.5, 6.0, _NAME_WIDTH, max_lines)
-    detail = fit_lines(row.detail, Face.REGULAR, 8.0, 5.0, _NAME_WIDTH, max_lines) if row.detail else None
-    placed: list[tuple[TextLine, float, float]] = [(line, name.size, 4.2) for line in name.lines]
-    if detail:
-        placed += [(line, detail.size, 3.5) for line in detail.lines]
-    for remark in remarks:
-        fitted = fit_lines(remark, Face.REGULAR, 7.5, 5.0, _NAME_WIDTH, _MAX_REMARK_LINES)
-        placed += [(line, fitted.size, 3.3) for line in fitted.lines]
-    used = sum(pitch for _line, _size, pitch in placed)
     # A member who holds many proxies gets a taller row.
+    name_lines = _fit_name_lines(row)
+    used = sum(name_line.pitch for name_line in name_lines)
     height = max(ROW_HEIGHT, used + 3.0)
-    top = (height - used) / 2
     middle = height / 2 + 1.1
+
     number = fit_line(row.number, Face.REGULAR, (9.0, 8.0, 7.0, 6.0), _NAME_X - MARGIN - 2.5)
-    texts = [PlacedText(MARGIN + 1.2, middle, number.lines[0], number.size, CELLS[0])]
-    for rank, (line, size, pitch) in enumerate(placed):
-        mark = ITEM_PARAGRAPH if rank else CELLS[1]
+    texts = [PlacedText(_NUMBER_X, middle, number.lines[0], number.size, CELLS.first)]
+
+    top = (height - used) / 2
+    for rank, (line, size, pitch) in enumerate(name_lines):
+        mark = ITEM_PARAGRAPH if rank else CELLS.following
         texts.append(PlacedText(_NAME_X, top + pitch / 2 + size * 0.12, line, size, mark))
         top += pitch
-    votes = measure_text(row.votes, Face.REGULAR, 9.0) / MM
-    texts.append(PlacedText(_VOTES_X + 8.0 - votes, middle, ((Face.REGULAR, row.votes),), 9.0, CELLS[1]))
+
+    votes_width = measure_text(row.votes, Face.REGULAR, 9.0) / MM
+    texts.append(PlacedText(_VOTES_X + 8.0 - votes_width, middle, ((Face.REGULAR, row.votes),), 9.0, CELLS.following))
+
     # Tag a cell for every column, even for the empty ones to sign in.
-    empty = 1 if lefts[0] == _SIGNATURE_X else len(lefts) - 1
-    texts += [PlacedText(_SIGNATURE_X, middle, (), 9.0, CELLS[1])] * empty
-    # Three lines at most: four would touch the rules above and below.
-    note = fit_lines(row.note, Face.REGULAR, 8.5, 6.0, RIGHT - _SIGNATURE_X - 3.0, 3)
-    for rank, line in enumerate(note.lines if row.note else ()):
-        baseline = middle + (rank - (len(note.lines) - 1) / 2) * 4.0
-        texts.append(PlacedText(_SIGNATURE_X + 2.0, baseline, line, note.size))
+    empty_count = 1 if lefts[0] == _SIGNATURE_X else len(lefts) - 1
+    texts += [PlacedText(_SIGNATURE_X, middle, (), 9.0, CELLS.following)] * empty_count
+
+    if row.note:
+        # Three lines at most: four would touch the rules above and below.
+        note = fit_lines(row.note, Face.REGULAR, 8.5, 6.0, RIGHT - _SIGNATURE_X - 3.0, 3)
+        for rank, line in enumerate(note.lines):
+            baseline = middle + (rank - (len(note.lines) - 1) / 2) * 4.0
+            texts.append(PlacedText(_SIGNATURE_X + 2.0, baseline, line, note.size))
+
     boxes = (
         PlacedBox(MARGIN, height - _RULE_THICKNESS, TEXT_WIDTH, _RULE_THICKNESS, fill=HAIRLINE),
         *(PlacedBox(left, 0.0, _RULE_THICKNESS, height, fill=HAIRLINE) for left in lefts),
@@ -230,12 +259,14 @@ def _build_connection_log(connections: Sequence[tuple[str, str, str]]) -> list[B
     """Lay out the connection log, which replaces the signatures of remote participants (AG-32)."""
     if not connections:
         return []
+
     columns = (
         PdfColumn(title=_("Took part remotely"), width=100.0),
         PdfColumn(title=_("Connected at"), width=35.0),
         PdfColumn(title=_("Disconnected at"), width=35.0),
     )
     shape = PdfTableLayout(columns, size=9.0, pitch=4.4)
+
     title_text = _("Extract of the log of connections")
     title = [gap(5.0), *paragraph(title_text, face=Face.BOLD, keeps_with_next=True, mark=CHAPTER)]
     rows = tuple(strip for cells in connections for strip in shape.build_row(cells))
@@ -247,6 +278,7 @@ def _build_totals(totals: Sequence[tuple[str, str]]) -> list[Strip]:
     """Lay out one total per line, with a rule to write on where the value is empty."""
     if not totals:
         return []
+
     strips = [gap(4.0)]
     for rank, (label, value) in enumerate(totals):
         texts = [PlacedText(MARGIN, 4.0, ((Face.REGULAR, label),), 9.5, NEXT_ITEM if rank else FIRST_ITEM)]

@@ -70,6 +70,7 @@ class Strip(NamedTuple):
             canvas.draw_rect(box.x, top + box.y, box.wide, box.high, fill=box.fill, stroke=box.stroke)
         if self.draws is not None:
             self.draws(canvas, top)
+
         for text in self.texts:
             if text.mark is not None:
                 canvas.tag(text.mark)
@@ -77,6 +78,7 @@ class Strip(NamedTuple):
                 canvas.draw_link(text.x, top + text.baseline, text.line, text.link, size=text.size)
             else:
                 canvas.draw_spans(text.x, top + text.baseline, text.line, size=text.size)
+
         for picture in self.pictures:
             name, x, y, wide, high, alternative = picture
             canvas.draw_image(name, x, top + y, wide, high, alternative=alternative)
@@ -125,15 +127,14 @@ def paragraph(
     lines = break_markup(text, size, wide) if is_markup else break_lines(text, size, wide, face)
     # The baseline leaves equal space above capitals and below descenders.
     baseline = pitch / 2 + size * 0.12
+
     last = len(lines) - 1
-    return [
-        Strip(
-            pitch,
-            (PlacedText(x, baseline, line, size, None if rank else mark),),
-            keeps_with_next=keeps_with_next if rank == last else rank in (0, last - 1),
-        )
-        for rank, line in enumerate(lines)
-    ]
+    strips = []
+    for rank, line in enumerate(lines):
+        is_kept = keeps_with_next if rank == last else rank in (0, last - 1)
+        placed = PlacedText(x, baseline, line, size, None if rank else mark)
+        strips.append(Strip(pitch, (placed,), keeps_with_next=is_kept))
+    return strips
 
 
 def keep_last_lines_with_next(blocks: Sequence[Block], count: int = 4) -> list[Block]:
@@ -163,16 +164,18 @@ def paginate(blocks: Sequence[Block], *, first_top: float, next_top: float, bott
             if strip.is_gap and not page and len(pages) > 1:
                 strip_index += 1
                 continue
+
             needed = _measure_kept_together(blocks, block_index, strip_index)
             previous = page[-1] if page else None
             continues = previous is not None and previous.block == block_index and previous.end == strip_index
             header = block.header.height if block.header and not continues else 0.0
-            if needed + header > bottom - next_top:
+            if needed + header > bottom - next_top:  # too tall to stay together even on a new page
                 needed = strip.height
             if top + header + needed > bottom + 1e-6 and page:
                 pages.append([])
                 top = next_top
                 continue
+
             if previous is not None and continues:
                 page[-1] = previous._replace(end=strip_index + 1)
             else:
@@ -196,7 +199,7 @@ def _measure_kept_together(blocks: Sequence[Block], block_index: int, strip_inde
             elif not (is_kept and strips[strip_index].is_gap):
                 return total
             strip_index += 1
-        block_index = block_index + 1
+        block_index += 1
         strip_index = 0
         if block_index < len(blocks) and (header := blocks[block_index].header):
             total += header.height

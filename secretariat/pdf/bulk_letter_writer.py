@@ -6,7 +6,7 @@ import io
 from collections.abc import Callable, Hashable, Iterable, Sequence, Sized
 from dataclasses import replace
 from functools import partial
-from typing import TypeVar
+from typing import NamedTuple, TypeVar
 
 from secretariat.core.progress import Progress
 from secretariat.pdf.accessibility_tags import PARAGRAPH
@@ -122,9 +122,11 @@ def write_series(
     """
     total = len(readers) if isinstance(readers, Sized) else 0
     counts: list[int] = []
+
     with create_pdf(target, title=title, author=author, invariant=invariant, held=build_factur_x_file(factur_x)) as pdf:
         write = make_writer(pdf)
         for reader in readers:
+            # In a long series, the later letters get simpler tags.
             if len(counts) == MAX_FULLY_TAGGED:
                 pdf.is_brief = True
                 write = make_writer(pdf)
@@ -138,6 +140,13 @@ def write_series(
         if not counts:
             raise NothingToPrintError
     return tuple(counts)
+
+
+class _LetterLayout(NamedTuple):
+    """Hold a letter's pages, and the scale of the gaps with which they were laid out."""
+
+    gap_scale: float
+    pages: list[list[BlockSlice]]
 
 
 class _CachedBlock:
@@ -167,9 +176,10 @@ class LetterPageWriter:
     def __init__(self, pdf: PdfWriter, head: Letterhead) -> None:
         self._pdf = pdf
         self._head = head
-        self._pieces: dict[tuple[Callable[..., Block], tuple[Hashable, ...]], _CachedBlock] = {}
-        self._parts: dict[tuple[Callable[..., None], tuple[Hashable, ...]], SharedDrawing] = {}
-        self._layouts: dict[Hashable, tuple[float, list[list[BlockSlice]]]] = {}
+        self._cached_blocks: dict[tuple[Callable[..., Block], tuple[Hashable, ...]], _CachedBlock] = {}
+        self._shared_drawings: dict[tuple[Callable[..., None], tuple[Hashable, ...]], SharedDrawing] = {}
+        self._layouts: dict[Hashable, _LetterLayout] = {}
+
         canvas = pdf.new_canvas()
         self._reference_baseline = draw_letterhead(pdf, canvas, head)
         draw_fold_marks(canvas)
@@ -181,6 +191,7 @@ class LetterPageWriter:
         has_coupon = any(isinstance(part, ReplyCoupon) for part in letter.parts)
         gap_scale, pages = self._paginate(pieces, has_coupon=has_coupon)
         count = len(pages) + following
+
         for number, runs in enumerate(pages, start=1):
             canvas = self._pdf.new_canvas()
             if number == 1:
@@ -190,9 +201,12 @@ class LetterPageWriter:
                 self._draw(canvas, pieces[0], runs[0], gap_scale)
                 draw_reference_lines(canvas, letter.reference_lines, self._reference_baseline)
                 draw_address(canvas, letter.address_lines)
+                remaining_runs = runs[1:]
             else:
                 canvas.draw_shared(self._get_shared_drawing(draw_running_head, letter.subject))
-            for run in runs[number == 1 :]:
+                remaining_runs = runs
+
+            for run in remaining_runs:
                 self._draw(canvas, pieces[run.block], run, gap_scale)
             canvas.draw_shared(self.footer(number, count))
 
@@ -214,7 +228,9 @@ class LetterPageWriter:
             if isinstance(part, LetterImage):
                 blocks.append(self._get_cached_block(build_image_block, part, self._pdf))
             else:
-                blocks.append(self._get_cached_block(build_part_block, part, accent, not rank, rank == len(body) - 1))
+                is_first = rank == 0
+                is_last = rank == len(body) - 1
+                blocks.append(self._get_cached_block(build_part_block, part, accent, is_first, is_last))
         blocks.append(self._get_cached_block(build_signature_block, letter.signatories, self._pdf))
         blocks.extend(
             self._get_cached_block(build_coupon_block, part) for part in letter.parts if isinstance(part, ReplyCoupon)
@@ -222,33 +238,30 @@ class LetterPageWriter:
         return blocks
 
     def _get_cached_block(self, make: Callable[..., Block], *arguments: Hashable) -> _CachedBlock:
-        cached = self._pieces.get((make, arguments))
+        cached = self._cached_blocks.get((make, arguments))
         if cached is not None:
             cached.is_common = True
             return cached
-        if len(self._pieces) >= _MAX_CACHED_BLOCKS:
-            self._pieces = {key: piece for key, piece in self._pieces.items() if piece.is_common}
-        cached = self._pieces[make, arguments] = _CachedBlock(make(*arguments))
+        if len(self._cached_blocks) >= _MAX_CACHED_BLOCKS:
+            self._cached_blocks = {key: piece for key, piece in self._cached_blocks.items() if piece.is_common}
+        cached = self._cached_blocks[make, arguments] = _CachedBlock(make(*arguments))
         return cached
 
-    def _paginate(self, pieces: Sequence[_CachedBlock], *, has_coupon: bool) -> tuple[float, list[list[BlockSlice]]]:
-        """Return (gap scale, pages), tightening the gaps if that avoids a page with only the signature."""
+    def _paginate(self, pieces: Sequence[_CachedBlock], *, has_coupon: bool) -> _LetterLayout:
+        """Return the layout of a letter, which all letters whose blocks have the same shapes share."""
         key = tuple([piece.shape for piece in pieces])
         layout = self._layouts.get(key)
-        if layout is None:
-            tries = []
-            for gap_scale in _GAP_SCALES:
-                blocks = [piece.with_gap_scale(gap_scale) for piece in pieces]
-                tries.append((gap_scale, paginate(blocks, first_top=_FIRST_TOP, next_top=_NEXT_TOP, bottom=_BOTTOM)))
-                if len(tries[-1][1]) == 1:
-                    break
-            layout = min(tries, key=lambda attempt: len(attempt[1]))
-            if has_coupon:
-                # Put the tear-off coupon at the bottom of the last page.
-                run = layout[1][-1][-1]
-                strips = pieces[-1].with_gap_scale(layout[0]).strips[run.start : run.end]
-                layout[1][-1][-1] = run._replace(top=_BOTTOM - sum(strip.height for strip in strips))
-            self._layouts[key] = layout
+        if layout is not None:
+            return layout
+
+        layout = _find_shortest_layout(pieces)
+        if has_coupon:
+            # Put the tear-off coupon at the bottom of the last page.
+            last_page = layout.pages[-1]
+            run = last_page[-1]
+            strips = pieces[-1].with_gap_scale(layout.gap_scale).strips[run.start : run.end]
+            last_page[-1] = run._replace(top=_BOTTOM - sum(strip.height for strip in strips))
+        self._layouts[key] = layout
         return layout
 
     def _draw(self, canvas: PdfCanvas, piece: _CachedBlock, run: BlockSlice, gap_scale: float) -> None:
@@ -256,6 +269,7 @@ class LetterPageWriter:
         if not piece.is_common:
             _draw_run(canvas, block, run, run.top)
             return
+
         key = (gap_scale, run.start, run.end)
         part = piece.drawn.get(key)
         if part is None:
@@ -266,12 +280,24 @@ class LetterPageWriter:
 
     def _get_shared_drawing(self, draw: Callable[..., None], *arguments: Hashable) -> SharedDrawing:
         """Return the drawing that ``draw`` makes with these arguments, creating it once."""
-        drawing = self._parts.get((draw, arguments))
+        drawing = self._shared_drawings.get((draw, arguments))
         if drawing is None:
             canvas = self._pdf.new_canvas()
             draw(canvas, self._head, *arguments)
-            drawing = self._parts[draw, arguments] = self._pdf.share(canvas)
+            drawing = self._shared_drawings[draw, arguments] = self._pdf.share(canvas)
         return drawing
+
+
+def _find_shortest_layout(pieces: Sequence[_CachedBlock]) -> _LetterLayout:
+    """Paginate, tightening the gaps only if that saves a page, such as one with only the signature."""
+    layouts = []
+    for gap_scale in _GAP_SCALES:
+        blocks = [piece.with_gap_scale(gap_scale) for piece in pieces]
+        pages = paginate(blocks, first_top=_FIRST_TOP, next_top=_NEXT_TOP, bottom=_BOTTOM)
+        layouts.append(_LetterLayout(gap_scale, pages))
+        if len(pages) == 1:
+            break
+    return min(layouts, key=lambda layout: len(layout.pages))
 
 
 def _draw_date(canvas: PdfCanvas, _head: Letterhead, text: str) -> None:

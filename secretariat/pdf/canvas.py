@@ -8,6 +8,7 @@ from urllib.parse import quote
 
 from secretariat.pdf.accessibility_tags import (
     CONTINUE_PARAGRAPH,
+    KEEP_ALL,
     TITLE,
     UP,
     LinkTag,
@@ -26,6 +27,7 @@ HEADER_ARTIFACT = "/Artifact<</Type/Pagination/Subtype/Header>>BDC"
 FOOTER_ARTIFACT = "/Artifact<</Type/Pagination/Subtype/Footer>>BDC"
 ARTIFACT = "/Artifact BMC"
 _CONTENT = "read"
+_PAINT_OPERATORS = {(True, True): "B", (True, False): "f", (False, True): "S"}  # by (is filled, is stroked)
 
 # How far the control points of a quarter circle lie along its tangents.
 _BEZIER_CIRCLE = 0.5523
@@ -46,17 +48,17 @@ class PdfCanvas:
     """
 
     __slots__ = (
-        "_aside",
-        "_count",
+        "_artifact_kind",
+        "_content_count",
+        "_content_indexes",
         "_encoder",
-        "_end",
         "_fill",
         "_is_brief",
-        "_is_plain",
+        "_is_merging",
+        "_line_end",
         "_marks",
         "_open",
         "_ops",
-        "_places",
         "_streams",
         "_under",
         "height",
@@ -67,35 +69,39 @@ class PdfCanvas:
         self._encoder = encoder
         self._is_brief = is_brief
         # In brief mode paragraphs are merged into one element, so each needs a trailing space.
-        self._end = " " if is_brief else ""
-        self._is_plain = False
+        self._line_end = " " if is_brief else ""
+        self._is_merging = False  # in brief mode, the content drawn next joins the merged paragraph
         self.width = width
         self.height = height
+
         self._ops: list[str] = []
         self._fill = ""
         # The open marked-content sequence: content, an artifact, or "" for none.
         self._open = ""
-        self._aside = ""
-        self._count = 0
-        self._places: list[int] = []
+        self._artifact_kind = ""  # set within an ``artifact`` block
+        self._content_count = 0
+        self._content_indexes: list[int] = []  # of the operators that open marked content
         self._marks: list[StructureMark | StructureMarks | None] = []
         self._streams: list[str | list[PlacedDrawing]] = []
         self._under: list[PlacedDrawing] = []
 
     def tag(self, mark: StructureMark) -> None:
         """Start the structure elements to which the content drawn next belongs."""
-        if not self._aside:
-            if self._is_brief and mark is not TITLE and isinstance(mark.begins[-1], str):
-                if self._is_plain:
-                    return
-                self._is_plain = True
-                mark = CONTINUE_PARAGRAPH
-            else:
-                self._is_plain = False
-            if self._open:
-                self._ops.append("EMC")
-                self._open = ""
-            self._marks.append(mark)
+        if self._artifact_kind:
+            return
+
+        if self._is_brief and mark is not TITLE and isinstance(mark.begins[-1], str):
+            if self._is_merging:
+                return
+            self._is_merging = True
+            mark = CONTINUE_PARAGRAPH
+        else:
+            self._is_merging = False
+
+        if self._open:
+            self._ops.append("EMC")
+            self._open = ""
+        self._marks.append(mark)
 
     @contextmanager
     def artifact(self, kind: str) -> Iterator[None]:
@@ -103,12 +109,12 @@ class PdfCanvas:
 
         ``kind`` is ``HEADER_ARTIFACT``, ``FOOTER_ARTIFACT`` or ``ARTIFACT``.
         """
-        outer = self._aside
-        self._aside = self._aside or kind
+        outer = self._artifact_kind
+        self._artifact_kind = self._artifact_kind or kind
         self._close()
         yield
         self._close()
-        self._aside = outer
+        self._artifact_kind = outer
 
     def _close(self) -> None:
         if self._open:
@@ -117,18 +123,18 @@ class PdfCanvas:
 
     def _begin_content(self) -> None:
         """Open a marked-content sequence, or an artifact inside an ``artifact`` block."""
-        if self._aside:
+        if self._artifact_kind:
             self._begin_artifact()
             return
         self._close()
-        self._places.append(len(self._ops))
-        self._ops.append(f"/P<</MCID {self._count}>>BDC")
+        self._content_indexes.append(len(self._ops))
+        self._ops.append(f"/P<</MCID {self._content_count}>>BDC")
         self._marks.append(None)
-        self._count += 1
+        self._content_count += 1
         self._open = _CONTENT
 
     def _begin_artifact(self) -> None:
-        kind = self._aside or ARTIFACT
+        kind = self._artifact_kind or ARTIFACT
         if self._open != kind:
             self._close()
             self._ops.append(kind)
@@ -137,7 +143,8 @@ class PdfCanvas:
     def finish(self) -> tuple[list[str | list[PlacedDrawing]], tuple[StructureMark | StructureMarks | None, ...]]:
         """Return the page's content streams, own and shared, and its structure marks."""
         self._flush()
-        return [self._under, *self._streams] if self._under else self._streams, tuple(self._marks)
+        streams = [self._under, *self._streams] if self._under else self._streams
+        return streams, tuple(self._marks)
 
     def _flush(self) -> None:
         self._close()
@@ -148,7 +155,7 @@ class PdfCanvas:
     def to_shared_drawing(self) -> SharedDrawing:
         """Return the content as a drawing that several pages can reuse."""
         self._close()
-        return SharedDrawing(self._ops, self._places, tuple(flatten_marks(self._marks)))
+        return SharedDrawing(self._ops, self._content_indexes, tuple(flatten_marks(self._marks)))
 
     def add_operators(self, operators: str, *, is_read: bool = False) -> None:
         """Append raw PDF operators, as tagged content if ``is_read``. They must restore the colours."""
@@ -189,18 +196,21 @@ class PdfCanvas:
         """Draw one line of (face, text) spans. ``scale`` condenses it; ``spacing`` is letter spacing in pt."""
         if self._open != _CONTENT:
             self._begin_content()
+
         left = x * MM
         if align != "left":
             wide = sum(measure_text(text, face, size) + len(text) * spacing for face, text in line) * scale
             left -= wide if align == "right" else wide / 2
+
         if len(line) == 1:
             ((face, text),) = line
-            show = self._encoder.encode_text(text + self._end, face, size)
+            show = self._encoder.encode_text(text + self._line_end, face, size)
         else:
-            if self._end and line:
+            if self._line_end and line:
                 face, text = line[-1]
-                line = (*line[:-1], (face, text + self._end))
+                line = (*line[:-1], (face, text + self._line_end))
             show = " ".join([self._encoder.encode_text(text, face, size) for face, text in line])
+
         ops = f"BT 1 0 0 1 {left:.2f} {(self.height - y) * MM:.2f} Tm "
         if fill != self._fill:
             self._fill = fill
@@ -218,8 +228,9 @@ class PdfCanvas:
     ) -> None:
         """Draw a straight line. ``weight`` is in points and ``dash`` holds PDF dash operands."""
         self._begin_artifact()
+        dashing = f"{dash} d " if dash else ""
         self._ops.append(
-            f"q {format_pdf_colour(stroke)} RG {weight:g} w {dash + ' d ' if dash else ''}"
+            f"q {format_pdf_colour(stroke)} RG {weight:g} w {dashing}"
             f"{x1 * MM:.2f} {(self.height - y1) * MM:.2f} m {x2 * MM:.2f} {(self.height - y2) * MM:.2f} l S Q"
         )
 
@@ -241,10 +252,14 @@ class PdfCanvas:
         right = (x + wide) * MM
         top = (self.height - y) * MM
         bottom = (self.height - y - high) * MM
-        paint = {(True, True): "B", (True, False): "f", (False, True): "S"}[bool(fill), bool(stroke)]
-        style = (f"{format_pdf_colour(fill)} rg " if fill else "") + (
-            f"{format_pdf_colour(stroke)} RG {weight:g} w " if stroke else ""
-        )
+
+        paint = _PAINT_OPERATORS[bool(fill), bool(stroke)]
+        style = ""
+        if fill:
+            style += f"{format_pdf_colour(fill)} rg "
+        if stroke:
+            style += f"{format_pdf_colour(stroke)} RG {weight:g} w "
+
         if radius:
             path = build_rounded_rect_path(left, bottom, right, top, radius * MM)
         else:
@@ -263,20 +278,21 @@ class PdfCanvas:
         left = x * MM
         bottom = (self.height - y) * MM - size * 0.25
         right = left + sum(measure_text(text, face, size) for face, text in line)
-        self.tag(StructureMark(-1, (LinkTag(address, (left, bottom, right, bottom + size * 1.2)),)))
+        self.tag(StructureMark(KEEP_ALL, (LinkTag(address, (left, bottom, right, bottom + size * 1.2)),)))
         self.draw_spans(x, y, line, size=size)
-        self.tag(StructureMark(-1, (UP,)))
+        self.tag(StructureMark(KEEP_ALL, (UP,)))
         self.draw_rule(x, y + 0.6, right / MM, y + 0.6, stroke=INK, weight=0.4)
 
     def draw_shared(self, part: SharedDrawing, *, dx: float = 0.0, dy: float = 0.0, is_under: bool = False) -> None:
         """Draw a shared drawing moved right and down in mm; with ``is_under``, beneath the page's own content."""
-        placed = part.place_at(self._count, dx * MM, -dy * MM)
-        self._count += part.count
+        placed = part.place_at(self._content_count, dx * MM, -dy * MM)
+        self._content_count += part.count
         self._marks.append(placed.marks)
         if is_under:
             self._close()
             self._under.append(placed)
             return
+
         if self._ops:
             self._flush()
         if self._streams and isinstance(self._streams[-1], list):
@@ -308,11 +324,11 @@ class PlacedDrawing:
 class SharedDrawing:
     """Hold a drawing that several pages reuse, as a separate stream built once per position."""
 
-    __slots__ = ("_marks", "_ops", "_placed", "_places", "count")
+    __slots__ = ("_content_indexes", "_marks", "_ops", "_placed", "count")
 
     def __init__(self, ops: list[str], content_indexes: list[int], marks: tuple[StructureMark | None, ...]) -> None:
         self._ops = ops
-        self._places = content_indexes
+        self._content_indexes = content_indexes
         self._marks = marks
         self.count = len(content_indexes)
         self._placed: dict[tuple[int, float, float], PlacedDrawing] = {}
@@ -322,7 +338,7 @@ class SharedDrawing:
         drawing = self._placed.get((first, dx, dy))
         if drawing is None:
             ops = self._ops.copy()
-            for number, index in enumerate(self._places, start=first):
+            for number, index in enumerate(self._content_indexes, start=first):
                 ops[index] = f"/P<</MCID {number}>>BDC"
             moved = f" 1 0 0 1 {dx:.2f} {dy:.2f} cm" if dx or dy else ""
             marks = StructureMarks(

@@ -31,7 +31,7 @@ class _ParticipationSpacing(NamedTuple):
 
     title: float
     cards: float
-    least: float
+    min_card_height: float
     name: float
     first_line: float
     card_pitch: float
@@ -42,8 +42,32 @@ class _ParticipationSpacing(NamedTuple):
     pitch: float
 
 
-_USUAL = _ParticipationSpacing(24.0, 30.0, 31.0, 8.2, 16.2, 4.75, 6.0, 5.6, 6.4, 9.6, 4.8)
-_TIGHT = _ParticipationSpacing(20.5, 23.5, 0.0, 6.2, 11.8, 3.9, 4.6, 0.4, 5.0, 8.6, 3.9)
+_USUAL = _ParticipationSpacing(
+    title=24.0,
+    cards=30.0,
+    min_card_height=31.0,
+    name=8.2,
+    first_line=16.2,
+    card_pitch=4.75,
+    link=6.0,
+    gap=5.6,
+    heading=6.4,
+    size=9.6,
+    pitch=4.8,
+)
+_TIGHT = _ParticipationSpacing(
+    title=20.5,
+    cards=23.5,
+    min_card_height=0.0,
+    name=6.2,
+    first_line=11.8,
+    card_pitch=3.9,
+    link=4.6,
+    gap=0.4,
+    heading=5.0,
+    size=8.6,
+    pitch=3.9,
+)
 
 
 class ReplyChoice(Enum):
@@ -93,6 +117,14 @@ class ReplyPageContent:
     return_text: str = ""
 
 
+class _CardLine(NamedTuple):
+    """Hold a line of a card: either a ``template`` for the member's access code, or a ``measured`` common line."""
+
+    template: str = ""
+    measured: TextLine = ()
+    starts_paragraph: bool = True
+
+
 class _DrawStep(NamedTuple):
     """Hold either a shared drawing or a line to draw for each member."""
 
@@ -117,18 +149,24 @@ class ParticipationPages:
         self._title = title
         self._steps_of: dict[bool, tuple[_DrawStep, ...]] = {}
         self._link = break_lines(participation.video_link, _LINK_SIZE, TEXT_WIDTH) if participation.video_link else ()
-        for self._spacing in (_USUAL, _TIGHT, _USUAL):
-            self._cards_bottom = self._spacing.cards + self._card_height
-            if self._link:
-                self._cards_bottom += len(self._link) * _LINK_PITCH + self._spacing.link - 3.4
-            self._candidacy = self._paginate_candidacy()
-            self.page_count = len(self._candidacy)
-            self.fits = (
-                self.page_count == 1 and self._cards_bottom + sum_strip_heights(self._candidacy[0]) <= max_bottom
-            )
+
+        # If even the tight spacing does not fit, return to the usual one.
+        for spacing in (_USUAL, _TIGHT, _USUAL):
+            self._lay_out(spacing, max_bottom)
             if self.fits:
                 break
         self._following = [self._build_candidacy_page(rank) for rank in range(1, self.page_count)]
+
+    def _lay_out(self, spacing: _ParticipationSpacing, max_bottom: float) -> None:
+        self._spacing = spacing
+        self._cards_bottom = spacing.cards + self._card_height
+        if self._link:
+            self._cards_bottom += len(self._link) * _LINK_PITCH + spacing.link - 3.4
+
+        self._candidacy = self._paginate_candidacy()
+        self.page_count = len(self._candidacy)
+        bottom = self._cards_bottom + sum_strip_heights(self._candidacy[0])
+        self.fits = self.page_count == 1 and bottom <= max_bottom
 
     def draw_first(self, canvas: PdfCanvas, access_code: str) -> None:
         """Draw the participation cards and as much of the call for candidates as fits on the page."""
@@ -164,28 +202,24 @@ class ParticipationPages:
     def _text_width(self) -> float:
         return self._card_width - 7.0
 
-    def _lay_out_card_lines(self, has_code: bool) -> list[list[tuple[str, TextLine, bool]]]:
-        """Return each card's lines as (template, measured line, starts a paragraph).
-
-        A line with the access code has only a template; any other has only a measured line.
-        """
+    def _lay_out_card_lines(self, has_code: bool) -> list[list[_CardLine]]:
+        """Return each card's lines; those about the access code only for a member who has one."""
         cards = []
         for option in self._content.ways:
-            lines: list[tuple[str, TextLine, bool]] = []
+            lines = []
             for text in option.lines:
-                if _ACCESS_CODE in text:
-                    if has_code:
-                        lines.append((text, (), True))
-                    continue
-                measured = enumerate(break_lines(text, 8.5, self._text_width))
-                lines += [("", line, not rank) for rank, line in measured]
+                if _ACCESS_CODE not in text:
+                    measured = enumerate(break_lines(text, 8.5, self._text_width))
+                    lines += [_CardLine(measured=line, starts_paragraph=rank == 0) for rank, line in measured]
+                elif has_code:
+                    lines.append(_CardLine(template=text))
             cards.append(lines)
         return cards
 
     @property
     def _card_height(self) -> float:
         most = max((len(lines) for lines in self._lay_out_card_lines(True)), default=0)
-        return max(self._spacing.least, self._spacing.first_line + 0.55 + most * self._spacing.card_pitch)
+        return max(self._spacing.min_card_height, self._spacing.first_line + 0.55 + most * self._spacing.card_pitch)
 
     def _paginate_candidacy(self) -> list[list[Strip]]:
         """Return the strips on advance voting and candidacies, page by page. The first page may have none."""
@@ -196,20 +230,24 @@ class ParticipationPages:
             (content.advance_title, content.advance_text),
             (content.candidacy_title, content.candidacy_text),
         ):
-            if texts:
-                strips.append(gap(min(2.4, spacing.gap * 2) if strips else spacing.gap))
-                strips += paragraph(
-                    title,
-                    size=spacing.size + 1.4,
-                    pitch=spacing.heading,
-                    face=Face.BOLD,
-                    keeps_with_next=True,
-                    mark=CHAPTER,
-                )
-            for rank, text in enumerate([" ".join(texts)] if spacing is _TIGHT and texts else texts):
+            if not texts:
+                continue
+            strips.append(gap(min(2.4, spacing.gap * 2) if strips else spacing.gap))
+            strips += paragraph(
+                title,
+                size=spacing.size + 1.4,
+                pitch=spacing.heading,
+                face=Face.BOLD,
+                keeps_with_next=True,
+                mark=CHAPTER,
+            )
+
+            paragraphs = [" ".join(texts)] if spacing is _TIGHT else texts
+            for rank, text in enumerate(paragraphs):
                 if rank:
                     strips.append(gap(1.4))
                 strips += paragraph(text, size=spacing.size, pitch=spacing.pitch)
+
         if not strips:
             return [[]]
         block = Block(tuple(strips))
@@ -225,52 +263,64 @@ class ParticipationPages:
     def _build_steps(self, has_code: bool) -> tuple[_DrawStep, ...]:
         """Return the upper section in reading order: shared drawings, with the personal code lines between them."""
         canvas = self._pdf.new_canvas()
-        content = self._content
+        self._draw_heading(canvas)
+
         spacing = self._spacing
+        steps: list[_DrawStep] = []
+        cards = zip(self._content.ways, self._lay_out_card_lines(has_code), strict=True)
+        for rank, (option, lines) in enumerate(cards):
+            left = MARGIN + rank * (self._card_width + CARD_GAP)
+            self._draw_card_frame(canvas, option, left)
+            for row, line in enumerate(lines):
+                baseline = spacing.cards + spacing.first_line + row * spacing.card_pitch
+                if line.template:
+                    steps.append(_DrawStep(part=self._pdf.share(canvas)))
+                    steps.append(_DrawStep(x=left + 4.0, baseline=baseline, text=line.template))
+                    canvas = self._pdf.new_canvas()
+                else:
+                    if line.starts_paragraph:
+                        canvas.tag(PARAGRAPH)
+                    canvas.draw_spans(left + 4.0, baseline, line.measured, size=8.5)
+
+        self._begin_link(canvas)
+        for rank, link_line in enumerate(self._link):
+            canvas.draw_spans(MARGIN, self._link_baseline(rank), link_line, size=_LINK_SIZE)
+        _draw_strips(canvas, self._candidacy[0], self._cards_bottom)
+        return (*steps, _DrawStep(part=self._pdf.share(canvas)))
+
+    def _draw_heading(self, canvas: PdfCanvas) -> None:
+        baseline = self._spacing.title
         if self._head.is_demonstration:
             draw_demonstration_tag(canvas, x=RIGHT, y=11.0, size=8.5, align="right")
         canvas.tag(CHAPTER)
-        canvas.draw_text(MARGIN, spacing.title, _("How to take part"), face=Face.BOLD, size=14.0)
-        label = fit_line(content.meeting_label, Face.REGULAR, (9.5, 9.0, 8.0), 105.0)
+        canvas.draw_text(MARGIN, baseline, _("How to take part"), face=Face.BOLD, size=14.0)
+
+        label = fit_line(self._content.meeting_label, Face.REGULAR, (9.5, 9.0, 8.0), 105.0)
         canvas.tag(PARAGRAPH)
-        canvas.draw_spans(RIGHT, spacing.title, label.lines[0], size=label.size, scale=label.scale, align="right")
-        steps: list[_DrawStep] = []
-        for rank, (option, lines) in enumerate(zip(content.ways, self._lay_out_card_lines(has_code), strict=True)):
-            left = MARGIN + rank * (self._card_width + CARD_GAP)
-            canvas.draw_rect(left, spacing.cards, self._card_width, self._card_height, radius=2.0, stroke=BORDER)
-            _SYMBOLS[option.mode](canvas, left + 4.4, spacing.cards + spacing.name - 4.0, self._head.accent)
-            title = fit_line(option.title, Face.BOLD, (11.0, 10.0, 9.0), self._card_width - 15)
-            canvas.tag(PART)
-            canvas.draw_spans(
-                left + 12.0, spacing.cards + spacing.name, title.lines[0], size=title.size, scale=title.scale
-            )
-            for row, (text, line, begins) in enumerate(lines):
-                baseline = spacing.cards + spacing.first_line + row * spacing.card_pitch
-                if text:
-                    steps.append(_DrawStep(part=self._pdf.share(canvas)))
-                    steps.append(_DrawStep(x=left + 4.0, baseline=baseline, text=text))
-                    canvas = self._pdf.new_canvas()
-                else:
-                    if begins:
-                        canvas.tag(PARAGRAPH)
-                    canvas.draw_spans(left + 4.0, baseline, line, size=8.5)
-        self._begin_link(canvas)
-        for rank, line in enumerate(self._link):
-            canvas.draw_spans(MARGIN, self._link_baseline(rank), line, size=_LINK_SIZE)
-        top = self._cards_bottom
-        for strip in self._candidacy[0]:
-            strip.draw(canvas, top)
-            top += strip.height
-        return (*steps, _DrawStep(part=self._pdf.share(canvas)))
+        canvas.draw_spans(RIGHT, baseline, label.lines[0], size=label.size, scale=label.scale, align="right")
+
+    def _draw_card_frame(self, canvas: PdfCanvas, option: ParticipationOption, left: float) -> None:
+        """Draw a card's border, icon and title."""
+        spacing = self._spacing
+        baseline = spacing.cards + spacing.name
+        canvas.draw_rect(left, spacing.cards, self._card_width, self._card_height, radius=2.0, stroke=BORDER)
+        _SYMBOLS[option.mode](canvas, left + 4.4, baseline - 4.0, self._head.accent)
+
+        title = fit_line(option.title, Face.BOLD, (11.0, 10.0, 9.0), self._card_width - 15)
+        canvas.tag(PART)
+        canvas.draw_spans(left + 12.0, baseline, title.lines[0], size=title.size, scale=title.scale)
 
     def _build_candidacy_page(self, rank: int) -> SharedDrawing:
         canvas = self._pdf.new_canvas()
         draw_running_head(canvas, self._head, self._title)
-        top = _NEXT_TOP
-        for strip in self._candidacy[rank]:
-            strip.draw(canvas, top)
-            top += strip.height
+        _draw_strips(canvas, self._candidacy[rank], _NEXT_TOP)
         return self._pdf.share(canvas)
+
+
+def _draw_strips(canvas: PdfCanvas, strips: list[Strip], top: float) -> None:
+    for strip in strips:
+        strip.draw(canvas, top)
+        top += strip.height
 
 
 _SYMBOLS = {ReplyChoice.ROOM: draw_door_icon, ReplyChoice.REMOTE: draw_video_icon, ReplyChoice.PROXY: draw_pen_icon}

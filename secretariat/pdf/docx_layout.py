@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import io
+import math
 import re
 from collections.abc import Mapping, Sequence
 from itertools import groupby
-from typing import Any
+from typing import Any, NamedTuple
 
 import docx
 from docx.enum.style import WD_STYLE_TYPE
@@ -55,21 +56,32 @@ _LIST_INDENT = 6.0
 _EMBLEM_SIDE = 11.0
 _SIGNATURES_PER_ROW = 3
 _LONG_FOOTER_LINE = 95  # characters
-# Name: (size in pt, is bold, line height in mm, space before in mm)
+_MAX_UNSPLIT_ROWS = 7  # a table up to this long, header included, stays on one page
+
+
+class _Style(NamedTuple):
+    """Hold a paragraph style: its size in points, and its line height and the space before it in mm."""
+
+    size: float
+    pitch: float
+    before: float = 0.0
+    is_bold: bool = False
+
+
 _STYLES = {
-    "Normal": (10.0, False, 5.0, 0.0),
-    "Body Text": (10.0, False, 5.0, 1.8),
-    "Title": (14.0, True, 6.6, 0.0),
-    "Subtitle": (9.5, False, 4.9, 0.0),
-    "Heading 1": (13.0, True, 6.4, 3.4),
-    "Heading 2": (11.5, True, 5.8, 3.4),
-    "Heading 3": (10.5, True, 5.4, 3.4),
-    "List Bullet": (10.0, False, 5.0, 1.8),
-    "List Number": (10.0, False, 5.0, 1.8),
-    "Caption": (8.5, False, 4.4, 1.0),
-    "Table Text": (9.0, False, 4.4, 0.0),
-    "Header": (8.5, False, 4.4, 0.0),
-    "Footer": (7.5, False, 3.6, 0.0),
+    "Normal": _Style(size=10.0, pitch=5.0),
+    "Body Text": _Style(size=10.0, pitch=5.0, before=1.8),
+    "Title": _Style(size=14.0, pitch=6.6, is_bold=True),
+    "Subtitle": _Style(size=9.5, pitch=4.9),
+    "Heading 1": _Style(size=13.0, pitch=6.4, before=3.4, is_bold=True),
+    "Heading 2": _Style(size=11.5, pitch=5.8, before=3.4, is_bold=True),
+    "Heading 3": _Style(size=10.5, pitch=5.4, before=3.4, is_bold=True),
+    "List Bullet": _Style(size=10.0, pitch=5.0, before=1.8),
+    "List Number": _Style(size=10.0, pitch=5.0, before=1.8),
+    "Caption": _Style(size=8.5, pitch=4.4, before=1.0),
+    "Table Text": _Style(size=9.0, pitch=4.4),
+    "Header": _Style(size=8.5, pitch=4.4),
+    "Footer": _Style(size=7.5, pitch=3.6),
 }
 
 
@@ -82,6 +94,7 @@ class DocxLayout:
         self._define_styles()
         self._set_properties(head, title)
         self._bullets = self._define_list(BULLET)
+
         section = self.file.sections[0]
         section.page_width = Mm(PAGE_WIDTH)
         section.page_height = Mm(PAGE_HEIGHT)
@@ -90,6 +103,7 @@ class DocxLayout:
         section.bottom_margin = Mm(22)
         section.header_distance = Mm(13)
         section.footer_distance = Mm(8)
+
         section.different_first_page_header_footer = True
         _add_letterhead(section.first_page_header, head)
         running_head = section.header.paragraphs[0]
@@ -101,9 +115,11 @@ class DocxLayout:
 
     def add_title(self, title: str, lines: Sequence[str]) -> None:
         """Add the title and the lines of details under it."""
-        for style, text in (("Title", title), *(("Subtitle", line) for line in lines)):
-            paragraph = self.file.add_paragraph(style=style)
-            _add_text(paragraph, text)
+        paragraph = self.file.add_paragraph(style="Title")
+        _add_text(paragraph, title)
+        for line in lines:
+            paragraph = self.file.add_paragraph(style="Subtitle")
+            _add_text(paragraph, line)
         paragraph.paragraph_format.space_after = Mm(4.8)
 
     def add_markdown(self, text: str, images: Mapping[str, bytes]) -> None:
@@ -113,27 +129,32 @@ class DocxLayout:
         for part in parse_markdown(text):
             if isinstance(part, MarkdownTable) or part.number is None:
                 self._lists = {}
+
             if isinstance(part, MarkdownTable):
                 self._add_table(part)
-            elif (match := MARGIN_TIME_PATTERN.fullmatch(join_run_texts(part.runs))) and f"\n{match[0]}" in f"\n{text}":
-                hour = match[1]
+            elif margin_time := _find_margin_time(part, text):
+                hour = margin_time
             elif len(part.runs) == 1 and part.runs[0].image in images:
                 self._add_figure(images[part.runs[0].image], part.runs[0].text)
             elif part.runs:
-                paragraph = self._add_paragraph(part)
-                if hour and part.number is None:
-                    paragraph.paragraph_format.first_line_indent = Mm(-14)
-                    paragraph.paragraph_format.tab_stops.add_tab_stop(Mm(0))
-                if hour:
-                    gap = "\t" if part.number is None else " "
-                    _add_text(paragraph, hour + gap, size=8.0).bold = False
+                self._add_line(part, hour)
                 hour = ""
-                _add_runs(paragraph, part.runs)
+
+    def _add_line(self, line: MarkdownLine, hour: str) -> None:
+        paragraph = self._add_paragraph(line)
+        if hour and line.number is None:  # the time hangs in the margin
+            paragraph.paragraph_format.first_line_indent = Mm(-14)
+            paragraph.paragraph_format.tab_stops.add_tab_stop(Mm(0))
+            _add_text(paragraph, f"{hour}\t", size=8.0).bold = False
+        elif hour:
+            _add_text(paragraph, f"{hour} ", size=8.0).bold = False
+        _add_runs(paragraph, line.runs)
 
     def add_columns(self, rows: Sequence[Sequence[str]], widths: Sequence[float]) -> None:
         """Add Markdown texts in columns of the given widths in mm."""
         if not rows:
             return
+
         text_style = self.file.styles["Table Text"].style_id
         for row, texts in zip(_add_grid(self.file, len(rows), widths).rows, rows, strict=True):
             for cell, text in zip(row.cells, texts, strict=False):
@@ -150,9 +171,12 @@ class DocxLayout:
         if not people:
             return
         self.file.paragraphs[-1].paragraph_format.keep_with_next = True
+
+        # A lone signatory goes in the right-hand column.
         count = min(_SIGNATURES_PER_ROW, len(people))
         widths = [100.0, TEXT_WIDTH - 100.0] if count == 1 else [TEXT_WIDTH / count] * count
-        table = _add_grid(self.file, -(-len(people) // count), widths)
+        table = _add_grid(self.file, math.ceil(len(people) / count), widths)
+
         for rank, person in enumerate(people):
             cell = table.cell(rank // count, 1 if count == 1 else rank % count)
             names = cell.paragraphs[0]
@@ -172,17 +196,20 @@ class DocxLayout:
             fonts.attrib.update({qn(f"w:{script}"): _FONT for script in ("ascii", "hAnsi", "cs")})
         for language in styles.element.xpath(".//w:lang"):
             language.set(qn("w:val"), "fr-FR")
+
         styles.add_style("Table Text", WD_STYLE_TYPE.PARAGRAPH, builtin=False).base_style = styles["Normal"]
         link = styles.add_style("Hyperlink", WD_STYLE_TYPE.CHARACTER, builtin=True).font
         link.color.rgb = _to_rgb(INK)
         link.underline = True
-        for name, (size, is_bold, pitch, before) in _STYLES.items():
+
+        for name, (size, pitch, before, is_bold) in _STYLES.items():
             style = styles[name]
             for unwanted in style.element.xpath("w:rPr | w:pPr/*[not(self::w:outlineLvl or self::w:numPr)]"):
                 unwanted.getparent().remove(unwanted)
             style.font.size = Pt(size)
             style.font.bold = is_bold
             style.font.color.rgb = _to_rgb(INK)
+
             layout = style.paragraph_format
             layout.space_before = Mm(before)
             layout.space_after = Mm(0)
@@ -200,6 +227,7 @@ class DocxLayout:
         properties.comments = ""
         properties.language = "fr-FR"
         properties.created = properties.modified = read_system_time()
+
         relations = self.file.part.package.rels
         for key in [key for key, relation in relations.items() if relation.reltype == RELATIONSHIP_TYPE.THUMBNAIL]:
             del relations[key]
@@ -210,14 +238,18 @@ class DocxLayout:
         """Define bullets (``BULLET``) or a numbering from ``start``, and return Word's identifier for it."""
         numbering = self.file.part.numbering_part.element
         identifier = 1 + max(map(int, numbering.xpath("w:abstractNum/@w:abstractNumId")))
-        levels = "".join(
-            f'<w:lvl w:ilvl="{depth}"><w:start w:val="{start or 1}"/>'
-            f'<w:numFmt w:val="{"decimal" if start else "bullet"}"/>'
-            f'<w:lvlText w:val="{f"%{depth + 1}." if start else "•"}"/>'
-            f'<w:pPr><w:ind w:left="{Mm(_LIST_INDENT * (depth + 1)).twips}" w:hanging="{Mm(5.6).twips}"/></w:pPr>'
-            "</w:lvl>"
-            for depth in range(MAX_LIST_DEPTH + 1)
-        )
+
+        levels = ""
+        for depth in range(MAX_LIST_DEPTH + 1):
+            number_format = "bullet" if start == BULLET else "decimal"
+            label = "•" if start == BULLET else f"%{depth + 1}."
+            levels += (
+                f'<w:lvl w:ilvl="{depth}"><w:start w:val="{start or 1}"/>'
+                f'<w:numFmt w:val="{number_format}"/><w:lvlText w:val="{label}"/>'
+                f'<w:pPr><w:ind w:left="{Mm(_LIST_INDENT * (depth + 1)).twips}" w:hanging="{Mm(5.6).twips}"/></w:pPr>'
+                "</w:lvl>"
+            )
+
         definition = _parse(f'<w:abstractNum w:abstractNumId="{identifier}">{levels}</w:abstractNum>')
         numbering.xpath("w:abstractNum")[-1].addnext(definition)
         return int(numbering.add_num(identifier).numId)
@@ -225,6 +257,8 @@ class DocxLayout:
     def _add_paragraph(self, line: MarkdownLine) -> Any:
         if line.heading or line.number is None:
             return self.file.add_paragraph(style=f"Heading {line.heading}" if line.heading else "Body Text")
+
+        # A number that does not follow the previous one starts a new Word list.
         depth = min(line.depth, MAX_LIST_DEPTH)
         identifier, expected = self._lists.get(depth, (0, BULLET))
         if line.number == BULLET:
@@ -232,7 +266,9 @@ class DocxLayout:
         elif line.number != expected:
             identifier = self._define_list(line.number)
         self._lists = {outer: state for outer, state in self._lists.items() if outer < depth}
-        self._lists[depth] = (identifier, line.number and line.number + 1)
+        next_number = BULLET if line.number == BULLET else line.number + 1
+        self._lists[depth] = (identifier, next_number)
+
         paragraph = self.file.add_paragraph(style="List Number" if line.number else "List Bullet")
         numbering = paragraph._p.get_or_add_pPr().get_or_add_numPr()
         numbering.get_or_add_ilvl().val = depth
@@ -254,23 +290,37 @@ class DocxLayout:
         _set_spacer(self.file.add_paragraph(), 2.4).paragraph_format.keep_with_next = True
         table = _add_grid(self.file, len(source.rows), [TEXT_WIDTH * part / sum(weights) for part in weights], 1.2)
         text_style = self.file.styles["Table Text"].style_id
+        is_short = len(source.rows) <= _MAX_UNSPLIT_ROWS
+
         for rank, (row, cells) in enumerate(zip(table.rows, source.rows, strict=True)):
-            if not rank:
+            is_header = rank == 0
+            is_last = rank == len(source.rows) - 1
+            if is_header:
                 row._tr.get_or_add_trPr().append(_parse("<w:tblHeader/>"))
+
+            rule_colour = BORDER if is_header else HAIRLINE
+            border = f'<w:bottom w:val="single" w:sz="4" w:color="{rule_colour[1:]}"/>'
             for cell, runs, is_right in zip(row.cells, cells, source.right, strict=True):
-                border = f'<w:bottom w:val="single" w:sz="4" w:color="{(HAIRLINE if rank else BORDER)[1:]}"/>'
                 cell._tc.get_or_add_tcPr().append(_parse(f"<w:tcBorders>{border}</w:tcBorders>"))
                 paragraph = cell.paragraphs[0]
                 paragraph._p.style = text_style
                 paragraph.alignment = WD_ALIGN_PARAGRAPH.RIGHT if is_right else None
-                if not rank or rank < len(source.rows) - 1 < 7:  # a short table stays on one page
+                if is_header or (is_short and not is_last):
                     paragraph.paragraph_format.keep_with_next = True
-                if rank:
-                    _add_runs(paragraph, runs)
-                else:
+
+                if is_header:
                     _shade(cell, PANEL)
                     _add_runs(paragraph, tuple(run._replace(is_bold=True) for run in runs))
+                else:
+                    _add_runs(paragraph, runs)
+
         _set_spacer(self.file.add_paragraph(), 1.2)
+
+
+def _find_margin_time(line: MarkdownLine, text: str) -> str:
+    """Return the time if a line holds only a margin time that starts a line of the source ``text``, else ""."""
+    match = MARGIN_TIME_PATTERN.fullmatch(join_run_texts(line.runs))
+    return match["time"] if match and f"\n{match[0]}" in f"\n{text}" else ""
 
 
 def _parse(xml: str) -> Any:
@@ -300,6 +350,7 @@ def _add_runs(paragraph: Any, runs: Runs) -> None:
             parent = _parse("<w:hyperlink/>")
             parent.set(qn("r:id"), paragraph.part.relate_to(link, RELATIONSHIP_TYPE.HYPERLINK, is_external=True))
             paragraph._p.append(parent)
+
         for source in linked:
             run = _add_text(paragraph, source.text, is_bold=source.is_bold)
             if source.is_italic:
@@ -320,6 +371,7 @@ def _add_picture(paragraph: Any, content: bytes, max_width: float, max_height: f
         if picture.format == "JPEG" and content[6:10] != b"JFIF":  # python-docx misreads other kinds of JPEG
             file = io.BytesIO()
             picture.convert("RGB").save(file, "JPEG", quality=90)
+
     shape = paragraph.add_run().add_picture(file, Mm(width), Mm(height))
     shape._inline.attrib.update({f"dist{side}": "0" for side in "TBLR"})  # or LibreOffice adds a margin
     shape._inline.docPr.set("descr", _NOT_XML.sub("", alternative))
@@ -329,8 +381,12 @@ def _add_picture(paragraph: Any, content: bytes, max_width: float, max_height: f
 def _add_grid(container: Any, row_count: int, widths: Sequence[float], padding: float = 0.0) -> Any:
     """Add a table without borders whose rows are not split between pages. Lengths are in mm."""
     is_body = hasattr(container, "sections")
-    table = container.add_table(row_count, len(widths), *(() if is_body else (Mm(TEXT_WIDTH),)))
+    if is_body:
+        table = container.add_table(row_count, len(widths))
+    else:  # a header needs the table's width
+        table = container.add_table(row_count, len(widths), Mm(TEXT_WIDTH))
     table.autofit = False
+
     sides = "".join(
         f'<w:{side} w:w="{Mm(padding).twips}" w:type="dxa"/>' for side in ("top", "left", "bottom", "right")
     )
@@ -368,6 +424,7 @@ def _add_rule(paragraph: Any, side: str) -> None:
 def _add_letterhead(header: Any, head: Letterhead) -> None:
     table = _add_grid(header, 1, (_EMBLEM_SIDE, TEXT_WIDTH - _EMBLEM_SIDE))
     emblem, names = table.rows[0].cells
+
     width = _EMBLEM_SIDE
     paragraph = emblem.paragraphs[0]
     if head.logo:
@@ -379,6 +436,7 @@ def _add_letterhead(header: Any, head: Letterhead) -> None:
         paragraph.paragraph_format.space_before = paragraph.paragraph_format.space_after = Mm(1.8)
         _add_text(paragraph, build_logo_initials(head.name), is_bold=True, size=14.0, colour=WHITE)
     _set_widths(table, (width, TEXT_WIDTH - width))
+
     name = names.paragraphs[0]
     details = names.add_paragraph(style="Header")
     name.paragraph_format.left_indent = details.paragraph_format.left_indent = Mm(3.5)
@@ -388,11 +446,15 @@ def _add_letterhead(header: Any, head: Letterhead) -> None:
     if head.is_demonstration:
         _add_text(name, "\t" + _("Demonstration").upper(), is_bold=True, size=8.5)
     _add_text(details, join_details(head.tagline, *head.address_lines[:2]))
+
     table._tbl.addnext(_set_spacer(header.paragraphs[0], 12.0)._p)  # a header must end with a paragraph
 
 
 def _fill_footer(footer: Any, head: Letterhead, mark: str) -> None:
-    first, second = (*(head.footer_lines or (head.name,)), "")[:2]
+    lines = head.footer_lines or (head.name,)
+    first = lines[0]
+    second = lines[1] if len(lines) > 1 else ""
+
     paragraph = footer.paragraphs[0]
     _add_rule(paragraph, "top")
     _add_text(paragraph, f"{first}\t")
@@ -401,6 +463,7 @@ def _fill_footer(footer: Any, head: Letterhead, mark: str) -> None:
             paragraph._p.append(_parse(f'<w:fldSimple w:instr="{piece}"><w:r><w:t>1</w:t></w:r></w:fldSimple>'))
         else:
             _add_text(paragraph, piece)
+
     _add_text(paragraph, f"\n{second}", size=6.0 if len(second) > _LONG_FOOTER_LINE else 0.0)
     if head.is_demonstration:
         _add_text(paragraph, "\t" + _("Demonstration: not a real document"), is_bold=True, size=6.5)

@@ -88,6 +88,7 @@ def insert_enclosures(file: Path, letters: Sequence[tuple[int, int]], enclosures
 
     joined_file = file.with_suffix(".joined")
     sanitized = {content: sanitize_enclosure(title, content) for title, content in dict.fromkeys(chain(*enclosures))}
+
     with pdfium_lock, pypdfium2.PdfDocument.new() as source:
         source_fronts = set(_append_pdf(source, file.read_bytes()))
         page_ranges: dict[bytes, range] = {}
@@ -204,6 +205,7 @@ def rewrite_pdf_in_sandbox(content: bytes) -> Iterator[bytes]:
     with pypdfium2.PdfDocument.new() as clean:
         front_pages = _append_pdf(clean, content)
         _save_pdf(clean, buffer, front_pages)
+
     if buffer.tell() > len(content) + _MAX_GROWTH_BYTES:
         raise MemoryError
     with pypdfium2.PdfDocument.new() as trial, pypdfium2.PdfDocument(buffer.getvalue()) as document:

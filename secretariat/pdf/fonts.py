@@ -83,14 +83,18 @@ def _replace_missing_glyph(character: str, name: str) -> str:
 def split_font_runs(text: str, face: Face) -> list[tuple[str, str]]:
     """Split text where the font changes, into (registered font name, text) pairs."""
     font_runs: list[tuple[str, str]] = []
+    last_name = ""
     for character in text:
         if is_character_omitted(character, face):
             continue
         name = find_font_name(character, face)
-        if font_runs and font_runs[-1][0] == name:
-            font_runs[-1] = (name, font_runs[-1][1] + _replace_missing_glyph(character, name))
+        glyph = _replace_missing_glyph(character, name)
+        if name == last_name:
+            _name, run = font_runs.pop()
+            font_runs.append((name, run + glyph))
         else:
-            font_runs.append((name, _replace_missing_glyph(character, name)))
+            font_runs.append((name, glyph))
+        last_name = name
     return font_runs
 
 
@@ -151,6 +155,7 @@ def _read_glyph_extent(name: str, character: str) -> tuple[int, int]:
     end = face.glyphPos[glyph + 1]
     if start == end:
         return 0, 0
+
     offset = face.get_table_pos("glyf")[0] + start
     _x_min, y_min, _x_max, y_max = struct.unpack(">4h", face._ttf_data[offset + 2 : offset + 10])
     scale = 1000 / cast(int, face.unitsPerEm)

@@ -10,7 +10,7 @@ from bisect import bisect_right
 from collections.abc import Iterable, Sequence
 
 _KEY = b"/SecretariatFrontPages"
-_PAGE_ARRAY = re.compile(rb"\s*\[([\d\s]*)\]")
+_PAGE_ARRAY = re.compile(rb"\s*\[(?P<numbers>[\d\s]*)\]")
 _PAGE_NUMBER = re.compile(rb"\b[1-9]\d{0,6}\b")
 
 
@@ -35,9 +35,8 @@ def read_front_pages(content: bytes, page_count: int) -> list[int]:
     # The document's own catalog comes after any PDF that it embeds.
     position = content.rfind(_KEY)
     if position >= 0 and (array := _PAGE_ARRAY.match(content, position + len(_KEY))):
-        for number in _PAGE_NUMBER.finditer(array[1]):
-            if int(number[0]) <= page_count:
-                pages.add(int(number[0]))
+        numbers = map(int, _PAGE_NUMBER.findall(array["numbers"]))
+        pages.update(number for number in numbers if number <= page_count)
     return sorted(pages)
 
 

@@ -28,28 +28,28 @@ _SCISSORS = (
 )
 
 
-def draw_door_icon(ink: PdfCanvas, x: float, y: float, stroke: str) -> None:
-    _draw_icon(ink, _DOOR, x, y, stroke)
+def draw_door_icon(canvas: PdfCanvas, x: float, y: float, stroke: str) -> None:
+    _draw_icon(canvas, _DOOR, x, y, stroke)
 
 
-def draw_video_icon(ink: PdfCanvas, x: float, y: float, stroke: str) -> None:
-    _draw_icon(ink, _VIDEO, x, y, stroke)
+def draw_video_icon(canvas: PdfCanvas, x: float, y: float, stroke: str) -> None:
+    _draw_icon(canvas, _VIDEO, x, y, stroke)
 
 
-def draw_pen_icon(ink: PdfCanvas, x: float, y: float, stroke: str) -> None:
-    _draw_icon(ink, _PEN, x, y, stroke)
+def draw_pen_icon(canvas: PdfCanvas, x: float, y: float, stroke: str) -> None:
+    _draw_icon(canvas, _PEN, x, y, stroke)
 
 
-def draw_scissors(ink: PdfCanvas, x: float, middle: float, stroke: str) -> None:
+def draw_scissors(canvas: PdfCanvas, x: float, middle: float, stroke: str) -> None:
     """Draw a scissors icon, 6.2 mm wide, on the horizontal cut line at y = ``middle``."""
-    _draw_icon(ink, _SCISSORS, x, middle - 3.1, stroke, side=6.2, weight=1.2)
+    _draw_icon(canvas, _SCISSORS, x, middle - 3.1, stroke, side=6.2, weight=1.2)
 
 
 def _draw_icon(
-    ink: PdfCanvas, path: str, x: float, y: float, stroke: str, *, side: float = 5.4, weight: float = 1.5
+    canvas: PdfCanvas, path: str, x: float, y: float, stroke: str, *, side: float = 5.4, weight: float = 1.5
 ) -> None:
     scale = side * MM / 20
-    ink.add_operators(
-        f"q {scale:.4f} 0 0 {-scale:.4f} {x * MM:.2f} {(ink.height - y) * MM:.2f} cm "
+    canvas.add_operators(
+        f"q {scale:.4f} 0 0 {-scale:.4f} {x * MM:.2f} {(canvas.height - y) * MM:.2f} cm "
         f"{format_pdf_colour(stroke)} RG {weight:g} w 1 J 1 j {path} Q"
     )

@@ -68,9 +68,11 @@ def reduce_photo_in_sandbox(content: bytes, *, is_portrait: bool = False) -> Ite
         if picture.width * picture.height > MAX_IMAGE_PIXELS:
             raise ValueError("too large")
         upright = _reduce_depth(ImageOps.exif_transpose(picture)).convert("RGBA")
+
     upright.thumbnail((_PHOTO_SIDE, _PHOTO_SIDE))
     if is_portrait:
         upright = ImageOps.fit(upright, PORTRAIT_SIZE, centering=_PORTRAIT_CENTRE)
+
     photo = Image.new("RGB", upright.size, "white")
     buffer = io.BytesIO()
     photo.paste(upright, mask=upright)

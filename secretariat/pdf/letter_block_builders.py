@@ -78,6 +78,7 @@ def build_part_block(part: LetterPart, accent: str, is_first: bool, is_last: boo
         return Block(tuple(_lay_out_boxed_paragraphs(part)), accent=accent)
     if isinstance(part, PaymentInstructions):
         return Block(tuple(_lay_out_payment_details(part)), accent=accent)
+
     if isinstance(part, LetterParagraphs):
         strips = _lay_out_paragraphs(part, is_first=is_first)
     elif isinstance(part, LetterList):
@@ -89,6 +90,7 @@ def build_part_block(part: LetterPart, accent: str, is_first: bool, is_last: boo
     else:
         assert isinstance(part, LetterLink)
         strips = _lay_out_link(part)
+
     if is_last and strips:
         strips[-1] = strips[-1]._replace(keeps_with_next=True)
     return Block(tuple(strips))
@@ -114,6 +116,7 @@ def build_coupon_block(part: ReplyCoupon) -> Block:
         Strip(14.0, draws=lambda canvas, top: draw_cut_line(canvas, top + 3.0)),
         *paragraph(part.title, size=11.0, pitch=6.4, face=Face.BOLD, mark=CHAPTER),
     ]
+
     for text in part.labels:
         left = MARGIN + measure_text(text, Face.REGULAR, 9.7) / MM + 3.0
         line = PlacedText(MARGIN, 6.6, ((Face.REGULAR, text),), 9.7, PARAGRAPH)
@@ -150,6 +153,7 @@ def _lay_out_boxed_paragraphs(part: LetterParagraphs) -> list[Strip]:
 def _lay_out_numbered_list(part: LetterList) -> list[Strip]:
     heading = ((Face.BOLD, part.title),)
     strips = [gap(3.6), Strip(6.6, (PlacedText(MARGIN, 4.3, heading, 11.0, CHAPTER),), keeps_with_next=True)]
+
     left = 29.0 if len(part.points) < 100 else 32.0
     begins = FIRST_ITEM
     for number, item in enumerate(part.points, start=1):
@@ -158,6 +162,7 @@ def _lay_out_numbered_list(part: LetterList) -> list[Strip]:
             line = ((Face.BOLD, item.heading),)
             strips.append(gap(1.4))
             strips.append(Strip(5.4, (PlacedText(MARGIN, 4.0, line, 10.0, PART),), keeps_with_next=True))
+
         lines = paragraph(
             item.title, x=left, wide=RIGHT - left, pitch=5.05, keeps_with_next=bool(item.details), mark=ITEM_BODY
         )
@@ -179,20 +184,27 @@ def _lay_out_item_details(item: LetterListItem, left: float) -> list[Strip]:
 
 
 def _lay_out_table(part: LetterTable) -> list[Strip]:
-    rows = [*part.rows, *((part.total,) if part.total else ())]
-    # wider if all the other columns are numbers
-    first = 5.0 if part.figures == set(range(1, len(part.titles))) else 1.0
+    rows = list(part.rows)
+    if part.total:
+        rows.append(part.total)
+
+    # The first column is wider if all the others hold numbers.
+    first_width = 5.0 if part.figures == set(range(1, len(part.titles))) else 1.0
     columns: Sequence[PdfColumn] = [
         PdfColumn(
-            title=title, width=first if not rank else 1.0, align=Align.RIGHT if rank in part.figures else Align.LEFT
+            title=title,
+            width=first_width if rank == 0 else 1.0,
+            align=Align.RIGHT if rank in part.figures else Align.LEFT,
         )
         for rank, title in enumerate(part.titles)
     ]
     columns = fit_column_widths(columns, rows, wide=TEXT_WIDTH, size=9.0)
     shape = PdfTableLayout(columns, size=9.0, pitch=4.5)
+
     heading = paragraph(part.title, size=11.0, pitch=6.6, face=Face.BOLD, mark=CHAPTER) if part.title else []
     strips = [gap(3.6), *heading, shape.build_header(columns)]
     strips = [strip._replace(keeps_with_next=True) for strip in strips]
+
     for cells in part.rows:
         strips += shape.build_row(cells)
     if part.total:
@@ -205,12 +217,12 @@ def _lay_out_payment_details(part: PaymentInstructions) -> list[Strip]:
     """Lay out an unbreakable panel of labelled values, with the QR code on the right."""
     left = _PANEL_X + max(measure_text(label, Face.REGULAR, 9.0) for label, _value in part.lines) / MM + 4.0
     right = RIGHT - 4.0 - (_CODE_COLUMN_WIDTH if part.code else 0.0)
+
     lines = paragraph(part.title, x=_PANEL_X, wide=right - _PANEL_X, size=9.7, face=Face.SEMIBOLD, mark=CHAPTER)
     for label, value in part.lines:
         value_strips = paragraph(value, x=left, wide=right - left, size=9.0, pitch=4.7, face=Face.SEMIBOLD)
-        first = value_strips[0].texts[0]
-        label_text = PlacedText(_PANEL_X, first.baseline, ((Face.REGULAR, f"{label} "),), 9.0, PARAGRAPH)
-        lines += [value_strips[0]._replace(texts=(label_text, first._replace(mark=None))), *value_strips[1:]]
+        lines += [_prefix_label(value_strips[0], label, x=_PANEL_X, size=9.0), *value_strips[1:]]
+
     high = sum_strip_heights(lines)
     if part.code:
         alt_text = _("QR code to pay by bank transfer")
@@ -218,8 +230,18 @@ def _lay_out_payment_details(part: PaymentInstructions) -> list[Strip]:
 
     if part.link is not None:
         lines = [*_lay_out_payment_link(part.link), Strip(1.5), *lines]
-    strips = [Strip(2.6), *lines, Strip(2.6)]
-    return [gap(4.0), *(strip._replace(keeps_with_next=True) for strip in strips[:-1]), strips[-1]]
+    return [gap(4.0), *_keep_together([Strip(2.6), *lines, Strip(2.6)])]
+
+
+def _prefix_label(line: Strip, label: str, *, x: float, size: float) -> Strip:
+    """Put a label at ``x`` before the first line of a paragraph, as part of that paragraph."""
+    text = line.texts[0]
+    label_text = PlacedText(x, text.baseline, ((Face.REGULAR, f"{label} "),), size, PARAGRAPH)
+    return line._replace(texts=(label_text, text._replace(mark=None)))
+
+
+def _keep_together(strips: list[Strip]) -> list[Strip]:
+    return [*(strip._replace(keeps_with_next=True) for strip in strips[:-1]), strips[-1]]
 
 
 def _lay_out_payment_link(link: LetterLink) -> list[Strip]:
@@ -250,6 +272,7 @@ def _lay_out_news(part: LetterNews) -> list[Strip]:
     days = [measure_text(entry.day, Face.REGULAR, 9.7) / MM for entry in part.items if entry.day]
     left = MARGIN + (max(days) + 4.0 if days else 0.0)
     right = RIGHT - (_CODE_COLUMN_WIDTH if part.code else 0.0)
+
     strips: list[Strip] = []
     for item in part.items:
         text = " · ".join(label for label, _address in item.pieces)
@@ -258,18 +281,20 @@ def _lay_out_news(part: LetterNews) -> list[Strip]:
             text, x=left, wide=right - left, size=9.7, pitch=4.9, face=face, keeps_with_next=bool(item.detail)
         )
         if item.day:
-            first = lines[0].texts[0]
-            day = PlacedText(MARGIN, first.baseline, ((Face.REGULAR, f"{item.day} "),), 9.7, PARAGRAPH)
-            lines[0] = lines[0]._replace(texts=(day, first._replace(mark=None)))
+            lines[0] = _prefix_label(lines[0], item.day, x=MARGIN, size=9.7)
         strips += lines
         if item.detail:
             strips += [*paragraph(item.detail, x=left, wide=right - left, size=9.0, pitch=4.4), gap(1.2)]
+
     if part.code:
         draw = partial(_draw_code, part.code, _("QR code that opens the first announcement"), 0.0)
-        strips = [Strip(0.0, draws=draw), *strips, Strip(max(0.0, _CODE_SIDE + 2.0 - sum_strip_heights(strips)))]
-        strips = [*(strip._replace(keeps_with_next=True) for strip in strips[:-1]), strips[-1]]
-    heading = PlacedText(MARGIN, 4.3, ((Face.BOLD, part.title),), 11.0, CHAPTER)
-    return [gap(3.6), *((Strip(6.6, (heading,), keeps_with_next=True),) if part.title else ()), *strips]
+        padding = Strip(max(0.0, _CODE_SIDE + 2.0 - sum_strip_heights(strips)))
+        strips = _keep_together([Strip(0.0, draws=draw), *strips, padding])
+
+    if part.title:
+        heading = PlacedText(MARGIN, 4.3, ((Face.BOLD, part.title),), 11.0, CHAPTER)
+        strips.insert(0, Strip(6.6, (heading,), keeps_with_next=True))
+    return [gap(3.6), *strips]
 
 
 def _draw_code(text: str, alternative: str, above: float, canvas: PdfCanvas, top: float, *, x: float = _CODE_X) -> None:
@@ -288,6 +313,7 @@ def _lay_out_link(part: LetterLink) -> list[Strip]:
     for rank, line in enumerate(lines):
         text = PlacedText(MARGIN, 3.4, line, 9.5, None if address or rank else PARAGRAPH)
         strips.append(Strip(4.8, (text,), keeps_with_next=rank < len(lines) - 1))
+
     if address:
         index = len(strips) - len(lines)
         wide = max(sum(measure_text(text, face, 9.5) for face, text in line) for line in lines) / MM

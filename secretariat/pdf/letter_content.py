@@ -94,7 +94,8 @@ class NewsItem:
     @property
     def pieces(self) -> tuple[tuple[str, str], ...]:
         """Return the non-empty (label, address) pairs of the item's line; an address may be empty."""
-        return tuple(piece for piece in ((self.text, self.address), (self.note, ""), *self.actions) if piece[0])
+        pairs = ((self.text, self.address), (self.note, ""), *self.actions)
+        return tuple((label, address) for label, address in pairs if label)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -23,6 +23,7 @@ from secretariat.pdf.letter_content import (
     LetterTable,
     NewsItem,
     PaymentInstructions,
+    ReplyCoupon,
 )
 from secretariat.pdf.styles import ACCENT
 
@@ -95,30 +96,43 @@ def _iter_text_points(part: LetterList) -> Iterator[str]:
 
 def _render_text_table(part: LetterTable) -> str:
     """Render aligned columns, wrapping a long first one; if still too wide, put each cell on its own line."""
-    rows = [part.titles, *part.rows, *((part.total,) if part.total else ())]
+    rows = [part.titles, *part.rows]
+    if part.total:
+        rows.append(part.total)
     widths = [max(len(row[rank]) for row in rows) for rank in range(len(part.titles))]
-    if widths[0] > (available := _WRAP_WIDTH - sum(widths[1:]) - 2 * len(widths)) > _WRAP_WIDTH // 2:
+
+    available = _WRAP_WIDTH - sum(widths[1:]) - 2 * len(widths)
+    if _WRAP_WIDTH // 2 < available < widths[0]:
         widths[0] = available
-        wrap = TextWrapper(available).wrap
-        nothing = ("",) * (len(widths) - 1)
-        cut = [(wrap(row[0]) or [""], row[1:]) for row in rows]
-        rows = [
-            (line, *(rest if line_number == len(lines) else nothing))
-            for lines, rest in cut
-            for line_number, line in enumerate(lines, 1)
-        ]
+        rows = _wrap_first_column(rows, widths)
+
     if sum(widths) + 2 * len(widths) > _MAX_TABLE_WIDTH:
-        return "\n\n".join(
-            "\n".join(_format_labelled(title, cell) for title, cell in zip(part.titles, row, strict=True) if cell)
-            for row in rows[1:]
-        )
-    return "\n".join(
-        "  ".join(
-            cell.rjust(wide) if rank in part.figures else cell.ljust(wide)
-            for rank, (cell, wide) in enumerate(zip(row, widths, strict=True))
-        ).rstrip()
-        for row in rows
-    )
+        return "\n\n".join(_format_row_as_lines(part.titles, row) for row in rows[1:])
+    return "\n".join(_align_row(row, widths, part.figures) for row in rows)
+
+
+def _wrap_first_column(rows: list[tuple[str, ...]], widths: list[int]) -> list[tuple[str, ...]]:
+    """Spread each long first cell over several rows, the last of which has the other cells."""
+    wrap = TextWrapper(widths[0]).wrap
+    blanks = ("",) * (len(widths) - 1)
+    wrapped = []
+    for first_cell, *other_cells in rows:
+        *lines, last_line = wrap(first_cell) or [""]
+        wrapped += [(line, *blanks) for line in lines]
+        wrapped.append((last_line, *other_cells))
+    return wrapped
+
+
+def _format_row_as_lines(titles: Sequence[str], row: Sequence[str]) -> str:
+    return "\n".join(_format_labelled(title, cell) for title, cell in zip(titles, row, strict=True) if cell)
+
+
+def _align_row(row: Sequence[str], widths: list[int], figures: frozenset[int]) -> str:
+    cells = [
+        cell.rjust(width) if rank in figures else cell.ljust(width)
+        for rank, (cell, width) in enumerate(zip(row, widths, strict=True))
+    ]
+    return "  ".join(cells).rstrip()
 
 
 def _render_text_news(item: NewsItem) -> str:
@@ -130,10 +144,10 @@ def _render_text_news(item: NewsItem) -> str:
             labels.append(_("{words} (subject “{subject}”)", words=label, subject=subject))
         else:
             labels.append(label)
+
+    line = " ".join(filter(None, (item.day, " · ".join(labels))))
     pages = [address for _label, address in item.pieces if address and not address.startswith("mailto:")]
-    return "\n".join(
-        filter(None, (_wrap_flowed(" ".join(filter(None, (item.day, " · ".join(labels))))), item.detail, *pages))
-    )
+    return "\n".join(filter(None, (_wrap_flowed(line), item.detail, *pages)))
 
 
 @lru_cache(maxsize=256)
@@ -176,29 +190,40 @@ def _render_html_part(part: LetterPart) -> str:
     if isinstance(part, LetterList):
         return _render_html_points(part)
     if isinstance(part, LetterTable):
-        total = [_render_row(part.total, part.figures, "td", "font-weight:bold;")] if part.total else []
-        rows = [_render_row(part.titles, part.figures, "th", "font-weight:bold;border-bottom:1px solid #888888;")]
-        heading = _render_paragraph(f"<b>{escape(part.title)}</b>") if part.title else ""
-        return heading + _render_table([*rows, *(_render_row(row, part.figures, "td") for row in part.rows), *total])
+        return _render_html_table(part)
     if isinstance(part, PaymentInstructions):
-        rows = [_render_row((label, value), (), "td") for label, value in part.lines]
-        link = _render_html_part(part.link) if part.link else ""
-        return _render_panel(f"{link}{_render_paragraph(f'<b>{escape(part.title)}</b>')}\n{_render_table(rows)}")
+        return _render_html_payment(part)
     if isinstance(part, LetterLink):
         address = escape(to_link_url(part.address) or part.address)
         return _render_paragraph(f'{escape(part.label)}<br>\n<a href="{address}">{escape(part.address)}</a>')
     if isinstance(part, LetterNews):
         return _render_html_news(part)
     if isinstance(part, LetterImage):
-        image_tag = (
-            f'<img src="cid:{build_content_id(part.name)}" alt="{escape(part.alt_text)}" style="max-width:100%">'
-        )
-        return _render_paragraph(image_tag)
+        source = f"cid:{build_content_id(part.name)}"
+        return _render_paragraph(f'<img src="{source}" alt="{escape(part.alt_text)}" style="max-width:100%">')
+    return _render_html_coupon(part)
+
+
+def _render_html_table(part: LetterTable) -> str:
+    rows = [_render_row(part.titles, part.figures, "th", "font-weight:bold;border-bottom:1px solid #888888;")]
+    rows += [_render_row(row, part.figures, "td") for row in part.rows]
+    if part.total:
+        rows.append(_render_row(part.total, part.figures, "td", "font-weight:bold;"))
+
+    heading = _render_heading(part.title) if part.title else ""
+    return heading + _render_table(rows)
+
+
+def _render_html_payment(part: PaymentInstructions) -> str:
+    rows = [_render_row((label, value), (), "td") for label, value in part.lines]
+    link = _render_html_part(part.link) if part.link else ""
+    return _render_panel(f"{link}{_render_heading(part.title)}\n{_render_table(rows)}")
+
+
+def _render_html_coupon(part: ReplyCoupon) -> str:
     rows = [_render_row((label, _BLANK), (), "td") for label in part.labels]
-    return (
-        f"{_render_paragraph(f'<b>{escape(part.title)}</b>')}\n{_render_table(rows)}\n"
-        f"{_render_paragraph(_render_html_text(part.return_text))}"
-    )
+    return_text = _render_paragraph(_render_html_text(part.return_text))
+    return f"{_render_heading(part.title)}\n{_render_table(rows)}\n{return_text}"
 
 
 def _render_html_points(part: LetterList) -> str:
@@ -209,12 +234,12 @@ def _render_html_points(part: LetterList) -> str:
         text = "<br>".join(map(escape, (item.title, *item.details)))
         rank = f'<td width="36" style="{_CELL_STYLE};white-space:nowrap">{number}.</td>'
         rows.append(f'<tr>{rank}<td style="{_CELL_STYLE}">{text}</td></tr>')
-    return f"{_render_paragraph(f'<b>{escape(part.title)}</b>')}\n{_render_table(rows)}"
+    return f"{_render_heading(part.title)}\n{_render_table(rows)}"
 
 
 def _render_html_news(part: LetterNews) -> str:
     """Render news items with their dates in a column. Links keep the mail program's own style."""
-    heading = _render_paragraph(f"<b>{escape(part.title)}</b>") if part.title else ""
+    heading = _render_heading(part.title) if part.title else ""
     entries = []
     for item in part.items:
         pieces = " · ".join(
@@ -222,6 +247,7 @@ def _render_html_news(part: LetterNews) -> str:
             for label, address in item.pieces
         )
         entries.append((escape(item.day), "<br>".join(filter(None, (pieces, escape(item.detail))))))
+
     if not any(day for day, _text in entries):
         return heading + "\n".join(_render_paragraph(text) for _day, text in entries)
     return heading + _render_table(
@@ -233,7 +259,9 @@ def _render_html_news(part: LetterNews) -> str:
 
 
 def _to_href(address: str) -> str:
-    return address if address.startswith("mailto:") else to_link_url(address) or address
+    if address.startswith("mailto:"):
+        return address
+    return to_link_url(address) or address
 
 
 @lru_cache(maxsize=256)
@@ -242,7 +270,8 @@ def _render_html_text(text: str) -> str:
 
     def make_link(match: re.Match[str]) -> str:
         address = match[0]
-        return f'<a href="{address if "://" in address else f"mailto:{address}"}">{address}</a>'
+        href = address if "://" in address else f"mailto:{address}"
+        return f'<a href="{href}">{address}</a>'
 
     marked = escape(text, quote=False).replace("&lt;b&gt;", "<b>").replace("&lt;/b&gt;", "</b>")
     return _ADDRESS.sub(make_link, marked.replace("\n", "<br>\n"))
@@ -250,6 +279,10 @@ def _render_html_text(text: str) -> str:
 
 def _render_paragraph(content: str) -> str:
     return f'<p style="{_PARAGRAPH_STYLE}">{content}</p>'
+
+
+def _render_heading(title: str) -> str:
+    return _render_paragraph(f"<b>{escape(title)}</b>")
 
 
 def _render_panel(content: str) -> str:
@@ -264,9 +297,8 @@ def _render_table(rows: Sequence[str]) -> str:
 
 
 def _render_row(cells: Iterable[str], figures: Iterable[int], tag: str, style: str = "") -> str:
-    cell_tags = (
-        f'<{tag} align="{"right" if rank in figures else "left"}" '
-        f'style="{style}{_CELL_STYLE}">{_render_html_text(cell)}</{tag}>'
-        for rank, cell in enumerate(cells)
-    )
+    cell_tags = []
+    for rank, cell in enumerate(cells):
+        align = "right" if rank in figures else "left"
+        cell_tags.append(f'<{tag} align="{align}" style="{style}{_CELL_STYLE}">{_render_html_text(cell)}</{tag}>')
     return f"<tr>{''.join(cell_tags)}</tr>"

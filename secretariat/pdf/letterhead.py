@@ -58,17 +58,20 @@ def draw_letterhead(pdf: PdfWriter, canvas: PdfCanvas, head: Letterhead) -> floa
     """
     used = draw_emblem(pdf, canvas, name=head.name, logo=head.logo, accent=head.accent, x=MARGIN, y=15.0, side=13.0)
     left = MARGIN + used + 4.0
+
     max_width = RIGHT - left - (40.0 if head.is_demonstration else 0.0)
     name = fit_lines(head.name, Face.BOLD, 14.0, 9.0, max_width, 1 if head.tagline else 2)
     canvas.tag(PARAGRAPH)
     for rank, line in enumerate(name.lines):
         canvas.draw_spans(left, 20.4 + rank * 5.4, line, size=name.size)
+
     if head.tagline:
         tagline = fit_line(head.tagline, Face.REGULAR, (8.5, 8.0, 7.5), RIGHT - left)
         canvas.tag(PARAGRAPH)
         canvas.draw_spans(left, 26.2, tagline.lines[0], size=tagline.size, scale=tagline.scale)
     if head.is_demonstration:
         draw_demonstration_tag(canvas, x=RIGHT, y=15.6, size=8.5, align="right")
+
     baseline = 36.0
     for text in head.address_lines:
         baseline = _draw_sender_lines(canvas, text, baseline)
@@ -101,13 +104,15 @@ def draw_address(canvas: PdfCanvas, lines: Sequence[str]) -> None:
     wrapped = _wrap_address(lines)
     lines = [text for _face, text in wrapped]
 
-    size = 10.0 if len(lines) < 7 else 9.0
+    is_crowded = len(lines) > _MAX_WRAPPED_LINES
+    size = 9.0 if is_crowded else 10.0
     above = measure_ascent(lines[0], Face.SEMIBOLD, size) / MM
     below = measure_descent(lines[-1], Face.REGULAR, size) / MM
     highest = ADDRESS_INK_TOP + above + _SAFETY_MARGIN
-    first = max(_ADDRESS_FIRST_BASELINE, highest) if len(lines) < 7 else highest
+    first = highest if is_crowded else max(_ADDRESS_FIRST_BASELINE, highest)
     last = ADDRESS_INK_BOTTOM - below - _SAFETY_MARGIN
-    pitch = min(4.0 if len(lines) < 7 else 3.5, (last - first) / max(1, len(lines) - 1))
+    pitch = min(3.5 if is_crowded else 4.0, (last - first) / max(1, len(lines) - 1))
+
     for rank, (face, text) in enumerate(wrapped):
         canvas.tag(PARAGRAPH)
         # The last glyph's side bearing keeps it inside the zone even when the advance fills the width.
@@ -157,30 +162,22 @@ def draw_footer(canvas: PdfCanvas, head: Letterhead, page: int, page_count: int,
             fitted = fit_line(mark, Face.REGULAR, (6.5, 6.0, 5.5), canvas.width - 2 * MARGIN)
             baseline = canvas.height - FOOTER_HEIGHT + 10.2
             canvas.draw_spans(MARGIN, baseline, fitted.lines[0], size=fitted.size, scale=fitted.scale)
+
         right = canvas.width - MARGIN
         rule_y = canvas.height - FOOTER_HEIGHT
         canvas.draw_rule(MARGIN, rule_y, right, rule_y, stroke=HAIRLINE, weight=0.5)
+
+        # The first line leaves room for the page number, and the second for the demonstration notice.
         demonstration = _("Demonstration: not a real document") if head.is_demonstration else ""
         reserved_widths = (28.0, measure_text(demonstration, Face.SEMIBOLD, 6.5) / MM + 4.0 if demonstration else 0.0)
         for rank, text in enumerate((head.footer_lines or (head.name,))[:2]):
             fitted = fit_line(text, Face.REGULAR, (7.5, 7.0, 6.5, 6.0), right - MARGIN - reserved_widths[rank])
             canvas.draw_spans(MARGIN, rule_y + 3.8 + rank * 3.3, fitted.lines[0], size=fitted.size, scale=fitted.scale)
-        canvas.draw_text(
-            right,
-            rule_y + 3.8,
-            _("Page {page} of {count}", page=page, count=page_count),
-            size=7.5,
-            align="right",
-        )
+
+        page_number = _("Page {page} of {count}", page=page, count=page_count)
+        canvas.draw_text(right, rule_y + 3.8, page_number, size=7.5, align="right")
         if demonstration:
-            canvas.draw_text(
-                right,
-                rule_y + 7.1,
-                demonstration,
-                face=Face.SEMIBOLD,
-                size=6.5,
-                align="right",
-            )
+            canvas.draw_text(right, rule_y + 7.1, demonstration, face=Face.SEMIBOLD, size=6.5, align="right")
 
 
 def draw_running_head(canvas: PdfCanvas, head: Letterhead, title: str) -> None:

@@ -15,6 +15,7 @@ _STOP_WORDS = frozenset(
     ("a", "à", "au", "aux", "d", "de", "des", "du", "en", "et", "l", "la", "le", "les", "pour", "and", "of", "the")
 )
 MAX_LOGO_ASPECT_RATIO = 2.5
+_CAPITAL_HEIGHT = 0.727  # in Inter, as a share of the font size
 
 
 def build_logo_initials(name: str) -> str:
@@ -35,15 +36,16 @@ def draw_emblem(
         high = wide / ratio
         canvas.draw_image(picture, x, y + (side - high) / 2, wide, high, alternative=_("Logo of {name}", name=name))
         return max(wide, 0.1)
+
     canvas.draw_rect(x, y, side, side, radius=side * 0.22, fill=accent)
     letters = build_logo_initials(name)
-    # The initials are not read aloud, because the full name is printed beside them.
     size = side * MM * (0.46 if len(letters) > 1 else 0.58)
-    # Capitals of Inter are 0.727 of the size high: half of that below the middle centres them.
+
+    # The initials are not read aloud, because the full name is printed beside them.
     with canvas.artifact(ARTIFACT):
         canvas.draw_text(
             x + side / 2,
-            y + side / 2 + size * 0.727 / 2 / MM,
+            y + side / 2 + size * _CAPITAL_HEIGHT / 2 / MM,
             letters,
             face=Face.BOLD,
             size=size,
@@ -60,11 +62,12 @@ def draw_demonstration_tag(canvas: PdfCanvas, *, x: float, y: float, size: float
     wide = (measure_text(text, Face.BOLD, size) + spacing * len(text)) / MM + size * 0.36
     high = size * 0.6
     left = x if align == "left" else x - wide
+
     canvas.draw_rect(left, y, wide, high, radius=high * 0.2, stroke=INK, weight=size / 9)
     canvas.tag(PARAGRAPH)
     canvas.draw_text(
         left + size * 0.18,
-        y + high / 2 + size * 0.727 / 2 / MM,
+        y + high / 2 + size * _CAPITAL_HEIGHT / 2 / MM,
         text,
         face=Face.BOLD,
         size=size,

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import groupby
+from operator import itemgetter
 
 from markdown_it.tree import SyntaxTreeNode
 
@@ -25,16 +26,16 @@ from secretariat.pdf.fonts import Face, measure_text
 from secretariat.pdf.styles import BODY_PITCH, BODY_SIZE, HAIRLINE, MARGIN, MM, PANEL, TEXT_WIDTH
 from secretariat.pdf.table_layout import Align, PdfColumn, PdfTableLayout, add_background
 from secretariat.pdf.text_wrapping import TextLine, break_lines, break_spans
-from secretariat.pdf.writer import PdfWriter
+from secretariat.pdf.writer import EmbeddedImage, PdfWriter
 
-_HEADINGS = {"h1": (13.0, 6.4), "h2": (11.5, 5.8), "h3": (10.5, 5.4)}
+_HEADINGS = {"h1": (13.0, 6.4), "h2": (11.5, 5.8), "h3": (10.5, 5.4)}  # size in points, line height in mm
 MAX_PICTURE_HEIGHT = 70.0  # mm
 _INDENT = 6.0
 _MARKER_GAP = 5.2
 _SHORT_TABLE = 45.0  # mm; a table up to this height stays on one page
 _HOUR_SIZE = 8.0
 _HOUR_GAP = 2.5
-MARGIN_TIME_PATTERN = re.compile(r"\[(\d{1,2}(?::\d\d|\sh(?:\s\d\d)?))\]")
+MARGIN_TIME_PATTERN = re.compile(r"\[(?P<time>\d{1,2}(?::\d\d|\sh(?:\s\d\d)?))\]")
 """Matches a paragraph like « [19 h 12] », printed in the next line's margin. Typed brackets are escaped."""
 
 
@@ -83,26 +84,9 @@ class _MarkdownLayout:
 
     def _add_node(self, node: SyntaxTreeNode, left: float) -> None:
         if node.type == "heading":
-            size, pitch = _HEADINGS.get(node.tag, _HEADINGS["h3"])
-            self._strips.append(gap(3.4))
-            # The document's title is H1, and tagged heading levels must not skip a number.
-            self._headings = [*(tag for tag in self._headings if tag < node.tag), node.tag]
-            runs = tuple(run._replace(is_bold=True) for run in _read_runs(node))
-            mark = self._start_element(f"H{len(self._headings) + 1}")
-            self._add_text(runs, left, size, pitch, keeps_with_next=True, mark=mark)
-        elif (
-            node.type == "paragraph"
-            and node.level == 0
-            and (hour := MARGIN_TIME_PATTERN.fullmatch(node.children[0].content))
-        ):
-            self._hour = hour[1]
+            self._add_heading(node, left)
         elif node.type == "paragraph":
-            self._strips.append(gap(1.8))
-            runs = _read_runs(node)
-            if self._pdf is not None and node.level == 0 and len(runs) == 1 and runs[0].image in self._images:
-                self._add_picture(self._pdf.add_image(self._images[runs[0].image]), runs[0].text)
-            else:
-                self._add_text(runs, left)
+            self._add_paragraph(node, left)
         elif node.type in ("bullet_list", "ordered_list"):
             self._add_list(node, left)
         elif node.type == "table":
@@ -118,12 +102,39 @@ class _MarkdownLayout:
             self._strips.append(gap(1.8))
             self._add_text((MarkdownRun(node.content.rstrip("\n")),), left)
 
-    def _add_picture(self, image: tuple[str, int, int], caption: str) -> None:
+    def _add_heading(self, node: SyntaxTreeNode, left: float) -> None:
+        size, pitch = _HEADINGS.get(node.tag, _HEADINGS["h3"])
+        self._strips.append(gap(3.4))
+
+        # The document's title is H1, and tagged heading levels must not skip a number.
+        self._headings = [*(tag for tag in self._headings if tag < node.tag), node.tag]
+        runs = tuple(run._replace(is_bold=True) for run in _read_runs(node))
+        mark = self._start_element(f"H{len(self._headings) + 1}")
+        self._add_text(runs, left, size, pitch, keeps_with_next=True, mark=mark)
+
+    def _add_paragraph(self, node: SyntaxTreeNode, left: float) -> None:
+        """Lay out a paragraph. Outside lists and quotations, it may be a margin time or a picture."""
+        is_top_level = node.level == 0
+        margin_time = MARGIN_TIME_PATTERN.fullmatch(node.children[0].content) if is_top_level else None
+        if margin_time:
+            self._hour = margin_time["time"]
+            return
+
+        self._strips.append(gap(1.8))
+        runs = _read_runs(node)
+        is_picture = is_top_level and len(runs) == 1 and runs[0].image in self._images
+        if is_picture and self._pdf is not None:
+            self._add_picture(self._pdf.add_image(self._images[runs[0].image]), runs[0].text)
+        else:
+            self._add_text(runs, left)
+
+    def _add_picture(self, image: EmbeddedImage, caption: str) -> None:
         name, width_px, height_px = image
         width = min(TEXT_WIDTH, MAX_PICTURE_HEIGHT * width_px / height_px)
         height = width * height_px / width_px
         picture = PlacedPicture(name, MARGIN + (TEXT_WIDTH - width) / 2, 0.0, width, height, caption or _("Photo"))
         self._strips.append(Strip(height + 1.0, pictures=(picture,), keeps_with_next=bool(caption)))
+
         for rank, line in enumerate(break_lines(caption, 8.5, TEXT_WIDTH) if caption else ()):
             x = MARGIN + (TEXT_WIDTH - _measure_line(line, 8.5)) / 2
             mark = None if rank else self._start_element(P)
@@ -137,38 +148,46 @@ class _MarkdownLayout:
         outer_depth = self._depth
         digits = len(str(max(numbers, default=1)))
         indent = _INDENT + (digits - 1) * measure_text("0", Face.REGULAR, BODY_SIZE) / MM
+
         for rank, item in enumerate(node.children):
             self._depth = outer_depth + 2
             self._pending = (BODY,)
             marker = f"{numbers[rank]}." if numbers else "•"
             before = len(self._strips)
             block_count = len(self.blocks)
+
             # The marker is placed before the rest is laid out, because a table closes the current block.
             for child in item.children[:1]:
                 self._add_node(child, left + indent)
-            for index in range(before, len(self._strips)):
-                strip = self._strips[index]
-                if strip.texts:
-                    first = strip.texts[-1]
-                    mark = PlacedText(
-                        left + _INDENT - _MARKER_GAP, first.baseline, ((Face.REGULAR, marker),), first.size, begins
-                    )
-                    self._strips[index] = strip._replace(texts=(mark, *strip.texts))
-                    begins = StructureMark(outer_depth + 1, (ITEM, LABEL))
-                    break
+            if self._add_marker(marker, before, left + _INDENT - _MARKER_GAP, begins):
+                begins = StructureMark(outer_depth + 1, (ITEM, LABEL))
             for child in item.children[1:]:
                 self._add_node(child, left + indent)
+
             if len(self.blocks) > block_count:  # a table has ended the tagged list, so the next item starts another
                 outer_depth = 0
                 begins = StructureMark(0, (kind, ITEM, LABEL))
+
         self._depth = outer_depth
         self._pending = ()
+
+    def _add_marker(self, marker: str, first_index: int, x: float, mark: StructureMark) -> bool:
+        """Put an item's bullet or number before the first text from that strip on; return whether there is one."""
+        for index in range(first_index, len(self._strips)):
+            strip = self._strips[index]
+            if strip.texts:
+                text = strip.texts[-1]
+                placed = PlacedText(x, text.baseline, ((Face.REGULAR, marker),), text.size, mark)
+                self._strips[index] = strip._replace(texts=(placed, *strip.texts))
+                return True
+        return False
 
     def _add_table(self, node: SyntaxTreeNode, left: float) -> None:
         rows = [list(row.children) for part in node.children for row in part.children]
         if not rows:
             return
-        head, *body = rows
+
+        head = rows[0]
         texts = [[_read_runs(cell) for cell in row] for row in rows]
         columns = [
             PdfColumn(title=_join_text(_to_spans(cell)), width=share, align=_get_alignment(node_cell))
@@ -177,8 +196,9 @@ class _MarkdownLayout:
         wide = MARGIN + TEXT_WIDTH - left
         total_width = sum(column.width for column in columns)
         shape = PdfTableLayout(columns, left=left, wide=wide, size=9.0, pitch=4.4)
+
         strips: list[Strip] = []
-        for row in texts[1 : len(body) + 1]:
+        for row in texts[1:]:
             cells = [
                 break_spans(_to_spans(cell), 9.0, wide * column.width / total_width - 2.4)
                 for cell, column in zip(row, columns, strict=True)
@@ -186,6 +206,7 @@ class _MarkdownLayout:
             strips += _mark_links(shape.build_row(cells), row)
         if sum(strip.height for strip in strips) <= _SHORT_TABLE:
             strips[:-1] = [strip._replace(keeps_with_next=True) for strip in strips[:-1]]
+
         self._strips.append(gap(2.4))
         self.close_block()
         header = add_background(shape.build_header(columns), left=left, wide=wide, fill=PANEL)
@@ -193,6 +214,7 @@ class _MarkdownLayout:
             self.blocks.append(Block(tuple(strips), header=header))
         else:
             self.blocks.append(Block((header,)))
+
         self._strips.append(gap(1.2))
         self._depth = 0  # a table is tagged outside any list
         self._pending = ()
@@ -209,21 +231,25 @@ class _MarkdownLayout:
     ) -> None:
         mark = mark or self._start_element(P)
         lines = break_spans(_to_spans(runs), size, MARGIN + TEXT_WIDTH - left)
+
         strips = []
         last = len(lines) - 1
         baseline = pitch / 2 + size * 0.12
         for rank, line in enumerate(lines):
             texts = [PlacedText(left, baseline, line, size, None if rank else mark)]
+
             if self._hour:
                 x = MARGIN - _HOUR_GAP - measure_text(self._hour, Face.REGULAR, _HOUR_SIZE) / MM
                 hour = PlacedText(x, baseline, ((Face.REGULAR, f"{self._hour} "),), _HOUR_SIZE, mark)
                 texts = [hour, texts[0]._replace(mark=None)]
                 self._hour = ""
+
             keeps = keeps_with_next if rank == last else rank in (0, last - 1)
             strips.append(Strip(pitch, tuple(texts), keeps_with_next=keeps))
         self._strips += _mark_links(strips, [runs])
 
 
+# By (is bold, is italic).
 _FACES = {
     (False, False): Face.REGULAR,
     (True, False): Face.SEMIBOLD,
@@ -254,6 +280,8 @@ def _mark_links(strips: list[Strip], paragraphs: Sequence[Runs]) -> list[Strip]:
     """
     if not any(run.link for runs in paragraphs for run in runs):
         return strips
+
+    # Find the link of each printed character other than a space.
     printed = "".join("".join(_join_text(text.line) for strip in strips for text in strip.texts).split())
     links = [""] * len(printed)
     position = 0
@@ -265,6 +293,7 @@ def _mark_links(strips: list[Strip], paragraphs: Sequence[Runs]) -> list[Strip]:
                 length = len("".join(join_run_texts(linked).split()))
                 links[start : start + length] = [link] * length
                 position = start + length
+
     remaining = iter(links)
     return [
         strip._replace(texts=tuple(piece for text in strip.texts for piece in _split_at_links(text, remaining)))
@@ -279,18 +308,24 @@ def _split_at_links(text: PlacedText, links: Iterator[str]) -> Iterator[PlacedTe
     if not any(owners):
         yield text
         return
+
     for index, owner in enumerate(owners):
         if owner is None:  # a space is part of a link only between two of its words
             following = next((later for later in owners[index:] if later is not None), "")
             owners[index] = following if index and owners[index - 1] == following else ""
+
     x = text.x
     mark = text.mark
-    for link, group in groupby(zip(owners, characters, strict=True), key=lambda pair: pair[0]):
-        faces = groupby((span for _link, span in group), key=lambda span: span[0])
-        line = tuple((face, _join_text(tuple(spans))) for face, spans in faces)
+    for link, group in groupby(zip(owners, characters, strict=True), key=itemgetter(0)):
+        line = _merge_spans([span for _link, span in group])
         yield text._replace(x=x, line=line, mark=mark, link=link or "")
-        x = x + _measure_line(line, text.size)
+        x += _measure_line(line, text.size)
         mark = None
+
+
+def _merge_spans(spans: Sequence[tuple[Face, str]]) -> TextLine:
+    """Join the consecutive spans that have the same face."""
+    return tuple((face, _join_text(tuple(group))) for face, group in groupby(spans, key=itemgetter(0)))
 
 
 def _measure_line(line: TextLine, size: float) -> float:

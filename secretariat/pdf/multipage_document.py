@@ -40,28 +40,29 @@ def write_block_pages(
             _draw_head(pdf, canvas, head)
         else:
             draw_running_head(canvas, head, title)
+
         for run in runs:
-            block = blocks[run.block]
-            top = run.top
-            if block.header is not None:
-                # A repeated table header is an artifact, so that screen readers read it only once.
-                with canvas.artifact(ARTIFACT) if run.start else nullcontext():
-                    block.header.draw(canvas, top)
-                top += block.header.height
-            for strip in block.strips[run.start : run.end]:
-                strip.draw(canvas, top)
-                top += strip.height
-        draw_footer(
-            canvas,
-            head,
-            page=number,
-            page_count=len(pages),
-            mark=last_mark if last_mark and number == len(pages) else mark,
-        )
+            _draw_slice(canvas, blocks[run.block], run)
+
+        footer_mark = last_mark if last_mark and number == len(pages) else mark
+        draw_footer(canvas, head, page=number, page_count=len(pages), mark=footer_mark)
         pdf.add_page(canvas, may_be_back=number > 1)
         if progress is not None:
             progress.update(number, len(pages))
     return len(pages)
+
+
+def _draw_slice(canvas: PdfCanvas, block: Block, run: BlockSlice) -> None:
+    top = run.top
+    if block.header is not None:
+        # A repeated table header is an artifact, so that screen readers read it only once.
+        with canvas.artifact(ARTIFACT) if run.start else nullcontext():
+            block.header.draw(canvas, top)
+        top += block.header.height
+
+    for strip in block.strips[run.start : run.end]:
+        strip.draw(canvas, top)
+        top += strip.height
 
 
 def paginate_document(pdf: PdfWriter, blocks: Sequence[Block]) -> list[list[BlockSlice]]:
@@ -84,12 +85,14 @@ def _draw_head(pdf: PdfWriter, canvas: PdfCanvas, head: Letterhead) -> None:
     used = draw_emblem(
         pdf, canvas, name=head.name, logo=head.logo, accent=head.accent, x=MARGIN, y=13.0, side=_HEAD_SIDE
     )
+
     left = MARGIN + used + 3.5
     right = canvas.width - MARGIN
     max_width = right - left - (42.0 if head.is_demonstration else 0.0)
     name = fit_lines(head.name, Face.BOLD, 12.0, 8.0, max_width, 1)
     canvas.tag(PARAGRAPH)
     canvas.draw_spans(left, 17.8, name.lines[0], size=name.size)
+
     about = join_details(head.tagline, *head.address_lines[:2])
     if about:
         fitted = fit_line(about, Face.REGULAR, (8.5, 8.0, 7.0), right - left)

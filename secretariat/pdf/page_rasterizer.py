@@ -38,6 +38,7 @@ def render_pdf_page(
     if is_generated_pdf(content):
         with pdfium_lock:
             return RenderedPdfPage(*rasterize_page(content, page, size))
+
     fields: list[Any] = []
     with suppress(WorkerDiedError):  # keep the page count, so that other pages stay reachable
         fields += run_in_sandbox(
@@ -65,7 +66,12 @@ def rasterize_page(content: bytes, page: int, size: float | tuple[float, float])
         width, height = points = document.get_page_size(page)
         if not 1 <= min(points) <= max(points) <= _MAX_SIDE_POINTS:
             return
-        scale = size if isinstance(size, (int, float)) else max(0.2, min(size[0] / width, size[1] / height))
+
+        if isinstance(size, (int, float)):
+            scale = size
+        else:
+            max_width, max_height = size
+            scale = max(0.2, min(max_width / width, max_height / height))
         scale = min(scale, _MAX_SIDE_PIXELS / max(points))
         with closing(document[page].render(scale=scale, rev_byteorder=True, prefer_bgrx=True)) as bitmap:
             yield from (points, bitmap.width, bitmap.height, bytes(bitmap.buffer))

@@ -59,6 +59,7 @@ class PagesDocument(PDFDocument):
         self._packed: list[tuple[int, int, int]] = []
         self._packed_size = 0
         self._xref_entries: list[tuple[int, bytes]] = []
+
         self._pages: list[int] = []
         self._parents: list[bytes] = []
         self._sections: list[int] = []
@@ -86,19 +87,20 @@ class PagesDocument(PDFDocument):
         data = zlib.compress(content, 3)
         self.write(number, b"<<%b/Filter/FlateDecode/Length %d>>stream\n%b\nendstream" % (entries, len(data), data))
 
-    def add_pages(self, stamp: SectionTemplate, streams: Sequence[bytes]) -> None:
+    def add_pages(self, template: SectionTemplate, streams: Sequence[bytes]) -> None:
         """Append a section's pages from its template and its own content streams."""
         # A section's object numbers start at a multiple of 100.
         hundreds = self.objectcounter // 100 + 1
-        while len(str(hundreds)) < len(str(hundreds + stamp.hundreds)):
+        while len(str(hundreds)) < len(str(hundreds + template.hundreds)):
             # All of the section's numbers must have the same number of digits.
             hundreds = 10 ** len(str(hundreds))
         first = hundreds * 100
-        self.objectcounter = first + stamp.own_stream_count + len(stamp.objects) - 1
+        self.objectcounter = first + template.own_stream_count + len(template.objects) - 1
+
         for number, stream in enumerate(streams, start=first):
             self.write_stream(number, stream)
-        digits = [str(hundreds + rank) for rank in range(stamp.hundreds)]
-        for start, offsets, text in stamp.get_object_streams(len(digits[-1])):
+        digits = [str(hundreds + rank) for rank in range(template.hundreds)]
+        for start, offsets, text in template.get_object_streams(len(digits[-1])):
             if len(self._heads) >= MAX_OBJECTS_PER_STREAM:
                 self._flush()
             self._packed.append((first + start, len(self._heads), len(offsets) - 1))
@@ -108,12 +110,13 @@ class PagesDocument(PDFDocument):
             ]
             self._texts.append(fill_object_numbers(text, digits))
             self._packed_size += offsets[-1]
-        pages = range(first + stamp.own_stream_count, first + stamp.own_stream_count + stamp.page_count)
+
+        pages = range(first + template.own_stream_count, first + template.own_stream_count + template.page_count)
         self._pages += pages
         # The page objects are followed by the arrays of their marked content's parent elements.
-        self._parents += [b"%d %d 0 R" % (page, page + stamp.page_count) for page in pages]
-        self._parents += [b"%d %d 0 R" % (first + click, first + link) for click, link in stamp.links.items()]
-        self._sections.append(first + stamp.root)
+        self._parents += [b"%d %d 0 R" % (page, page + template.page_count) for page in pages]
+        self._parents += [b"%d %d 0 R" % (first + click, first + link) for click, link in template.links.items()]
+        self._sections.append(first + template.root)
 
     def _flush(self) -> None:
         """Write the pending small objects as one object stream."""
@@ -142,11 +145,15 @@ class PagesDocument(PDFDocument):
             for number, data in shared:
                 if number in section.shared_numbers:
                     self._put(number, data)
+
             first = self.objectcounter
-            self.add_pages(section.stamp, section.own_streams)
+            self.add_pages(section.template, section.own_streams)
             is_first = not self._common
             yield self.finish(front_pages=section.front_pages, **options)
-            self.objectcounter = self.objectcounter if is_first else first
+
+            # Later sections reuse their numbers. Those of the first stay taken, as the common objects follow them.
+            if not is_first:
+                self.objectcounter = first
 
     def finish(
         self,
@@ -160,17 +167,15 @@ class PagesDocument(PDFDocument):
         """Return the complete PDF. ``width`` and ``height`` are in points; ``held`` are files to embed."""
         self._flush()
         if not self._common:
-            for font in self.delayedFonts:
-                font.addObjects(self)
-            for font_object in self.idToObject["BasicFonts"].dict.values():
-                if isinstance(font_object, PDFTrueTypeFont):
-                    font_object.Widths = _serialize_widths(tuple(font_object.Widths.sequence))
+            self._add_font_objects()
+
         self.write(
             PAGES,
             b"<</Type/Pages/Count %d/MediaBox[0 0 %.4f %.4f]/Kids[%b]>>"
             % (len(self._pages), width, height, _format_references(self._pages)),
         )
         self.write(RESOURCES, format(resources, self, toplevel=1))
+
         # The digest becomes the file's ID.
         self.info.digest(self.signature)
         info = self.Reference(self.info).format(self)
@@ -180,27 +185,14 @@ class PagesDocument(PDFDocument):
             metadata_number,
             b"<</Type/Metadata/Subtype/XML/Length %d>>stream\n%b\nendstream" % (len(metadata), metadata),
         )
+
         self.write(
             STRUCTURE,
             b"<</Type/StructTreeRoot/K %d 0 R/ParentTree<</Nums[%b]>>>>" % (DOCUMENT, b" ".join(self._parents)),
         )
         self.write(DOCUMENT, b"<</S/Document/P %d 0 R/K[%b]>>" % (STRUCTURE, _format_references(self._sections)))
-        profile = self.allocate_number()
-        self.write(
-            profile, b"<</N 3/Length %d>>stream\n%b\nendstream" % (len(read_srgb_profile()), read_srgb_profile())
-        )
-        intent = (
-            b"/OutputIntents[<</Type/OutputIntent/S/GTS_PDFA1/OutputConditionIdentifier(sRGB)/Info(sRGB)"
-            b"/DestOutputProfile %d 0 R>>]" % profile
-        )
-        intent += self._embed_files(held) if held else b""
-        preferences = format_viewer_preferences(front_pages, len(self._pages))
-        root = self.allocate_number()
-        self.write(
-            root,
-            b"<</Type/Catalog/Pages %d 0 R/StructTreeRoot %d 0 R/MarkInfo<</Marked true>>/Lang(%b)/Metadata %d 0 R"
-            b"%b%b>>" % (PAGES, STRUCTURE, self._lang.encode("ascii"), metadata_number, preferences, intent),
-        )
+        root = self._write_catalog(metadata_number, held, front_pages)
+
         # Formatting an object may register further objects.
         while len(self._common) < len(self.numberToId):
             for number, name in list(self.numberToId.items())[len(self._common) :]:
@@ -209,13 +201,44 @@ class PagesDocument(PDFDocument):
             self.write(number, data)
         return self._append_xref(b"/Root %d 0 R/Info %b" % (root, info))
 
+    def _add_font_objects(self) -> None:
+        for font in self.delayedFonts:
+            font.addObjects(self)
+        for font_object in self.idToObject["BasicFonts"].dict.values():
+            if isinstance(font_object, PDFTrueTypeFont):
+                font_object.Widths = _serialize_widths(tuple(font_object.Widths.sequence))
+
+    def _write_catalog(
+        self, metadata_number: int, embedded_files: Sequence[EmbeddedFile], front_pages: Sequence[int]
+    ) -> int:
+        """Write the colour profile, the embedded files and the catalog; return the catalog's object number."""
+        profile = self.allocate_number()
+        self.write(
+            profile, b"<</N 3/Length %d>>stream\n%b\nendstream" % (len(read_srgb_profile()), read_srgb_profile())
+        )
+
+        entries = format_viewer_preferences(front_pages, len(self._pages))
+        entries += (
+            b"/OutputIntents[<</Type/OutputIntent/S/GTS_PDFA1/OutputConditionIdentifier(sRGB)/Info(sRGB)"
+            b"/DestOutputProfile %d 0 R>>]" % profile
+        )
+        if embedded_files:
+            entries += self._embed_files(embedded_files)
+
+        root = self.allocate_number()
+        self.write(
+            root,
+            b"<</Type/Catalog/Pages %d 0 R/StructTreeRoot %d 0 R/MarkInfo<</Marked true>>/Lang(%b)/Metadata %d 0 R%b>>"
+            % (PAGES, STRUCTURE, self._lang.encode("ascii"), metadata_number, entries),
+        )
+        return root
+
     def _embed_files(self, embedded_files: Sequence[EmbeddedFile]) -> bytes:
         """Embed the files and return their catalog entries. With annexes, the attachments panel opens by default."""
         files = sorted((file.name.encode("ascii"), self._embed_file(file)) for file in embedded_files)
         names = b" ".join(b"(%b) %d 0 R" % entry for entry in files)
-        page_mode = (
-            b"/PageMode/UseAttachments" if any(file.relation == ANNEX_RELATION for file in embedded_files) else b""
-        )
+        has_annex = any(file.relation == ANNEX_RELATION for file in embedded_files)
+        page_mode = b"/PageMode/UseAttachments" if has_annex else b""
         return b"/AF[%b]/Names<</EmbeddedFiles<</Names[%b]>>>>%b" % (
             _format_references([number for _name, number in files]),
             names,
@@ -227,11 +250,13 @@ class PagesDocument(PDFDocument):
         stream = self.allocate_number()
         file = self.allocate_number()
         name = embedded.name.encode("ascii")
+
         timestamp = self._timeStamp
         day = b"D:%04d%02d%02d%02d%02d%02d%+03d'%02d'" % (*timestamp.YMDhms, timestamp.dhh, timestamp.dmm)
         kind = embedded.media_type.replace("/", "#2F").encode("ascii")
         entries = b"/Type/EmbeddedFile/Subtype/%b/Params<</Size %d/ModDate(%b)>>" % (kind, len(embedded.data), day)
         self.write_stream(stream, embedded.data, entries)
+
         self.write(
             file,
             b"<</Type/Filespec/F(%b)/UF(%b)/Desc%b/AFRelationship/%b/EF<</F %d 0 R/UF %d 0 R>>>>"
@@ -252,15 +277,10 @@ class PagesDocument(PDFDocument):
         start = self._size
         self._xref_entries += [(0, _XREF_ENTRY.pack(0, 0, 0xFFFF)), (number, _XREF_ENTRY.pack(1, start, 0))]
         self._xref_entries.sort()
-        runs: list[list[int]] = []
-        for first, rows in self._xref_entries:
-            if runs and sum(runs[-1]) == first:
-                runs[-1][1] += len(rows) // _XREF_ENTRY.size
-            else:
-                runs.append([first, len(rows) // _XREF_ENTRY.size])
+
         table = b"".join([rows for _first, rows in self._xref_entries])
         digest = self.signature.hexdigest().encode("ascii")
-        index = b" ".join([b"%d %d" % (first, count) for first, count in runs])
+        index = _format_xref_index(self._xref_entries)
         data = zlib.compress(_apply_up_predictor(table), 3)
         self._file.append(
             b"%d 0 obj\n<</Type/XRef/Size %d/W[1 4 2]/Index[%b]/ID[<%b><%b>]%b/Filter/FlateDecode"
@@ -268,6 +288,21 @@ class PagesDocument(PDFDocument):
             b"startxref\n%d\n%%%%EOF\n" % (number, number + 1, index, digest, digest, entries, len(data), data, start)
         )
         return b"".join(self._file)
+
+
+def _format_xref_index(xref_entries: Sequence[tuple[int, bytes]]) -> bytes:
+    """Return the first number and the length of each run of consecutive objects, from sorted entries."""
+    lengths: dict[int, int] = {}  # by first number
+    run_start = 0
+    next_number = None
+    for first, rows in xref_entries:
+        if first != next_number:
+            run_start = first
+            lengths[run_start] = 0
+        count = len(rows) // _XREF_ENTRY.size
+        lengths[run_start] += count
+        next_number = first + count
+    return b" ".join([b"%d %d" % run for run in lengths.items()])
 
 
 def _fix_stream_end(data: bytes) -> bytes:

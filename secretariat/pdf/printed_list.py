@@ -45,6 +45,7 @@ def write_listing(
         shape = PdfTableLayout(columns, wide=wide, tallest=page.height - 80)
         header = add_background(shape.build_header(columns), left=MARGIN, wide=wide, fill=PANEL)
         rows = tuple(strip for cells in listing.rows for strip in shape.build_row(cells))
+
         blocks = (
             Block(tuple(build_heading_strips(listing.title, listing.notes, wide=wide))),
             Block(rows, header=header),

@@ -45,12 +45,14 @@ def build_recovery_sheet(association: str, day: date, key: EncryptionKey) -> byt
             ),
         ),
     )
+
     strips = [*build_heading_strips(title, notes, wide=TEXT_WIDTH), gap(8.0)]
     strips += paragraph(key.text, size=18.0, pitch=10.0, face=Face.BOLD)
     for heading, *texts in sections:
         strips += (gap(8.0), *paragraph(heading, size=12.0, face=Face.SEMIBOLD, mark=CHAPTER))
         for text in texts:
             strips += (gap(2.0), *paragraph(text))
+
     content = BytesIO()
     with create_pdf(content, title=title, author=association) as document:
         write_block_pages(document, Letterhead(name=association), title, [Block(tuple(strips))])

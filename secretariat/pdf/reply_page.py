@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import NamedTuple
+
 from secretariat.core.i18n import _
 from secretariat.pdf.accessibility_tags import CHAPTER, FIRST_CHOICE, NEXT_CHOICE, PARAGRAPH, picture_mark
 from secretariat.pdf.canvas import PdfCanvas, SharedDrawing
@@ -20,7 +22,7 @@ from secretariat.pdf.styles import (
     RIGHT,
     TEXT_WIDTH,
 )
-from secretariat.pdf.text_wrapping import break_markup, fit_line
+from secretariat.pdf.text_wrapping import TextLine, break_markup, fit_line
 from secretariat.pdf.writer import PdfWriter
 
 CUT_Y = 94.0
@@ -32,21 +34,44 @@ _SIGNATURE_BOTTOM = 250.0
 _MAX_ANSWERS = 3
 
 
+class _FittedMarkup(NamedTuple):
+    """Hold wrapped lines, with their size in points and their height in mm."""
+
+    lines: tuple[TextLine, ...]
+    size: float
+    pitch: float
+
+
+def _fit_proxy_text(markup: str, max_height: float) -> _FittedMarkup:
+    """Wrap a text of the proxy form, shrinking it down to 6 pt until it fits ``max_height`` mm."""
+    size = 10.0
+    pitch = _GIVER_PITCH
+    lines = break_markup(markup, size, TEXT_WIDTH)
+    while len(lines) * pitch > max_height and size > 6:
+        size -= 0.5
+        pitch -= 0.27
+        lines = break_markup(markup, size, TEXT_WIDTH)
+    return _FittedMarkup(lines, size, pitch)
+
+
 class ProxyPages:
     """Draw the page that each member sends back, sharing all common content."""
 
     def __init__(self, pdf: PdfWriter, head: Letterhead, participation: ReplyPageContent, title: str) -> None:
         self._pdf = pdf
         self._content = participation
-        self._coupons: dict[float, SharedDrawing] = {}
+        self._lower_sections: dict[tuple[float, bool], SharedDrawing] = {}
         self._participation = ParticipationPages(pdf, head, participation, title, CUT_Y - 4.0)
         self._coupon_shares_page = self._participation.fits
         self.page_count = self._participation.page_count + (0 if self._coupon_shares_page else 1)
+
         canvas = pdf.new_canvas()
         draw_running_head(canvas, head, title)
         self._running_head = pdf.share(canvas)
+
         self._code_mark = picture_mark(_("QR code of this page"), MARGIN, PAGE_HEIGHT - _CODE_TOP - QR_SIDE, QR_SIDE)
         self._proxy_header = self._build_proxy_header()
+
         canvas = pdf.new_canvas()
         canvas.draw_rect(160.0, 0.0, 30.0, 15.0, radius=1.0, fill=PANEL)
         self._number_panel = pdf.share(canvas)
@@ -64,6 +89,7 @@ class ProxyPages:
         """Write one member's reply page or pages; ``footers`` holds one drawing per page."""
         canvas = self._pdf.new_canvas()
         self._participation.draw_first(canvas, access_code)
+
         if not self._coupon_shares_page:
             canvas.draw_shared(footers[0])
             self._pdf.add_page(canvas, may_be_back=True)
@@ -72,8 +98,10 @@ class ProxyPages:
                 self._participation.draw_following(canvas, rank)
                 canvas.draw_shared(footers[rank])
                 self._pdf.add_page(canvas, may_be_back=True)
+
             canvas = self._pdf.new_canvas()
             canvas.draw_shared(self._running_head)
+
         self._draw_coupon(canvas, giver, number_text, votes_text, token)
         canvas.draw_shared(footers[-1])
         self._pdf.add_page(canvas)
@@ -85,18 +113,16 @@ class ProxyPages:
             self._draw_code(canvas, token)
             canvas.draw_shared(self._get_lower_section(0.0, bool(token)))
             return
+
         self._draw_number_box(canvas, number_text, votes_text, top=126.0)
         self._draw_code(canvas, token)
-        size = 10.0
-        pitch = _GIVER_PITCH
-        lines = break_markup(giver, size, TEXT_WIDTH)
-        while len(lines) * pitch > 27.3 and size > 6:
-            size = size - 0.5
-            pitch = pitch - 0.27
-            lines = break_markup(giver, size, TEXT_WIDTH)
+
+        lines, size, pitch = _fit_proxy_text(giver, max_height=27.3)
         canvas.tag(PARAGRAPH)
         for rank, line in enumerate(lines):
             canvas.draw_spans(MARGIN, _GIVER_TOP + 3.6 + rank * pitch, line, size=size)
+
+        # A giver's text of more than two lines pushes the rest of the form down.
         shift = max(0.0, (len(lines) * pitch) - 2 * _GIVER_PITCH)
         canvas.draw_shared(self._get_lower_section(round(shift, 2), bool(token)))
 
@@ -125,26 +151,15 @@ class ProxyPages:
         canvas = self._pdf.new_canvas()
         content = self._content
         draw_cut_line(canvas, CUT_Y, content.return_before)
+
         canvas.tag(CHAPTER)
         canvas.draw_text(MARGIN, 108.0, _("My answer"), face=Face.BOLD, size=11.0)
-        answers = {
-            ReplyChoice.ROOM: _("I will attend in the room"),
-            ReplyChoice.REMOTE: _("I will take part remotely"),
-            ReplyChoice.PROXY: _("I give a proxy"),
-        }
-        modes = [
-            option.mode for option in content.ways if option.mode is not ReplyChoice.PROXY or content.allows_proxies
-        ]
-        if content.allows_proxies and ReplyChoice.PROXY not in modes:
-            modes.append(ReplyChoice.PROXY)
-        labels = [answers[mode] for mode in dict.fromkeys(modes)]
-        if len(labels) < _MAX_ANSWERS:
-            labels.append(_("I will be absent"))
         wide = (TEXT_WIDTH + CARD_GAP) / _MAX_ANSWERS
-        for rank, answer in enumerate(labels):
+        for rank, answer in enumerate(_list_answers(content)):
             draw_tick_box(canvas, MARGIN + rank * wide, 113.0)
             canvas.tag(NEXT_CHOICE if rank else FIRST_CHOICE)
             canvas.draw_text(MARGIN + rank * wide + 6.5, 116.4, answer, size=9.7)
+
         if not content.allows_proxies:
             canvas.tag(PARAGRAPH)
             canvas.draw_text(MARGIN, 125.6, content.meeting_line, size=9.7)
@@ -158,30 +173,33 @@ class ProxyPages:
 
     def _get_lower_section(self, shift: float, has_code: bool) -> SharedDrawing:
         """Return the shared drawing below the giver: holder, scope, date, signature boxes and return address."""
-        key = shift if has_code else -1.0 - shift
-        drawing = self._coupons.get(key)
+        drawing = self._lower_sections.get((shift, has_code))
         if drawing is None:
             canvas = self._pdf.new_canvas()
             if self._content.allows_proxies:
                 self._draw_mandate(canvas, shift)
             else:
                 self._draw_signature_only(canvas)
-            left = 41.0 if has_code else MARGIN
-            size = 8.2
-            pitch = 4.4
-            lines = break_markup(self._content.return_text, size, RIGHT - left)
-            while len(lines) * pitch > 20 and size > 5:
-                size = size - 0.4
-                pitch = pitch - 0.25
-                lines = break_markup(self._content.return_text, size, RIGHT - left)
-            middle = 264.0 - (len(lines) - 1) * pitch / 2 + 1.0
-            canvas.tag(PARAGRAPH)
-            for rank, line in enumerate(lines):
-                canvas.draw_spans(left, middle + rank * pitch, line, size=size)
-            drawing = self._coupons[key] = self._pdf.share(canvas)
+            self._draw_return_text(canvas, left=41.0 if has_code else MARGIN)
+            drawing = self._lower_sections[shift, has_code] = self._pdf.share(canvas)
         return drawing
 
+    def _draw_return_text(self, canvas: PdfCanvas, *, left: float) -> None:
+        size = 8.2
+        pitch = 4.4
+        lines = break_markup(self._content.return_text, size, RIGHT - left)
+        while len(lines) * pitch > 20 and size > 5:
+            size -= 0.4
+            pitch -= 0.25
+            lines = break_markup(self._content.return_text, size, RIGHT - left)
+
+        first_baseline = 264.0 - (len(lines) - 1) * pitch / 2 + 1.0
+        canvas.tag(PARAGRAPH)
+        for rank, line in enumerate(lines):
+            canvas.draw_spans(left, first_baseline + rank * pitch, line, size=size)
+
     def _draw_mandate(self, canvas: PdfCanvas, shift: float) -> None:
+        """Draw the blanks for the holder, the scope of the proxy, the place and date, and the boxes to sign in."""
         y = 174.0 + shift
         blanks = [(MARGIN, 100.0 if self._content.asks_organisation else RIGHT, _("Surname and first name"))]
         if self._content.asks_organisation:
@@ -190,26 +208,16 @@ class ProxyPages:
             canvas.draw_rule(left, y, right, y, stroke=INK, weight=0.7)
             canvas.tag(PARAGRAPH)
             canvas.draw_text(left, y + 4.4, caption, size=8.0)
+
         top = 183.4 + shift
-        used = 0
-        size = 10.0
-        pitch = _GIVER_PITCH
-        lines = break_markup(self._content.scope, size, TEXT_WIDTH)
-        while len(lines) * pitch > 16.4 and size > 6:
-            size = size - 0.5
-            pitch = pitch - 0.27
-            lines = break_markup(self._content.scope, size, TEXT_WIDTH)
+        lines, size, pitch = _fit_proxy_text(self._content.scope, max_height=16.4)
         canvas.tag(PARAGRAPH)
-        for line in lines:
-            canvas.draw_spans(MARGIN, top + 3.6 + used * pitch, line, size=size)
-            used += 1
-        y = 206.2 + shift + max(0.0, used * pitch - 2 * _GIVER_PITCH)
-        canvas.tag(PARAGRAPH)
-        canvas.draw_text(MARGIN, y, _("Done at"), size=10.0)
-        canvas.draw_rule(32.0, y + 0.3, 84.0, y + 0.3, stroke=INK, weight=0.7)
-        canvas.tag(PARAGRAPH)
-        canvas.draw_text(90.0, y, _("on (date)"), size=10.0)
-        canvas.draw_rule(95.0, y + 0.3, 135.0, y + 0.3, stroke=INK, weight=0.7)
+        for rank, line in enumerate(lines):
+            canvas.draw_spans(MARGIN, top + 3.6 + rank * pitch, line, size=size)
+
+        y = 206.2 + shift + max(0.0, len(lines) * pitch - 2 * _GIVER_PITCH)
+        _draw_place_and_date(canvas, y)
+
         top = y + 7.6
         for left, caption in ((MARGIN, _("Write by hand “Valid as proxy”")), (108.0, _("Signature"))):
             canvas.draw_rect(left, top, 82.0, _SIGNATURE_BOTTOM - top, radius=2.0, stroke=BORDER)
@@ -217,15 +225,36 @@ class ProxyPages:
             canvas.draw_text(left + 3.0, top + 4.9, caption, size=8.0)
 
     def _draw_signature_only(self, canvas: PdfCanvas) -> None:
-        canvas.tag(PARAGRAPH)
-        canvas.draw_text(MARGIN, 138.0, _("Done at"), size=10.0)
-        canvas.draw_rule(32.0, 138.3, 84.0, 138.3, stroke=INK, weight=0.7)
-        canvas.tag(PARAGRAPH)
-        canvas.draw_text(90.0, 138.0, _("on (date)"), size=10.0)
-        canvas.draw_rule(95.0, 138.3, 135.0, 138.3, stroke=INK, weight=0.7)
+        _draw_place_and_date(canvas, 138.0)
         canvas.draw_rect(108.0, 146.0, 82.0, 36.0, radius=2.0, stroke=BORDER)
         canvas.tag(PARAGRAPH)
         canvas.draw_text(111.0, 150.9, _("Signature"), size=8.0)
+
+
+def _list_answers(content: ReplyPageContent) -> list[str]:
+    """Return the labels of the tick boxes: the ways to take part, then absence if there is room."""
+    answers = {
+        ReplyChoice.ROOM: _("I will attend in the room"),
+        ReplyChoice.REMOTE: _("I will take part remotely"),
+        ReplyChoice.PROXY: _("I give a proxy"),
+    }
+    modes = [option.mode for option in content.ways if option.mode is not ReplyChoice.PROXY or content.allows_proxies]
+    if content.allows_proxies and ReplyChoice.PROXY not in modes:
+        modes.append(ReplyChoice.PROXY)
+
+    labels = [answers[mode] for mode in dict.fromkeys(modes)]
+    if len(labels) < _MAX_ANSWERS:
+        labels.append(_("I will be absent"))
+    return labels
+
+
+def _draw_place_and_date(canvas: PdfCanvas, y: float) -> None:
+    canvas.tag(PARAGRAPH)
+    canvas.draw_text(MARGIN, y, _("Done at"), size=10.0)
+    canvas.draw_rule(32.0, y + 0.3, 84.0, y + 0.3, stroke=INK, weight=0.7)
+    canvas.tag(PARAGRAPH)
+    canvas.draw_text(90.0, y, _("on (date)"), size=10.0)
+    canvas.draw_rule(95.0, y + 0.3, 135.0, y + 0.3, stroke=INK, weight=0.7)
 
 
 def draw_cut_line(canvas: PdfCanvas, y: float, return_before: str = "") -> None:

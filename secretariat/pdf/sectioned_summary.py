@@ -75,27 +75,34 @@ def write_summaries(
 
 def _build_blocks(document: PdfWriter, summary: SectionedSummaryContent) -> list[Block]:
     blocks = [Block(tuple(build_heading_strips(summary.title, summary.notes, wide=TEXT_WIDTH)))]
-    for part in (part for part in summary.parts if part.rows or part.texts or part.leads or part.prose):
-        title = paragraph(part.title, size=10.5, face=Face.SEMIBOLD, keeps_with_next=True, mark=CHAPTER)
-        blocks.append(Block((gap(3.0), *title, gap(1.0))))
-        for text in part.leads:
-            lead = paragraph(text, size=8.5, pitch=4.0, keeps_with_next=bool(part.rows))
-            blocks.append(Block((*lead, gap(1.0))))
-        blocks += (Block((*paragraph(text), gap(2.0))) for text in part.prose)
-        if part.rows:
-            shape = PdfTableLayout(part.columns)
-            header = add_background(shape.build_header(part.columns), left=MARGIN, wide=TEXT_WIDTH, fill=PANEL)
-            blocks.append(Block(tuple(strip for cells in part.rows for strip in shape.build_row(cells)), header=header))
-            if part.texts:
-                blocks.append(Block((gap(1.5),)))
-        for name, wide, high in map(document.add_image, part.photos):
-            picture = PlacedPicture(name, MARGIN, 0.0, _PHOTO_HEIGHT * wide / high, _PHOTO_HEIGHT, part.title)
-            blocks.append(Block((gap(2.0), Strip(_PHOTO_HEIGHT, pictures=(picture,)))))
-        blocks += (Block((*paragraph(text, size=8.5, pitch=4.0), gap(1.0))) for text in part.texts)
-    ending = [
-        strip
-        for text in summary.closing
-        for strip in (gap(4.0, keeps_with_next=True), *paragraph(text, keeps_with_next=True))
-    ]
+    for part in summary.parts:
+        if part.rows or part.texts or part.leads or part.prose:
+            blocks += _build_section_blocks(document, part)
+
+    ending: list[Strip] = []
+    for text in summary.closing:
+        ending += [gap(4.0, keeps_with_next=True), *paragraph(text, keeps_with_next=True)]
     ending += build_signature_strips(document, summary.signatories, signing_height=22.0)
     return [*blocks, Block(tuple(ending))] if ending else blocks
+
+
+def _build_section_blocks(document: PdfWriter, part: SummarySection) -> list[Block]:
+    title = paragraph(part.title, size=10.5, face=Face.SEMIBOLD, keeps_with_next=True, mark=CHAPTER)
+    blocks = [Block((gap(3.0), *title, gap(1.0)))]
+    for text in part.leads:
+        lead = paragraph(text, size=8.5, pitch=4.0, keeps_with_next=bool(part.rows))
+        blocks.append(Block((*lead, gap(1.0))))
+    blocks += (Block((*paragraph(text), gap(2.0))) for text in part.prose)
+
+    if part.rows:
+        shape = PdfTableLayout(part.columns)
+        header = add_background(shape.build_header(part.columns), left=MARGIN, wide=TEXT_WIDTH, fill=PANEL)
+        blocks.append(Block(tuple(strip for cells in part.rows for strip in shape.build_row(cells)), header=header))
+        if part.texts:
+            blocks.append(Block((gap(1.5),)))
+
+    for name, wide, high in map(document.add_image, part.photos):
+        picture = PlacedPicture(name, MARGIN, 0.0, _PHOTO_HEIGHT * wide / high, _PHOTO_HEIGHT, part.title)
+        blocks.append(Block((gap(2.0), Strip(_PHOTO_HEIGHT, pictures=(picture,)))))
+    blocks += (Block((*paragraph(text, size=8.5, pitch=4.0), gap(1.0))) for text in part.texts)
+    return blocks

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from enum import Enum
 
-from secretariat.pdf.accessibility_tags import CELLS, HEADINGS, StructureMark
+from secretariat.pdf.accessibility_tags import CELLS, HEADINGS, RowMarks
 from secretariat.pdf.block_layout import PlacedBox, PlacedText, Strip
 from secretariat.pdf.fonts import Face, measure_text
 from secretariat.pdf.styles import BORDER, HAIRLINE, MARGIN, MM
@@ -47,16 +47,17 @@ def fit_column_widths(
 
     total_weight = sum(column.width for column in columns)
     widths = [wide * column.width / total_weight for column in columns]
-    needed = []
-    used = []
+
+    needed = []  # so that no word is broken
+    used = []  # so that no cell is wrapped
     for index, column in enumerate(columns):
-        cells = {cells[index] for cells in rows}
+        cells = {row[index] for row in rows}
+        words = {word for cell in cells for word in cell.replace("\n", " ").split(" ")}
         title = measure_widest(set(column.title.split()), Face.SEMIBOLD)
-        needed.append(
-            max(title, measure_widest({word for cell in cells for word in cell.replace("\n", " ").split(" ")}))
-        )
+        needed.append(max(title, measure_widest(words)))
         used.append(max(title, measure_widest(cells)))
     lacking = [max(0.0, need - current) for need, current in zip(needed, widths, strict=True)]
+
     # Take unused space first, then space from texts that can wrap.
     for minimums in (used, needed):
         spare = [max(0.0, current - least) for current, least in zip(widths, minimums, strict=True)]
@@ -92,6 +93,7 @@ class PdfTableLayout:
         self._pitch = pitch
         self._padding = padding  # above and below a row
         self._line_limit = max(1, int((tallest - 2 * _PAD) / pitch))
+
         self._aligns = [column.align for column in columns]
         self._widths = [wide * column.width / total_weight for column in columns]
         self._lefts = [left + sum(self._widths[:index]) for index in range(len(columns))]
@@ -126,7 +128,7 @@ class PdfTableLayout:
         end: int,
         *,
         rule: str,
-        marks: tuple[StructureMark, StructureMark],
+        marks: RowMarks,
     ) -> Strip:
         """Build the strip for text lines ``start`` to ``end`` of a row.
 
@@ -135,18 +137,21 @@ class PdfTableLayout:
         height = (end - start) * self._pitch + 2 * self._padding
         texts = []
         for index, cell in enumerate(lines):
-            mark = marks[index > 0]
+            mark = marks.for_column(index)
             for row, line in enumerate(cell[start:end] or ((),)):
                 baseline = self._padding + row * self._pitch + self._pitch / 2 + self._size * 0.12
                 texts.append(
                     PlacedText(self._compute_text_x(index, line), baseline, line, self._size, None if row else mark)
                 )
+
         boxes = (PlacedBox(self._left, height - _RULE, self._wide, _RULE, fill=rule),) if rule else ()
         return Strip(height, tuple(texts), boxes=boxes)
 
     def _compute_text_x(self, index: int, line: TextLine) -> float:
         if self._aligns[index] is Align.LEFT:
             return self._lefts[index] + _PAD
+
+        # The space that ends a wrapped line must not shift it.
         used = sum(measure_text(text.rstrip(" "), face, self._size) for face, text in line[-1:]) / MM
         used += sum(measure_text(text, face, self._size) for face, text in line[:-1]) / MM
         free = self._widths[index] - used

@@ -49,6 +49,7 @@ def break_spans(pieces: TextLine, size: float, width_mm: float, face: Face = Fac
     limit = width_mm * MM
     space = measure_text(" ", face, size)
     lines: list[TextLine] = []
+
     sources = _split_source_lines(pieces)
     for rank, words in enumerate(sources, start=1):
         line: list[TextLine] = []
@@ -61,6 +62,8 @@ def break_spans(pieces: TextLine, size: float, width_mm: float, face: Face = Fac
                     used += space + wide
                     continue
                 lines.append(_join_words(line, end=" "))
+
+            # The word starts a new line.
             if wide > limit:
                 *full, word = _split_long_word(word, size, limit)
                 lines.extend(full)
@@ -107,8 +110,9 @@ def fit_lines(text: str, face: Face, size: float, least: float, width_mm: float,
         text = _remove_line_breaks(text)
     while True:
         lines = break_lines(text, size, width_mm, face)
-        whole_words = all(text_fits(word, face, size, width_mm) for word in text.split(" "))
-        if (len(lines) <= line_count and (whole_words or size <= least)) or size < _MIN_FONT_SIZE:
+        has_whole_words = all(text_fits(word, face, size, width_mm) for word in text.split(" "))
+        fits = len(lines) <= line_count and (has_whole_words or size <= least)
+        if fits or size < _MIN_FONT_SIZE:
             return FittedText(lines=lines, size=size)
         # Below 1 pt, shrink in proportion to the excess lines so that a very long text needs few steps.
         size = size - 0.25 if size > 1 else size * min(0.9, 1.2 * line_count / len(lines))
@@ -127,14 +131,14 @@ def _split_source_lines(pieces: TextLine) -> list[list[_Word]]:
                 lines.append([])
             line = lines[-1]
             words = _measure_words(part, face)
-            if line:
-                before, opening = line[-1]
-                after, closing = words[0]
-                line[-1] = (before + after, opening + closing)
+            if line:  # the part continues the last word, in another face
+                last_advance, last_spans = line[-1]
+                next_advance, next_spans = words[0]
+                line[-1] = (last_advance + next_advance, last_spans + next_spans)
                 line += words[1:]
             else:
                 line += words
-    return [[word for word in line if word[1]] for line in lines]
+    return [[(advance, spans) for advance, spans in line if spans] for line in lines]
 
 
 # Cached because the same words recur from letter to letter.
@@ -144,9 +148,12 @@ _advance = lru_cache(maxsize=4096)(partial(measure_text, size=1.0))
 @lru_cache(maxsize=512)
 def _measure_words(text: str, face: Face) -> tuple[_Word, ...]:
     """Split text into measured words. A leading or trailing space gives an empty word as a separator."""
-    words = text.replace("\t", " ").split(" ")
-    # A word with nothing printable, such as an emoji, takes no space.
-    return tuple((wide, ((face, word),) if wide else ()) for word in words for wide in (_advance(word, face),))
+    words: list[_Word] = []
+    for word in text.replace("\t", " ").split(" "):
+        advance = _advance(word, face)
+        # A word with nothing printable, such as an emoji, takes no space.
+        words.append((advance, ((face, word),) if advance else ()))
+    return tuple(words)
 
 
 def _join_words(words: list[TextLine], space: str = " ", end: str = "") -> TextLine:

@@ -6,7 +6,7 @@ import io
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from types import TracebackType
-from typing import Any, BinaryIO
+from typing import Any, BinaryIO, NamedTuple
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, get_language
@@ -31,6 +31,14 @@ class NothingToPrintError(UserError):
 
     def __init__(self) -> None:
         super().__init__(N_("There is nothing to print: choose at least one recipient."))
+
+
+class EmbeddedImage(NamedTuple):
+    """Hold the name under which a picture is drawn, and its size in pixels."""
+
+    name: str
+    width: int
+    height: int
 
 
 class PdfWriter:
@@ -59,19 +67,23 @@ class PdfWriter:
         from secretariat.pdf.preserialized_pages import PagesDocument
 
         self._file = file
-        self._embedded_files = (*([held] if held else ()), *annexes)
-        self._width, self._height = (PAGE_HEIGHT, PAGE_WIDTH) if is_landscape else (PAGE_WIDTH, PAGE_HEIGHT)
+        self._embedded_files = (held, *annexes) if held else tuple(annexes)
+        self._width = PAGE_HEIGHT if is_landscape else PAGE_WIDTH
+        self._height = PAGE_WIDTH if is_landscape else PAGE_HEIGHT
+
         self._pdfdoc = pdfdoc
         self._document = PagesDocument(lang="fr-FR" if get_language() == "fr" else "en-GB", invariant=invariant)
         self._document.setTitle(title)
         self._document.setAuthor(author)
         self._document.setSubject(subject or title)
         self._document.setCreator("Secrétariat")
+
         self.encoder = PdfTextEncoder(self._document)
         self._xobjects = pdfdoc.PDFDictionary({})
-        self._images: dict[bytes, tuple[str, int, int]] = {}
+        self._images: dict[bytes, EmbeddedImage] = {}
         self._shared: dict[tuple[PlacedDrawing, ...], int] = {}
-        self._stamps: dict[tuple[PageShape, ...], SectionTemplate] = {}
+        self._templates: dict[tuple[PageShape, ...], SectionTemplate] = {}
+
         self._pages: list[PageShape] = []
         self._own_streams: list[bytes] = []
         self._sections: list[PdfSection] | None = [] if is_cut else None
@@ -101,37 +113,42 @@ class PdfWriter:
                 self._own_streams.append(stream.encode("latin-1"))
                 numbers.append(0)
                 continue
+
             parts = tuple(stream)
             number = self._shared.get(parts)
             if number is None:
                 number = self._shared[parts] = self._document.allocate_number()
                 self._document.write_stream(number, "\n".join([part.content for part in parts]).encode("latin-1"))
             numbers.append(number)
+
         self._pages.append(PageShape(tuple(numbers), marks))
         self.page_count += 1
 
     def end_section(self) -> None:
         """End a section, such as one letter. Sections with the same structure reuse one template, for speed."""
-        if self._pages:
-            shape = tuple(self._pages)
-            stamp = self._stamps.get(shape)
-            if stamp is None:
-                stamp = self._stamps[shape] = SectionTemplate(shape)
-            if self._sections is None:
-                self._document.add_pages(stamp, self._own_streams)
-            else:
-                shared_numbers = frozenset(number for page in shape for number in page.streams)
-                self._sections.append(PdfSection(stamp, self._own_streams, shared_numbers, self._front_pages))
-                self._front_pages = []
-            self._pages = []
-            self._own_streams = []
+        if not self._pages:
+            return
+
+        shape = tuple(self._pages)
+        template = self._templates.get(shape)
+        if template is None:
+            template = self._templates[shape] = SectionTemplate(shape)
+
+        if self._sections is None:
+            self._document.add_pages(template, self._own_streams)
+        else:
+            shared_numbers = frozenset(number for page in shape for number in page.streams)
+            self._sections.append(PdfSection(template, self._own_streams, shared_numbers, self._front_pages))
+            self._front_pages = []
+        self._pages = []
+        self._own_streams = []
 
     def share(self, canvas: PdfCanvas) -> SharedDrawing:
         """Turn a canvas into a drawing that pages can reuse. It may contain images but no other shared drawing."""
         return canvas.to_shared_drawing()
 
-    def add_image(self, data: bytes) -> tuple[str, int, int]:
-        """Embed a PNG or JPEG once and return (name, width, height) in pixels. Raises ``UnreadableImageError``."""
+    def add_image(self, data: bytes) -> EmbeddedImage:
+        """Embed a PNG or JPEG, once however often it is added. Raises ``UnreadableImageError``."""
         entry = self._images.get(data)
         if entry is not None:
             return entry
@@ -150,12 +167,13 @@ class PdfWriter:
             raise UnreadableImageError(
                 N_("The logo or the signature cannot be read. Choose a PNG or JPEG picture.")
             ) from error
+
         transparency = getattr(picture, "_smask", None)
         if transparency is not None:
             picture.smask = self._document.Reference(transparency, name + "Mask")
         self._document.Reference(picture, name)
         self._xobjects[name] = pdfdoc.PDFObjectReference(name)
-        entry = self._images[data] = (name, wide, high)
+        entry = self._images[data] = EmbeddedImage(name, wide, high)
         return entry
 
     def save(self) -> None:
@@ -199,6 +217,9 @@ class PdfWriter:
 
 @contextmanager
 def create_pdf(target: Target, **options: Any) -> Iterator[PdfWriter]:
-    """Yield a ``PdfWriter`` whose output reaches the target completely or not at all."""
+    """Yield a ``PdfWriter`` whose output reaches the target completely or not at all.
+
+    Raises ``PdfWriteError`` on a disk error.
+    """
     with open_pdf_output(target) as file, PdfWriter(file, **options) as pdf:
         yield pdf
