@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from decimal import Decimal
 from itertools import islice
 
@@ -53,6 +53,8 @@ from secretariat.ui.widgets.value_edits import CountEdit, MoneyEdit, SelectOnFoc
 
 LEAD_WIDTH = 256
 AMOUNT_WIDTH = 112
+MISSING_AMOUNT = Decimal(-1)  # stands for an empty field in a scale line, and fails validation
+_DEFAULT_BRACKET_SIZE = 10  # employees
 
 
 class BracketRow(QWidget):
@@ -76,6 +78,7 @@ class BracketRow(QWidget):
         self.remove = icon_button("x", _("Remove this bracket"), on=self.remove_requested.emit)
         self.message: QLabel = label("", "small", tone="bad", wrap=True)
         self.message.hide()
+
         self._bounds = wrap_layout(
             row(
                 label(pgettext("bracket", "from"), "small"),
@@ -89,15 +92,25 @@ class BracketRow(QWidget):
         self._flat_label = ElidedLabel(_("the same for all:"), "small")
         for widget in (self._flat_label, self._bounds):
             widget.setFixedWidth(LEAD_WIDTH)
+
         self.split = icon_button("plus", _("Add a bracket"))
         self.effect_label = label("", "small")
         buttons = row(self.remove, self.split, spacing=0)
         cells = row(self._flat_label, self._bounds, self.amount, buttons, self.never_reduced, None, self.effect_label)
         self.setLayout(column(cells, self.message, spacing=2))
-        self.to_edit.textEdited.connect(lambda text: self.upper_bound_changed.emit(int(text)) if text else None)
+
+        self.to_edit.textEdited.connect(self._on_upper_bound_edited)
         for edit in (self.from_edit, self.to_edit, self.amount):
             edit.textEdited.connect(lambda _text: self.edited.emit())
-        self.amount.editingFinished.connect(lambda: self.edited.emit() if self.has_unparsed_amount else None)
+        self.amount.editingFinished.connect(self._on_amount_left)
+
+    def _on_upper_bound_edited(self, text: str) -> None:
+        if text:
+            self.upper_bound_changed.emit(int(text))
+
+    def _on_amount_left(self) -> None:
+        if self.has_unparsed_amount:
+            self.edited.emit()
 
     @property
     def has_unparsed_amount(self) -> bool:
@@ -105,14 +118,14 @@ class BracketRow(QWidget):
         return bool(self.amount.text().strip()) and self.amount.value() is None and not self.amount.hasFocus()
 
     def build_line(self, category: CategoryChoice) -> ScaleLineRow:
-        """Build a scale line from the fields; a missing amount becomes −1, which fails validation."""
+        """Build a scale line from the fields, with ``MISSING_AMOUNT`` if there is no valid amount."""
         amount = self.amount.value()
         return ScaleLineRow(
             category_id=category.id,
             category=category.name,
             from_headcount=int(self.from_edit.text() or 0),
             to_headcount=int(self.to_edit.text()) if self.to_edit.text() else None,
-            amount=Decimal(-1) if amount is None else amount,
+            amount=MISSING_AMOUNT if amount is None else amount,
             is_never_reduced=self.never_reduced.isChecked(),
         )
 
@@ -178,6 +191,7 @@ class ScaleCategoryCard(CardPanel):
         self._currency = currency
         self._is_brief = is_brief
         self.rows: list[BracketRow] = []
+
         members = ngettext("{count} active member", "{count} active members", category.member_count)
         self.add_bracket = button(_("Add a bracket"), "link", icon="plus", on=self.add_row, compact=True)
         self._head = wrap_layout(row(label(category.name, "strong"), label(members, "small"), None, self.add_bracket))
@@ -185,6 +199,7 @@ class ScaleCategoryCard(CardPanel):
         self.add(self._head, self._box)
         self._hint = label("", "small", wrap=True)
         self.add(self._hint)
+
         self._is_read_only = is_read_only
         self.add_bracket.setVisible(not is_read_only)
         for line in lines:
@@ -197,8 +212,9 @@ class ScaleCategoryCard(CardPanel):
         if self.rows:
             last = self.rows[-1]
             if not last.to_edit.text():
-                last.to_edit.setText(str(int(last.from_edit.text() or 0) + 9))
+                last.to_edit.setText(str(int(last.from_edit.text() or 0) + _DEFAULT_BRACKET_SIZE - 1))
             start = int(last.to_edit.text()) + 1
+
         bracket = BracketRow(None, self._currency)
         bracket.from_edit.setText(str(start))
         bracket.never_reduced.setChecked(any(line.is_never_reduced for line in self.lines()))
@@ -238,8 +254,9 @@ class ScaleCategoryCard(CardPanel):
         self.changed.emit()
 
     def _update_next_lower_bound(self, before: BracketRow, count: int) -> None:
-        for following in self.rows[self.rows.index(before) + 1 :][:1]:
-            following.from_edit.setText(str(count + 1))
+        next_index = self.rows.index(before) + 1
+        if next_index < len(self.rows):
+            self.rows[next_index].from_edit.setText(str(count + 1))
 
     def _remove_row(self, removed: BracketRow) -> None:
         index = self.rows.index(removed)
@@ -248,6 +265,7 @@ class ScaleCategoryCard(CardPanel):
         self._box.removeWidget(removed)
         removed.hide()
         removed.deleteLater()
+
         # Extend the neighbouring bracket so that every headcount stays covered.
         if was_last and self.rows:
             self.rows[-1].to_edit.clear()
@@ -259,9 +277,11 @@ class ScaleCategoryCard(CardPanel):
     def _update_hint(self) -> None:
         hint = ""
         is_flat = len(self.rows) == 1 and self.lines()[0].is_flat
+
         for bracket in self.rows:
             bracket.set_flat(is_flat, self.category.name if is_flat and self._is_brief else "")
         self._head.setVisible(not (is_flat and self._is_brief))
+
         if not self.rows:
             if self.category.is_honorary:
                 hint = _("These members are exempt from dues.")
@@ -318,12 +338,14 @@ class ReductionRuleRow(QWidget):
             PercentEdit(INVALID_PERCENT_MESSAGE), _("Percentage taken off"), width=AMOUNT_WIDTH
         )
         self.percent.set_value(rule.percent or None)
+
         self.remove = icon_button("x", _("Remove this rule"))
         self.effect_label = label("", "small")
         self.message = label("", "small", tone="bad", wrap=True)
         self.complete = button("", "link", compact=True)
         for widget in (self.message, self.complete):
             widget.hide()
+
         self.setLayout(
             column(
                 row(self.applied, self.kind, self.percent, self.remove, None, self.effect_label),
@@ -332,9 +354,11 @@ class ReductionRuleRow(QWidget):
                 spacing=2,
             )
         )
+
         for signal in (self.applied.toggled, self.kind.activated, self.percent.textEdited):
             signal.connect(lambda _value: self.edited.emit())
         self.percent.editingFinished.connect(self.validate)
+
         set_prop(self.percent, readOnly=is_read_only)
         self.percent.setReadOnly(is_read_only)
         self.applied.setEnabled(not is_read_only)
@@ -362,8 +386,13 @@ class ReductionRuleRow(QWidget):
         """Show the rule's member count and total; omit the count if missing founding dates would falsify it."""
         kind = self.rule().kind
         missing = undated if kind is ReductionKind.YOUNG else 0
-        count = _("future members") if kind is ReductionKind.FIRST_YEAR and not effect.count else ""
-        count = "" if missing else count or format_members_count(effect.count)
+        if missing:
+            count = ""
+        elif kind is ReductionKind.FIRST_YEAR and not effect.count:
+            count = _("future members")
+        else:
+            count = format_members_count(effect.count)
+
         amount = format_money(effect.amount, currency) if effect.amount else ""
         self.effect_label.setText(join_details(count, amount))
         self.complete.setText(
@@ -388,6 +417,7 @@ class ReductionsCard(CardPanel):
         self.add_rule = button(_("Add a rule"), "link", icon="plus", on=self.add_row, compact=True)
         self._box = column(spacing=4)
         hint = ElidedLabel(_("Only the largest reduction applies"), "small")
+
         self.add(row(label(_("Reductions"), "strong"), (hint, 1), self.add_rule), self._box)
         self.setToolTip(_("To give one member a reduction, change that member’s amount in “Dues”."))
         self.add_rule.setVisible(not is_read_only)
@@ -460,10 +490,11 @@ class ScaleAmountsEditor(QWidget):
         self._tab_order: list[QWidget] = []
 
     def set_amounts(self, detail: ScaleDetail, amounts: Amounts, *, is_used: bool) -> None:
-        """Rebuild the cards for a scale's lines and reductions; amounts of −1 are shown as empty."""
+        """Rebuild the cards for a scale's lines and reductions; a ``MISSING_AMOUNT`` is shown as an empty field."""
         lines, rules = amounts
         clear_layout(self._box)
         clear_layout(self._reductions_box)
+
         self.cards = []
         for category in detail.categories:
             category_lines = tuple(line for line in lines if line.category_id == category.id)
@@ -475,16 +506,18 @@ class ScaleAmountsEditor(QWidget):
                 is_brief=bool(detail.scales),
             )
             for bracket in card.rows:
-                if bracket.amount.value() == -1:
+                if bracket.amount.value() == MISSING_AMOUNT:
                     bracket.amount.set_value(None)
             card.changed.connect(self._on_edited)
             self._box.addWidget(card)
             self.cards.append(card)
+
         self.reductions = ReductionsCard(rules, is_read_only=is_used) if rules or not is_used else None
         if self.reductions is not None:
             self._reductions_box.addWidget(self.reductions)
             self.reductions.changed.connect(self._on_edited)
             self.reductions.complete_requested.connect(self.complete_requested)
+
         show_added_widgets(self._box)
         show_added_widgets(self._reductions_box)
         self._update_tab_order()
@@ -499,20 +532,26 @@ class ScaleAmountsEditor(QWidget):
 
     def describe_bounds_error(self) -> str:
         """Return the first error in the bounds of the brackets, or an empty string."""
-        return str(next(iter(find_bracket_errors(self.value()[0]).values()), ""))
+        return str(next(iter(self._find_bounds_errors().values()), ""))
+
+    def _find_bounds_errors(self) -> Mapping[int, UserError]:
+        lines, _rules = self.value()
+        return find_bracket_errors(lines)
 
     def validate(self, *, with_amounts: bool) -> QWidget | None:
         """Show the error of each bracket and return the first invalid field, or None."""
-        errors = find_bracket_errors(self.value()[0])
-        first = None
+        bounds_errors = self._find_bounds_errors()
+        first_invalid = None
         for index, bracket in enumerate(self.rows()):
-            error = errors.get(index) or (
-                bracket.find_amount_error() if with_amounts or bracket.has_unparsed_amount else None
-            )
+            error = bounds_errors.get(index)
+            if error is None and (with_amounts or bracket.has_unparsed_amount):
+                error = bracket.find_amount_error()
+
             # A half-typed bound is often wrong, and a message under it would move the other rows at each key.
-            bracket.show_error(error, with_message=with_amounts or index not in errors)
-            first = first or (bracket.invalid_field if error is not None else None)
-        return first
+            bracket.show_error(error, with_message=with_amounts or index not in bounds_errors)
+            if error is not None and first_invalid is None:
+                first_invalid = bracket.invalid_field
+        return first_invalid
 
     def show_error(self, key: str, error: UserError) -> bool:
         """Show an error at the row keyed like ``lines.2`` or ``reductions.0``, and focus it.
@@ -551,11 +590,13 @@ class ScaleAmountsEditor(QWidget):
                 controls += [bracket.from_edit, bracket.to_edit, bracket.amount, bracket.remove, bracket.split]
                 controls.append(bracket.never_reduced)
                 bracket.amount.installEventFilter(self)
+
         controls += [self.add_rate, self.activities_link]
         if self.reductions is not None:
             controls.append(self.reductions.add_rule)
             for rule in self.reductions.rows:
                 controls += [rule.applied, rule.kind, rule.percent, rule.remove, rule.complete]
+
         if controls != self._tab_order:
             self._tab_order = controls
             set_tab_order(self, controls)
@@ -564,26 +605,35 @@ class ScaleAmountsEditor(QWidget):
         """Move the focus by keyboard from an amount to the next, the previous or a control beside it."""
         if event.type() != QEvent.Type.KeyPress or not isinstance(event, QKeyEvent):
             return False
-        modifiers = event.modifiers() & ~Qt.KeyboardModifier.KeypadModifier
-        rows = list(self.rows())
+        rows = self.rows()
         index = next((index for index, bracket in enumerate(rows) if bracket.amount is watched), None)
         if index is None:
             return False
-        current = rows[index]
-        targets = list[QWidget]()
-        cursor = None if modifiers or current.amount.hasSelectedText() else current.amount.cursorPosition()
-        if event.key() == Qt.Key.Key_Backtab or (
-            event.key() in _NEXT_KEYS and modifiers == Qt.KeyboardModifier.ShiftModifier
-        ):
-            targets = [bracket.amount for bracket in rows[:index][-1:]]
-        elif event.key() in _NEXT_KEYS and not modifiers:
-            targets = [bracket.amount for bracket in rows[index + 1 :][:1]]
-        elif event.key() == Qt.Key.Key_Left and cursor == 0:
-            targets = [current.to_edit]
-        elif event.key() == Qt.Key.Key_Right and cursor == len(current.amount.text()):
-            targets = [current.remove]
-        if (following := next((target for target in targets if target.isVisibleTo(self)), None)) is None:
+
+        target = _find_focus_target(rows, index, event)
+        if target is None or not target.isVisibleTo(self):
             return False
-        following.setFocus(Qt.FocusReason.TabFocusReason)
-        scroll_into_view(following)
+        target.setFocus(Qt.FocusReason.TabFocusReason)
+        scroll_into_view(target)
         return True
+
+
+def _find_focus_target(rows: Sequence[BracketRow], index: int, event: QKeyEvent) -> QWidget | None:
+    """Return the control to which a key leads from the amount of the row ``index``, or None."""
+    key = event.key()
+    modifiers = event.modifiers() & ~Qt.KeyboardModifier.KeypadModifier
+    if key == Qt.Key.Key_Backtab or (key in _NEXT_KEYS and modifiers == Qt.KeyboardModifier.ShiftModifier):
+        return rows[index - 1].amount if index > 0 else None
+    if modifiers:
+        return None
+    if key in _NEXT_KEYS:
+        return rows[index + 1].amount if index + 1 < len(rows) else None
+
+    current = rows[index]
+    if current.amount.hasSelectedText():
+        return None
+    if key == Qt.Key.Key_Left and current.amount.cursorPosition() == 0:
+        return current.to_edit
+    if key == Qt.Key.Key_Right and current.amount.cursorPosition() == len(current.amount.text()):
+        return current.remove
+    return None

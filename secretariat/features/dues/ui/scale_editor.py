@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from datetime import date, timedelta
-from decimal import Decimal
 from functools import partial
 
 from PySide6.QtCore import Qt, Signal
@@ -30,7 +29,12 @@ from secretariat.features.dues.text.income_forecast import (
     list_prorata_options,
 )
 from secretariat.features.dues.ui.rates_view import NewRateDialog, open_activities_dialog
-from secretariat.features.dues.ui.scale_amounts_editor import Amounts, ScaleAmountsEditor, ScaleCategoryCard
+from secretariat.features.dues.ui.scale_amounts_editor import (
+    MISSING_AMOUNT,
+    Amounts,
+    ScaleAmountsEditor,
+    ScaleCategoryCard,
+)
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
@@ -82,6 +86,7 @@ class ScaleFrame(QWidget):
         self._is_narrow = False
         self.can_save = False
         self._scales: Sequence[ScaleRow] = ()
+
         self._group = QButtonGroup(self)
         self._list = column(spacing=2)
         self.new = button(_("New scale"), icon="plus", on=self.new_requested.emit, needs=Permission.MONEY)
@@ -93,6 +98,7 @@ class ScaleFrame(QWidget):
         self._group.addButton(self.draft)
         side.add(column(self.draft, self._list, spacing=2), None)
         self._side = wrap_layout(row(side, divider_line(vertical=True), spacing=0))
+
         self.delete = icon_button(
             "trash", _("Delete the scale"), kind="danger", on=self.delete_requested.emit, needs=Permission.MONEY
         )
@@ -120,6 +126,7 @@ class ScaleFrame(QWidget):
         self._short_save = button(
             _("Save"), "primary", icon="check", on=self.save_requested.emit, needs=Permission.MONEY
         )
+
         header = PageHeader(_("Rates"))
         header.add_filters(self.choice)
         header.add_note(self.total)
@@ -137,6 +144,7 @@ class ScaleFrame(QWidget):
         self._scales = scales
         self.draft.setVisible(current is None)
         self.draft.setChecked(current is None)
+
         clear_layout(self._list)
         for scale in scales:
             choice = button(scale.name, "nav", tip=_("In force from {day}", day=format_short_date(scale.effective_on)))
@@ -145,6 +153,7 @@ class ScaleFrame(QWidget):
             choice.setChecked(current is not None and scale.id == current.id)
             self._group.addButton(choice)
             self._list.addWidget(choice)
+
         self.choice.set_options([(scale.id, scale.name) for scale in scales])
         self.choice.set_value(current.id if current is not None else 0)
 
@@ -198,10 +207,11 @@ class ScaleFrame(QWidget):
         self.choice.setVisible(not has_list)
         if is_narrow != self._is_narrow:
             self._is_narrow = is_narrow
-            # more space for the amounts
-            (self._body.content if is_narrow else self._middle).addWidget(self._foot)
+            # In a narrow window the foot scrolls with the body, and the amounts come before the head.
+            foot_layout = self._body.content if is_narrow else self._middle
+            foot_layout.addWidget(self._foot)
             self._body.content.removeWidget(self._head)
-            self._body.content.insertWidget(2 if is_narrow else 1, self._head)  # amounts first when narrow
+            self._body.content.insertWidget(2 if is_narrow else 1, self._head)
             self._update_save_buttons()
 
 
@@ -222,6 +232,7 @@ class ScaleView(QWidget):
         self._was_validated = False
         self._next_scale_id: int | None = None
         self._initial_amounts: Amounts = ((), ())
+
         self.form = FormWidget()
         self.name = QLineEdit()
         self.effective_on = DateEdit(DateTense.ENTRY, today=context.today)
@@ -229,10 +240,12 @@ class ScaleView(QWidget):
         self.strip = ResultStrip("info")
         self._tax_hint = label(_("Amounts include tax: an invoice adds none to them."), "small", wrap=True)
         self.amounts = ScaleAmountsEditor(self.prorata)
+
         # Unsaved input is kept when the scales are reloaded.
         self.live = LiveQuery(self, context, lambda app: app.dues.scale_detail(), self._show_detail)
         self._forecast_query = LiveQuery(self, context)
         self._forecast_timer = make_debounce_timer(self, _FORECAST_DELAY_MS, self._request_forecast)
+
         self._build()
         self._busy_timer = make_debounce_timer(self, _BUSY_DELAY_MS, self.frame.mark_total_outdated)
         self._connect()
@@ -244,6 +257,7 @@ class ScaleView(QWidget):
         )
         self.form.add("prorata", _("Rate for those who join during the year"), self.prorata, 6)
         self._set_source(None)
+
         head = CardPanel(margins=(16, 10, 16, 12))
         head.add(self.form, self._tax_hint)
         body = Panel("window", margins=(16, 12, 16, 12), spacing=10)
@@ -262,6 +276,7 @@ class ScaleView(QWidget):
         self.amounts.complete_requested.connect(lambda: go(UndatedMembersRoute()))
         self.amounts.add_rate.clicked.connect(self.open_new_rate_dialog)
         self.amounts.activities_link.clicked.connect(self._edit_activities)
+
         frame.chosen.connect(self._choose)
         frame.new_requested.connect(self.new_record)
         frame.save_requested.connect(self.save)
@@ -283,6 +298,7 @@ class ScaleView(QWidget):
         self._show_list()
         if self._is_dirty:
             return
+
         scale_id = self._next_scale_id
         if scale_id is None and self._current_scale is not None:
             scale_id = self._current_scale.id
@@ -290,6 +306,7 @@ class ScaleView(QWidget):
         selected = next((scale for scale in detail.scales if scale.id == scale_id), None)
         if selected is None and detail.scales:
             selected = detail.scales[0]
+
         if selected is None:
             self._start_scale()
         else:
@@ -331,8 +348,9 @@ class ScaleView(QWidget):
         if latest is not None:
             self._begin_copy(latest)
             return
+
         lines = tuple(
-            ScaleLineRow(category_id=category.id, category=category.name, amount=Decimal(-1))
+            ScaleLineRow(category_id=category.id, category=category.name, amount=MISSING_AMOUNT)
             for category in self._detail.categories
             if not category.is_honorary
         )
@@ -392,7 +410,8 @@ class ScaleView(QWidget):
         self._show_list()
         self._fill(for_document(_("Scale {year}", year=year.label)), year.starts_on, prorata, amounts, is_used=False)
         self._is_dirty = True
-        next((bracket.amount for bracket in self.amounts.rows()), self.name).setFocus()
+        first_field = next((bracket.amount for bracket in self.amounts.rows()), self.name)
+        first_field.setFocus()
 
     def _open_scale(self, scale: ScaleRow) -> None:
         self._set_source(scale)
@@ -414,17 +433,16 @@ class ScaleView(QWidget):
         self._was_validated = False
         self.strip.set_result("info", "")
         self.form.set_values({"name": name, "effective_on": effective_on, "prorata": prorata})
+
         for edit in (self.name, self.effective_on):
             set_prop(edit, readOnly=is_used)  # before setReadOnly, after which nothing is left to restyle
             edit.setReadOnly(is_used)
         self.prorata.setEnabled(not is_used)
         self._tax_hint.setVisible("invoices" in self._context.features)
+
         self.amounts.set_amounts(self._detail, amounts, is_used=is_used)
         self._initial_amounts = self.amounts.value()
-        self.frame.update_buttons(
-            is_saved=self._current_scale is not None,
-            is_used=is_used,
-        )
+        self.frame.update_buttons(is_saved=self._current_scale is not None, is_used=is_used)
         self._request_forecast()
 
     def _on_edited(self) -> None:
@@ -441,6 +459,7 @@ class ScaleView(QWidget):
         if find_bracket_errors(lines):
             self._show_forecast(None)
             return
+
         draft = SimulateScale(
             id=self._current_scale.id if self._current_scale is not None else None,
             lines=lines,
@@ -467,6 +486,7 @@ class ScaleView(QWidget):
         if invalid_field is not None:
             invalid_field.setFocus()
             return None
+
         lines, rules = self.amounts.value()
         current = self._current_scale
         try:
@@ -516,12 +536,13 @@ class ScaleView(QWidget):
         if isinstance(failure, StaleRecordError):
             act(self._context, lambda _progress: self._app.dues.scale_detail(), on_done=self._reapply_edits, owner=self)
             return
+
         field_errors = failure.errors if isinstance(failure, ValidationError) else {}
-        displayed = [
-            self.amounts.show_error(key, error) or self.form.set_error(key, str(error))
-            for key, error in field_errors.items()
-        ]
-        if not any(displayed):
+        is_shown = False
+        for key, error in field_errors.items():
+            if self.amounts.show_error(key, error) or self.form.set_error(key, str(error)):
+                is_shown = True
+        if not is_shown:
             self.strip.set_result("bad", str(failure))
 
     def _reapply_edits(self, detail: ScaleDetail) -> None:
@@ -531,16 +552,19 @@ class ScaleView(QWidget):
         edits = self.form.build_draft()
         amounts_changed = amounts != self._initial_amounts
         self._detail = detail
+
         stored = next((scale for scale in detail.scales if current is not None and scale.id == current.id), None)
         if stored is None or stored.years:
             self.strip.set_result("bad", str(StaleRecordError()))
             return
+
         self._open_scale(stored)
         if amounts_changed:
             self._fill(stored.name, stored.effective_on, stored.prorata, amounts, is_used=False)
             self._initial_amounts = (stored.lines, stored.reductions)
         self.form.restore_draft(edits)
         self._on_edited()
+
         self.strip.set_result(
             "warn",
             _("Somebody else changed this scale meanwhile: read it again, then save it."),

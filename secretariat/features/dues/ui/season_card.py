@@ -24,6 +24,7 @@ class SeasonCard(CardPanel):
         self._has_calls = has_calls
         self._tally = HeadcountTally()
         self._is_last_call = False
+
         self.title = header.title
         self.closed = Pill(pgettext("campaign", "Closed"))
         self.seasons = button(_("Another year") if has_calls else _("Another season"), "quiet", icon="down")
@@ -35,12 +36,14 @@ class SeasonCard(CardPanel):
         self.remind = button(pgettext("dues", "Remind"), icon="send", needs=Permission.MONEY)
         self.more = icon_button("more", _("Other actions"), kind="secondary")
         self.headcounts = button("", "link", compact=True)
+
         self.asked = CardFigure(pgettext("dues", "Requested"), "neutral_fill")
         self.received = CardFigure(pgettext("dues", "Received"), "ok_fill")
         self.owed = CardFigure(_("Still to pay"), "info_fill" if has_calls else "bad_fill")
         self.late = CardFigure(_("Of which late"), "bad_fill")
         self.apart = label("", "small", wrap=True)
         self._figures = (self.asked, self.received, self.owed, self.late)
+
         actions = (self.new_season, self.call, self.missing, self.renewal_letter, self.send_calls, self.remind)
         header.add_filters(self.closed, self.seasons)
         header.add_actions(self.more, self.new_season, self.call)
@@ -49,6 +52,7 @@ class SeasonCard(CardPanel):
             row(*self._figures, None, self.renewal_letter, (self.headcounts, Qt.AlignmentFlag.AlignVCenter), spacing=32)
         )
         self.add(row((self.apart, 1), self.missing))
+
         self.late.setVisible(has_calls)
         for widget in (self.closed, self.seasons, self.headcounts, self.apart, *actions):
             widget.hide()
@@ -58,14 +62,17 @@ class SeasonCard(CardPanel):
         self.title.setText(_("Dues {year}", year=season.label))
         self.closed.setVisible(call is not None and not call.is_open)
         self.seasons.setVisible(len(season.labels) > 1)
+
         self.new_season.setVisible(season.is_new_season_offered and not self._has_calls)
         self.call.setVisible(self._has_calls and call is None)
         self.missing.setText(ngettext("Request {count} more due", "Request {count} more dues", season.uncalled_count))
         self.missing.setVisible(season.uncalled_count > 0)
         self.renewal_letter.setVisible(season.totals.expected.count > 0 and not self._has_calls)
+
         is_unsent = call is not None and call.is_open and call.sent_on is None and season.on <= call.due_on
         self.send_calls.setVisible(is_unsent)
         self.remind.setVisible(not is_unsent and any(member.can_be_reminded for member in season.rows))
+
         self._is_last_call = call in season.calls[:1]
         self.show_headcounts(self._tally)
         self._show_figures(season)
@@ -88,6 +95,7 @@ class SeasonCard(CardPanel):
             member.has_paid and not (member.owed or member.is_covered_by_cheques) for member in season.rows
         )
         owing_count = sum(member.owed > 0 for member in season.rows)
+
         self.asked.show_amount(
             format_money(totals.asked, totals.currency),
             ngettext("{count} member enrolled", "{count} members enrolled", enrolled_count),
@@ -99,12 +107,14 @@ class SeasonCard(CardPanel):
         self.owed.show_amount(
             format_money(totals.owed, totals.currency), ngettext("{count} member", "{count} members", owing_count)
         )
+
         late = totals.figures.late
         self.late.show_amount(
             format_money(late.amount, totals.currency),
             ngettext("{count} due", "{count} dues", late.count),
             tone="bad" if late.count else "",
         )
+
         text = join_details(*_list_call_dates(season.call), *_list_amounts_apart(totals))
         self.apart.setText(text)
         self.apart.setVisible(bool(text))

@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import date
 from functools import partial
 from operator import attrgetter
-from typing import Any
+from typing import Any, NamedTuple
 
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import (
@@ -24,6 +24,7 @@ from secretariat.features.dues.rules.scale_brackets import format_bracket
 from secretariat.features.dues.rules.settlement import DuesStatus
 from secretariat.features.dues.ui.payment_columns import DuesColumnContext, format_nonzero_amount
 from secretariat.features.members.text import format_discount
+from secretariat.ui.indicator_painting import PillSpec
 from secretariat.ui.kit.filtered_list_card import Filter
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
 
@@ -31,13 +32,22 @@ UNPAID = "open"
 TO_RENEW = "to_renew"
 EARLIER = "earlier"
 
-_DUE_STYLES: dict[DuesStatus, tuple[Tone, str]] = {
-    DuesStatus.UP_TO_DATE: ("ok", "done"),
-    DuesStatus.CHEQUES_HELD: ("info", "done"),
-    DuesStatus.PARTLY: ("warn", "part"),
-    DuesStatus.DUE: ("info", "wait"),
-    DuesStatus.LATE: ("bad", "act"),
-    DuesStatus.EXEMPT: ("neutral", "none"),
+
+class _BadgeStyle(NamedTuple):
+    tone: Tone
+    sign: str
+
+    def build_pill(self, text: str) -> PillSpec:
+        return PillSpec(text=text, tone=self.tone, sign=self.sign)
+
+
+_DUE_STYLES = {
+    DuesStatus.UP_TO_DATE: _BadgeStyle("ok", "done"),
+    DuesStatus.CHEQUES_HELD: _BadgeStyle("info", "done"),
+    DuesStatus.PARTLY: _BadgeStyle("warn", "part"),
+    DuesStatus.DUE: _BadgeStyle("info", "wait"),
+    DuesStatus.LATE: _BadgeStyle("bad", "act"),
+    DuesStatus.EXEMPT: _BadgeStyle("neutral", "none"),
 }
 
 
@@ -55,6 +65,7 @@ def build_season_filters(*, has_calls: bool) -> list[tuple[str, str, Filter]]:
         (UNPAID, _("Not paid"), lambda member: member.owed > 0),
         ("cheques_held", _("Cheques handed in"), lambda member: member.is_covered_by_cheques),
     ]
+
     if has_calls:
         filters += [
             ("late", pgettext("dues", "Late"), lambda member: member.is_late),
@@ -67,6 +78,7 @@ def build_season_filters(*, has_calls: bool) -> list[tuple[str, str, Filter]]:
             ("promised", pgettext("dues", "Promised"), lambda member: member.owed > 0 and bool(member.due.promised_on)),
             ("disputed", pgettext("dues", "Disputed"), lambda member: member.owed > 0 and member.due.is_disputed),
         ]
+
     return [
         *filters,
         (TO_RENEW, _("To renew"), lambda member: member.is_to_renew and not member.is_new),
@@ -79,17 +91,19 @@ def build_season_columns(context: DuesColumnContext, *, has_calls: bool, has_inv
     """Build the list's columns. Those of expected renewals and earlier debts start hidden."""
 
     def build_amount_column(key: str, title: str, width: int = 88) -> TableColumn:
+        get_amount = attrgetter(key)
         return TableColumn(
             key=key,
             title=lambda: title,
-            text=lambda member: format_nonzero_amount(getattr(member, key), context.currency),
-            value=attrgetter(key),
+            text=lambda member: format_nonzero_amount(get_amount(member), context.currency),
+            value=get_amount,
             width=width,
             kind="amount",
         )
 
     get_status = partial(_get_status, has_calls=has_calls)
     format_remarks = partial(_format_remarks, context=context, has_calls=has_calls)
+    call_columns = _build_call_columns(has_invoices=has_invoices) if has_calls else []
     return [
         checkbox_column(),
         TableColumn(
@@ -101,7 +115,7 @@ def build_season_columns(context: DuesColumnContext, *, has_calls: bool, has_inv
             min_width=150,
             stretch=1,
         ),
-        *(_build_call_columns(has_invoices=has_invoices) if has_calls else ()),
+        *call_columns,
         TableColumn(
             key="rate",
             title=lambda: _("Rate"),
@@ -117,9 +131,9 @@ def build_season_columns(context: DuesColumnContext, *, has_calls: bool, has_inv
         TableColumn(
             key="state",
             title=lambda: pgettext("dues", "State"),
-            text=lambda member: get_status(member)[0],
-            tone=lambda member: get_status(member)[1],
-            sign=lambda member: get_status(member)[2],
+            text=lambda member: get_status(member).text,
+            tone=lambda member: get_status(member).tone,
+            sign=lambda member: get_status(member).sign,
             width=120 if has_calls else 140,
             kind="pill",
         ),
@@ -139,6 +153,8 @@ def build_season_columns(context: DuesColumnContext, *, has_calls: bool, has_inv
 
 
 def _build_call_columns(*, has_invoices: bool) -> list[TableColumn]:
+    """Build the columns that show fields of the member's due. Each column's key is the name of its field."""
+
     def build(key: str, title: str, width: int, format_value: Callable[[Any], str] = str, **more: Any) -> TableColumn:
         def format_cell(member: SeasonMemberRow) -> str:
             value = _read_due(key, member)
@@ -163,27 +179,29 @@ def _read_due(name: str, member: SeasonMemberRow) -> Any:
     return None if member.due is None else getattr(member.due, name)
 
 
-def _get_status(member: SeasonMemberRow, *, has_calls: bool) -> tuple[str, Tone, str]:
-    """Return the (text, tone, symbol) of a member's status badge."""
+def _get_status(member: SeasonMemberRow, *, has_calls: bool) -> PillSpec:
+    """Return a member's status badge."""
     if member.is_to_renew and member.is_new:
-        return pgettext("dues", "Not requested"), "info", "wait"
+        return PillSpec(text=pgettext("dues", "Not requested"), tone="info", sign="wait")
     if member.is_to_renew:
-        return _("To renew"), "info", "wait"
+        return PillSpec(text=_("To renew"), tone="info", sign="wait")
     if member.due is not None and (has_calls or member.is_cancelled or member.is_covered_by_cheques):
-        return format_due_status(member.due), *_DUE_STYLES[member.due.standing]
+        return _DUE_STYLES[member.due.standing].build_pill(format_due_status(member.due))
+
     if member.owed and (member.has_paid or member.was_settled):
-        return _("Paid in part"), "warn", "part"
+        return PillSpec(text=_("Paid in part"), tone="warn", sign="part")
     if member.owed:
-        return _("Not paid"), *_DUE_STYLES[DuesStatus.LATE if member.is_late else DuesStatus.DUE]
+        return _DUE_STYLES[DuesStatus.LATE if member.is_late else DuesStatus.DUE].build_pill(_("Not paid"))
     if member.has_paid or member.was_settled:
-        return pgettext("season", "Paid"), "ok", "done"
+        return PillSpec(text=pgettext("season", "Paid"), tone="ok", sign="done")
+
     if member.lacks_rate:
-        return _("No rate"), "warn", "act"
+        return PillSpec(text=_("No rate"), tone="warn", sign="act")
     if not member.is_enrolled:
-        return pgettext("season", "Not enrolled"), "neutral", "none"
+        return PillSpec(text=pgettext("season", "Not enrolled"), tone="neutral", sign="none")
     if member.due is None:
-        return pgettext("rate", "Free"), "neutral", "none"
-    return _("Nothing to pay"), "neutral", "none"
+        return PillSpec(text=pgettext("rate", "Free"), tone="neutral", sign="none")
+    return PillSpec(text=_("Nothing to pay"), tone="neutral", sign="none")
 
 
 def _format_remarks(member: SeasonMemberRow, *, context: DuesColumnContext, has_calls: bool) -> str:
@@ -195,12 +213,14 @@ def _format_remarks(member: SeasonMemberRow, *, context: DuesColumnContext, has_
         remarks.append(_("Settled before the import"))
     if has_calls and member.is_to_renew:
         remarks.append(_("{amount} expected", amount=format_short_money(member.expected, context.currency)))
+
     if member.discount is not None:
         remarks.append(_("Discount of {size}", size=format_discount(member.discount, context.currency)))
     if member.shared_with:
         remarks.append(_("With {names}", names=format_list(member.shared_with)))
     if member.has_left:
         remarks.append(_("Has left the association"))
+
     if due is not None and due.held and due.kept_until is not None:
         remarks.append(_("Cheque for {day}", day=format_short_day_month(due.kept_until, context.today)))
     if member.credit:
@@ -218,6 +238,7 @@ def _format_follow_up(due: DueRow, today: date, *, has_calls: bool) -> str:
         return _("Promise · {day}", day=format_short_day_month(due.promised_on, today))
     if due.balance > 0 and due.reminded_on is not None and due.reminded_on >= (due.last_paid_on or due.reminded_on):
         return _("Reminder · {day}", day=format_short_day_month(due.reminded_on, today))
+
     if not has_calls:
         return ""
     if due.last_paid_on is not None:

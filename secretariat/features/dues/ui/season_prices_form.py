@@ -48,12 +48,14 @@ class SeasonPricesForm(QWidget):
         self.strip = ResultStrip("bad")
         self.rates = RatesEditor()
         self.activities = ActivitiesEditor()
+
         hint = label(_("The price of an activity is added to the member’s rate."), "small", wrap=True)
         self._activities_box = wrap_layout(column(label(_("Activities"), "strong"), hint, self.activities, spacing=4))
         self.activities_link = button(
             _("Activities charged on top of the rate…"), "link", on=self._reveal_activities, compact=True
         )
         self._build_late_joining(context)
+
         self.setLayout(
             column(
                 self.rates,
@@ -65,8 +67,10 @@ class SeasonPricesForm(QWidget):
             )
         )
         self.setFocusProxy(self.rates)
+
         for widget in (self._activities_box, self._late_box, self._from_date):
             widget.hide()
+
         for editor in (self.rates, self.activities):
             editor.changed.connect(self.changed)
             editor.finished.connect(self.finished)
@@ -83,6 +87,7 @@ class SeasonPricesForm(QWidget):
             row(self.late_percent, label(_("% off for new members from")), self.late_from, None)
         )
         self._late_box = wrap_layout(column(FieldRow(title, self.prorata), self._from_date, spacing=6))
+
         self.prorata.currentIndexChanged.connect(self._on_rule_changed)
         self.late_percent.textChanged.connect(self._on_rule_changed)
         self.late_from.textChanged.connect(self._on_rule_changed)
@@ -96,11 +101,13 @@ class SeasonPricesForm(QWidget):
         rule = replace(season.late_joining, first_on=season.late_joining.find_first_date(season.period.starts_on))
         for editor in (self.rates, self.activities):
             editor.set_currency(get_currency(season.currency))
+
         # Rebuilding the rows would lose the focus.
         if self.rates.rates() != season.rates:
             self.rates.set_rates(season.rates)
         if self.activities.activities() != season.activities:
             self.activities.set_activities(season.activities)
+
         self.prorata.set_value(rule.prorata)
         self.late_percent.set_value(rule.percent)
         self.late_from.set_value(rule.first_on)
@@ -108,6 +115,7 @@ class SeasonPricesForm(QWidget):
             self._reveal_activities()
         if rule.prorata is not Prorata.NONE:
             self._reveal_late_joining()
+
         self._saved = replace(self.build_command(), year=season.period.year, shown=season)
         for before, after in pairwise(self.list_tab_stops()):
             QWidget.setTabOrder(before, after)
