@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
+from decimal import Decimal
 from functools import partial
-from operator import attrgetter
 from typing import TYPE_CHECKING
 
 from PySide6.QtGui import QResizeEvent
@@ -95,9 +95,10 @@ class SeasonView(QWidget):
         self._context = context
         self._has_calls = context.member_kind.has_organisations
         self._season: SeasonList | None = None
-        self._year: int | None = None
+        self._year: int | None = None  # the starting year of the season that the user chose
         self._selected_id: int | None = None
         self.column_context = DuesColumnContext()
+
         self.header = PageHeader(_("Dues"), export=page.export_rows)
         self.card = SeasonCard(self.header, has_calls=self._has_calls)
         self.credit_offer = ResultStrip()
@@ -105,12 +106,14 @@ class SeasonView(QWidget):
         self.credit_offer.add_action(self.enrol_with_credit)
         self._build_list()
         self.year_actions = CampaignController(context, self)
+
         self._empty = EmptyState("euro", "")
         self._split = ListWithSidePanel(self.card, self.credit_offer, self.list, empty=self._empty, record=QWidget())
         self.setLayout(column(self.header, (self._split, 1), spacing=0))
         self._extra_menus = [
             build(DuesView(self, context, self._show_form)) for build in DUE_MENUS.enabled(context.features)
         ]
+
         self.live = LiveQuery(self, context)
         self.live.find_incremental_query = self._find_partial_reload
         if self._has_calls:
@@ -118,6 +121,7 @@ class SeasonView(QWidget):
             headcounts.is_already_shown = lambda changes: (
                 "payment" in changes.tables and changes.tables.keys() <= PAYMENT_TABLES
             )
+
         self._connect_list()
         self._connect_card()
         self._load(None)
@@ -134,6 +138,7 @@ class SeasonView(QWidget):
             nothing=_("Nobody matches this filter"),
             several=True,
         )
+
         self.activity = with_accessible_name(ComboField(), _("Activity"))
         self.activity.setSizeAdjustPolicy(ComboField.SizeAdjustPolicy.AdjustToContents)
         self.has_left = button(_("Record the departure…"), compact=True, on=self.record_departures)
@@ -141,6 +146,7 @@ class SeasonView(QWidget):
         self.has_paid = button(
             _("Has paid"), "secondary" if self._has_calls else "primary", icon="check", on=self.mark_selection_paid
         )
+
         self.list.chips.add_widget(self.has_left)
         for widget in (self.activity, self.enrol, self.has_paid):
             self.list.bar.insertWidget(self.list.bar.indexOf(self.list.columns), widget)
@@ -207,7 +213,9 @@ class SeasonView(QWidget):
         """Return a query that reloads only the dues just paid, or None if a full reload is needed."""
         season = self._season
         due_ids = changes.tables.get("due", frozenset())
-        if season is None or not 0 < len(due_ids) <= _MAX_PARTIAL_RELOAD or changes.tables.keys() - PAYMENT_TABLES:
+        if season is None or changes.tables.keys() - PAYMENT_TABLES:
+            return None
+        if not 0 < len(due_ids) <= _MAX_PARTIAL_RELOAD:
             return None
         return lambda app: app.dues.refresh_season_list(season, due_ids)
 
@@ -217,10 +225,12 @@ class SeasonView(QWidget):
         self.year_actions.season = season
         self.column_context.currency = season.currency
         self.column_context.today = season.on
+
         self.card.show_season(season)
         self.list.table.set_title(_("Dues {year}", year=season.label))
         self.list.set_rows(season.rows)
         self._show_what_is_used(season)
+
         is_empty = self._is_empty(season)
         self._split.set_empty(is_empty)
         self.header.set_actions_shown(not is_empty)
@@ -240,10 +250,12 @@ class SeasonView(QWidget):
             self.enrol.setVisible(totals.expected.count > 0 or season.year < season.running_year)
         elif season.activity_names:
             layout.set_shown("rate", True)
+
         if self.activity.value() not in season.activity_names:
             self.activity.set_value(None)
         self.activity.set_options([(None, _("All activities")), *season.activity_names.items()])
         self.activity.setVisible(bool(season.activity_names))
+
         count = len(season.list_credit_holders())
         offer = ngettext(
             "{count} member to renew holds a credit, which can pay the {year} dues.",
@@ -292,13 +304,13 @@ class SeasonView(QWidget):
             name = self.season.activity_names.get(activity_id, "")
             return (_("total requested for {activity}: {amount}", activity=name, amount=total),)
 
-        def format_sum(key: str) -> str:
-            return format_money(sum(map(attrgetter(key), members), ZERO), self.column_context.currency)
+        def format_sum(amounts: Iterable[Decimal]) -> str:
+            return format_money(sum(amounts, ZERO), self.column_context.currency)
 
         return (
-            _("requested {amount}", amount=format_sum("asked")),
-            _("received {amount}", amount=format_sum("paid")),
-            _("left {amount}", amount=format_sum("balance")),
+            _("requested {amount}", amount=format_sum(member.asked for member in members)),
+            _("received {amount}", amount=format_sum(member.paid for member in members)),
+            _("left {amount}", amount=format_sum(member.balance for member in members)),
         )
 
     def _build_print_notes(self, members: Sequence[SeasonMemberRow]) -> tuple[str, ...]:
@@ -462,6 +474,7 @@ class SeasonView(QWidget):
         members = [member for member in selection if member.is_to_renew]
         if not members:
             return
+
         season = self.season
         title = ngettext(
             "Record the departure of {name}?",
@@ -475,10 +488,12 @@ class SeasonView(QWidget):
             len(members),
             year=season.label,
         )
+
         # Housemates share a debt, which counts once.
         if debts := {due.id: due.unpaid for member in members for due in member.earlier_dues if due.unpaid}:
             amount = format_money(sum(debts.values(), ZERO), season.currency)
             text += " " + _("{amount} is still owed for earlier seasons.", amount=amount)
+
         # Those who are not coming back next season stay members until it starts.
         left_on = max(season.on, season.period.starts_on)
         if self._context.ask(self, title, text, verb=_("Record the departure"), is_final=False):
@@ -629,6 +644,7 @@ class SeasonView(QWidget):
         if cancelled := [member for member in members if member.is_cancelled and not member.has_left]:
             actions.append((_("Request again…"), partial(self._enrol, cancelled)))
             actions.append((_("Remove this enrolment"), partial(self._remove_enrolments, cancelled)))
+
         dues = [due for due in _list_dues(members) if not due.is_cancelled]
         if dues and len(members) == 1:
             actions += build_due_actions(dues[0], self.season.currency, self.season.on, self._context, self._open_form)
@@ -642,7 +658,9 @@ class SeasonView(QWidget):
     def _list_extra_actions(self, members: Sequence[SeasonMemberRow]) -> list[DueMenuAction]:
         """List what other features can do with the members' dues."""
         dues = _list_dues(members)
-        return [action for build_actions in self._extra_menus if dues for action in build_actions(dues)]
+        if not dues:
+            return []
+        return [action for build_actions in self._extra_menus for action in build_actions(dues)]
 
     def build_seasons_menu(self) -> QMenu:
         labels = self.season.labels
@@ -695,6 +713,7 @@ def _list_dues(members: Sequence[SeasonMemberRow]) -> list[DueRow]:
 
 
 def _fill_menu(menu: PlainMenu, *groups: Sequence[DueMenuAction]) -> QMenu:
+    """Add groups of actions to a menu, with a separator between the groups that are not empty."""
     for index, actions in enumerate(filter(None, groups)):
         if index:
             menu.addSeparator()

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QWidget
@@ -42,6 +42,12 @@ class _Candidate:
     amount: str
 
 
+class _Plans(NamedTuple):
+    proposed: EnrolmentPlan  # all the members that the dialog lists
+    ticked: EnrolmentPlan
+    activities: Sequence[PricedActivity]
+
+
 @needs(Permission.MONEY)
 def ask_and_enrol(
     parent: QWidget,
@@ -51,7 +57,10 @@ def ask_and_enrol(
     *,
     on_saved: Callable[[], object] = lambda: None,
 ) -> None:
-    """Open « Réinscrire » for members and their housemates. It proposes ``year``, or else the latest open season."""
+    """Open « Réinscrire » for members and their housemates.
+
+    It proposes the season that starts in ``year``, or else the latest open one.
+    """
     app = context.opened
 
     def open_dialog(seasons: dict[int, str]) -> None:
@@ -90,10 +99,12 @@ class EnrolDialog(ModalDialog):
         self._unticked_ids: set[int] = set()
         self._plan: EnrolmentPlan | None = None
         self.enrolled_on: DateEdit | None = None
+
         self.season = with_accessible_name(ComboField(sorted(seasons.items())), _("Season"))
         self.season.setMinimumContentsLength(len(seasons[year]))
         self.season.set_value(year)
         season_row = wrap_layout(row(label(_("Season")), self.season, None))
+
         columns = (
             checkbox_column(self._is_ticked),
             TableColumn(key="name", title=lambda: _("Member"), kind="strong", width=200, stretch=1),
@@ -102,6 +113,7 @@ class EnrolDialog(ModalDialog):
         )
         self.model = RowTableModel(columns)
         self.table = CheckableTableView(self.model, self._is_ticked, row_height=32, name=_("Members"))
+
         self.strip = ResultStrip("warn")
         self.total = label("", "strong")
         fill_layout(self.body, season_row, (self.table, 1), self.strip)
@@ -109,6 +121,7 @@ class EnrolDialog(ModalDialog):
         self.footer.insertWidget(0, self.total)
         self.save_button = self.add_form_buttons(_("Renew"), on=self.submit, is_default=True)
         self.table.setFocus()
+
         self._live = LiveQuery(self, context)
         self.season.currentIndexChanged.connect(self._load)
         self.table.ticked.connect(self._tick)
@@ -159,16 +172,14 @@ class EnrolDialog(ModalDialog):
         party_ids = self._party_ids
         unticked_ids = frozenset(self._unticked_ids)
         self.save_button.setEnabled(False)
-        self._live.set_query(
-            lambda app: (*_load_plans(app, party_ids, unticked_ids, year), app.dues.season_draft(year).activities),
-            self._show_plans,
-        )
+        self._live.set_query(lambda app: _load_plans(app, party_ids, unticked_ids, year), self._show_plans)
 
-    def _show_plans(self, loaded: tuple[EnrolmentPlan, EnrolmentPlan, Sequence[PricedActivity]]) -> None:
-        proposed, ticked, activities = loaded
+    def _show_plans(self, plans: _Plans) -> None:
+        proposed, ticked, activities = plans
         self._plan = ticked
         dues = ticked.by_party
         season = ticked.terms.label
+
         candidates = []
         for due in (*proposed.dues, *proposed.free):
             for member in due.enrollees:
@@ -176,10 +187,12 @@ class EnrolDialog(ModalDialog):
                 taken = [activity.name for activity in activities if activity.activity_id in member.activities]
                 candidates.append(_Candidate(member.party_id, member.name, " + ".join((due.category, *taken)), amount))
         self.model.replace(candidates)
+
         self.title.setText(_("Renew for {year}", year=season))
         count = ngettext("{count} member", "{count} members", len(dues))
         self.total.setText(f"{count} · {format_money(ticked.build_preview().total, ticked.currency)}")
         self.save_button.setEnabled(bool(dues))
+
         if proposed.left_out:
             first = proposed.left_out[0]
             text = ngettext(
@@ -210,9 +223,7 @@ def _load_seasons(app: Application, year: int | None) -> dict[int, str]:
     return {period.year: period.label for period in periods if period is not None}
 
 
-def _load_plans(
-    app: Application, party_ids: frozenset[int], unticked_ids: frozenset[int], year: int
-) -> tuple[EnrolmentPlan, EnrolmentPlan]:
+def _load_plans(app: Application, party_ids: frozenset[int], unticked_ids: frozenset[int], year: int) -> _Plans:
     """Plan the enrolment of members with their housemates to renew, then that of the ticked ones among them."""
     proposed = app.dues.preview_enrolment(party_ids, year)
     household_ids = set(_map_households(proposed).values())
@@ -220,9 +231,11 @@ def _load_plans(
         to_renew = _map_households(app.dues.preview_enrolment(None, year))
         housemate_ids = {party_id for party_id, household_id in to_renew.items() if household_id in household_ids}
         proposed = app.dues.preview_enrolment(party_ids | housemate_ids, year)
-    if not unticked_ids:
-        return proposed, proposed
-    return proposed, app.dues.preview_enrolment(proposed.by_party.keys() - unticked_ids, year, with_household=False)
+
+    ticked = proposed
+    if unticked_ids:
+        ticked = app.dues.preview_enrolment(proposed.by_party.keys() - unticked_ids, year, with_household=False)
+    return _Plans(proposed, ticked, app.dues.season_draft(year).activities)
 
 
 def _map_households(plan: EnrolmentPlan) -> dict[int, int]:

@@ -126,7 +126,7 @@ class EnrolmentFields(QObject):
         self._form.add("amount", _("Other amount"), self.amount, span).hide()
 
     def start(self, context: UiContext, build_command: Callable[[int], QuotedCommand]) -> None:
-        """Follow the user's input. ``build_command`` says what saving would do in the season of a year."""
+        """Follow the user's input. ``build_command`` takes a season's starting year, and says what saving would do."""
         self._context = context
         self._build_command = build_command
         # The other fields react to the same input first, for example by proposing a household.
@@ -183,7 +183,7 @@ class EnrolmentFields(QObject):
             self._follow_birth_date(self._form.value(key))
         elif key == "season_year":
             self._has_chosen_season = True
-            # What she changed before choosing the season goes with her.
+            # What the user changed before choosing the season also applies to the new one.
             edit = self.read_edit(offer.period.year)
             self._show_offer(offer)
             self._show_choices(edit)

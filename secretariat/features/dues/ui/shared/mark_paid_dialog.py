@@ -63,8 +63,8 @@ def ask_and_mark_paid(
 ) -> None:
     """Open « A payé » for members, or say that they have nothing to pay.
 
-    ``year`` is the season on screen, if any; ``choices`` say what is ticked at first. If the user chose that season
-    and it has ended, she must enter the date.
+    ``year`` is the starting year of the season on screen, if any; ``choices`` say what is ticked at first. If the user
+    chose that season and it has ended, she must enter the date.
     """
     app = context.opened
     ids = tuple(party_ids)
@@ -89,13 +89,17 @@ def _load_proposal(
         past_before = running.starts_on - EARLY_PAYMENT
 
     seasons: tuple[MembershipPeriod, ...] = ()
-    if year is None and not choices.for_debts and (next_season := app.dues.next_season()):
-        seasons = (running, next_season)
-        year = seasons[0].year
+    if year is None and not choices.for_debts:
+        next_season = app.dues.next_season()
+        if next_season:
+            seasons = (running, next_season)
+            year = running.year
+
     plan = app.dues.preview_mark_paid(party_ids, year, choices)
-    if seasons and not plan.charges:
-        year = seasons[1].year
+    if seasons and not plan.charges:  # nothing is left to pay for the running season
+        year = seasons[-1].year
         plan = app.dues.preview_mark_paid(party_ids, year, choices)
+
     return _Proposal(
         party_ids=party_ids,
         year=year,
@@ -126,46 +130,55 @@ class MarkPaidDialog(ModalDialog):
         self._screen = parent
         self._on_saved = on_saved
         self.accepted.connect(on_saved)
+
         self._party_ids = proposal.party_ids
         self._year = proposal.year
         self._choices = proposal.choices
         self._plan = proposal.plan
         self._proposal = proposal
-        self._past_on: date | None = None
+        self._past_on: date | None = None  # the payment's date, if it is old enough to choose the season
         self._has_chosen_season = False
+
         if proposal.seasons:
             options = [(str(season.year), season.label) for season in proposal.seasons]
             self.season = SegmentedControl(options, name=_("Season"), stretch=True)
             self.season.choose(str(proposal.year))
             self.season.chosen.connect(self._choose_season)
             self.body.addWidget(self.season)
+
         self.summary = label("", wrap=True)
         self.season_box: QCheckBox | None = None
         self.housemate_boxes: dict[tuple[int, ...], QCheckBox] = {}
         self.debt_boxes: dict[int, QCheckBox] = {}
         self._boxes = column(spacing=4)
-        self.method = PaymentMeansPicker(context)
-        self.method.set_value(PaymentMethod.CHEQUE if context.member_kind.has_persons else PaymentMethod.TRANSFER)
-        self.paid_on = DateEdit(DateTense.PAST, None if proposal.asks_date else context.today(), today=context.today)
-        self.paid_on.requires_year = proposal.asks_date
-        self.paid_on.value_changed.connect(self._follow_date)
-        self.form = FormWidget()
-        self.form.add("method", pgettext("payment", "Method"), self.method)
-        hint = _("Enter the date with its year.") if proposal.asks_date else ""
-        missing = _("Enter the date it was received.")
-        self.form.add("paid_on", _("Received on"), self.paid_on, 6, missing=missing, help=hint)
-        self.form.submitted.connect(self.submit)
+        self._build_form(context, asks_date=proposal.asks_date)
+
         self.strip = ResultStrip("bad")
         self.strip.set_result("bad", "")
         fill_layout(self.body, self.summary, self._boxes, self.form, self.strip, None)
         self.full_form_link = button(_("Part payment, cheque number…"), "link", on=self._open_payment_form)
         self.footer.insertWidget(0, self.full_form_link)
         self.save_button = self.add_form_buttons(pgettext("payment", "Record"), on=self.submit, is_default=True)
+
         self._show_plan(proposal.plan)
         if proposal.asks_date and self.form.isEnabled():
             self.paid_on.setFocus()
         else:
             self.save_button.setFocus()
+
+    def _build_form(self, context: UiContext, *, asks_date: bool) -> None:
+        self.method = PaymentMeansPicker(context)
+        self.method.set_value(PaymentMethod.CHEQUE if context.member_kind.has_persons else PaymentMethod.TRANSFER)
+        self.paid_on = DateEdit(DateTense.PAST, None if asks_date else context.today(), today=context.today)
+        self.paid_on.requires_year = asks_date
+        self.paid_on.value_changed.connect(self._follow_date)
+
+        self.form = FormWidget()
+        self.form.add("method", pgettext("payment", "Method"), self.method)
+        hint = _("Enter the date with its year.") if asks_date else ""
+        missing = _("Enter the date it was received.")
+        self.form.add("paid_on", _("Received on"), self.paid_on, 6, missing=missing, help=hint)
+        self.form.submitted.connect(self.submit)
 
     def submit(self) -> None:
         """Record the payments and close, or show why they were refused."""
@@ -203,6 +216,7 @@ class MarkPaidDialog(ModalDialog):
         self.title.setText(title)
         self.setWindowTitle(title)
         self.setAccessibleName(title)
+
         if plan.names:
             self.subtitle.setText(_format_names(plan.names.values()))
         self.summary.setText(_format_summary(plan))
@@ -210,6 +224,7 @@ class MarkPaidDialog(ModalDialog):
             self._add_boxes(plan)
         for box in self.housemate_boxes.values():
             set_shown(box, self._choices.with_season)
+
         self.form.setEnabled(plan.total > 0)
         set_shown(self.full_form_link, len(plan.names) == 1)
         self.save_button.setEnabled(bool(plan.charges))
@@ -219,6 +234,7 @@ class MarkPaidDialog(ModalDialog):
             seasons = format_list([plan.labels[year] for year in plan.season_years])
             text = pgettext("column", "Dues {year}", year=seasons)
             self.season_box = self._add_box(text, is_ticked=self._choices.with_season)
+
         groups: list[tuple[int, ...]] = [(party_id,) for party_id in plan.housemates]
         if len(groups) > _MAX_HOUSEMATE_BOXES:
             groups = [tuple(plan.housemates)]
@@ -229,6 +245,7 @@ class MarkPaidDialog(ModalDialog):
                 text = _("Also pay for {names} (same household)", names=names)
             is_ticked = self._choices.left_out_ids.isdisjoint(party_ids)
             self.housemate_boxes[party_ids] = self._add_box(text, is_ticked=is_ticked)
+
         for year, owed in sorted(plan.debts.items()):
             amount = format_money(owed, plan.currency)
             text = _("Debt for {year}: {amount}", amount=amount, year=plan.labels[year])
@@ -259,7 +276,8 @@ class MarkPaidDialog(ModalDialog):
                 return
             if proposal.seasons:
                 set_shown(self.season, past_year is None)
-            if (year := past_year or proposal.year) != self._year:
+            year = past_year or proposal.year
+            if year != self._year:
                 kept_ids = self._choices.kept_ids.union(*self.housemate_boxes)
                 self._choices = replace(self._choices, kept_ids=kept_ids)
                 self._change_season(year)
@@ -284,8 +302,11 @@ class MarkPaidDialog(ModalDialog):
 
     def _reload(self) -> None:
         """Compute the amount for what is ticked; nothing can be saved until it is shown."""
-        left_out_ids = frozenset(id_ for ids, box in self.housemate_boxes.items() if not box.isChecked() for id_ in ids)
-        left_out_ids |= self._choices.left_out_ids.difference(*self.housemate_boxes)  # unticked for another season
+        left_out_ids = self._choices.left_out_ids.difference(*self.housemate_boxes)  # unticked for another season
+        for party_ids, box in self.housemate_boxes.items():
+            if not box.isChecked():
+                left_out_ids = left_out_ids.union(party_ids)
+
         debt_years = frozenset(year for year, box in self.debt_boxes.items() if box.isChecked())
         with_season = self.season_box is None or self.season_box.isChecked()
         choices = replace(self._choices, left_out_ids=left_out_ids, debt_years=debt_years, with_season=with_season)
@@ -326,7 +347,9 @@ def _format_summary(plan: FullPaymentPlan) -> str:
     text = _("Dues for {years}.", years=format_list([plan.labels[year] for year in plan.years]))
     if plan.debts and plan.season_years:
         text = _("Tick what was paid.")
-    if (joined := sum((due.charge.amount - due.plan.owed for due in plan.renewals), ZERO)) > 0:
+
+    joined = sum((due.charge.amount - due.plan.owed for due in plan.renewals), ZERO)
+    if joined > 0:
         amount = format_money(joined, plan.currency)
         text += " " + _("This includes {amount} owed for relatives who are already enrolled.", amount=amount)
     if plan.credit_used:
