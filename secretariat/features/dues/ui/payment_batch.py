@@ -327,8 +327,8 @@ class PaymentBatchView(QWidget):
     def _make_deposit_slip(self) -> None:
         lines = self.lines()
         cheques = [cheque for cheque in lines if cheque.kept_until is None]
-        banks = self.row.cache.destinations.list_accounts(PaymentMethod.CHEQUE)
         ids = [cheque.id for cheque in cheques]
+        banks = self.row.cache.destinations.list_accounts(PaymentMethod.CHEQUE)
         if not ids:
             self._context.notify(_("Enter a cheque first, or add the pending cheques."), kind="refused")
             return

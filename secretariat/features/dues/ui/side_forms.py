@@ -44,6 +44,9 @@ from secretariat.ui.widgets.table_view import RowTableView
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from secretariat.ui.widgets.value_edits import CountEdit, MoneyEdit
 
+_DEFAULT_INSTALMENT_COUNT = 3
+_MISTAKE = "mistake"  # the choice, beside those of ``PaymentReversal``, for a payment entered by mistake
+
 
 def _add_change_date(form: FormWidget, title: str, today: date) -> None:
     day = DateEdit(DateTense.PAST, today=lambda: today)
@@ -129,6 +132,7 @@ def build_follow_up_form(due: DueRow, today: date, drafts: FormDrafts) -> FormPa
     disputed = QCheckBox(_("The member disputes this due") if due.is_due else _("This amount is disputed"))
     disputed.setChecked(due.is_disputed)
     form.add("is_disputed", _("Dispute"), disputed)
+
     sentence = _(
         "{name} gets no reminder for {reference} before the promised date or during a dispute.",
         name=due.name,
@@ -160,6 +164,7 @@ def build_debtor_note_form(debt: DebtRow, today: date, drafts: FormDrafts) -> Fo
         8,
         help=_("No reminder is sent before this date."),
     )
+
     return FormPanel(
         form,
         lambda values: RecordDebtorNote(party_id=debt.dues[0].party_id, is_about_dues=debt.is_for_dues, **values),
@@ -175,11 +180,12 @@ def build_instalments_form(due: DueRow, currency_code: str, today: date, drafts:
     """Build the form that splits a due's balance into equal monthly instalments."""
     form = FormWidget()
     count = CountEdit(N_("Enter a number from 2 to 99."), minimum=2, max_digits=2)
-    count.set_value(max(len(due.instalments), 3))
+    count.set_value(max(len(due.instalments), _DEFAULT_INSTALMENT_COUNT))
     form.add("count", _("Instalments"), count, 7, required=True)
     form.add(
         "due_on", _("First instalment on"), DateEdit(DateTense.COMING, today, today=lambda: today), 7, required=True
     )
+
     sentence = _(
         "{name} will pay {amount} in equal monthly instalments for {reference}. Only late instalments are reminded.",
         name=due.name,
@@ -209,7 +215,7 @@ class _ReversalSelector(SegmentedControl):
 
     def __init__(self) -> None:
         options = [
-            ("mistake", pgettext("payment", "Mistake")),
+            (_MISTAKE, pgettext("payment", "Mistake")),
             *((ending, format_payment_reversal(ending)) for ending in PaymentReversal),
         ]
         super().__init__(options, name=_("What happened"), stretch=True)
@@ -219,7 +225,7 @@ class _ReversalSelector(SegmentedControl):
         return self.current()
 
     def set_value(self, key: str | None) -> None:
-        self.choose(key or "mistake")
+        self.choose(key or _MISTAKE)
         self.value_changed.emit(self.current())
 
 
@@ -240,12 +246,14 @@ def build_refund_form(payment: PaymentRow, currency_code: str, today: date, draf
         pgettext("payment", "Method"),
         ComboField([(method, _(PAYMENT_METHOD_LABELS[method])) for method in methods]),
     )
+
     sentence = _(
         "{name} has a credit of {credit} on payment {number}. Enter the amount refunded. The dues stay paid.",
         name=payment.name,
         credit=format_money(payment.credit, currency_code),
         number=payment.number,
     )
+
     make = partial(RefundCredit, id=payment.id, version=payment.version)
     return FormPanel(
         form,
@@ -289,6 +297,7 @@ def build_gift_form(payment: PaymentRow, currency_code: str, today: date, drafts
     amount = MoneyEdit(payment.credit, currency=get_currency(currency_code))
     form.add("amount", pgettext("payment", "Amount"), amount, 6, required=True)
     form.add("given_on", _("Date of the gift"), DateEdit(DateTense.PAST, day, today=lambda: today), 6, required=True)
+
     make = partial(GiveCredit, id=payment.id, version=payment.version)
     return FormPanel(
         form,
@@ -306,6 +315,7 @@ def build_bounce_form(payment: PaymentRow, currency_code: str, today: date, draf
     form = FormWidget()
     form.add("ended_on", _("Unpaid on"), DateEdit(DateTense.PAST, today, today=lambda: today), 6, required=True)
     form.add("fee", _("Bank fees"), MoneyEdit(currency=get_currency(currency_code)), 6, help=_("Optional"))
+
     sentence = _(
         "Payment {number} from {name} ({amount}) will be cancelled. The amount will be owed again.",
         number=payment.number,
@@ -342,6 +352,7 @@ def build_cancel_payment_form(
     form.add_text("reason", pgettext("dues", "Reason"), required=True, help=_("For example: insufficient funds."))
     reversal = _ReversalSelector()
     day = DateEdit(DateTense.PAST, today, today=lambda: today)
+
     if has_bank:
         help_text = _(
             "A payment entered by mistake is removed from the accounts, except in locked periods. Its bank line, "
@@ -349,12 +360,7 @@ def build_cancel_payment_form(
         )
     else:
         help_text = _("A payment entered by mistake is removed from the accounts, except in locked periods.")
-    form.add(
-        "ending",
-        _("What happened"),
-        reversal,
-        help=help_text,
-    )
+    form.add("ending", _("What happened"), reversal, help=help_text)
     form.add(
         "ended_on",
         _("Since"),
@@ -362,11 +368,13 @@ def build_cancel_payment_form(
         required=True,
         help=_("Enter the date given by the bank. The payment counts as received until then."),
     )
-    fee = form.add("fee", _("Bank fees"), MoneyEdit(currency=get_currency(currency_code)), 6, help=_("Optional"))
-    fee.hide()
-    reversal.value_changed.connect(lambda key: fee.setVisible(key == PaymentReversal.BOUNCED))
+
+    fee_field = form.add("fee", _("Bank fees"), MoneyEdit(currency=get_currency(currency_code)), 6, help=_("Optional"))
+    fee_field.hide()
+    reversal.value_changed.connect(lambda key: fee_field.setVisible(key == PaymentReversal.BOUNCED))
     day.setEnabled(False)
-    reversal.value_changed.connect(lambda key: day.setEnabled(key != "mistake"))
+    reversal.value_changed.connect(lambda key: day.setEnabled(key != _MISTAKE))
+
     sentence = _(
         "Payment {number} from {name} ({amount}) will be cancelled. Its dues will be owed again.",
         number=payment.number,
@@ -376,14 +384,15 @@ def build_cancel_payment_form(
     sentence += " " + _("To correct an amount, a date or a name, choose “Edit the payment” instead.")
 
     def build_command(values: Mapping[str, Any]) -> CancelPayment:
-        ending = None if values["ending"] == "mistake" else PaymentReversal(values["ending"])
+        ending = None if values["ending"] == _MISTAKE else PaymentReversal(values["ending"])
+        fee = values["fee"] if ending is PaymentReversal.BOUNCED else None
         return CancelPayment(
             id=payment.id,
             version=payment.version,
             reason=values["reason"],
             ended_on=values["ended_on"] if ending else None,
             ending=ending,
-            fee=(ending is PaymentReversal.BOUNCED and values["fee"]) or ZERO,
+            fee=fee or ZERO,
         )
 
     return FormPanel(
@@ -409,6 +418,7 @@ def build_due_actions(
     actions: list[DueMenuAction] = [
         (_("Promise, debit or dispute…"), lambda: show(build_follow_up_form(due, today, drafts)))
     ]
+
     if due.is_due:  # otherwise its amount is changed where it comes from
         if due.balance > 0:
             actions.append((_("Pay in instalments…"), lambda: show(build_instalments_form(due, code, today, drafts))))

@@ -76,7 +76,7 @@ def open_payment_form(
     """Load what a payment is for, then open a ``PaymentDialog`` or say that there is nothing to pay.
 
     Args:
-        year: Season on screen; ``choices`` say what else is ticked at first.
+        year: Starting year of the season on screen; ``choices`` say what else is ticked at first.
         receivable_id: Due, place, sale or grant to pay, with the rest of its invoice; it gives the payer.
         amount: Amount to propose instead of all that is owed.
         category: Category that takes the whole amount, such as that of gifts.
@@ -99,6 +99,7 @@ def open_payment_form(
         if draft is not None:
             text = join_details(draft.name, draft.number)
             payer = PayerChoice(party_id=draft.party_id or None, name=draft.name, display_text=text, debt_ids=debt_ids)
+
         entry = PaymentEntry(
             method=method or destinations.find_method(account_id) or usual_method,
             paid_on=paid_on,
@@ -109,6 +110,7 @@ def open_payment_form(
             event_id=event_id,
             account_id=account_id,
         )
+
         dialog = PaymentDialog(parent, context, year, choices, then)
         dialog.form.reset_date(asks_date=asks_date)
         if options is not None:
@@ -132,7 +134,7 @@ def _load_debts(
         return None
 
     if late_on is not None:
-        # A page opens on the running season, so that one is no choice for money that came long before it.
+        # A page opens on the running season by default, so that year does not bind a payment made long before it.
         running = app.association.period()
         if year is None or (year == running.year and late_on < running.starts_on - EARLY_PAYMENT):
             dated = app.dues.payment_draft(party_id, None, choices, late_on)
@@ -173,11 +175,13 @@ class PaymentDialog(ModalDialog):
         self._split: Callable[[int], object] | None = None
         self._seen_balances: dict[int, Decimal] = {}
         self._owed: Decimal | None = None
+
         self.form = PaymentForm(context, self)
         self.form.keeps_input = True
         self.form.record_box.hide()
         self.sending = FormSubmission(self.form)
         self._debts_query = LiveQuery(self, context)
+
         means = FieldRow(pgettext("payment", "Method"), self.form.method)
         day = FieldRow(_("Received on"), self.form.paid_on)
         self._content = Panel("surface", margins=(0,))
@@ -187,8 +191,10 @@ class PaymentDialog(ModalDialog):
         self._content.add(head, self.form, None)
         self._scroller = ScrollColumn(self._content)
         self.body.addWidget(self._scroller, 1)
+
         self.record = self.add_form_buttons(pgettext("payment", "Record"), on=self.form.submit)
         self.form_footer.offer_discard(self._discard)
+
         self._content.installEventFilter(self)
         self.form.submitted.connect(self._on_submitted)
         self.form.changed.connect(self._on_changed)
@@ -243,7 +249,7 @@ class PaymentDialog(ModalDialog):
             super().keyPressEvent(event)
 
     def reject(self) -> None:
-        """Keep also what changed without typing, such as a date picked in the calendar."""
+        """Save the draft before closing, to keep what changed without typing, such as a date picked in the calendar."""
         self._on_changed()
         super().reject()
 
@@ -305,11 +311,14 @@ class PaymentDialog(ModalDialog):
         self.record.setEnabled(not self.form.is_blank)
         if not (self._draft_name and self.isVisible()):
             return
-        if (typed := read_draft(self.form)) != self._initial_input:
+
+        typed = read_draft(self.form)
+        has_changed = typed != self._initial_input
+        if has_changed:
             self._context.drafts.save(self._draft_name, typed)
         else:
             self._context.drafts.discard(self._draft_name)
-        self.form_footer.set_has_draft(typed != self._initial_input)
+        self.form_footer.set_has_draft(has_changed)
 
     def _forget_input(self) -> None:
         self._context.drafts.discard(self._draft_name)

@@ -57,12 +57,14 @@ class RateLine(QWidget):
         self.never_reduced = build_never_reduced_box()
         self.remove = icon_button("x", _(self.remove_tip))
         self.remove.setFocusPolicy(Qt.FocusPolicy.NoFocus)  # emptying both fields also removes the rate
+
         self._message = FieldMessage()
         self.setLayout(
             column(
                 row((self.name, 1), self.amount, self.payer, self.never_reduced, self.remove), self._message, spacing=2
             )
         )
+
         if rate is not None:
             self.name.setText(rate.name)
             self.amount.set_value(rate.amount)
@@ -134,8 +136,10 @@ class RatesEditor(QWidget):
         """Replace the rows, adding blank ones up to the minimum number."""
         for line in list(self.lines):
             self._delete_line(line)
-        for rate in (*rates, *[None] * (self._min_rows - len(rates))):
+        for rate in rates:
             self._append_line(rate)
+        while len(self.lines) < self._min_rows:
+            self._append_line(None)
 
     def rates(self) -> tuple[Rate, ...]:
         """Return the rates of the rows that are not blank, with the ``category_id`` that each was given."""
@@ -145,6 +149,8 @@ class RatesEditor(QWidget):
         """Show each row's error, focus the first, and return whether all rows are valid."""
         lines = [line for line in self.lines if not line.is_blank]
         errors = self._find_errors()
+
+        # Go backwards, so that the focus ends in the first row with an error.
         for position, line in reversed(list(enumerate(lines))):
             rate = line.rate()
             is_name_wrong = position in errors and rate.amount >= 0
@@ -188,14 +194,14 @@ class RatesEditor(QWidget):
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         """Move on when Enter is pressed in a row."""
-        if (
-            not isinstance(event, QKeyEvent)
-            or event.type() != QEvent.Type.KeyPress
-            or event.key() not in (Qt.Key.Key_Return, Qt.Key.Key_Enter)
-            or event.modifiers() & Qt.KeyboardModifier.ControlModifier
-            or not isinstance(line := watched.parent(), RateLine)
-        ):
+        if not isinstance(event, QKeyEvent) or event.type() != QEvent.Type.KeyPress:
             return False
+        is_enter = event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter)
+        has_control = bool(event.modifiers() & Qt.KeyboardModifier.ControlModifier)
+        line = watched.parent()
+        if not is_enter or has_control or not isinstance(line, RateLine):
+            return False
+
         if line.is_blank:
             self.finished.emit()
         elif watched is line.name:
@@ -214,11 +220,13 @@ class RatesEditor(QWidget):
         set_shown(line.payer, self._has_households or bool(line.payer.value()))
         set_shown(line.never_reduced, self._has_discounts)
         show_added_widgets(self._rows)
+
         for control in line.controls:
             control.installEventFilter(self)
         for signal in (line.name.textEdited, line.amount.textEdited, line.payer.activated, line.never_reduced.clicked):
             signal.connect(self._on_edited)
         line.remove.clicked.connect(self._on_remove_clicked)
+
         stops = (previous, *line.controls, self.add_button)
         for before, after in pairwise(stop for stop in stops if stop is not None):
             QWidget.setTabOrder(before, after)
@@ -232,12 +240,14 @@ class RatesEditor(QWidget):
         line.deleteLater()
 
     def _on_edited(self) -> None:
-        if isinstance(line := self.sender().parent(), RateLine):
+        line = self.sender().parent()
+        if isinstance(line, RateLine):
             line.show_error("")
         self.changed.emit()
 
     def _on_remove_clicked(self) -> None:
-        if isinstance(line := self.sender().parent(), RateLine) and line in self.lines:
+        line = self.sender().parent()
+        if isinstance(line, RateLine) and line in self.lines:
             self._delete_line(line)
             if not self.lines:
                 self._append_line(None)
