@@ -14,7 +14,10 @@ from secretariat.core.i18n import _
 from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
+    from collections.abc import Iterable
+
     from secretariat.application import Application
+    from secretariat.features.evoting.rules.value_matching import MappingPrompt
     from secretariat.features.evoting.service import EvotingService
 
 
@@ -26,10 +29,13 @@ def add_commands(commands: Subparsers) -> None:
     votes = commands.add_parser("votes", help=_("manage the online votes of a meeting"))
     votes.add_argument("reference", metavar="REF")
     actions = votes.add_subparsers(dest="action", required=True)
+
     voters = add_command(actions, "voters", export_voters, _("export the list of voters for a voting site"))
     voters.add_argument("--tool", choices=_TOOLS, default="table")
     voters.add_argument("target", metavar="TARGET")
+
     add_command(actions, "questions", show_questions, _("show the questions to paste into a voting site"))
+
     import_parser = add_command(
         actions, "import", import_votes, _("import the votes, or the list of voters and the result")
     )
@@ -58,9 +64,8 @@ def export_voters(context: CommandContext, arguments: Namespace) -> None:
     from secretariat.features.evoting.rules.voter_list_export import VotingTool
 
     target = check_output_path(arguments.target)
-    _get_service(context.app).write_voters(
-        context.app.meetings.find(arguments.reference), VotingTool(arguments.tool), target
-    )
+    meeting_id = context.app.meetings.find(arguments.reference)
+    _get_service(context.app).write_voters(meeting_id, VotingTool(arguments.tool), target)
     echo_saved(target, as_json=False)
 
 
@@ -68,17 +73,16 @@ def show_questions(context: CommandContext, arguments: Namespace) -> None:
     """Print a meeting's open questions, to be pasted into an online voting tool."""
     from secretariat.features.evoting.rules.voter_list_export import format_poll_questions
 
-    echo(
-        format_poll_questions(
-            _get_service(context.app).load_import_context(_prepare_meeting(context, arguments)).open_polls
-        ).rstrip()
-    )
+    meeting_id = _prepare_meeting(context, arguments)
+    polls = _get_service(context.app).load_import_context(meeting_id).open_polls
+    echo(format_poll_questions(polls).rstrip())
 
 
 def import_votes(context: CommandContext, arguments: Namespace) -> None:
     """Import online or postal votes into a meeting.
 
-    No tally is shown, because the people in the room may not have voted yet.
+    No tally is shown, because the people in the room may not have voted yet. Raises ``UserError`` if the files cannot
+    be imported, even in a dry run.
     """
     from dataclasses import replace
 
@@ -94,31 +98,40 @@ def import_votes(context: CommandContext, arguments: Namespace) -> None:
     voting_context = _get_service(context.app).load_import_context(meeting_id)
     counted_as = VoteChannel.POSTAL if arguments.postal else VoteChannel.ELECTRONIC
     answers = VoteImportOptions(counted_as=counted_as, replaces=arguments.replace, is_confirmed=arguments.confirm)
-    analysis = preview_vote_import(voting_context, files, answers)
-    while arguments.as_proposed and (
-        proposed := {question.key: question.proposal for question in analysis.prompts if question.proposal}
-    ):
-        for question in analysis.prompts:
-            if question.proposal:
-                echo(f"{question.text} = {dict(question.options)[question.proposal]}")
-        answers = replace(answers, meanings={**answers.meanings, **proposed})
-        analysis = preview_vote_import(voting_context, files, answers)
-    for line in analysis.lines:
+    preview = preview_vote_import(voting_context, files, answers)
+
+    # Accepting a proposal may raise further questions.
+    while arguments.as_proposed:
+        proposals = _accept_proposals(preview.prompts)
+        if not proposals:
+            break
+        answers = replace(answers, meanings={**answers.meanings, **proposals})
+        preview = preview_vote_import(voting_context, files, answers)
+
+    for line in preview.lines:
         if line.status not in (BallotStatus.COUNTED, BallotStatus.ABSENT):
-            echo_error(
-                _("Line {line}, {voter}", line=line.id, voter=line.who or "—") + f" · {format_ballot_status(line)}"
-            )
+            place = _("Line {line}, {voter}", line=line.id, voter=line.who or "—")
+            echo_error(f"{place} · {format_ballot_status(line)}")
+
     if not arguments.dry_run:
-        _get_service(context.app).import_online_votes(
-            ImportOnlineVotes(meeting_id=meeting_id, files=files, answers=answers)
-        )
-    elif analysis.obstacle is not None:
-        raise UserError(analysis.obstacle[0], **analysis.obstacle[1])
-    echo(
-        " · ".join(
-            (format_turnout(analysis.voter_count, analysis.votes), *(box.poll.name for box in analysis.boxes_to_record))
-        )
-    )
+        command = ImportOnlineVotes(meeting_id=meeting_id, files=files, answers=answers)
+        _get_service(context.app).import_online_votes(command)
+    elif preview.obstacle is not None:
+        message, values = preview.obstacle
+        raise UserError(message, **values)
+
+    poll_names = [box.poll.name for box in preview.boxes_to_record]
+    echo(" · ".join((format_turnout(preview.voter_count, preview.votes), *poll_names)))
+
+
+def _accept_proposals(prompts: Iterable[MappingPrompt]) -> dict[str, str]:
+    """Print the answer proposed for each prompt that has one, and return these answers by prompt key."""
+    proposals = {}
+    for prompt in prompts:
+        if prompt.proposal:
+            echo(f"{prompt.text} = {dict(prompt.options)[prompt.proposal]}")
+            proposals[prompt.key] = prompt.proposal
+    return proposals
 
 
 def _get_service(app: Application) -> EvotingService:

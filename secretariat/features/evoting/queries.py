@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import date, datetime
 
 from sqlalchemy import select
@@ -33,7 +33,14 @@ from secretariat.features.meetings.queries.electoral_roll import load_roll_detai
 from secretariat.features.meetings.queries.meetings import load_agenda_records, load_meeting_statutes
 from secretariat.features.meetings.rows import LiveMeetingDetail
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
-from secretariat.features.meetings.rules.vote_enums import ElectionKind, ResolutionState, RoundState, VoteProcedure
+from secretariat.features.meetings.rules.presence import Elector
+from secretariat.features.meetings.rules.vote_enums import (
+    ElectionKind,
+    ResolutionState,
+    RoundState,
+    VoteChannel,
+    VoteProcedure,
+)
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.imported_ballots import (
     RULING_KEY_PREFIX,
@@ -65,98 +72,109 @@ def load_vote_import_context(session: Session, meeting: Meeting, *, now: datetim
         session, live_meeting_queries.load_live_meeting_detail(session, meeting, now=now, today=today)
     )
     roll = load_roll_detail(session, meeting, live_meeting.statutes, today)
-    ids = {elector.party_id for elector in live_meeting.electors}
+    elector_ids = {elector.party_id for elector in live_meeting.electors}
     voter_contacts = {
         row.id: copy_fields(VoterContact, row, token=_derive_voter_token(live_meeting, row.id))
         for row in load_convocation_recipients(session, meeting, roll, today=today, with_candidates=False)
-        if row.id in ids
+        if row.id in elector_ids
     }
-    party_emails = session.execute(select(Party.id, Party.email).where(Party.email != ""))
-    former = load_former_identities(session)
-    contacts = [contact for contact in load_contacts(session, today) if contact.organisation_id in ids]
-    people = VoterLookup(
-        identifiers=[
-            *((elector.party_id, elector.number) for elector in live_meeting.electors),
-            *((party_id, contact.token) for party_id, contact in voter_contacts.items()),
-            *((party_id, contact.email) for party_id, contact in voter_contacts.items()),
-            *((party_id, email) for party_id, email in party_emails if party_id in ids),
-            *((contact.organisation_id, contact.email) for contact in contacts),
-        ],
-        names=[
-            (elector.party_id, text)
-            for elector in live_meeting.electors
-            for text in (elector.name, elector.representative)
-        ],
-        former=[
-            *(
-                (id_, text)
-                for id_ in ids
-                for texts in (former.names, former.emails, former.numbers)
-                for text in texts.get(id_, ())
-            ),
-            *(
-                (contact.organisation_id, email)
-                for contact in contacts
-                for email in former.emails.get(contact.person_id, ())
-            ),
-        ],
-    )
+    people = _load_voter_lookup(session, live_meeting.electors, voter_contacts, today)
+
     polls = (
         *_iter_resolution_polls(session, meeting, live_meeting),
         *_iter_election_polls(session, meeting, live_meeting),
     )
-    remembered: dict[str, dict[str, str]] = {}
-    elsewhere = {}
-    query = select(OnlineVote, Meeting.title).join(Meeting, Meeting.id == OnlineVote.meeting_id)
-    for file, title in session.execute(query.order_by(OnlineVote.id)):
-        is_same_meeting = file.meeting_id == meeting.id
-        if file.layout:
-            # A column ignored for another meeting may still matter for this one.
-            remembered[file.layout] = {
-                key: meaning
-                for key, meaning in file.meanings.items()
-                if (meaning or is_same_meeting) and not key.startswith(RULING_KEY_PREFIX)
-            }
-        if not is_same_meeting:
-            elsewhere[file.digest] = title
+    remembered, elsewhere = _load_import_history(session, meeting.id)
+    imports = tuple(_load_import_summary(session, file, polls) for file in load_vote_imports(session, meeting.id))
+
     return VoteImportContext(
         live_meeting=live_meeting,
         polls=polls,
         people=people,
         contacts=voter_contacts,
-        imports=tuple(
-            _load_import_summary(session, vote_import, polls) for vote_import in load_vote_imports(session, meeting.id)
-        ),
+        imports=imports,
         remembered=remembered,
         elsewhere=elsewhere,
         is_past=meeting.held_on < today,
     )
 
 
+def _load_voter_lookup(
+    session: Session, electors: Sequence[Elector], voter_contacts: Mapping[int, VoterContact], today: date
+) -> VoterLookup:
+    """Index the electors by their present and former numbers, names and e-mails, and by their contacts' e-mails."""
+    elector_ids = {elector.party_id for elector in electors}
+    party_emails = session.execute(select(Party.id, Party.email).where(Party.email != ""))
+    former = load_former_identities(session)
+    contacts = [contact for contact in load_contacts(session, today) if contact.organisation_id in elector_ids]
+
+    identifiers = [(party_id, email) for party_id, email in party_emails if party_id in elector_ids]
+    for party_id, voter in voter_contacts.items():
+        identifiers += [(party_id, voter.token), (party_id, voter.email)]
+
+    names = []
+    former_texts: list[tuple[int, str]] = []
+    for elector in electors:
+        party_id = elector.party_id
+        identifiers.append((party_id, elector.number))
+        names += [(party_id, elector.name), (party_id, elector.representative)]
+        for texts_by_party in (former.names, former.emails, former.numbers):
+            former_texts += [(party_id, text) for text in texts_by_party.get(party_id, ())]
+
+    for contact in contacts:
+        identifiers.append((contact.organisation_id, contact.email))
+        former_texts += [(contact.organisation_id, email) for email in former.emails.get(contact.person_id, ())]
+
+    return VoterLookup(identifiers=identifiers, names=names, former=former_texts)
+
+
+def _load_import_history(session: Session, meeting_id: int) -> tuple[dict[str, dict[str, str]], dict[str, str]]:
+    """Load the user's last mappings by file layout, and the titles of other meetings by digest of their files."""
+    meanings_by_layout = {}
+    titles_by_digest = {}
+    query = select(OnlineVote, Meeting.title).join(Meeting, Meeting.id == OnlineVote.meeting_id)
+    for file, title in session.execute(query.order_by(OnlineVote.id)):
+        is_same_meeting = file.meeting_id == meeting_id
+        if file.layout:
+            # A column ignored for another meeting may still matter for this one.
+            meanings_by_layout[file.layout] = {
+                key: meaning
+                for key, meaning in file.meanings.items()
+                if (meaning or is_same_meeting) and not key.startswith(RULING_KEY_PREFIX)
+            }
+        if not is_same_meeting:
+            titles_by_digest[file.digest] = title
+    return meanings_by_layout, titles_by_digest
+
+
 def _derive_voter_token(live_meeting: LiveMeetingDetail, party_id: int) -> str:
     """Derive a voter's token from the association's key, so it is unguessable and need not be stored."""
-    return compute_code_signature(live_meeting.codes.key, f"VOTE|{live_meeting.meeting.reference}|{party_id}")[
-        :_TOKEN_LENGTH
-    ]
+    signature = compute_code_signature(live_meeting.codes.key, f"VOTE|{live_meeting.meeting.reference}|{party_id}")
+    return signature[:_TOKEN_LENGTH]
 
 
 def _iter_resolution_polls(session: Session, meeting: Meeting, live_meeting: LiveMeetingDetail) -> Iterator[Poll]:
     moment = live_meeting.snapshot()
     agenda = load_agenda_records(session, meeting.id)
-    to_elect = {item.id for item in agenda if item.subject is AgendaSubject.ELECTION}
+    election_item_ids = {item.id for item in agenda if item.subject is AgendaSubject.ELECTION}
+
     for row in load_resolution_rows(session, meeting.id):
-        is_barred = live_meeting.statutes.advance_for_elections_only and row.election_id is None
-        blocked_reason = N_("the statutes only allow this for elections") if is_barred else ""
         recused = frozenset(recusal.party_id for recusal in row.recused)
         cast = {party_id: vote.counted_as for party_id, vote in load_named_votes(session, row.id).items()}
         marks = load_ballot_marks(session, resolution_id=row.id)
         cast |= {party_id: mark.counted_as for party_id, mark in marks.items()}
         boxes = load_records_by(session, OnlineBox.resolution_id, row.id, OnlineBox.id) if cast else []
+
         is_empty = not (row.election_id or row.text.strip() or cast)
-        if is_empty and row.agenda_item_id in to_elect and row.state is ResolutionState.PENDING:
-            blocked_reason = N_("enter its candidates first, or the text to be voted")
         if row.state not in (ResolutionState.PENDING, ResolutionState.OPEN):
             blocked_reason = VOTE_OVER_REASON
+        elif is_empty and row.agenda_item_id in election_item_ids and row.state is ResolutionState.PENDING:
+            blocked_reason = N_("enter its candidates first, or the text to be voted")
+        elif live_meeting.statutes.advance_for_elections_only and row.election_id is None:
+            blocked_reason = N_("the statutes only allow this for elections")
+        else:
+            blocked_reason = ""
+
         yield Poll(
             id=row.id,
             title=row.title,
@@ -179,27 +197,33 @@ def _iter_election_polls(session: Session, meeting: Meeting, live_meeting: LiveM
     for election in elections:
         if election.kind is ElectionKind.TOGETHER:
             continue
+
         candidates = election_queries.load_candidates(session, election.id)
         rounds = election_queries.load_round_rows(session, election.id)
         is_running = bool(rounds) and rounds[-1].state is RoundState.OPEN
-        number = len(rounds) + (not is_running)
+        number = len(rounds) if is_running else len(rounds) + 1
         contenders = election_queries.list_contenders(candidates)
         is_due = (
             bool(contenders)
             and not election.is_closed
             and election_queries.needs_another_round(election, candidates, rounds)
         )
+
         boxes = load_round_ballot_boxes(session, election.id, number)
-        cast = {voter[0]: channel for box, channel in boxes for voter in box.voters}
+        cast: dict[int, VoteChannel] = {}
+        for box, channel in boxes:
+            cast |= {party_id: channel for party_id, *_details in box.voters}
         if is_running:
             marks = load_ballot_marks(session, round_id=rounds[-1].id)
             cast |= {party_id: mark.counted_as for party_id, mark in marks.items()}
+
         if is_running or is_due:
             blocked_reason = ""
         elif election.is_closed or rounds:
             blocked_reason = VOTE_OVER_REASON
         else:
             blocked_reason = N_("no candidates yet")
+
         yield Poll(
             id=election.id,
             title=election.title,
@@ -217,12 +241,16 @@ def _iter_election_polls(session: Session, meeting: Meeting, live_meeting: LiveM
             blocked_reason=blocked_reason,
             is_running=is_running,
             cast=cast,
-            carried=frozenset(map_givers_to_holders(box for box, _way in boxes)),
+            carried=frozenset(map_givers_to_holders(box for box, _channel in boxes)),
         )
 
 
 def _load_import_summary(session: Session, file: OnlineVote, polls: Sequence[Poll]) -> VoteImportSummary:
     rounds = {poll.key: poll.round for poll in polls if poll.is_open}
     boxes = [box for box in load_imported_boxes(session, file.id) if rounds.get(get_box_poll_key(box)) == box.number]
-    waiting = {party_id: by for box in boxes if not box.counts for party_id, _votes, by in box.voters}
+
+    waiting = {}
+    for box in boxes:
+        if not box.counts:
+            waiting.update({party_id: voter_id for party_id, _votes, voter_id in box.voters})
     return build_import_summary(file, polls=frozenset(map(get_box_poll_key, boxes)), waiting=waiting)

@@ -29,8 +29,10 @@ _RESPONSE_WORDS = frozenset({"reponse", "response", "submission", "soumission", 
 def has_anonymous_ballots(file: VoteFile, context: VoteImportContext) -> bool:
     """Return whether a table holds choices, and no column that the user could designate as the voters."""
     columns = detect_vote_columns(file, context, {})
-    if columns.get_indexes(*IDENTITY_ROLES) or not (columns.has_choices or columns.prompts) or parse_table_totals(file):
+    may_have_choices = columns.has_choices or bool(columns.prompts)
+    if columns.get_indexes(*IDENTITY_ROLES) or not may_have_choices or parse_table_totals(file):
         return False
+
     others = columns.get_indexes(VoteColumnRole.UNREAD)
     if columns.get_indexes(VoteColumnRole.TIME):  # A log of responses numbers its lines.
         ranks = [str(rank) for rank in range(1, len(file.rows) + 1)]
@@ -56,10 +58,13 @@ def count_anonymous_ballots(
     for index in range(len(meanings)):
         if title := unclear.get(build_column_key(index)):
             meanings[index] = topics.resolve_title(title) or ""
+
     counts: dict[str, Counter[str]] = defaultdict(Counter)
     for line in parse_ballot_lines(file, VoteColumnMapping(meanings=tuple(meanings)), context, {}, parser, topics):
-        if line.status is not BallotStatus.UNKNOWN:  # a draft or an empty line
+        # An anonymous ballot has an unknown voter. Any other status marks a draft or an empty line.
+        if line.status is not BallotStatus.UNKNOWN:
             continue
+
         votes = int(line.written_votes) if line.written_votes.isdecimal() else 1
         for key, ticks in line.ballots.items():
             if ticks:

@@ -11,18 +11,18 @@ from zoneinfo import ZoneInfo
 
 from secretariat.core.i18n import N_, Reason, _
 from secretariat.features.evoting.rules.column_detection import (
-    IDENTITY_ROLES,
     VoteColumnMapping,
     VoteColumnRole,
     is_submission_time_header,
 )
-from secretariat.features.evoting.rules.import_context import Poll, VoteImportContext
+from secretariat.features.evoting.rules.import_context import Poll, VoteImportContext, VoterLookup
 from secretariat.features.evoting.rules.value_matching import (
     MappingPrompt,
     VoteAnswerParser,
     build_topic_title,
     list_poll_targets,
     match_poll_title,
+    parse_poll_target,
     parse_vote_timestamps,
 )
 from secretariat.features.meetings.text.meeting_phrases import format_reasons
@@ -47,6 +47,17 @@ class BallotStatus(enum.IntEnum):
 UNRESOLVED_BALLOT_STATUSES = (BallotStatus.UNKNOWN, BallotStatus.WEIGHT, BallotStatus.UNCLEAR)
 SET_ASIDE = 0
 """Pseudo party id that excludes a line from the count."""
+
+
+_NO_COLLEGE = N_("not in any voting college")
+_HEADINGS = {
+    BallotStatus.UNKNOWN: N_("To identify: voters not recognised"),
+    BallotStatus.WEIGHT: N_("To check: number of votes differs from the roll"),
+    BallotStatus.UNCLEAR: N_("To check: answers not recognised"),
+    BallotStatus.REPLACED: N_("Replaced by a later vote of the same person"),
+    BallotStatus.COUNTED: N_("Counted"),
+    BallotStatus.ABSENT: N_("Did not vote"),
+}
 
 
 @dataclass(slots=True, kw_only=True)
@@ -109,20 +120,25 @@ class PollTitleResolver:
     def resolve_title(self, text: str) -> str | None:
         """Return the key of the poll that a title refers to; empty if it is ignored, None if unknown."""
         if text not in self._cache:
-            key = f"topic|{text}"
-            match = match_poll_title(text, self._context.polls)
-            meaning = self._meanings.get(key)
-            if meaning is not None and meaning in self._options:
-                self.used[text] = self._options[meaning]
-            else:
-                meaning = match.value if match and match.is_sure else None
-            if meaning is None:
-                proposal = match.value if match and not match.is_rank else None
-                self.prompts[key] = MappingPrompt(
-                    key=key, text=text or "—", options=tuple(self._options.items()), proposal=proposal
-                )
-            self._cache[text] = meaning
+            self._cache[text] = self._match_title(text)
         return self._cache[text]
+
+    def _match_title(self, text: str) -> str | None:
+        key = f"topic|{text}"
+        meaning = self._meanings.get(key)
+        if meaning is not None and meaning in self._options:
+            self.used[text] = self._options[meaning]
+            return meaning
+
+        match = match_poll_title(text, self._context.polls)
+        if match and match.is_sure:
+            return match.value
+
+        proposal = match.value if match and not match.is_rank else None
+        self.prompts[key] = MappingPrompt(
+            key=key, text=text or "—", options=tuple(self._options.items()), proposal=proposal
+        )
+        return None
 
 
 def parse_ballot_lines(
@@ -137,35 +153,32 @@ def parse_ballot_lines(
 
     ``people`` maps line numbers to the party ids assigned by the user.
     """
-    meeting = context.live_meeting.meeting
     time_column = next(iter(columns.get_indexes(VoteColumnRole.TIME)), None)
-    cells = tuple(row.cells[time_column] for row in file.rows) if time_column is not None else ()
-    zone = ZoneInfo(meeting.time_zone)
-    today = context.live_meeting.now.astimezone(zone).date()
-    timestamps = parse_vote_timestamps(cells, meeting.held_on, today, zone) or [None] * len(file.rows)
-    needs_time = time_column is not None and (
-        not columns.has_choices or is_submission_time_header(file.headers[time_column])
-    )
+    timestamps = _parse_line_times(file, time_column, context)
+    has_choices = columns.has_choices
+    needs_time = time_column is not None and (not has_choices or is_submission_time_header(file.headers[time_column]))
+
     indexes_by_role = {role: columns.get_indexes(role) for role in VoteColumnRole}
     empty_cells: dict[VoteColumnRole, list[str]] = {role: [] for role in VoteColumnRole}
-    used = [
+    read_columns = [
         (role, indexes) for role, indexes in indexes_by_role.items() if indexes and role is not VoteColumnRole.UNREAD
     ]
-    votes = columns.vote_columns
-    has_choices = columns.has_choices
+    vote_columns = columns.vote_columns
+
     lines = []
-    for row, at in zip(file.rows, timestamps, strict=True):
-        line = BallotLine(id=row.line, cells=row.cells, at=at)
-        cells_by_role = empty_cells | {role: [row.cells[index] for index in indexes] for role, indexes in used}
+    for row, timestamp in zip(file.rows, timestamps, strict=True):
+        line = BallotLine(id=row.line, cells=row.cells, at=timestamp)
+        cells_by_role = empty_cells | {role: [row.cells[index] for index in indexes] for role, indexes in read_columns}
         line.written_votes = next(iter(cells_by_role[VoteColumnRole.WEIGHT]), "")
-        column_targets: dict[int, str | None] = dict(votes)
-        if cells_by_role[VoteColumnRole.TOPIC]:
-            title = build_topic_title(
-                file.headers[indexes_by_role[VoteColumnRole.TOPIC][0]], cells_by_role[VoteColumnRole.TOPIC][0]
-            )
+
+        # In a file with one line per voter and poll, the question's cell says which poll the answer is for.
+        column_targets: dict[int, str | None] = dict(vote_columns)
+        if topic_indexes := indexes_by_role[VoteColumnRole.TOPIC]:
+            title = build_topic_title(file.headers[topic_indexes[0]], row.cells[topic_indexes[0]])
             topic = topics.resolve_title(title)
             column_targets |= dict.fromkeys(indexes_by_role[VoteColumnRole.ANSWER], topic)
             line.topic = topic or title
+
         _parse_answers(line, column_targets, context, parser)
         _identify_voter(line, cells_by_role, context, people.get(line.id))
         is_untimed = needs_time and not cells_by_role[VoteColumnRole.TIME][0]
@@ -182,6 +195,15 @@ def parse_ballot_lines(
     return lines
 
 
+def _parse_line_times(file: VoteFile, time_column: int | None, context: VoteImportContext) -> Sequence[datetime | None]:
+    """Return the time of each line, or None where it is unknown."""
+    meeting = context.live_meeting.meeting
+    zone = ZoneInfo(meeting.time_zone)
+    today = context.live_meeting.now.astimezone(zone).date()
+    cells = tuple(row.cells[time_column] for row in file.rows) if time_column is not None else ()
+    return parse_vote_timestamps(cells, meeting.held_on, today, zone) or [None] * len(file.rows)
+
+
 def _set_participation_status(
     line: BallotLine,
     cells_by_role: Mapping[VoteColumnRole, list[str]],
@@ -192,11 +214,14 @@ def _set_participation_status(
     is_off_topic: bool,
     has_choices: bool,
 ) -> None:
+    """Mark a line that is set aside, holds no vote, is incomplete or has an answer that is not understood."""
     took_part = [parser.parse_yes_no(cell) for cell in cells_by_role[VoteColumnRole.VOTED]]
+    is_marked_absent = bool(took_part) and not any(took_part) and None not in took_part
     is_empty = not any(line.ballots.values()) and None not in line.ticks.values()
+
     if is_set_aside:
         line.exclude(N_("ignored at your request"))
-    elif (took_part and not any(took_part) and None not in took_part) or (has_choices and is_empty):
+    elif is_marked_absent or (has_choices and is_empty):
         line.status = BallotStatus.ABSENT
         if is_off_topic:
             line.exclude(N_("about another question"))
@@ -209,16 +234,24 @@ def _set_participation_status(
 def _parse_answers(
     line: BallotLine, column_targets: Mapping[int, str | None], context: VoteImportContext, parser: VoteAnswerParser
 ) -> None:
+    """Fill in a line's answers. A column's target is None if its poll is unknown, and empty if it is ignored."""
     for index, target in column_targets.items():
         if not target:
             line.ticks[index] = None if target is None else ()
             continue
-        key, _colon, subject = target.partition(":")
+
+        key, subject = parse_poll_target(target)
         poll = context.polls_by_key[key]
+        ticks = parser.parse_cell(poll, subject, line.cells[index])
         line.poll_keys[index] = key
-        line.ticks[index] = ticks = parser.parse_cell(poll, subject, line.cells[index])
+        line.ticks[index] = ticks
+
+        ballot = line.ballots.setdefault(key, [])
         is_unticked_candidate = poll.seats is not None and bool(subject) and ticks == () and bool(line.cells[index])
-        line.ballots.setdefault(key, []).extend((BLANK,) if is_unticked_candidate else ticks or ())
+        if is_unticked_candidate:
+            ballot.append(BLANK)
+        elif ticks:
+            ballot.extend(ticks)
 
 
 def _identify_voter(
@@ -227,57 +260,55 @@ def _identify_voter(
     context: VoteImportContext,
     assigned_id: int | None,
 ) -> None:
-    """Identify a line's voter by number, then e-mail, then name; conflicts and near matches stay unknown.
+    """Set a line's voter, who is the proxy giver if the line is on somebody's behalf, or mark the voter as unknown."""
+    numbers = cells_by_role[VoteColumnRole.NUMBER]
+    emails = cells_by_role[VoteColumnRole.EMAIL]
+    names = cells_by_role[VoteColumnRole.NAME]
+    line.who = next(filter(None, (*emails, *names, *numbers)), "")
 
-    So does a number whose member matches neither the name nor the e-mail given, since other associations use the same
-    numbers.
-    """
-    find = context.people.find
-    texts = [cell for role in IDENTITY_ROLES for cell in cells_by_role[role] if cell]
-    line.who = next(
-        (
-            cell
-            for role in (VoteColumnRole.EMAIL, VoteColumnRole.NAME, VoteColumnRole.NUMBER)
-            for cell in cells_by_role[role]
-            if cell
-        ),
-        "",
-    )
-    exact_ids = {
-        find(cell) for cell in (*cells_by_role[VoteColumnRole.NUMBER], *cells_by_role[VoteColumnRole.EMAIL])
-    } - {None}
-    full_name_id = find(" ".join(cells_by_role[VoteColumnRole.NAME]))
-    party_ids = (
-        exact_ids or {full_name_id} - {None} or {find(cell) for cell in cells_by_role[VoteColumnRole.NAME]} - {None}
-    )
-    names_and_emails = [
-        cell for cell in (*cells_by_role[VoteColumnRole.NAME], *cells_by_role[VoteColumnRole.EMAIL]) if cell
-    ]
-    if (
-        exact_ids
-        and any(cells_by_role[VoteColumnRole.NAME])
-        and any(cells_by_role[VoteColumnRole.EMAIL])
-        and exact_ids.isdisjoint((full_name_id, *map(find, names_and_emails)))
-    ):
-        party_ids = (
-            exact_ids.intersection(context.people.find_similar(names_and_emails)) if len(exact_ids) == 1 else exact_ids
-        )
     if assigned_id in context.electors:
         line.party_id = assigned_id
-    elif len(party_ids) == 1:
-        line.party_id = next(iter(party_ids))
     else:
-        line.party_id = None
+        party_ids = _match_party_ids(context.people, numbers=numbers, emails=emails, names=names)
+        line.party_id = party_ids.pop() if len(party_ids) == 1 else None
+
     if line.party_id is None:
-        similar_ids = context.people.find_similar(texts)
+        similar_ids = context.people.find_similar(filter(None, (*numbers, *emails, *names)))
         line.status = BallotStatus.UNKNOWN
         line.likely_party_id = similar_ids[0] if len(similar_ids) == 1 else None
-    elif giver := next(filter(None, cells_by_role[VoteColumnRole.GIVER]), ""):
-        if context.holders.get(find(giver) or 0) == line.party_id:
-            line.party_id = find(giver)
-            line.is_by_proxy = True
-        else:
-            line.exclude(N_("no such proxy is recorded"))
+        return
+
+    giver = next(filter(None, cells_by_role[VoteColumnRole.GIVER]), "")
+    if not giver:
+        return
+    giver_id = context.people.find(giver)
+    if giver_id is not None and context.holders.get(giver_id) == line.party_id:
+        line.party_id = giver_id
+        line.is_by_proxy = True
+    else:
+        line.exclude(N_("no such proxy is recorded"))
+
+
+def _match_party_ids(
+    people: VoterLookup, *, numbers: Sequence[str], emails: Sequence[str], names: Sequence[str]
+) -> set[int]:
+    """Return the parties that a line names: by number or e-mail, otherwise by name. Several mean a conflict."""
+    exact_ids = _find_party_ids(people, (*numbers, *emails))
+    full_name_id = people.find(" ".join(names))
+    if not exact_ids:
+        return _find_party_ids(people, names) if full_name_id is None else {full_name_id}
+    if len(exact_ids) > 1 or not (any(names) and any(emails)):
+        return exact_ids
+
+    # Other associations use the same numbers, so the member must also match the name or the e-mail given.
+    names_and_emails = [cell for cell in (*names, *emails) if cell]
+    if full_name_id in exact_ids or exact_ids & _find_party_ids(people, names_and_emails):
+        return exact_ids
+    return exact_ids.intersection(people.find_similar(names_and_emails))
+
+
+def _find_party_ids(people: VoterLookup, cells: Iterable[str]) -> set[int]:
+    return {party_id for party_id in map(people.find, cells) if party_id is not None}
 
 
 def assign_line_statuses(
@@ -292,30 +323,16 @@ def assign_line_statuses(
         cast: Ids of the parties that already voted, by poll key.
         confirmed_line_ids: Lines that count with the roll's votes, whatever weight the file gives.
     """
-    latest: dict[tuple[int, str], BallotLine] = {}
-    for line in lines:
-        if line.party_id is None or line.status not in (BallotStatus.COUNTED, BallotStatus.UNCLEAR):
-            continue
-        elector = context.electors[line.party_id]
-        if not elector.may_vote:
-            line.status = BallotStatus.NO_RIGHT
-            line.reasons = elector.reasons
-        elif line.party_id in context.holders and not (
-            line.is_by_proxy or context.live_meeting.statutes.advance_vote_prevails
-        ):
-            line.exclude(N_("gave a proxy, which takes priority under the statutes"))
-        else:
-            before = latest.setdefault((line.party_id, line.topic), line)
-            if before is not line:
-                is_older = bool(line.at and before.at and line.at < before.at)
-                (line if is_older else before).status = BallotStatus.REPLACED
-                latest[line.party_id, line.topic] = before if is_older else line
+    latest = _select_latest_lines(lines, context)
     givers_by_holder = group_givers_by_holder(context, {party_id for party_id, _topic in latest})
     confirmed = set(confirmed_line_ids)
     voted = {key: set(parties) for key, parties in cast.items()}
+
     for (party_id, _topic), line in latest.items():
         own_votes = context.electors[party_id].votes
         line.votes = own_votes + sum(context.electors[giver].votes for giver in givers_by_holder.get(party_id, ()))
+
+        # A line without choices only says that the voter took part, so it concerns every poll in ``cast``.
         poll_keys = [key for key, ticks in line.ballots.items() if ticks] if line.ballots else voted
         polls = [context.polls_by_key[key] for key in poll_keys]
         reasons = [_find_exclusion_reason(poll, party_id, voted.get(poll.key, set()), context) for poll in polls]
@@ -326,11 +343,40 @@ def assign_line_statuses(
             line.status = BallotStatus.COUNTED if is_agreed else BallotStatus.WEIGHT
 
 
+def _select_latest_lines(lines: Sequence[BallotLine], context: VoteImportContext) -> dict[tuple[int, str], BallotLine]:
+    """Return each entitled voter's last line by party id and topic, and mark the voters' other lines as not counted."""
+    latest: dict[tuple[int, str], BallotLine] = {}
+    for line in lines:
+        if line.party_id is None or line.status not in (BallotStatus.COUNTED, BallotStatus.UNCLEAR):
+            continue
+
+        elector = context.electors[line.party_id]
+        if not elector.may_vote:
+            line.status = BallotStatus.NO_RIGHT
+            line.reasons = elector.reasons
+            continue
+
+        overrides_proxy = line.is_by_proxy or context.live_meeting.statutes.advance_vote_prevails
+        if line.party_id in context.holders and not overrides_proxy:
+            line.exclude(N_("gave a proxy, which takes priority under the statutes"))
+            continue
+
+        previous = latest.setdefault((line.party_id, line.topic), line)
+        if previous is line:
+            continue
+        if line.at and previous.at and line.at < previous.at:
+            line.status = BallotStatus.REPLACED
+        else:
+            previous.status = BallotStatus.REPLACED
+            latest[line.party_id, line.topic] = line
+    return latest
+
+
 def find_same_voter_line_ids(lines: Sequence[BallotLine], line: BallotLine) -> list[int]:
     """Return the ids of a voter's lines if the file has one per question, else only the given line's id."""
     same = [other for other in lines if other.who == line.who and other.status is line.status]
-    is_one = line.who and len({other.topic for other in same}) == len(same)
-    return [other.id for other in same] if is_one else [line.id]
+    is_one_voter = line.who and len({other.topic for other in same}) == len(same)
+    return [other.id for other in same] if is_one_voter else [line.id]
 
 
 def group_givers_by_holder(context: VoteImportContext, voters: Iterable[int]) -> dict[int, list[int]]:
@@ -350,10 +396,9 @@ def _find_exclusion_reason(poll: Poll, party_id: int, voted: set[int], context: 
         return N_("has already voted")
     if party_id in poll.recused:
         return N_("takes no part in this vote")
-    return "" if poll.colleges == ("",) or context.electors[party_id].college in poll.colleges else _NO_COLLEGE
-
-
-_NO_COLLEGE = N_("not in any voting college")
+    if poll.colleges != ("",) and context.electors[party_id].college not in poll.colleges:
+        return _NO_COLLEGE
+    return ""
 
 
 def may_cast(poll: Poll, party_id: int, voted: set[int], context: VoteImportContext) -> bool:
@@ -372,16 +417,6 @@ def build_ballot_keys(poll: Poll, ticks: Iterable[str]) -> tuple[str, ...]:
     if poll.seats is not None:
         return tuple(chosen) if len(chosen) <= get_max_names_per_ballot(poll.seats.kind, poll.seats.seats) else (NULL,)
     return tuple(chosen) if len(ticked) == 1 else (NULL,)
-
-
-_HEADINGS = {
-    BallotStatus.UNKNOWN: N_("To identify: voters not recognised"),
-    BallotStatus.WEIGHT: N_("To check: number of votes differs from the roll"),
-    BallotStatus.UNCLEAR: N_("To check: answers not recognised"),
-    BallotStatus.REPLACED: N_("Replaced by a later vote of the same person"),
-    BallotStatus.COUNTED: N_("Counted"),
-    BallotStatus.ABSENT: N_("Did not vote"),
-}
 
 
 def format_ballot_status(line: BallotLine) -> str:

@@ -19,6 +19,7 @@ from secretariat.features.evoting.rules.value_matching import (
     list_poll_targets,
     match_poll_title,
     normalize_phrase,
+    parse_poll_target,
     parse_tick,
     parse_vote_choice,
     starts_with_date,
@@ -49,6 +50,9 @@ class VoteColumnRole(TextChoices):
 IDENTITY_ROLES = (VoteColumnRole.NUMBER, VoteColumnRole.EMAIL, VoteColumnRole.NAME)
 COLUMN_ROLE_VALUES = frozenset(role.value for role in VoteColumnRole)
 _SAMPLE_ROWS = 300
+# A column about a poll whose cells are not known answers may still hold votes, if they are few and short.
+_MAX_DISTINCT_ANSWERS = 6
+_ANSWER_LENGTH_LIMIT = 40
 
 
 def _split_keywords(text: str) -> frozenset[str]:
@@ -97,7 +101,10 @@ class VoteColumnMapping:
 
     def get_indexes(self, *roles: VoteColumnRole) -> list[int]:
         """Return the indexes of the columns with the given roles, in the order of the roles."""
-        return [index for role in roles for index, meaning in enumerate(self.meanings) if meaning == role]
+        indexes = []
+        for role in roles:
+            indexes += [index for index, meaning in enumerate(self.meanings) if meaning == role]
+        return indexes
 
     @property
     def vote_columns(self) -> dict[int, str]:
@@ -172,28 +179,21 @@ def detect_vote_columns(
     options = build_column_options(context.polls)
     chosen = {key: meaning for key, meaning in meanings.items() if meaning in dict(options)}
     rows = [row.cells for row in file.rows[:_SAMPLE_ROWS]]
+
     columns = []
     for index, header in enumerate(file.headers):
         column = _Column(index=index, header=header, cells=[row[index] for row in rows if row[index]])
         column.meaning = chosen.get(build_column_key(index))
         if column.meaning is None:
-            column.meaning = _detect_role(column, context)
-            # « Votant » or « Présent » may say who can vote or who came, not who voted.
-            is_attendance = column.words & {"votant", "present", "presence"} and not column.words & {"vote", "voted"}
-            if column.meaning == VoteColumnRole.VOTED and is_attendance:
-                column.meaning = VoteColumnRole.UNREAD.value
-                column.may_be_participation = True
+            _assign_role(column, context)
         columns.append(column)
+
     _detect_votes(columns, context, is_shifted=file.is_shifted)
     _detect_topic_column(columns, context, file.tool)
     _detect_voter_columns(columns, context, file.tool)
-    times = _list_columns(columns, VoteColumnRole.TIME)
-    times.sort(
-        key=lambda time: (build_column_key(time.index) not in chosen, not is_submission_time_header(time.header))
-    )
-    for column in times[1:]:
-        column.meaning = VoteColumnRole.UNREAD.value
+    _keep_one_time_column(columns, chosen)
     _propose_polls(columns, context, current_poll_key)
+
     unclear = [column for column in columns if column.has_votes and column.meaning is None]
     unclear += [column for column in columns if column.may_be_participation and column not in unclear]
     return VoteColumnMapping(
@@ -214,30 +214,60 @@ def _list_columns(columns: Sequence[_Column], *roles: VoteColumnRole) -> list[_C
     return [column for column in columns if column.meaning in roles]
 
 
+def _keep_one_time_column(columns: Sequence[_Column], chosen: Mapping[str, str]) -> None:
+    """Ignore all time columns but one: the user's choice, otherwise the time of submission, otherwise the first."""
+    times = _list_columns(columns, VoteColumnRole.TIME)
+    times.sort(
+        key=lambda time: (build_column_key(time.index) not in chosen, not is_submission_time_header(time.header))
+    )
+    for column in times[1:]:
+        column.meaning = VoteColumnRole.UNREAD.value
+
+
+def _assign_role(column: _Column, context: VoteImportContext) -> None:
+    column.meaning = _detect_role(column, context)
+
+    # « Votant » or « Présent » may say who can vote or who came, not who voted.
+    is_attendance = column.words & {"votant", "present", "presence"} and not column.words & {"vote", "voted"}
+    if column.meaning == VoteColumnRole.VOTED and is_attendance:
+        column.meaning = VoteColumnRole.UNREAD.value
+        column.may_be_participation = True
+
+
 def _detect_role(column: _Column, context: VoteImportContext) -> VoteColumnRole | None:
     """Return the role of a non-vote column if it is certain, else None."""
-    words = column.words
     cells = column.cells
     if normalize_phrase(column.header) == "au nom de":
         return VoteColumnRole.GIVER if cells else VoteColumnRole.UNREAD
     if _is_participation(column, context):
         return VoteColumnRole.VOTED
+
     if not cells:
         return None
     if _are_nearly_all(starts_with_date, cells):
         return VoteColumnRole.TIME
     if compute_share(is_email, cells) >= 1 / 2:
         return VoteColumnRole.EMAIL
-    # Not match_columns, which sets aside as technical the « ID » or « Identifiant de vote » that says who voted.
+    return _detect_role_from_header(column, context)
+
+
+def _detect_role_from_header(column: _Column, context: VoteImportContext) -> VoteColumnRole | None:
+    """Return the role that a column's header names, if its cells agree with it."""
+    words = column.words
+    cells = column.cells
+
+    # ``match_columns`` would set aside as technical the « ID » or « Identifiant de vote » that names a voter.
     readings = get_vocabulary(_VOTE_FIELDS).read(column.header)
     roles = {reading.field.key for reading in readings}
     if VoteColumnRole.DRAFT in roles and readings[0].evidence is Evidence.EXACT:
         return VoteColumnRole.DRAFT
+
     is_answer = "vote" in words and not words & {"voix", "poids", "weight"}  # unlike « Votes »
     if VoteColumnRole.WEIGHT in roles and column.is_numeric and len(words) < 4 and not is_answer:
         return VoteColumnRole.WEIGHT
     if column.is_numeric and "id" in words and len(words) > 1:
         return None
+
     is_known = any(context.people.find(cell) is not None for cell in cells)
     if VoteColumnRole.NUMBER in roles and is_known:
         return VoteColumnRole.NUMBER if _are_nearly_all(_has_digit, cells) else VoteColumnRole.NAME
@@ -251,6 +281,7 @@ def _is_participation(column: _Column, context: VoteImportContext) -> bool:
     # The accent matters: « Voté » marks participation, « Vote » holds a choice.
     if "voté" in header.casefold() or "voted" in words or normalize_phrase(header).startswith("a vote"):
         return len(words) < 6 and not column.has_for_or_against
+
     is_short = words <= _PARTICIPATION_KEYWORDS or (len(words) < 4 and match_poll_title(header, context.polls) is None)
     return bool(words & _PARTICIPATION_KEYWORDS) and is_short and _are_nearly_all(_is_tick, column.cells)
 
@@ -271,15 +302,17 @@ def _detect_votes(columns: Sequence[_Column], context: VoteImportContext, *, is_
         words = column.words - {"par"}
         if column.meaning is not None or (words and words <= _PROXY_KEYWORDS):
             continue
+
         target = match_poll_title(column.header, context.polls)
         column.has_votes = _are_votes(column, target.value if target else "", context, has_people=has_people)
         if column.has_votes and target:
             column.proposal = None if target.is_rank else target.value
-            column.may_be_participation = _may_be_participation(
-                column, context.polls_by_key[target.value.split(":")[0]]
-            )
+            poll = context.polls_by_key[parse_poll_target(target.value).poll_key]
+            column.may_be_participation = _may_be_participation(column, poll)
             if target.is_sure and not is_shifted and not column.may_be_participation:
                 column.meaning = target.value
+
+    # The user is asked about columns that claim the same poll.
     use_counts = Counter(column.meaning for column in columns)
     for column in columns:
         if column.has_votes and use_counts[column.meaning] > 1:
@@ -287,13 +320,15 @@ def _detect_votes(columns: Sequence[_Column], context: VoteImportContext, *, is_
 
 
 def _are_votes(column: _Column, target: str, context: VoteImportContext, *, has_people: bool) -> bool:
+    """Return whether a column holds votes. ``target`` is the poll or option that its header names, if any."""
     words = column.words
     cells = column.cells
-    key, _colon, subject = target.partition(":")
+    key, subject = parse_poll_target(target)
     if not cells:
         return bool(subject)
     if compute_share(parse_vote_choice, cells) >= 1 / 2 or (words and words <= _CHOICE_KEYWORDS):
         return True
+
     polls = []
     if key:
         polls = [context.polls_by_key[key]]
@@ -303,7 +338,8 @@ def _are_votes(column: _Column, target: str, context: VoteImportContext, *, has_
         answers = [VoteAnswerParser({}).parse_cell(poll, subject, cell) for cell in set(cells)]
         if answers.count(None) * 2 <= len(answers):
             return True
-    is_few = len(set(cells)) <= 6 and all(len(cell) < 40 for cell in cells)
+
+    is_few = len(set(cells)) <= _MAX_DISTINCT_ANSWERS and all(len(cell) < _ANSWER_LENGTH_LIMIT for cell in cells)
     is_comment = words & {"commentaire", "remarque", "comment"} and not all(map(is_answer_code, cells))
     return (bool(key) or has_resolution_number(column.header)) and is_few and not is_comment
 
@@ -314,12 +350,14 @@ def _detect_topic_column(columns: Sequence[_Column], context: VoteImportContext,
     has_answer = bool(_list_columns(columns, VoteColumnRole.ANSWER))
     if len(answers) != 1 and not has_answer:
         return
+
     for column in columns:
         if column.is_free and not _list_columns(columns, VoteColumnRole.TOPIC):
-            is_before = tool == "Zoom" and any(answer.index == column.index + 1 for answer in answers)
+            precedes_answer = tool == "Zoom" and any(answer.index == column.index + 1 for answer in answers)
             names_polls = _are_nearly_all(lambda cell: match_poll_title(cell, context.polls), [*set(column.cells)])
-            if column.words & _TOPIC_KEYWORDS or is_before or (names_polls and not column.is_numeric):
+            if column.words & _TOPIC_KEYWORDS or precedes_answer or (names_polls and not column.is_numeric):
                 column.meaning = VoteColumnRole.TOPIC
+
     if _list_columns(columns, VoteColumnRole.TOPIC) and not has_answer:
         answers[0].meaning = VoteColumnRole.ANSWER
 
@@ -332,6 +370,7 @@ def _detect_voter_columns(columns: Sequence[_Column], context: VoteImportContext
             continue
         if compute_share(lambda cell: context.people.find(cell) is not None, column.cells) < 1 / 2:
             continue
+
         is_alone = not _list_columns(columns, *IDENTITY_ROLES)
         if is_alone and not column.is_numeric:
             column.meaning = VoteColumnRole.NAME
@@ -344,27 +383,33 @@ def _detect_voter_columns(columns: Sequence[_Column], context: VoteImportContext
 
 def _propose_polls(columns: Sequence[_Column], context: VoteImportContext, current_poll_key: str) -> None:
     """Propose a poll for each vote column that names none; a lone « Choix » gets the only possible poll."""
-    used = {(column.meaning or column.proposal or "").partition(":")[0] for column in columns} - COLUMN_ROLE_VALUES
+    targets = [column.meaning or column.proposal or "" for column in columns]
+    used = {parse_poll_target(target).poll_key for target in targets} - COLUMN_ROLE_VALUES
     free = [poll.key for poll in context.open_polls if poll.key not in used]
     unclear = [column for column in columns if column.has_votes and column.meaning is None]
     unnamed = [column for column in unclear if column.proposal is None and not has_resolution_number(column.header)]
+
     if len(unnamed) == 1 and not used:
-        column = unnamed[0]
-        words = unnamed[0].words
-        are_ticks = all(is_yes_no(normalize_phrase(cell)) for cell in column.cells)
-        if are_ticks and len(words) < 3 and not words & (_CHOICE_KEYWORDS - {"vote"}):
-            return  # it may be a sign-off sheet
-        if current_poll_key in free:
-            column.proposal = current_poll_key
-        elif len(free) == 1:
-            column.proposal = free[0]
-        else:
-            column.proposal = None
-        if words and words <= _CHOICE_KEYWORDS:
-            column.meaning = column.proposal
+        _propose_poll_for_lone_column(unnamed[0], free, current_poll_key)
     elif len(unnamed) == len(free):
         for column, key in zip(unnamed, free, strict=True):
             column.proposal = key
+
+
+def _propose_poll_for_lone_column(column: _Column, free_keys: Sequence[str], current_poll_key: str) -> None:
+    """Propose the current or only poll for a file's only vote column, unless that may be a sign-off sheet's."""
+    words = column.words
+    are_ticks = all(is_yes_no(normalize_phrase(cell)) for cell in column.cells)
+    if are_ticks and len(words) < 3 and not words & (_CHOICE_KEYWORDS - {"vote"}):
+        return
+
+    if current_poll_key in free_keys:
+        column.proposal = current_poll_key
+    elif len(free_keys) == 1:
+        column.proposal = free_keys[0]
+
+    if words and words <= _CHOICE_KEYWORDS:
+        column.meaning = column.proposal
 
 
 def _are_nearly_all(test: CellTest, cells: Sequence[str]) -> bool:

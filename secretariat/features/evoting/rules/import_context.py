@@ -30,7 +30,9 @@ from secretariat.features.meetings.voting.rules.resolution_outcome import Counti
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.formats.header_detection import split_header_words
 
+VOTE_OVER_REASON = N_("this vote is over")
 _COMMON_WORD_LIMIT = 50  # A word shared by this many names identifies nobody.
+_EXACT_MATCH_SCORE = 50  # A shared word scores 1.
 
 
 class VoterLookup:
@@ -48,12 +50,14 @@ class VoterLookup:
         """
         self._ids_by_key: dict[str, set[int]] = defaultdict(set)
         self._ids_by_word: dict[str, set[int]] = defaultdict(set)
+
         for party_id, text in names:
             self._ids_by_key[_build_lookup_key(text)].add(party_id)
             for word in _extract_significant_words(text):
                 self._ids_by_word[word].add(party_id)
         for party_id, text in identifiers:
             self._ids_by_key[_build_lookup_key(text)].add(party_id)
+
         current_keys = set(self._ids_by_key)
         for party_id, text in former:
             if (key := _build_lookup_key(text)) not in current_keys:
@@ -69,10 +73,17 @@ class VoterLookup:
         """Return the ids of the parties that best match the texts, exactly or by shared words."""
         scores: Counter[int] = Counter()
         for text in texts:
-            scores.update(dict.fromkeys(self._ids_by_key.get(_build_lookup_key(text), ()), _COMMON_WORD_LIMIT))
-            for word in _extract_significant_words(text.rpartition(".")[0] if "@" in text else text):
-                if len(bearers := self._ids_by_word.get(word, ())) < _COMMON_WORD_LIMIT:
-                    scores.update(bearers)
+            exact_ids = self._ids_by_key.get(_build_lookup_key(text), ())
+            scores.update(dict.fromkeys(exact_ids, _EXACT_MATCH_SCORE))
+
+            searched = text
+            if "@" in text:
+                searched, _dot, _top_level_domain = text.rpartition(".")
+            for word in _extract_significant_words(searched):
+                party_ids = self._ids_by_word.get(word, ())
+                if len(party_ids) < _COMMON_WORD_LIMIT:
+                    scores.update(party_ids)
+
         best = max(scores.values(), default=0)
         return tuple(sorted(party_id for party_id, score in scores.items() if score == best))
 
@@ -88,9 +99,6 @@ def _build_lookup_key(text: str) -> str:
     if "@" in plain:
         return plain
     return plain.lstrip("0") if plain.isdecimal() else " ".join(sorted(split_header_words(plain)))
-
-
-VOTE_OVER_REASON = N_("this vote is over")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -185,9 +193,10 @@ class Poll:
         """Return the label of every answer counted in the poll, by count key."""
         labels: dict[str, str] = {}
         for subject, name in self.subjects.items():
-            labels |= {key: f"{name} · {label}" for key, label in self.get_yes_no_labels(subject).items()} or {
-                subject: name
-            }
+            if self.is_by_approval:
+                labels |= {key: f"{name} · {label}" for key, label in self.get_yes_no_labels(subject).items()}
+            else:
+                labels[subject] = name
         return labels | self.neutral_choices
 
 
@@ -249,8 +258,11 @@ class VoteImportContext:
     @property
     def has_secret_vote(self) -> bool:
         """Return whether any poll is secret, or will be once created from its agenda item."""
+        if any(poll.is_secret for poll in self.polls):
+            return True
+
         elections_are_secret = self.live_meeting.statutes.elections_are_secret
-        return any(poll.is_secret for poll in self.polls) or any(
+        return any(
             item.ballot is Ballot.SECRET or (elections_are_secret and item.subject is AgendaSubject.ELECTION)
             for item in self.live_meeting.meeting.agenda
         )

@@ -238,6 +238,19 @@ def _score_title(poll: Poll, text_words: set[str]) -> float:
     return common / len(keywords) + years / 10 + common / 1000 if keywords else 0.0
 
 
+class PollTarget(NamedTuple):
+    """Name what a column or a title is about: a poll, and one of its options unless ``subject`` is empty."""
+
+    poll_key: str
+    subject: str
+
+
+def parse_poll_target(text: str) -> PollTarget:
+    """Parse a key of :func:`list_poll_targets`, which is text because the user's mappings are stored as JSON."""
+    poll_key, _colon, subject = text.partition(":")
+    return PollTarget(poll_key, subject)
+
+
 def list_poll_targets(polls: Sequence[Poll], *, is_short: bool = False) -> tuple[tuple[str, str], ...]:
     """List (key, label) for every poll, then every poll option, that a column or title can map to."""
     poll_targets = [(poll.key, poll.name if is_short else poll.full_name) for poll in polls]

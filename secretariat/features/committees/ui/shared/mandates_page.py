@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from functools import cached_property, partial
-from typing import Any
+from typing import Any, NamedTuple
 
 from PySide6.QtCore import QPoint
 from PySide6.QtGui import QResizeEvent
@@ -50,20 +50,29 @@ from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 
+MANDATES = "mandates"
 _SOON_DAYS = 90
+_WIDE = 900  # the page width, in pixels, from which an editor fits beside the list
 
 
-def _get_status_pill(mandate: MandateRow, today: date) -> tuple[str, Tone, str]:
+class _PillStyle(NamedTuple):
+    text: str
+    tone: Tone
+    sign: str
+
+
+def _get_status_pill(mandate: MandateRow, today: date) -> _PillStyle:
     if mandate.starts_on > today:
-        return _("To come"), "info", "wait"
+        return _PillStyle(_("To come"), "info", "wait")
     if not mandate.is_sitting:
-        return _("Ended"), "neutral", "none"
+        return _PillStyle(_("Ended"), "neutral", "none")
     if mandate.is_overdue:
-        return _("To renew"), "warn", "act"
+        return _PillStyle(_("To renew"), "warn", "act")
+
     end = mandate.planned_end_on
     if end is not None and (end - today).days <= _SOON_DAYS:
-        return _("Ends soon"), "warn", "act"
-    return _("In office"), "ok", "done"
+        return _PillStyle(_("Ends soon"), "warn", "act")
+    return _PillStyle(_("In office"), "ok", "done")
 
 
 def build_mandate_columns(on: Callable[[], date]) -> tuple[TableColumn, ...]:
@@ -97,11 +106,11 @@ def build_mandate_columns(on: Callable[[], date]) -> tuple[TableColumn, ...]:
         TableColumn(
             key="state",
             title=lambda: _("State"),
-            text=lambda row: _get_status_pill(row, on())[0],
+            text=lambda row: _get_status_pill(row, on()).text,
             width=130,
             kind="pill",
-            tone=lambda row: _get_status_pill(row, on())[1],
-            sign=lambda row: _get_status_pill(row, on())[2],
+            tone=lambda row: _get_status_pill(row, on()).tone,
+            sign=lambda row: _get_status_pill(row, on()).sign,
         ),
     )
 
@@ -117,10 +126,6 @@ def _format_origin(mandate: MandateRow) -> str:
     if mandate.origin is MandateOrigin.ELECTED and (lot or mandate.body_kind in JOINABLE_KINDS):
         return lot
     return join_details(_(ORIGIN_LABELS[mandate.origin]), lot)
-
-
-MANDATES = "mandates"
-_WIDE = 900
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -159,21 +164,24 @@ class MandatesPage(MeetingSubview):
             _("New board or committee"), on=lambda: self._open_committee(None), needs=Permission.SECRETARIAT
         )
         super().__init__(title, self.new_committee_button, self.add)
+
         self.context = context
         self._app = context.opened
         self._kinds = kinds
         self._loaded: MandatesData | None = None
         self._is_wide = True
         self._live = LiveQuery(self, context, partial(_load_mandates, kinds=kinds, on=None), self._show)
+
         self._parts = QStackedWidget()
         self._side = QStackedWidget()
         self._side_card = wrap_in_card(self._side)
         self._side_card.setFixedWidth(420)
         self._side_card.hide()
         self._mandates_part = self._build_mandates_page()
+
         self.search.connect_table(self.table)
         self.choice.currentIndexChanged.connect(lambda _index: self._show_mandates())
-        self.on.value_changed.connect(lambda day: self.load() if day is not None else None)
+        self.on.value_changed.connect(self._on_day_changed)
         self.table.activated_row.connect(self._open_mandate)
         self.table.edit_requested.connect(self._open_mandate)
         self.table.remove_requested.connect(self._end_mandates)
@@ -197,12 +205,14 @@ class MandatesPage(MeetingSubview):
 
     def _set_parts(self, parts: Mapping[str, tuple[str, QWidget]]) -> None:
         """Lay the page out. ``parts`` gives each label and widget by key."""
-        self.parts = SegmentedControl([(key, text) for key, (text, _part) in parts.items()], name=_("Committee view"))
-        self.parts.chosen.connect(lambda key: self._parts.setCurrentWidget(parts[key][1]))
+        widgets = {key: widget for key, (_text, widget) in parts.items()}
+        self.parts = SegmentedControl([(key, text) for key, (text, _widget) in parts.items()], name=_("Committee view"))
+        self.parts.chosen.connect(lambda key: self._parts.setCurrentWidget(widgets[key]))
         self.header.add_filters(self.parts)
+
         fill_layout(self.body, (row((self._parts, 1), self._side_card, spacing=16), 1))
-        for _text, part in parts.values():
-            add_page(self._parts, part)
+        for widget in widgets.values():
+            add_page(self._parts, widget)
 
     def _add_editor(self, editor: FormPanel, save: Callable[[Any], object]) -> None:
         self._side.addWidget(editor)
@@ -217,12 +227,14 @@ class MandatesPage(MeetingSubview):
         )
         self.search = SearchField(_("Type a name…"), widths=(120, 216))
         self.edit_committee_button = button(_("Committee settings"), "link", on=self._edit_selected_committee)
+
         self.model = RowTableModel(
             build_mandate_columns(lambda: self._loaded.on if self._loaded is not None else self.context.today()),
             search=lambda mandate: search_key(mandate.person, mandate.organisation, mandate.title, mandate.body),
             group=lambda mandate: (not mandate.is_sitting, mandate.body),
         )
         self.table = RowTableView(self.model, row_height=46, name=_("Mandates"))
+
         self.empty = EmptyState(
             "people",
             _("No members in this committee yet"),
@@ -231,6 +243,7 @@ class MandatesPage(MeetingSubview):
         )
         self._stack = make_stack(self.table, make_centred_panel(self.empty))
         card = wrap_in_card(self._stack)
+
         page = Panel("window", margins=(0,), spacing=12)
         page.add(
             row(
@@ -251,6 +264,10 @@ class MandatesPage(MeetingSubview):
     def load(self) -> None:
         """Reload the committees and their mandates."""
         self._live.set_query(partial(_load_mandates, kinds=self._kinds, on=self.on.value()), self._show)
+
+    def _on_day_changed(self, day: date | None) -> None:
+        if day is not None:
+            self.load()
 
     def get_exportable_list(self) -> ExportableList:
         return build_exportable_list(self.table)
@@ -284,7 +301,8 @@ class MandatesPage(MeetingSubview):
 
     def _show_editor(self, editor: FormPanel) -> None:
         self._side.setCurrentWidget(editor)
-        self._parts.setVisible(self.width() >= _WIDE)  # First, or both together would widen a narrow window.
+        # Hide the list first, or the list and the editor together would widen a narrow window.
+        self._parts.setVisible(self.width() >= _WIDE)
         self._side_card.show()
         self._lay_out()
 
@@ -306,11 +324,13 @@ class MandatesPage(MeetingSubview):
     def _open_mandate(self, mandate: MandateRow | None, body_id: int | None = None) -> None:
         if self._loaded is None:
             return
+
         # The assembly has no mandates: every member belongs to it.
         committees = [body for body in self._loaded.committees if body.kind is not CommitteeKind.ASSEMBLY]
         if not committees:
             self._open_committee(None)
             return
+
         self._show_editor(self.mandate_editor)
         self.mandate_editor.open_mandate(
             committees,
@@ -363,12 +383,12 @@ class MandatesPage(MeetingSubview):
     def _show_context_menu(self, position: QPoint, mandates: Sequence[MandateRow]) -> None:
         if not mandates:
             return
+
         mandate = mandates[0]
         menu = PlainMenu(self)
         menu.addAction(_("Edit"), lambda: self._open_mandate(mandate), needs=Permission.SECRETARIAT)
-        menu.addAction(_("End today"), lambda: self._end_mandates(mandates), needs=Permission.SECRETARIAT).setEnabled(
-            mandate.is_sitting
-        )
+        end_action = menu.addAction(_("End today"), lambda: self._end_mandates(mandates), needs=Permission.SECRETARIAT)
+        end_action.setEnabled(mandate.is_sitting)
         menu.addAction(_("All mandates of {name}", name=mandate.person), lambda: self._show_person(mandate.person))
         menu.addAction(
             _("Remove (typed by mistake)"),

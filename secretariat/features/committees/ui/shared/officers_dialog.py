@@ -34,6 +34,17 @@ _MAIN_OFFICES = (MandateFunction.PRESIDENT, MandateFunction.TREASURER, MandateFu
 _SPARE_ROWS = 16
 
 
+def _pop_holder(
+    officers: list[tuple[MandateFunction, CommitteePersonChoice]], office: MandateFunction
+) -> CommitteePersonChoice | None:
+    """Remove the first holder of an office from ``officers`` and return that person, or None."""
+    for index, (held_office, person) in enumerate(officers):
+        if held_office is office:
+            del officers[index]
+            return person
+    return None
+
+
 class OfficersForm(FormWidget):
     """Name the three usual officers, then other people: each filled row reveals an empty one."""
 
@@ -49,19 +60,21 @@ class OfficersForm(FormWidget):
         self._main_offices = _MAIN_OFFICES if has_offices else ()
         self.person_fields: dict[str, NamePicker[CommitteePersonChoice]] = {}
         self.initial_values: dict[str, Any] = {}
+
         by_id = {person.person_id: person for person in people}
         others = [(office, by_id[person_id]) for office, person_id in proposed if person_id in by_id]
         for office in self._main_offices:
-            holder = next((pair for pair in others if pair[0] is office), None)
             self._add_person(office.value, _(office.label), people, 12)
-            self.initial_values[office.value] = others.pop(others.index(holder))[1] if holder else None
+            self.initial_values[office.value] = _pop_holder(others, office)
+
         offices = [
             (office, format_mandate_title(office, kind=CommitteeKind.BUREAU))
             for office in PROTOCOL_ORDER
             if office is not MandateFunction.LEADER or not has_offices
         ]
-        self._row_count = len(others) + _SPARE_ROWS
-        for index, (office, person) in enumerate((*others, *((MandateFunction.MEMBER, None),) * _SPARE_ROWS)):
+        empty_rows = [(MandateFunction.MEMBER, None)] * _SPARE_ROWS
+        self._row_count = len(others) + len(empty_rows)
+        for index, (office, person) in enumerate((*others, *empty_rows)):
             self._add_person(f"other_{index}", other_title or _("Other officer"), people, 7)
             self.add(f"office_{index}", pgettext("mandate", "Position"), ComboField(offices), 5)
             self.initial_values |= {f"other_{index}": person, f"office_{index}": office}
@@ -95,12 +108,12 @@ class OfficersForm(FormWidget):
             self.fields[key].set_state("")
 
     def _show_rows(self) -> None:
-        last = max(
-            (index for index in range(self._row_count) if self.person_fields[f"other_{index}"].text()), default=-1
-        )
+        """Show the rows up to the last filled one, and one empty row after it."""
+        filled_indexes = [index for index in range(self._row_count) if self.person_fields[f"other_{index}"].text()]
+        last_filled = max(filled_indexes, default=-1)
         for index in range(1, self._row_count):
             for key in (f"other_{index}", f"office_{index}"):
-                self.fields[key].setVisible(index <= last + 1)
+                self.fields[key].setVisible(index <= last_filled + 1)
 
     def list_rows(self, values: dict[str, Any]) -> list[tuple[MandateFunction, Any]]:
         """Return the ``(office, person or new name)`` pairs that are filled in."""
@@ -109,17 +122,20 @@ class OfficersForm(FormWidget):
         return [(office, person) for office, person in rows if person]
 
     def build_command(self, values: dict[str, Any], body_id: int | None = None) -> NameOfficers:
-        officers = tuple(
-            (office, person if isinstance(person, str) else person.person_id)
-            for office, person in self.list_rows(values)
-        )
-        organisation_ids = {
-            person.person_id: person.organisation_id
-            for _office, person in self.list_rows(values)
-            if not isinstance(person, str)
-        }
+        officers: list[tuple[MandateFunction, int | str]] = []
+        organisation_ids = {}
+        for office, person in self.list_rows(values):
+            if isinstance(person, str):
+                officers.append((office, person))
+            else:
+                officers.append((office, person.person_id))
+                organisation_ids[person.person_id] = person.organisation_id
+
         return NameOfficers(
-            officers=officers, organisation_ids=organisation_ids, body_id=body_id, starts_on=values.get("starts_on")
+            officers=tuple(officers),
+            organisation_ids=organisation_ids,
+            body_id=body_id,
+            starts_on=values.get("starts_on"),
         )
 
 
@@ -155,16 +171,18 @@ def ask_officers(
     has_offices = kind in (CommitteeKind.BUREAU, CommitteeKind.BOARD)
 
     def show(loaded: tuple[Sequence[CommitteePersonChoice], Sequence[tuple[MandateFunction, int]]]) -> None:
+        people, proposed = loaded
         other_title = "" if kind is CommitteeKind.BUREAU else pgettext("function", "Member")
-        form = OfficersForm(*loaded, other_title=other_title, has_offices=has_offices)
+        form = OfficersForm(people, proposed, other_title=other_title, has_offices=has_offices)
         if not has_offices:
             form.add("starts_on", _("Since"), DateEdit(DateTense.EITHER, today=page.context.today), 5, required=True)
             form.initial_values["starts_on"] = min(held_on, page.context.today())
 
-        if loaded[1]:
+        if proposed:
             subtitle = _("These names come from your list of members. Check them, then save.")
         else:
             subtitle = _("Type the first letters of each name.")
+
         FormDialog(
             page,
             form,
@@ -174,7 +192,7 @@ def ask_officers(
             make=lambda values: replace(form.build_command(values), kind=kind, body_id=body_id),
             send=service.name_officers,
             then=then,
-            size=QSize(600, 620 if len(loaded[1]) > len(_MAIN_OFFICES) else 520),
+            size=QSize(600, 620 if len(proposed) > len(_MAIN_OFFICES) else 520),
             draft_name="officers" if kind is CommitteeKind.BUREAU else f"officers:{body_id or kind}",
         ).begin(form.initial_values)
 
