@@ -96,7 +96,7 @@ class SimulatedBankYear:
         self.dues = list[MatchableDue]()
         self.typed = list[MatchablePayment]()
         self.deposit_slips = list[UnmatchedDeposit]()
-        self.lessons = list[PastMatch]()
+        self.past_matches = list[PastMatch]()
         self.truths = list[ExpectedMatch]()
         self._open_dues: dict[int, list[MatchableDue]] = {}
         self._cheques: list[tuple[date, MatchableMember, MatchableDue]] = []
@@ -119,7 +119,7 @@ class SimulatedBankYear:
             dues=self.dues,
             payments=self.typed,
             deposit_slips=self.deposit_slips,
-            lessons=self.lessons,
+            past_matches=self.past_matches,
             receivables=self.receivables,
             categories=CATEGORIES,
         )
@@ -127,7 +127,7 @@ class SimulatedBankYear:
     def iter_proposals(self) -> Iterator[tuple[ExpectedMatch, tuple[BankMatchProposal, ...]]]:
         """Yield each expected match with its proposals, month by month, earlier months being matched already."""
         dues = {due.id: due for due in (*self.dues, *self.receivables)}
-        lessons = list(self.lessons)
+        past_matches = list(self.past_matches)
         payments = {payment.id: payment for payment in self.typed}
         deposit_slips = {deposit.id: deposit for deposit in self.deposit_slips}
         for month in range(1, 13):
@@ -144,7 +144,7 @@ class SimulatedBankYear:
                 categories=CATEGORIES,
                 payments=typed,
                 deposit_slips=[*deposit_slips.values()],
-                lessons=lessons,
+                past_matches=past_matches,
             )
             proposals = propose_matches([truth.line for truth in truths], context)
             for truth in truths:
@@ -166,7 +166,7 @@ class SimulatedBankYear:
                 if first.transaction_id in payments:
                     payments[first.transaction_id] = payments[first.transaction_id]._replace(is_awaited=False)
                 deposit_slips.pop(first.transaction_id or 0, None)
-                lessons.append(PastMatch(line, parties, first.counterpart))
+                past_matches.append(PastMatch(line, parties, first.counterpart))
 
     def _create_members(self, members: int) -> list[tuple[MatchableMember, list[MatchableMember]]]:
         """Create members and their dues in name order; return ``(payer, members)`` for each group."""
@@ -222,7 +222,7 @@ class SimulatedBankYear:
     def _maybe_add_past_match(self, payer: MatchableMember, group: list[MatchableMember]) -> None:
         if self._random.random() < 0.6:
             line = self._build_line(date(YEAR - 1, 3, 1), Decimal(300), payer, "COTISATION")
-            self.lessons.append(PastMatch(line, tuple(member.id for member in group)))
+            self.past_matches.append(PastMatch(line, tuple(member.id for member in group)))
 
     def _random_label(self, due: MatchableDue) -> tuple[str, str]:
         """Return a transfer label for a due, and the name of the behaviour it simulates."""

@@ -117,7 +117,7 @@ def test_a_name_is_probable_whole_cut_short_or_that_of_a_contact(text: str, part
 
 
 def test_a_payer_who_was_matched_once_is_known_by_the_iban() -> None:
-    proposal = first(line("VIR CASSIN", iban=IBAN), lessons=paid_before(2))
+    proposal = first(line("VIR CASSIN", iban=IBAN), past_matches=paid_before(2))
     assert (proposal.is_certain, proposal.proof, proposal.shares[0].party_id) == (True, MatchProof.PAYER, 2)
     assert (
         format_match_clue(proposal.clues[0], "EUR").replace("\u00a0", " ")
@@ -127,20 +127,20 @@ def test_a_payer_who_was_matched_once_is_known_by_the_iban() -> None:
 
 @pytest.mark.parametrize("text", ["DON", "STAND SALON", "FACTURE 118", "COTISATION 2028", "POUR ARDOISE CLOUD"])
 def test_a_known_payer_who_speaks_of_something_else_is_not_certain(text: str) -> None:
-    assert not first(line(f"VIR CASSIN {text}", iban=IBAN), lessons=paid_before(2)).is_certain
+    assert not first(line(f"VIR CASSIN {text}", iban=IBAN), past_matches=paid_before(2)).is_certain
 
 
 def test_money_that_came_before_its_call_is_not_certain_and_says_so() -> None:
-    proposal = first(line("VIR CASSIN", iban=IBAN, day=date(2026, 12, 20)), lessons=paid_before(2))
+    proposal = first(line("VIR CASSIN", iban=IBAN, day=date(2026, 12, 20)), past_matches=paid_before(2))
     assert (proposal.is_certain, proposal.clues[-1].verdict) == (False, "against")
 
 
 def test_a_payer_whose_group_owes_just_as_much_is_not_certain() -> None:
-    assert not first(line("VIR CASSIN", iban=IBAN), lessons=paid_before(5)).is_certain
+    assert not first(line("VIR CASSIN", iban=IBAN), past_matches=paid_before(5)).is_certain
 
 
 def test_money_for_several_members_is_shared_and_never_certain() -> None:
-    proposal = first(line("VIR CASSIN FILIALES", 1200, iban=IBAN), lessons=paid_before(5, 6))
+    proposal = first(line("VIR CASSIN FILIALES", 1200, iban=IBAN), past_matches=paid_before(5, 6))
     assert ([share.receivable_id for share in proposal.shares], proposal.is_certain) == ([15, 16], False)
 
 
@@ -190,10 +190,12 @@ def test_the_same_text_is_proposed_next_month_then_certain() -> None:
         )
         for month, name in ((3, "MARS"), (4, "AVRIL"))
     ]
-    once, twice = (first(line("PRLV SCI LOYER MAI 2027", -820), lessons=history) for history in (before[1:], before))
+    once, twice = (
+        first(line("PRLV SCI LOYER MAI 2027", -820), past_matches=history) for history in (before[1:], before)
+    )
     assert (once.is_certain, once.shares[0].label) == (False, "Loyer")
     assert (twice.is_certain, format_match_proof(twice)) == (True, "Même opération qu’en avril")
-    assert not first(line("PRLV SCI LOYER MAI 2027", -8200), lessons=before).is_certain
+    assert not first(line("PRLV SCI LOYER MAI 2027", -8200), past_matches=before).is_certain
 
 
 def test_helloasso_is_certain_by_e_mail_and_amount_and_a_ticket_only_once() -> None:
@@ -255,21 +257,21 @@ def test_a_transfer_of_helloasso_is_known_before_its_file_and_a_tie_is_a_guess()
 
 def test_each_transfer_of_helloasso_asks_for_its_own_payments() -> None:
     line = BankMovement(1, MAY, Decimal(600), "VIR SEPA RECU HELLOASSO")
-    lessons = [
+    past_matches = [
         PastMatch(
             line._replace(booked_on=MAY.replace(month=month)),
             counterpart=Counterpart("HelloAsso", account_kind=AccountKind.ONLINE),
         )
         for month in (3, 4)
     ]
-    (paid_out,) = propose_matches([line], MatchingContext(lessons=lessons))[1]
+    (paid_out,) = propose_matches([line], MatchingContext(past_matches=past_matches))[1]
     assert (paid_out.is_certain, paid_out.clues[0].verdict) == (False, "against")
 
 
 @pytest.mark.parametrize("reference", ["", "COT-2027-0002"])
 @pytest.mark.parametrize("purpose", ["DON", "DONATION", "MÉCÉNAT", "SPONSORING", "PARRAINAGE", "FORMATION", "STAGE"])
 def test_a_gift_sponsoring_or_training_is_never_certain_as_dues(purpose: str, reference: str) -> None:
-    assert not first(line(f"VIR ORME {purpose} {reference}", iban=IBAN), lessons=paid_before(2)).is_certain
+    assert not first(line(f"VIR ORME {purpose} {reference}", iban=IBAN), past_matches=paid_before(2)).is_certain
 
 
 def test_a_purpose_word_in_the_name_of_the_member_leaves_its_reference_certain() -> None:

@@ -32,6 +32,7 @@ from secretariat.features.bank.rules.matching_types import (
     TypedTransaction,
     UncalledDue,
     UnmatchedDeposit,
+    build_outsider_id,
 )
 from secretariat.features.dues.models import Campaign, Due
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active, load_instalment_plans
@@ -94,9 +95,19 @@ _CLASSED_KINDS = (TransactionKind.OTHER, TransactionKind.PAYMENT)
 
 def select_bank_movements(*extra_columns: Any) -> Select[Any]:
     """Build a query for the columns of ``BankMovement`` and any extra columns, ordered by date."""
-    is_online = (Account.kind == AccountKind.ONLINE).label("is_online")
-    columns = (is_online if name == "is_online" else getattr(BankLine, name) for name in BankMovement._fields)
-    joined = select(*columns, *extra_columns).select_from(BankLine)
+    joined = select(
+        BankLine.id,
+        BankLine.booked_on,
+        BankLine.amount,
+        BankLine.text,
+        BankLine.payer,
+        BankLine.iban,
+        BankLine.email,
+        BankLine.reference,
+        (Account.kind == AccountKind.ONLINE).label("is_online"),
+        BankLine.account_id,
+        *extra_columns,
+    ).select_from(BankLine)
     return joined.join(Account, Account.id == BankLine.account_id).order_by(BankLine.booked_on, BankLine.id)
 
 
@@ -111,11 +122,13 @@ def load_counterparts(session: Session) -> tuple[dict[int, Counterpart], dict[in
         row.id: Counterpart(row.name, row.id, row.key, row.kind is CategoryKind.INCOME)
         for row in load_category_rows(session)
     }
+
     query = select(Account).where(Account.currency.in_(("", load_currency(session).code))).order_by(Account.id)
-    return categories, {
+    accounts = {
         account.id: Counterpart(account.display_name, account_id=account.id, account_kind=account.kind)
         for account in session.scalars(query)
     }
+    return categories, accounts
 
 
 def load_offered_counterparts(session: Session) -> list[Counterpart]:
@@ -140,42 +153,50 @@ def load_matching_context(
         lines: The bank lines, which may name a season before ``since``.
     """
     online = load_online_daily_totals(session)
-    early = since - timedelta(days=MAX_GAP_DAYS)
+    first_on = since - timedelta(days=MAX_GAP_DAYS)
     open_on = load_first_unlocked_date(session)
-    slips = select(
-        DepositSlip.id, DepositSlip.number, DepositSlip.paid_on, DepositSlip.amount, DepositSlip.cheque_count
-    ).where(DepositSlip.booked_on >= early, is_unmatched())
     categories, accounts = load_counterparts(session)
+
     invoiced = select_invoiced(InvoiceItem.receivable_id, Invoice.number)
     invoices: dict[int, str] = dict(session.execute(invoiced).all())
-    strangers: dict[str, MatchableMember] = {}
-    receivables = list(_iter_receivables(session, categories, invoices, strangers))
-    covers: dict[int, list[int]] = {}
+    outsiders = _Outsiders()
+    receivables = list(_iter_receivables(session, categories, invoices, outsiders))
+
+    covered_ids_by_due: dict[int, list[int]] = {}
     for due_id, party_id in session.execute(select_covered()):
-        covers.setdefault(due_id, []).append(party_id)
+        covered_ids_by_due.setdefault(due_id, []).append(party_id)
+
     return MatchingContext(
-        members=[*_iter_members(session, early), *strangers.values()],
-        dues=list(_iter_dues(session, covers, invoices, today or LATEST)),
+        members=[*_iter_members(session, first_on), *outsiders.by_name_key.values()],
+        dues=list(_iter_dues(session, covered_ids_by_due, invoices, today or LATEST)),
         receivables=receivables,
-        typed=list(_iter_typed_transactions(session, early, categories, accounts)),
+        typed=list(_iter_typed_transactions(session, first_on, categories, accounts)),
         categories={category.key: category for category in categories.values() if category.key},
         accounts=[offered for offered in load_offered_counterparts(session) if offered.account_id],
         open_on=open_on,
-        payments=list(_iter_payments(session, early, covers, categories)),
-        deposit_slips=[UnmatchedDeposit(*row) for row in session.execute(slips.order_by(DepositSlip.id))],
-        lessons=list(_iter_past_matches(session, since - _HISTORY_PERIOD, categories, accounts)),
+        payments=list(_iter_payments(session, first_on, covered_ids_by_due, categories)),
+        deposit_slips=_load_unmatched_deposits(session, first_on),
+        past_matches=list(_iter_past_matches(session, since - _HISTORY_PERIOD, categories, accounts)),
         online=online,
         payouts=_load_stated_payouts(session) if online else (),
         today=today or date.min,
         online_balances=_load_online_balances(session, accounts),
         uncalled=list(_iter_uncalled_dues(session, since, today, lines)) if today else (),
-        credits=list(_iter_credits(session, early)),
-        kept=[
+        credits=list(_iter_credits(session, first_on)),
+        held_cheques=[
             MemberHeldCheque(party_id, cheque.amount, cheque.until)
             for cheque in load_held_cheques(session)
             for party_id in cheque.party_ids
         ],
     )
+
+
+def _load_unmatched_deposits(session: Session, since: date) -> list[UnmatchedDeposit]:
+    query = select(
+        DepositSlip.id, DepositSlip.number, DepositSlip.paid_on, DepositSlip.amount, DepositSlip.cheque_count
+    )
+    query = query.where(DepositSlip.booked_on >= since, is_unmatched()).order_by(DepositSlip.id)
+    return [UnmatchedDeposit(*row) for row in session.execute(query)]
 
 
 def _iter_uncalled_dues(
@@ -196,12 +217,11 @@ def _iter_uncalled_dues(
     terms = load_season_terms(session, today)
     if terms.scale_id is None:
         return
+
     plan = plan_enrolments(session, terms)
     starts_on = terms.starts_on
-    yield from (
-        UncalledDue(member.party_id, terms.year, None, label=terms.label, starts_on=starts_on)
-        for member in plan.left_out
-    )
+    for member in plan.left_out:
+        yield UncalledDue(member.party_id, terms.year, None, label=terms.label, starts_on=starts_on)
     for (party_id, price), due in plan.by_price.items():
         yield UncalledDue(party_id, terms.year, due.owed, price, format_bracket(due.bracket), terms.label, starts_on)
 
@@ -252,19 +272,39 @@ def _load_online_balances(session: Session, accounts: Mapping[int, Counterpart])
 
 def _iter_members(session: Session, since: date) -> Iterator[MatchableMember]:
     """Yield the members, their guardians, and others who owe, are owed, are registered or have paid since a date."""
-    people: defaultdict[int, list[str]] = defaultdict(list)
+    contact_names: defaultdict[int, list[str]] = defaultdict(list)
     emails: defaultdict[int, list[str]] = defaultdict(list)
     former = load_former_identities(session)
+
     contacts = select(Contact.organisation_id, Party.id, Party.name, Contact.email, Party.email)
-    for party_id, contact_person_id, name, *contact_emails in session.execute(
-        contacts.join(Party, Party.id == Contact.person_id).where(Contact.until.is_(None))
-    ):
-        people[party_id] += (name, *former.names.get(contact_person_id, ()))
+    contacts = contacts.join(Party, Party.id == Contact.person_id).where(Contact.until.is_(None))
+    for party_id, contact_person_id, name, *contact_emails in session.execute(contacts):
+        contact_names[party_id] += (name, *former.names.get(contact_person_id, ()))
         emails[party_id] += (*contact_emails, *former.emails.get(contact_person_id, ()))
+
     registered = select(Registration.person_id, Registration.email).where(Registration.receivable_id.is_not(None))
     for person_id, email in session.execute(registered.distinct()):
         if person_id is not None:
             emails[person_id].append(email)
+
+    children = PayingAdults(session).group_children(since)
+    group_ids = {party_id: group.id for party_id, group in load_company_groups(session).items()}
+    payers = _select_possible_payers(since, set(group_ids.values()))
+    for party_id, name, short_name, is_member, iban, email in session.execute(payers):
+        yield MatchableMember(
+            id=party_id,
+            name=name,
+            short_name=short_name,
+            group_id=group_ids.get(party_id),
+            people=tuple(contact_names[party_id]),
+            identifiers=(iban, email, *emails[party_id], *former.emails.get(party_id, ())),
+            is_member=bool(is_member),
+            former_names=former.names.get(party_id, ()),
+            child_ids=tuple(children.get(party_id, ())),
+        )
+
+
+def _select_possible_payers(since: date, group_head_ids: set[int]) -> Select[Any]:
     is_member = exists().where(Membership.party_id == Party.id)
     has_money = (
         exists().where(Receivable.party_id == Party.id)
@@ -272,66 +312,78 @@ def _iter_members(session: Session, since: date) -> Iterator[MatchableMember]:
         | exists().where(Registration.organisation_id == Party.id)
         | exists().where(Registration.person_id == Party.id, Registration.receivable_id.is_not(None))
     )
-    children = PayingAdults(session).group_children(since)
     # A guardian known only as « Mme Robin » would match everybody of that name.
     is_guardian = Party.id.in_(select(Guardianship.guardian_id)) & (Party.first_name != "")
     # A holding that is not a member may pay for its subsidiaries.
-    group_ids = {party_id: group.id for party_id, group in load_company_groups(session).items()}
-    may_pay = is_member | has_money | is_guardian | Party.id.in_(set(group_ids.values()))
+    may_pay = is_member | has_money | is_guardian | Party.id.in_(group_head_ids)
+
     query = select(Party.id, Party.name, Party.short_name, is_member, Party.iban, Party.email)
-    query = query.where(may_pay, Party.id.not_in(select_absorbed_ids())).order_by(Party.id)
-    for id_, name, short_name, has_membership, *identifiers in session.execute(query):
-        known_by = (*identifiers, *emails[id_], *former.emails.get(id_, ()))
-        names = tuple(people[id_])
-        former_names = former.names.get(id_, ())
-        child_ids = tuple(children.get(id_, ()))
-        yield MatchableMember(
-            id_, name, short_name, group_ids.get(id_), names, known_by, bool(has_membership), former_names, child_ids
-        )
+    return query.where(may_pay, Party.id.not_in(select_absorbed_ids())).order_by(Party.id)
+
+
+class _Outsiders:
+    """Collect the debtors and creditors who are not in the directory, one for each name."""
+
+    def __init__(self) -> None:
+        self.by_name_key: dict[str, MatchableMember] = {}
+
+    def add(self, name: str, email: str = "") -> int:
+        """Add somebody, or another e-mail of hers, and return the id that stands for her while matching."""
+        key = name_key(name)
+        outsider = self.by_name_key.get(key)
+        if outsider is None:
+            outsider = MatchableMember(build_outsider_id(len(self.by_name_key)), name, is_member=False)
+        self.by_name_key[key] = outsider._replace(identifiers=(*outsider.identifiers, email))
+        return outsider.id
 
 
 def _iter_receivables(
     session: Session,
     categories: Mapping[int, Counterpart],
     invoices: Mapping[int, str],
-    strangers: dict[str, MatchableMember],
+    outsiders: _Outsiders,
 ) -> Iterator[MatchableDue]:
-    """Yield the open receivables other than dues, and add those who are named only there to ``strangers``."""
-
-    def add_stranger(name: str, email: str = "") -> int:
-        known = strangers.get(name_key(name)) or MatchableMember(-1 - len(strangers), name, is_member=False)
-        strangers[name_key(name)] = known._replace(identifiers=(*known.identifiers, email))
-        return known.id
-
+    """Yield the open receivables other than dues, and add those who are named only there to ``outsiders``."""
     kinds = (ReceivableKind.OTHER, ReceivableKind.TICKET, ReceivableKind.GRANT)
     ledger = BalanceSql(Receivable, LATEST, Receivable.kind.in_(kinds))
     query = ledger.select(Receivable, ledger.balance, Registration, Event.title).where(ledger.balance != ZERO)
     query = query.outerjoin(Registration, Registration.receivable_id == Receivable.id)
     query = query.outerjoin(Event, Event.id == Receivable.event_id).order_by(Receivable.due_on, Receivable.id)
-    for owed, left, place, title in session.execute(query):
-        category = categories.get(owed.finance_category_id) or Counterpart("")
-        payer_ids = [owed.party_id]
-        if place is not None:
-            firm_id = place.organisation_id or (place.organisation_name and add_stranger(place.organisation_name))
-            payer_ids += (place.person_id or add_stranger(place.name, place.email), firm_id)
-        party_id, *others = list(dict.fromkeys(filter(None, payer_ids))) or [add_stranger(owed.counterparty)]
+
+    for receivable, left, registration, event_title in session.execute(query):
+        category = categories.get(receivable.finance_category_id) or Counterpart("")
+        party_id, *other_payer_ids = _list_payer_ids(receivable, registration, outsiders)
         yield MatchableDue(
-            owed.id,
-            party_id,
-            owed.reference,
-            owed.called_on.year,
-            owed.called_on,
-            left,
-            invoices.get(owed.id, ""),
-            label=(title if place else owed.description) or category.name,
-            covered_ids=tuple(others),
+            id=receivable.id,
+            party_id=party_id,
+            reference=receivable.reference,
+            year=receivable.called_on.year,
+            called_on=receivable.called_on,
+            left=left,
+            invoice=invoices.get(receivable.id, ""),
+            label=(event_title if registration else receivable.description) or category.name,
+            covered_ids=tuple(other_payer_ids),
             category=None if category.key is CategoryKey.DUES else category.key,
-            participant=place.name if place else "",
+            participant=registration.name if registration else "",
         )
 
 
+def _list_payer_ids(receivable: Receivable, registration: Registration | None, outsiders: _Outsiders) -> list[int]:
+    """List who may pay a receivable, once each: its party, then the participant and her organisation. Never empty."""
+    payer_ids = [receivable.party_id]
+    if registration is not None:
+        organisation_id = registration.organisation_id
+        if not organisation_id and registration.organisation_name:
+            organisation_id = outsiders.add(registration.organisation_name)
+        person_id = registration.person_id or outsiders.add(registration.name, registration.email)
+        payer_ids += (person_id, organisation_id)
+
+    unique_ids = list(dict.fromkeys(payer_id for payer_id in payer_ids if payer_id))
+    return unique_ids or [outsiders.add(receivable.counterparty)]
+
+
 def _iter_dues(
-    session: Session, covers: Mapping[int, list[int]], invoices: Mapping[int, str], today: date
+    session: Session, covered_ids_by_due: Mapping[int, list[int]], invoices: Mapping[int, str], today: date
 ) -> Iterator[MatchableDue]:
     instalment_plans = load_instalment_plans(session, LATEST)
     ledger = DuesBalanceSql()
@@ -348,8 +400,9 @@ def _iter_dues(
         Due.starts_on,
         Due.renewed_on,
     )
+
     rows = session.execute(query.where(is_due_active()).order_by(Due.due_on, Due.id))
-    for id_, party_id, reference, year, label, called_on, amount, paid, origin, starts_on, renewed_on in rows:
+    for due_id, party_id, reference, year, label, called_on, amount, paid, origin, starts_on, renewed_on in rows:
         is_early_renewal = origin is DuesOrigin.AUTOMATIC and renewed_on is not None
         if is_early_renewal:
             called_on = min(renewed_on or called_on, starts_on - EARLIEST_RENEWAL)
@@ -357,60 +410,58 @@ def _iter_dues(
             called_on = date.min  # a club's next season is not owed yet, but can be paid
         elif origin is not DuesOrigin.CALL:
             called_on = min(called_on, starts_on)  # a member often pays before her enrolment is entered
-        parts = tuple(part.amount for part in instalment_plans.get(id_, ()))
+
         yield MatchableDue(
-            id_,
-            party_id,
-            reference,
-            year,
-            called_on,
-            amount - paid,
-            invoices.get(id_, ""),
-            parts,
-            label,
-            tuple(covers.get(id_, ())),
+            id=due_id,
+            party_id=party_id,
+            reference=reference,
+            year=year,
+            called_on=called_on,
+            left=amount - paid,
+            invoice=invoices.get(due_id, ""),
+            parts=tuple(part.amount for part in instalment_plans.get(due_id, ())),
+            label=label,
+            covered_ids=tuple(covered_ids_by_due.get(due_id, ())),
             renewed_on=renewed_on,
             starts_on=starts_on if is_early_renewal else None,
         )
 
 
 def _iter_payments(
-    session: Session, since: date, covers: Mapping[int, list[int]], categories: Mapping[int, Counterpart]
+    session: Session, since: date, covered_ids_by_due: Mapping[int, list[int]], categories: Mapping[int, Counterpart]
 ) -> Iterator[MatchablePayment]:
     """Yield the payments actually received since a date.
 
     A payment and its reversal each have their own bank line, and may be matched in either order.
     """
-    recent = Transaction.booked_on >= since
-    parts: defaultdict[int, list[Any]] = defaultdict(list)
-    category_id = func.coalesce(Split.category_id, Receivable.finance_category_id).label("category_id")
-    query = select_splits(original_payment_id(), Receivable.id, Receivable.party_id, category_id)
-    query = query.outerjoin(Receivable, Receivable.id == Split.receivable_id)
-    for part in session.execute(query.where(recent, Split.amount > ZERO, category_id.is_not(None))):
-        parts[part[0]].append(part)
-    reversals = select(Reversal.payment_id, Reversal.booked_on, is_unmatched()).where(recent)
+    is_recent = Transaction.booked_on >= since
+    parts_by_payment = _load_paid_parts(session, is_recent)
+    reversals = select(Reversal.payment_id, Reversal.booked_on, is_unmatched()).where(is_recent)
     ended = {payment_id: (day, not is_open) for payment_id, day, is_open in session.execute(reversals)}
     refunded = dict(session.execute(select(Refund.payment_id, func.sum(Refund.amount)).group_by("payment_id")).all())
     default_ids = {load_default_account_id(session, kind) for kind in AccountKind if kind is not AccountKind.SAVINGS}
+
     named = select(Payment, Party.name, is_unmatched()).outerjoin(Party, Party.id == Payment.party_id)
-    for payment, name, is_open in session.execute(named.where(recent).order_by(Payment.id)):
-        paid = parts[payment.id]
-        parties = {payment.party_id, *(part.party_id for part in paid)}
-        parties.update(party_id for part in paid for party_id in covers.get(part.id, ()))
+    for payment, name, is_open in session.execute(named.where(is_recent).order_by(Payment.id)):
+        parts = parts_by_payment[payment.id]
+        party_ids = {payment.party_id, *(part.party_id for part in parts)}
+        for part in parts:
+            party_ids.update(covered_ids_by_due.get(part.receivable_id, ()))
+
         ended_on, is_gone = ended.get(payment.id, (None, False))
         yield MatchablePayment(
-            payment.id,
-            payment.number,
-            name or payment.payer,
-            payment.paid_on,
-            payment.amount,
-            tuple(filter(None, parties)),
-            tuple(part.id for part in paid if part.id),
-            payment.cheque_number,
+            id=payment.id,
+            number=payment.number,
+            name=name or payment.payer,
+            paid_on=payment.paid_on,
+            amount=payment.amount,
+            party_ids=tuple(filter(None, party_ids)),
+            due_ids=tuple(part.receivable_id for part in parts if part.receivable_id),
+            cheque_number=payment.cheque_number,
             is_cheque=payment.method is PaymentMethod.CHEQUE,
             # A named means reaches the bank by a transfer from its account, never by itself.
             is_awaited=bool(is_open) and payment.slip_id is None and payment.method is not PaymentMethod.VOUCHER,
-            is_spare=not paid,
+            is_spare=not parts,
             is_transfer=payment.method is PaymentMethod.TRANSFER,
             is_cash=payment.method is PaymentMethod.CASH,
             ended_on=ended_on,
@@ -419,8 +470,25 @@ def _iter_payments(
             account_id=None if payment.account_id in default_ids else payment.account_id,
             reference=payment.reference,
             is_from_order=payment.method is PaymentMethod.CARD and bool(payment.reference),
-            purposes=tuple(categories[part.category_id].key for part in paid),
+            purposes=tuple(categories[part.category_id].key for part in parts),
         )
+
+
+def _load_paid_parts(session: Session, condition: ColumnElement[bool]) -> defaultdict[int, list[Any]]:
+    """Load what each payment pays, by its id, as rows with ``receivable_id``, ``party_id`` and ``category_id``."""
+    category_id = func.coalesce(Split.category_id, Receivable.finance_category_id).label("category_id")
+    query = select_splits(
+        original_payment_id().label("original_id"),
+        Receivable.id.label("receivable_id"),
+        Receivable.party_id,
+        category_id,
+    )
+    query = query.outerjoin(Receivable, Receivable.id == Split.receivable_id)
+
+    parts: defaultdict[int, list[Any]] = defaultdict(list)
+    for part in session.execute(query.where(condition, Split.amount > ZERO, category_id.is_not(None))):
+        parts[part.original_id].append(part)
+    return parts
 
 
 def _iter_typed_transactions(
@@ -433,31 +501,36 @@ def _iter_typed_transactions(
         select(unnumbered.id).where(unnumbered.number.is_(None))
     )
     conditions = ((Transaction.kind == TransactionKind.OTHER) | is_refund, Transaction.booked_on >= since)
+
     confirmed = select(BankMatch.transaction_id, BankLine.account_id).join(BankLine).join(Transaction)
     seen = {(id_, account_id) for id_, account_id in session.execute(confirmed.where(*conditions))}
-    is_transfer = Split.account_id.is_not(None)
     default_id = load_default_account_id(session)
-    query = select_splits(Transaction, Split, Party.name, Receivable.finance_category_id, Receivable.description)
-    query = query.outerjoin(Party, Party.id == Transaction.party_id)
-    query = query.outerjoin(Receivable, Receivable.id == Split.receivable_id)
-    for typed, split, name, category_id, owed in session.execute(
-        query.where(*conditions, is_unmatched() | is_transfer).order_by(Split.id)
-    ):
-        own = TypedTransaction(
-            typed.id,
-            typed.account_id,
-            typed.booked_on,
-            typed.amount,
-            typed.description or owed or "",
-            categories.get(split.category_id or category_id) or accounts.get(split.account_id),
-            typed.party_id,
-            name or typed.payer,
-            is_movable=typed.account_id == default_id and split.account_id is None,
+
+    is_transfer = Split.account_id.is_not(None)
+    query = (
+        select_splits(Transaction, Split, Party.name, Receivable.finance_category_id, Receivable.description)
+        .outerjoin(Party, Party.id == Transaction.party_id)
+        .outerjoin(Receivable, Receivable.id == Split.receivable_id)
+        .where(*conditions, is_unmatched() | is_transfer)
+        .order_by(Split.id)
+    )
+    for transaction, split, party_name, category_id, receivable_description in session.execute(query):
+        typed = TypedTransaction(
+            id=transaction.id,
+            account_id=transaction.account_id,
+            booked_on=transaction.booked_on,
+            amount=transaction.amount,
+            name=transaction.description or receivable_description or "",
+            counterpart=categories.get(split.category_id or category_id) or accounts.get(split.account_id),
+            party_id=transaction.party_id,
+            payer=party_name or transaction.payer,
+            is_movable=transaction.account_id == default_id and split.account_id is None,
         )
-        other = own._replace(
-            account_id=split.account_id, amount=-split.amount, counterpart=accounts.get(own.account_id)
-        )
-        sides = (own, other) if split.account_id else (own,)
+        sides = [typed]
+        if split.account_id:
+            source = accounts.get(typed.account_id)
+            sides.append(typed._replace(account_id=split.account_id, amount=-split.amount, counterpart=source))
+
         for side in sides:
             if (side.id, side.account_id) not in seen:
                 seen.add((side.id, side.account_id))
@@ -469,10 +542,15 @@ def _iter_credits(session: Session, since: date) -> Iterator[MatchableCredit]:
     payment = alias(Payment, "original")
     columns = (payment.id, payment.number, payment.party_id, func.coalesce(Party.name, payment.payer))
     named = select(*columns).select_from(payment).outerjoin(Party, Party.id == payment.party_id)
-    held = {credit.allocation.payment_id: credit.amount for kept in load_credits(session).values() for credit in kept}
-    for condition in iter_id_filters(payment.id, held):
-        for id_, number, party_id, name in session.execute(named.where(condition).order_by(payment.id)):
-            yield MatchableCredit(id_, number, party_id, name, held[id_])
+
+    amounts_by_payment = {}
+    for party_credits in load_credits(session).values():
+        for credit in party_credits:
+            amounts_by_payment[credit.allocation.payment_id] = credit.amount
+    for condition in iter_id_filters(payment.id, amounts_by_payment):
+        for payment_id, number, party_id, name in session.execute(named.where(condition).order_by(payment.id)):
+            yield MatchableCredit(payment_id, number, party_id, name, amounts_by_payment[payment_id])
+
     refunds = named.add_columns(-Refund.amount, Refund.id, Refund.paid_on).join(Refund, Refund.payment_id == payment.id)
     refunds = refunds.where(Refund.paid_on >= since, Refund.method != PaymentMethod.CASH, is_unmatched())
     yield from map(MatchableCredit._make, session.execute(refunds.order_by(Refund.id)))
@@ -485,9 +563,11 @@ def _iter_past_matches(
     party_id = func.coalesce(Receivable.party_id, Transaction.party_id)
     matched = select_bank_movements().join(BankMatch).join(Transaction).where(BankMatch.is_remembered)
     matched = matched.join(Split, Split.transaction_id == Transaction.id).where(BankLine.booked_on >= since)
+
     paid = matched.add_columns(party_id).outerjoin(Receivable, Receivable.id == Split.receivable_id)
     for *line, payer_id in session.execute(paid.where(party_id.is_not(None), BankLine.amount > ZERO)):
         yield PastMatch(BankMovement(*line), (payer_id,))
+
     classed = matched.add_columns(Split.category_id, Split.account_id, Transaction.description)
     classed = classed.where(
         Split.amount == BankLine.amount, Split.receivable_id.is_(None), Transaction.kind.in_(_CLASSED_KINDS)

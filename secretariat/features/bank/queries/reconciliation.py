@@ -47,6 +47,7 @@ def load_wrong_year_ends(session: Session, account_ids: Collection[int]) -> dict
     """Load by account id the first end of an unlocked financial year at which the ledger differs from the bank."""
     if not account_ids:
         return {}
+
     years = load_financial_years(session)
     open_on = load_first_unlocked_date(session)
     spans = select(BankStatement.account_id, func.min(BankStatement.first_on), func.max(BankStatement.last_on))
@@ -70,6 +71,7 @@ def load_online_totals(session: Session, account_id: int) -> OnlineTotals | None
     account = session.get_one(Account, account_id)
     if account.currency not in ("", load_currency(session).code):
         return None
+
     is_drawn = (Split.account_id == account_id) & (Split.amount > ZERO)
     is_sent = (Transaction.account_id == account_id) & Split.account_id.is_not(None) & (Split.amount < ZERO)
     payouts = select_splits(Split.amount).where(
@@ -87,6 +89,7 @@ def _reconcile(session: Session, account: Account, until: date) -> BankReconcili
     covered_until = max(statement.last_on for statement in statements)
     balances = {row.closing_on or row.last_on: row.closing for row in statements if row.closing is not None}
     has_two_balances = len(balances) > 1 or _has_stated_opening(account, statements)
+
     opened_on = account.opened_on or date.min
     is_covered = any(row.first_on <= until <= max(row.last_on, row.closing_on or date.min) for row in statements)
     if balances and is_covered and opened_on <= until:
@@ -100,8 +103,8 @@ def _reconcile(session: Session, account: Account, until: date) -> BankReconcili
 
     outstanding = []
     postdated = []
-    unseen = []
-    earlier = []
+    unseen = []  # not ticked, and within the statements or after them
+    earlier = []  # not ticked, and before the first statement
     for item, seen_on in _load_open_items(session, account.id, on):
         if seen_on is not None and item.booked_on > on:
             postdated.append(seen_on)
@@ -113,6 +116,7 @@ def _reconcile(session: Session, account: Account, until: date) -> BankReconcili
                 outstanding.append(item)
         elif item.booked_on >= opened_on:
             earlier.append(item)
+
     reconciliation = BankReconciliation(
         account=account.display_name,
         on=on,
@@ -124,6 +128,7 @@ def _reconcile(session: Session, account: Account, until: date) -> BankReconcili
         book_balance=load_account_balances(session, on, until)[account.id],
         overdue=tuple(_iter_overdue(unseen, covered_until, waiting_amounts)),
     )
+
     # What precedes the first statement is taken to have reached the bank, unless it is exactly what the bank lacks.
     if reconciliation.difference and reconciliation.difference == sum(item.amount for item in earlier):
         overdue = (*_iter_overdue(earlier, covered_until, waiting_amounts), *reconciliation.overdue)
@@ -161,7 +166,10 @@ def _iter_overdue(
 
 
 def _load_open_items(session: Session, account_id: int, on: date) -> list[tuple[OutstandingItem, date | None]]:
-    """Load the unticked movements, and those that the bank dates on the other side of a day, with the bank's date."""
+    """Load the unticked movements, and those whose ledger date and bank date are on opposite sides of ``on``.
+
+    Each comes with the bank's date, or None, and the oldest is first.
+    """
     seen = (
         select(BankMatch.transaction_id, func.min(BankLine.booked_on).label("day"))
         .join(BankLine)
@@ -171,6 +179,7 @@ def _load_open_items(session: Session, account_id: int, on: date) -> list[tuple[
     )
     is_early = (Transaction.booked_on <= on) & (seen.c.day > on)
     is_late = (Transaction.booked_on > on) & (seen.c.day <= on)
+
     booked = (
         select(Transaction, Party.name, seen.c.day)
         .select_from(Transaction)
@@ -178,11 +187,12 @@ def _load_open_items(session: Session, account_id: int, on: date) -> list[tuple[
         .outerjoin(seen, seen.c.transaction_id == Transaction.id)
         .where(is_booked())
     )
-    own = booked.add_columns(Transaction.amount).where(Transaction.account_id == account_id)
+    direct = booked.add_columns(Transaction.amount).where(Transaction.account_id == account_id)
     transfers = booked.add_columns(-Split.amount).join(Split, Split.transaction_id == Transaction.id)
     transfers = transfers.where(Split.account_id == account_id)
+
     items: list[tuple[OutstandingItem, date | None]] = []
-    for query, is_cleared in ((own, Transaction.is_cleared), (transfers, Split.is_cleared)):
+    for query, is_cleared in ((direct, Transaction.is_cleared), (transfers, Split.is_cleared)):
         is_unseen = seen.c.day.is_(None) & ~is_cleared
         for transaction, name, seen_on, amount in session.execute(query.where(is_unseen | is_early | is_late)):
             item = OutstandingItem(
@@ -193,4 +203,9 @@ def _load_open_items(session: Session, account_id: int, on: date) -> list[tuple[
                 is_issued_cheque=amount < 0 and transaction.method is PaymentMethod.CHEQUE,
             )
             items.append((item, seen_on))
-    return sorted(items, key=lambda pair: (pair[0].booked_on, pair[0].id))
+
+    def get_sort_key(entry: tuple[OutstandingItem, date | None]) -> tuple[date, int]:
+        item, _seen_on = entry
+        return item.booked_on, item.id
+
+    return sorted(items, key=get_sort_key)

@@ -6,7 +6,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
-from typing import Any
+from typing import NamedTuple
 
 from sqlalchemy import ColumnElement, exists, func, select
 from sqlalchemy.orm import Session
@@ -66,7 +66,8 @@ def load_unmatched_lines(session: Session, today: date | None = None) -> tuple[R
 
     Lines in a currency other than the association's get no proposal.
     """
-    return _load_proposals(session, today)[0]
+    rows, _context = _load_proposals(session, today)
+    return rows
 
 
 def _load_proposals(session: Session, today: date | None) -> tuple[tuple[ReconciliationLineRow, ...], MatchingContext]:
@@ -81,27 +82,23 @@ def _load_proposals(session: Session, today: date | None) -> tuple[tuple[Reconci
 def _load_choices(session: Session, context: MatchingContext) -> MatchChoices:
     names = {member.id: member.name for member in context.members}
     account_ids = set(session.scalars(select(BankStatement.account_id)))
-    records = (
-        *(
-            (build_receivable_share(owed, owed.left, names.get(owed.party_id, "")), owed.called_on)
-            for owed in context.receivables
-        ),
-        *((build_slip_share(slip), slip.deposited_on) for slip in context.deposit_slips),
-        *(
-            (build_typed_share(typed), typed.booked_on)
-            for typed in context.typed
-            if typed.is_movable or typed.account_id in account_ids
-        ),
-        *(
-            (build_payment_share(paid), paid.paid_on)
-            for paid in context.payments
-            if paid.is_awaited and not paid.is_cash
-        ),
-    )
+
+    records = []
+    for owed in context.receivables:
+        records.append((build_receivable_share(owed, owed.left, names.get(owed.party_id, "")), owed.called_on))
+    for slip in context.deposit_slips:
+        records.append((build_slip_share(slip), slip.deposited_on))
+    for typed in context.typed:
+        if typed.is_movable or typed.account_id in account_ids:
+            records.append((build_typed_share(typed), typed.booked_on))
+    for payment in context.payments:
+        if payment.is_awaited and not payment.is_cash:
+            records.append((build_payment_share(payment), payment.paid_on))
+
     events = session.execute(select(Event.id, Event.title).order_by(Event.starts_at.desc()).limit(_MAX_EVENTS))
     return MatchChoices(
         counterparts=tuple(load_offered_counterparts(session)),
-        records=records,
+        records=tuple(records),
         awaited=frozenset(owed.category for owed in context.receivables if owed.left > 0),
         events=tuple((id_, title) for id_, title in events),
     )
@@ -140,47 +137,80 @@ def _load_match_rows(
     ]
 
 
+class _MatchRecord(NamedTuple):
+    """Hold a match with its transaction, which an ignored line lacks; ``original`` is its payment, or itself."""
+
+    match: BankMatch
+    transaction: Transaction | None
+    original: Transaction
+    party_name: str | None
+
+
 def load_matched_lines(session: Session, *conditions: ColumnElement[bool]) -> tuple[ReconciliationLineRow, ...]:
     """Load the matched, categorised or ignored bank lines that meet the conditions, oldest first."""
-    payment = alias(Transaction, "original")
-    query = select(BankMatch, Transaction, payment, Party.name).join(BankLine).outerjoin(Transaction)
-    query = query.outerjoin(payment, payment.id == func.coalesce(Transaction.payment_id, Transaction.id))
-    matches: defaultdict[int, list[Any]] = defaultdict(list)
-    for entry in session.execute(
-        query.outerjoin(Party, Party.id == payment.party_id).where(*conditions).order_by(BankMatch.id)
-    ):
-        matches[entry[0].line_id].append(entry)
-    splits: defaultdict[int, list[tuple[Split, Receivable | None]]] = defaultdict(list)
-    matched_ids = select(BankMatch.transaction_id).join(BankLine).where(*conditions)
-    parts = select(Split, Receivable).outerjoin(Receivable, Receivable.id == Split.receivable_id)
-    for split, receivable in session.execute(parts.where(Split.transaction_id.in_(matched_ids)).order_by(Split.id)):
-        splits[split.transaction_id].append((split, receivable))
-    counterparts = load_counterparts(session)
+    records_by_line = _load_match_records(session, conditions)
+    splits = _load_matched_splits(session, conditions)
+    categories, accounts = load_counterparts(session)
     open_on = load_first_unlocked_date(session)
+
     rows = []
     for row in _load_match_rows(session, ~build_unmatched_filter(), *conditions, limit=None):
-        last = matches[row.id][-1][0]
-        shares = [
-            share
-            for _match, transaction, original, name in matches[row.id]
-            if transaction is not None
-            for share in _iter_shares(row.line, transaction, original, name, splits[transaction.id], *counterparts)
-        ]
-        days = [
-            entry[1].booked_on for entry in matches[row.id] if entry[0].is_recorded and entry[1] and entry[1].booked_on
-        ]
+        records = records_by_line[row.id]
+        shares: list[BankLineShare] = []
+        recorded_days = []
+        for match, transaction, original, name in records:
+            if transaction is None:
+                continue
+            shares += _iter_shares(row.line, transaction, original, name, splits[transaction.id], categories, accounts)
+            if match.is_recorded and transaction.booked_on:
+                recorded_days.append(transaction.booked_on)
+
+        counts_later = row.counts_on and recorded_days and recorded_days[0] > row.line.booked_on
+        last_match = records[-1].match
         rows.append(
             replace(
                 row,
                 shares=tuple(shares) or (BankLineShare(MatchKind.IGNORED, row.line.amount),),
-                matched_by=last.matched_by,
-                matched_on=last.matched_on,
-                is_remembered=last.is_remembered,
-                counts_on=days[0] if row.counts_on and days and days[0] > row.line.booked_on else None,
-                is_locked=min(days, default=open_on) < open_on,
+                matched_by=last_match.matched_by,
+                matched_on=last_match.matched_on,
+                is_remembered=last_match.is_remembered,
+                counts_on=recorded_days[0] if counts_later else None,
+                is_locked=any(day < open_on for day in recorded_days),
             )
         )
     return tuple(rows)
+
+
+def _load_match_records(
+    session: Session, conditions: Sequence[ColumnElement[bool]]
+) -> defaultdict[int, list[_MatchRecord]]:
+    """Load the matches of the lines that meet the conditions, by line id, oldest first."""
+    payment = alias(Transaction, "original")
+    query = (
+        select(BankMatch, Transaction, payment, Party.name)
+        .join(BankLine)
+        .outerjoin(Transaction)
+        .outerjoin(payment, payment.id == func.coalesce(Transaction.payment_id, Transaction.id))
+        .outerjoin(Party, Party.id == payment.party_id)
+    )
+
+    records: defaultdict[int, list[_MatchRecord]] = defaultdict(list)
+    for record in map(_MatchRecord._make, session.execute(query.where(*conditions).order_by(BankMatch.id))):
+        records[record.match.line_id].append(record)
+    return records
+
+
+def _load_matched_splits(
+    session: Session, conditions: Sequence[ColumnElement[bool]]
+) -> defaultdict[int, list[tuple[Split, Receivable | None]]]:
+    """Load the splits of the transactions that these lines confirm, by transaction id."""
+    matched_ids = select(BankMatch.transaction_id).join(BankLine).where(*conditions)
+    query = select(Split, Receivable).outerjoin(Receivable, Receivable.id == Split.receivable_id)
+
+    splits: defaultdict[int, list[tuple[Split, Receivable | None]]] = defaultdict(list)
+    for split, receivable in session.execute(query.where(Split.transaction_id.in_(matched_ids)).order_by(Split.id)):
+        splits[split.transaction_id].append((split, receivable))
+    return splits
 
 
 def _iter_shares(
@@ -207,18 +237,26 @@ def _iter_shares(
     )
     label = "" if transaction.description == line.text else transaction.description
     classed = whole._replace(kind=MatchKind.CLASSED, label=label)
+
     if transaction.account_id != line.account_id:
-        for split in (split for split, _receivable in splits if split.account_id == line.account_id):
-            account = None if transaction.account_id is None else accounts.get(transaction.account_id)
-            yield classed._replace(amount=-split.amount, counterpart=account)
-    elif transaction.kind in kinds:
+        # The line is the other side of a transfer.
+        account = None if transaction.account_id is None else accounts.get(transaction.account_id)
+        for split, _receivable in splits:
+            if split.account_id == line.account_id:
+                yield classed._replace(amount=-split.amount, counterpart=account)
+        return
+    if transaction.kind in kinds:
         yield whole
-    else:
-        if settled := [(split.amount, receivable) for split, receivable in splits if receivable is not None]:
-            yield whole._replace(
-                amount=sum((amount for amount, _owed in settled), ZERO), label=settled[0][1].description
-            )
-        for split in (split for split, receivable in splits if receivable is None):
+        return
+
+    # All the receivables make one share, named after the first.
+    receivables = [receivable for _split, receivable in splits if receivable is not None]
+    if receivables:
+        settled = sum((split.amount for split, receivable in splits if receivable is not None), ZERO)
+        yield whole._replace(amount=settled, label=receivables[0].description)
+
+    for split, receivable in splits:
+        if receivable is None:
             counterpart = categories.get(split.category_id or 0) or accounts.get(split.account_id or 0)
             yield classed._replace(amount=split.amount, counterpart=counterpart, event_id=split.event_id)
 
@@ -230,11 +268,13 @@ def load_bank_detail(session: Session, today: date) -> BankOverview:
     own_currency = load_currency(session).code
     counted = select(BankLine.account_id, func.count()).where(build_unmatched_filter()).group_by(BankLine.account_id)
     counts = dict(session.execute(counted).all())
-    details = []
-    ignored = BankLine.id.in_(select(BankMatch.line_id).where(BankMatch.transaction_id.is_(None)).correlate(None))
+
     reconciliations = load_reconciliations(session)
     # The balances are checked once all lines are matched.
     year_ends = load_wrong_year_ends(session, reconciliations.keys() - counts.keys())
+
+    ignored = BankLine.id.in_(select(BankMatch.line_id).where(BankMatch.transaction_id.is_(None)).correlate(None))
+    details = []
     for account in load_bank_accounts(session):
         in_account = BankLine.account_id == account.id
         recent = (
@@ -261,6 +301,7 @@ def load_bank_detail(session: Session, today: date) -> BankOverview:
                 online_totals=load_online_totals(session, account.id) if account.is_online else None,
             )
         )
+
     return BankOverview(
         accounts=tuple(details),
         importable=load_bank_accounts(session, with_unused=True),
@@ -273,11 +314,18 @@ def load_probable_payment_dates(session: Session) -> dict[int, date]:
     """Return, by party id, the date of an unmatched bank line that probably pays some of the member's dues."""
     if session.scalar(select(BankLine.id).where(build_unmatched_filter(), BankLine.amount > ZERO).limit(1)) is None:
         return {}
-    return {
-        share.party_id: row.line.booked_on
-        for row in load_unmatched_lines(session)
-        for proposal in row.proposals
-        if proposal.score == row.proposals[0].score >= NAMED_SCORE
-        for share in proposal.shares
-        if share.party_id and share.receivable_id and share.amount > 0 and not share.label
-    }
+
+    dates = {}
+    for row in load_unmatched_lines(session):
+        for share in _iter_best_shares(row.proposals):
+            # Only the share of a due has no label.
+            if share.party_id and share.receivable_id and share.amount > 0 and not share.label:
+                dates[share.party_id] = row.line.booked_on
+    return dates
+
+
+def _iter_best_shares(proposals: Sequence[BankMatchProposal]) -> Iterator[BankLineShare]:
+    """Yield the shares of the proposals that tie for the best score, if more than the amount supports them."""
+    for proposal in proposals:
+        if proposal.score == proposals[0].score and proposal.score >= NAMED_SCORE:
+            yield from proposal.shares

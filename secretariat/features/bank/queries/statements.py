@@ -30,6 +30,7 @@ def load_bank_accounts(session: Session, *, with_unused: bool = False) -> tuple[
         is_listed |= (
             Account.kind.not_in((AccountKind.CASH, AccountKind.CHEQUES, AccountKind.VOUCHERS)) & ~Account.is_closed
         )
+
     counted = select(BankLine.account_id, func.count(), func.max(BankLine.booked_on)).group_by(BankLine.account_id)
     lines = {account_id: (count, last) for account_id, count, last in session.execute(counted)}
     with_balance = select(BankStatement).where(BankStatement.closing.is_not(None))
@@ -37,6 +38,7 @@ def load_bank_accounts(session: Session, *, with_unused: bool = False) -> tuple[
         statement.account_id: statement
         for statement in session.scalars(with_balance.order_by(BankStatement.last_on, BankStatement.id))
     }
+
     rows = []
     for account in session.scalars(select(Account).where(is_listed).order_by(Account.id)):
         count, last_on = lines.get(account.id, (0, None))
@@ -82,7 +84,7 @@ def load_bank_statements(session: Session, account_id: int) -> tuple[StatementRo
 def load_bank_lines(
     session: Session, account_id: int | None = None, year: int | None = None
 ) -> tuple[BankLineRow, ...]:
-    """Load the bank lines by date, optionally for one account or one year."""
+    """Load the bank lines by date, optionally for one account or one financial year."""
     query = select(BankLine, Account)
     query = query.join(Account, Account.id == BankLine.account_id).order_by(BankLine.booked_on, BankLine.id)
     if account_id is not None:
@@ -90,6 +92,7 @@ def load_bank_lines(
     if year is not None:
         period = load_financial_years(session).get(year)
         query = query.where(BankLine.booked_on.between(period.starts_on, period.ends_on))
+
     rows = session.execute(query)
     return tuple(
         BankLineRow(
@@ -114,18 +117,16 @@ def iter_statement_issues(session: Session) -> Iterator[AccountFinding]:
     HelloAsso accounts are skipped because they have no balance to check against.
     """
     for account in load_bank_accounts(session):
-        if not account.is_online:
-            by_day = select(BankLine.booked_on, func.sum(BankLine.amount)).where(BankLine.account_id == account.id)
-            sums = {row[0]: row[1] for row in session.execute(by_day.group_by(BankLine.booked_on))}
-            account_statements = load_bank_statements(session, account.id)
-            yield from (
-                AccountFinding(account=account, finding=finding)
-                for finding in find_statement_gaps(account_statements, sums)
-            )
-            yield from (
-                _locate_contradiction(session, account, finding)
-                for finding in find_statement_contradictions(account_statements, sums)
-            )
+        if account.is_online:
+            continue
+
+        by_day = select(BankLine.booked_on, func.sum(BankLine.amount)).where(BankLine.account_id == account.id)
+        sums = dict(session.execute(by_day.group_by(BankLine.booked_on)).all())
+        statements = load_bank_statements(session, account.id)
+        for finding in find_statement_gaps(statements, sums):
+            yield AccountFinding(account=account, finding=finding)
+        for finding in find_statement_contradictions(statements, sums):
+            yield _locate_contradiction(session, account, finding)
 
 
 def get_shared_line_ids(statement: BankStatement) -> set[int]:
@@ -142,6 +143,7 @@ def _locate_contradiction(session: Session, account: BankAccountRow, finding: St
     query = select(BankStatement).where(BankStatement.account_id == account.id, *within)
     files = {statement.id: statement for statement in session.scalars(query)}
     shared_by_file = {id_: get_shared_line_ids(statement) for id_, statement in files.items()}
+
     lines = select(BankLine.statement_id, BankLine.id, BankLine.booked_on, BankLine.amount, BankLine.text)
     lines = lines.where(BankLine.statement_id.in_(files))
     for statement_id, id_, day, amount, text in session.execute(lines.order_by(BankLine.id.desc())):

@@ -12,6 +12,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date
 from itertools import product
+from typing import NamedTuple
 
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_date
@@ -51,6 +52,10 @@ from secretariat.importing.headers import get_vocabulary, normalize_header
 from secretariat.importing.matcher import match_columns
 
 _SAMPLE_CELLS = 3
+_MIN_PASSING_SHARE = 3 / 5  # of a column's cells, for a test to identify it
+_VALUE_DATE_RANK = 3  # as given by ``rank_date_header``
+_MAX_AMOUNT_DIGITS = 8  # a longer whole number is taken for a code
+_MIN_ACCOUNT_DIGITS = 4
 _USED = "used"  # the key of a column that must get no other field
 _KEY_BY_DIRECTION = {"": "amount", "out": "debit", "in": "credit"}
 _CHART_ACCOUNT = re.compile(r"[1-8]\d{1,7}[A-Z]{0,3}\d?(?: .*[^\W\d].*)?")  # « 512A », « 756 - Cotisations »
@@ -86,6 +91,24 @@ class StatementColumns:
     sale: OrderAmountColumns | None
 
 
+class _MoneyColumns(NamedTuple):
+    """Hold the amount columns; the other fields are set only if a running balance confirms them."""
+
+    moves: AmountColumns
+    balance: AmountColumn | None = None
+    newest_first: bool = False
+    fee: AmountColumn | None = None
+
+
+class ColumnDescription(NamedTuple):
+    """Describe a table for the user to review, with the field key of each column."""
+
+    headers: Sequence[str]
+    sample_rows: Sequence[Sequence[str]]
+    keys: list[str]
+    is_sure: bool
+
+
 class StatementColumnDetector:
     """Analyse the first rows of a table.
 
@@ -96,21 +119,25 @@ class StatementColumnDetector:
         self._answers: Mapping[str, str] = {}
         self._last = last
         self._is_pointed = False  # whether the user chose the columns
+
+        # A line is a row with an amount, and with a date in the column that has the most dates.
         width = max((len(row.cells) for row in rows), default=1)
         filled = [(*row.cells, *("",) * (width - len(row.cells))) for row in rows]
-        counts = [sum(1 for cells in filled if is_date_cell(cells[position])) for position in range(width)]
-        first_day = counts.index(max(counts)) if any(counts) else 0
+        date_counts = [sum(1 for cells in filled if is_date_cell(cells[position])) for position in range(width)]
+        first_day = date_counts.index(max(date_counts)) if any(date_counts) else 0
         dated = [
             position for position, cells in enumerate(filled) if is_date_cell(cells[first_day]) and _has_amount(cells)
         ]
         self._rows = [rows[position] for position in dated]
         self._lines = [filled[position] for position in dated]
         self._sample = (self._lines or filled)[:SAMPLE_ROW_COUNT]
+
         self._headers = _find_headers(filled, first_day, self._lines[0]) if self._lines else ()
         self._titles = self._headers or ("",) * width
         vocabulary = get_vocabulary((*STATEMENT_FIELDS, *STATEMENT_HINTS))
         self._meanings = [{reading.field.key for reading in vocabulary.read(title)} for title in self._titles]
         self._words = [set(split_header_words(title)) for title in self._titles]
+
         self._columns = self._unfiltered_columns = _transpose_filled(self._lines)
         self._header_info = StatementHeaderInfo(first_day, self._words)
         self._keys = [""] * width  # the field of each column; empty while the column is free
@@ -120,23 +147,29 @@ class StatementColumnDetector:
         """Return the headers that identify this export layout, or one placeholder per column."""
         return self._headers or ("#",) * len(self._titles)
 
-    def describe_columns(
-        self, answers: Mapping[str, str]
-    ) -> tuple[Sequence[str], Sequence[Sequence[str]], list[str], bool]:
-        """Return (headers, sample rows, field keys, whether they are sure), even if the table cannot be read."""
+    def describe_columns(self, answers: Mapping[str, str]) -> ColumnDescription:
+        """Describe the columns as detected, or else as the user or the headers give them. Asks no question."""
         with suppress(AmbiguousStatementError, UnreadableFileError):
-            columns = self.detect_columns(answers)
-            amounts = {move.position: _KEY_BY_DIRECTION[move.direction] for move in columns.moves}
-            amounts |= {
-                part.position: key for key, part in (("balance", columns.balance), ("fee", columns.fee)) if part
-            }
-            keys = [amounts.get(at) or ("" if key in (_USED, "account") else key) for at, key in enumerate(self._keys)]
-            return self._titles, self._sample, keys, True
+            keys = self._list_field_keys(self.detect_columns(answers))
+            return ColumnDescription(self._titles, self._sample, keys, is_sure=True)
+
         if self._is_pointed:
-            return self._titles, self._sample, self._read_pointed(answers), False
-        matches = match_columns(self._titles, self._sample, STATEMENT_FIELDS)
-        keys = [match.key if match.subject is Subject.SELF else match.topic for match in matches]
-        return self._titles, self._sample, keys, False
+            keys = self._read_pointed(answers)
+        else:
+            matches = match_columns(self._titles, self._sample, STATEMENT_FIELDS)
+            keys = [match.key if match.subject is Subject.SELF else match.topic for match in matches]
+        return ColumnDescription(self._titles, self._sample, keys, is_sure=False)
+
+    def _list_field_keys(self, columns: StatementColumns) -> list[str]:
+        """Return the key in ``STATEMENT_FIELDS`` of each detected column, or an empty one."""
+        keys = ["" if key in (_USED, "account") else key for key in self._keys]
+        for move in columns.moves:
+            keys[move.position] = _KEY_BY_DIRECTION[move.direction]
+        if columns.balance:
+            keys[columns.balance.position] = "balance"
+        if columns.fee:
+            keys[columns.fee.position] = "fee"
+        return keys
 
     def _read_pointed(self, answers: Mapping[str, str]) -> list[str]:
         width = len(self._titles)
@@ -149,61 +182,47 @@ class StatementColumnDetector:
         """
         if not self._lines:
             raise UnreadableFileError(_NO_STATEMENT)
+
         self._answers = answers
         self._is_pointed = "columns" in answers
         if self._is_pointed:
             self._keys = self._read_pointed(answers)
-        elif set(map(normalize_header, self._headers)) >= bank_keywords.LEDGER:
-            raise UnreadableFileError(
-                N_("This is a ledger (FEC), not a statement. Download the statement from your bank.")
-            )
-        elif self._has_double_entries():
-            raise UnreadableFileError(
-                N_("This is an accounting export, not a statement. Download the statement from your bank.")
-            )
-        elif set().union(*self._words) >= bank_keywords.TILL_SALES:
-            raise UnreadableFileError(
-                N_(
-                    "This file lists SumUp’s sales, not an account’s transactions. "
-                    "Import your bank’s statement and give a category to SumUp’s payouts."
-                )
-            )
         else:
+            self._check_is_statement()
             self._assign_dates()
+
         row_filter = build_row_filter(self._rows, self._header_info, self._last, answers)
-        transactions = [
-            cells for row, cells in zip(self._rows, self._lines, strict=True) if row_filter.is_transaction(row)
-        ]
-        self._lines = transactions or self._lines
-        self._columns = _transpose_filled(self._lines)
+        self._keep_transactions(row_filter)
         day = self._keys.index("day")
-        sign = None
+
         numbers = list(self._iter_numeric_columns())
         if sale := detect_order_columns(self._words, self._lines):
             extra_positions = {column.position for column in (*sale.options, *sale.codes)}
             numbers = [column for column in numbers if column.position not in extra_positions]
         moves, balance, newest_first, fee = self._detect_amount_columns(numbers)
         self._assign(_USED, [column.position for column in (*moves, balance) if column])
-        self._assign("account", self._find_account_column())
-        if not self._is_pointed:
-            self._assign("iban", self._find_by_cells(is_iban)[:1])
-            self._assign("email", self._find_by_cells(is_email)[:1])
-        self._assign(_USED, [*self._find_by_cells(CURRENCY.fullmatch)[:1], row_filter.status])
+        self._assign_identifiers(row_filter)
+
+        sign = None
         is_online = "email" in self._keys and balance is None and len(moves) == 1
         if not is_online:
             is_proved = balance is not None and self._dates_confirm_order(day, moves, newest_first)
             moves, sign = self._detect_signs(moves, is_proved=is_proved)
+
         if self._is_pointed:
             fee = next(iter(self._find_fee_columns(numbers)), None)
         elif fee is None:
             moves, fee = self._detect_gross_and_fee(moves, numbers, is_proved=balance is not None, is_online=is_online)
+
         order = self._detect_date_order(day, moves)
         if balance is None and not is_online:
             days = [parse_date_cell(cells[day], order) for cells in self._lines]
             balance, newest_first = self._find_balance_by_header(numbers, days, (*moves, fee) if fee else moves, sign)
+
         is_order_list = is_online and any(words & bank_keywords.ORDER for words in self._words)
         if not self._is_pointed:
             self._assign_texts(is_order_list=is_order_list)
+
         return StatementColumns(
             headers=self._headers,
             day=day,
@@ -212,23 +231,51 @@ class StatementColumnDetector:
             balance=balance,
             sign=sign,
             newest_first=newest_first,
-            texts=tuple(self._list("text")),
-            payer=tuple(sorted(self._list("payer"), key=lambda position: "prenom" not in self._words[position])),
-            iban=self._get("iban"),
+            texts=tuple(self._list_positions("text")),
+            payer=tuple(
+                sorted(self._list_positions("payer"), key=lambda position: "prenom" not in self._words[position])
+            ),
+            iban=self._get_position("iban"),
             ticket=self._find_hint("ticket") if is_order_list and "reference" in self._keys else None,
             campaign_type=self._find_hint("campaign_type") if is_online else None,
             extra_gift=self._find_hint("extra_gift"),
-            value_day=self._get("value_day"),
-            email=self._get("email"),
-            reference=self._get("reference"),
+            value_day=self._get_position("value_day"),
+            email=self._get_position("email"),
+            reference=self._get_position("reference"),
             payment_reference=self._find_by_words({"reference", "paiement"}) if is_order_list else None,
             details=self._find_online_details() if is_online else {},
             row_filter=row_filter,
-            account=self._get("account"),
+            account=self._get_position("account"),
             is_online=is_online,
             fee=fee,
             sale=sale if sale and sale.tariff.position == moves[0].position else None,
         )
+
+    def _check_is_statement(self) -> None:
+        """Raise ``UnreadableFileError`` for the tables that look like a statement but are something else."""
+        if set(map(normalize_header, self._headers)) >= bank_keywords.LEDGER:
+            raise UnreadableFileError(
+                N_("This is a ledger (FEC), not a statement. Download the statement from your bank.")
+            )
+        if self._has_double_entries():
+            raise UnreadableFileError(
+                N_("This is an accounting export, not a statement. Download the statement from your bank.")
+            )
+        if set().union(*self._words) >= bank_keywords.TILL_SALES:
+            raise UnreadableFileError(
+                N_(
+                    "This file lists SumUp’s sales, not an account’s transactions. "
+                    "Import your bank’s statement and give a category to SumUp’s payouts."
+                )
+            )
+
+    def _keep_transactions(self, row_filter: StatementRowFilter) -> None:
+        """Leave the rows that are not transactions out of the analysis, unless none would remain."""
+        transactions = [
+            cells for row, cells in zip(self._rows, self._lines, strict=True) if row_filter.is_transaction(row)
+        ]
+        self._lines = transactions or self._lines
+        self._columns = _transpose_filled(self._lines)
 
     def _has_double_entries(self) -> bool:
         """Return whether the lines give both their accounts in the French chart: bank or cash, and its counterpart."""
@@ -259,11 +306,11 @@ class StatementColumnDetector:
         titles = (words - {"de", "du"} for words in self._words)
         return next((position for position, words in enumerate(titles) if words == wanted), None)
 
-    def _list(self, key: str) -> list[int]:
+    def _list_positions(self, key: str) -> list[int]:
         return [position for position, assigned in enumerate(self._keys) if assigned == key]
 
-    def _get(self, key: str) -> int | None:
-        return next(iter(self._list(key)), None)
+    def _get_position(self, key: str) -> int | None:
+        return next(iter(self._list_positions(key)), None)
 
     def _find_hint(self, key: str) -> int | None:
         return next((position for position, meanings in enumerate(self._meanings) if key in meanings), None)
@@ -275,14 +322,16 @@ class StatementColumnDetector:
                 self._keys[position] = key
 
     def _assign_dates(self) -> None:
+        """Choose the booking date and the value date among the columns that hold a date on three lines in five."""
         ranks = {
             position: bank_keywords.rank_date_header(self._words[position])
             for position, cells in enumerate(self._columns)
             if sum(map(is_date_cell, cells)) * 5 >= len(self._lines) * 3
         }
-        day, *others = sorted(ranks, key=ranks.__getitem__) or [self._header_info.day]
+        day, *others = sorted(ranks, key=lambda position: ranks[position]) or [self._header_info.day]
+
         self._assign("day", [day])
-        self._assign("value_day", [position for position in others if ranks[position] > 2][:1])
+        self._assign("value_day", [position for position in others if ranks[position] == _VALUE_DATE_RANK][:1])
         self._assign(_USED, others)
 
     def _detect_date_order(self, day: int, moves: AmountColumns) -> str:
@@ -292,57 +341,58 @@ class StatementColumnDetector:
         order = detect_date_order(cells, is_french=is_french) or self._answers.get("days", "")
         if order in (DAY_FIRST, MONTH_FIRST):
             return order
-        cell = next(text for text in cells if parse_date_cell(text) != parse_date_cell(text, MONTH_FIRST))
-        meanings = (
-            (candidate, parsed)
-            for candidate in (DAY_FIRST, MONTH_FIRST)
-            if (parsed := parse_date_cell(cell, candidate))
-        )
-        choices = (
-            (candidate, _("{text} means {date}", text=cell, date=format_date(parsed))) for candidate, parsed in meanings
-        )
+
+        ambiguous_cell = next(text for text in cells if parse_date_cell(text) != parse_date_cell(text, MONTH_FIRST))
+        choices = []
+        for candidate in (DAY_FIRST, MONTH_FIRST):
+            if parsed := parse_date_cell(ambiguous_cell, candidate):
+                choices.append((candidate, _("{text} means {date}", text=ambiguous_cell, date=format_date(parsed))))
         raise AmbiguousStatementError(StatementQuestion("days", tuple(choices)))
 
     # Money
 
-    def _detect_amount_columns(
-        self, numbers: Sequence[NumericColumn]
-    ) -> tuple[AmountColumns, AmountColumn | None, bool, AmountColumn | None]:
-        """Return (amount columns, balance column, newest first, fee column).
-
-        The last three are set only if a running balance confirms them.
-        """
+    def _detect_amount_columns(self, numbers: Sequence[NumericColumn]) -> _MoneyColumns:
+        """Return the columns that a running balance confirms best, or else a guess at the amount columns."""
         options = self._list_amount_options(numbers)
         balances = numbers
         if any(words & bank_keywords.ORDER for words in self._words) and self._find_by_cells(is_email):
             # In a list of orders, prices that differ by a promotion code's amount would pass for a running balance.
             balances = [column for column in numbers if self._is_balance(column)]
 
-        proofs = []
-        for fee in (None, *self._find_fee_columns(numbers)):
-            for moves in options:
-                parts = (*moves, fee) if fee else moves
-                values = [sum_amount_columns(parts, cells) for cells in self._lines]
-                for balance in (
-                    column for column in balances if all(column.position != part.position for part in parts)
-                ):
-                    if share := score_running_balance(balance.values, values, 1 if self._is_balance(balance) else 2):
-                        proofs.append((abs(share), (moves, balance.as_amount_column(), share < 0, fee)))
-        if proofs:
-            return max(proofs, key=lambda proof: proof[0])[1]
-        return options[0] if len(options) == 1 else self._guess_amount_columns(numbers), None, False, None
+        best = None
+        best_score = 0.0
+        for fee, moves in product((None, *self._find_fee_columns(numbers)), options):
+            parts = (*moves, fee) if fee else moves
+            values = [sum_amount_columns(parts, cells) for cells in self._lines]
+            for balance in balances:
+                if any(balance.position == part.position for part in parts):
+                    continue
+                min_steps = 1 if self._is_balance(balance) else 2
+                score = score_running_balance(balance.values, values, min_steps)
+                if abs(score) > best_score:
+                    best = _MoneyColumns(moves, balance.as_amount_column(), newest_first=score < 0, fee=fee)
+                    best_score = abs(score)
+
+        if best is not None:
+            return best
+        return _MoneyColumns(options[0] if len(options) == 1 else self._guess_amount_columns(numbers))
 
     def _list_amount_options(self, numbers: Sequence[NumericColumn]) -> list[AmountColumns]:
         """Return the columns that the user or the headers give, or else every column and pair that may be amounts."""
         if self._is_pointed:
-            sides = [(at, direction) for direction, key in _KEY_BY_DIRECTION.items() for at in self._list(key)]
-            return [[self._build_amount_column(*side) for side in sides]]
+            pointed = []
+            for direction, key in _KEY_BY_DIRECTION.items():
+                pointed += [self._build_amount_column(position, direction) for position in self._list_positions(key)]
+            return [pointed]
+
         if answered := [column for column in numbers if str(column.position + 1) == self._answers.get("column")]:
             return [(answered[0].as_amount_column(),)]
+
         named = [column for direction in ("out", "in") if (column := self._find_debit_or_credit(numbers, direction))]
         # Gaps in a lone column mean that the opposite one has an unrecognised header.
         if len(named) == 2 or (named and len(self._columns[named[0].position]) == len(self._lines)):
             return [named]
+
         options: list[AmountColumns] = [(column.as_amount_column(),) for column in numbers]
         options += [
             (debit.as_amount_column("out"), credit.as_amount_column("in"))
@@ -365,6 +415,7 @@ class StatementColumnDetector:
         if sign is not None:
             signs = (bank_keywords.parse_debit_credit_sign(cells[sign]) for cells in self._lines)
             values = [direction * abs(value or 0) for direction, value in zip(signs, values, strict=True)]
+
         balance_columns = [
             column for column in numbers if self._is_balance(column) and self._keys[column.position] in ("", "balance")
         ]
@@ -373,19 +424,20 @@ class StatementColumnDetector:
             for column in balance_columns
             if len(days) == 1 or do_balances_contradict(days, column.values, values)
         ]
+
         valid_dates = [day for day in days if day]
         balance = usable[0].as_amount_column() if usable and len(usable) == len(balance_columns) else None
         return balance, bool(valid_dates) and valid_dates[0] > valid_dates[-1]
 
     def _is_balance(self, column: NumericColumn) -> bool:
         if self._is_pointed:
-            return column.position in self._list("balance")
+            return column.position in self._list_positions("balance")
         return "balance" in self._meanings[column.position]
 
     def _find_fee_columns(self, numbers: Sequence[NumericColumn]) -> list[AmountColumn]:
         """Return the non-empty columns of bank or platform fees."""
         named = [position for position, words in enumerate(self._words) if bank_keywords.is_fee_header(words)]
-        positions = self._list("fee") if self._is_pointed else named
+        positions = self._list_positions("fee") if self._is_pointed else named
         return [column.as_fee_column() for column in numbers if column.position in positions and any(column.values)]
 
     def _detect_gross_and_fee(
@@ -397,52 +449,69 @@ class StatementColumnDetector:
         """
         free = [column for column in numbers if not self._keys[column.position]]
         fees = self._find_fee_columns(free)
+
+        # The fees may link the amounts to another column, which is then the gross or the net.
         for fee, column in product(fees, free):
-            other = (column.as_amount_column(),)
             if column.position == fee.position:
                 continue
+            other = (column.as_amount_column(),)
             for gross, net in ((moves, other), (other, moves)):
-                if all(
-                    sum_amount_columns((*gross, fee), line) == sum_amount_columns(net, line) for line in self._lines
-                ):
+                if self._have_same_sums((*gross, fee), net):
                     return gross, fee
+
         if not fees or is_proved or "net" in self._words[moves[0].position]:
             return moves, None
+
         answer = "apart" if is_online else self._answers.get("fees", "")
-        if answer not in ("apart", "within"):
-            separate_text = _(
-                "{column}: fees charged on top of the amount", column=self._describe_column(fees[0].position)
-            )
-            raise AmbiguousStatementError(
-                StatementQuestion("fees", (("apart", separate_text), ("within", _("The amount includes the fees"))))
-            )
-        return moves, fees[0] if answer == "apart" else None
+        if answer == "apart":
+            return moves, fees[0]
+        if answer == "within":
+            return moves, None
+
+        separate_text = _("{column}: fees charged on top of the amount", column=self._describe_column(fees[0].position))
+        raise AmbiguousStatementError(
+            StatementQuestion("fees", (("apart", separate_text), ("within", _("The amount includes the fees"))))
+        )
+
+    def _have_same_sums(self, first: AmountColumns, second: AmountColumns) -> bool:
+        return all(sum_amount_columns(first, line) == sum_amount_columns(second, line) for line in self._lines)
 
     def _iter_numeric_columns(self) -> Iterator[NumericColumn]:
         """Yield the columns of amounts, excluding account, cheque and transaction numbers."""
         for position, cells in enumerate(self._columns):
             mark = detect_decimal_mark(cells)
             values = [parse_amount_cell(line[position], mark) if line[position] else None for line in self._lines]
-            parsed = [value for value in values if value is not None]
-            is_code = not self._words[position] & bank_keywords.MONEY and (
-                self._words[position] & (bank_keywords.REFERENCE | bank_keywords.ACCOUNT)
-                or not any(parsed)
-                or all(cell.isdecimal() and (len(cell) > 8 or cell[0] == "0") for cell in cells)
-            )
-            is_numeric = parsed and len(parsed) * 2 >= len(cells) and not is_code and not self._keys[position]
-            if self._keys[position] in ("balance", "fee") if self._is_pointed else is_numeric:
+            if self._is_pointed:
+                is_wanted = self._keys[position] in ("balance", "fee")
+            else:
+                is_wanted = not self._keys[position] and self._holds_amounts(position, values)
+            if is_wanted:
                 yield NumericColumn(position, mark, values)
+
+    def _holds_amounts(self, position: int, values: Sequence[int | None]) -> bool:
+        """Return whether at least half of a column's filled cells are numbers, and these are not codes."""
+        cells = self._columns[position]
+        parsed = [value for value in values if value is not None]
+        if not parsed or len(parsed) * 2 < len(cells):
+            return False
+
+        words = self._words[position]
+        if words & bank_keywords.MONEY:
+            return True
+        if words & (bank_keywords.REFERENCE | bank_keywords.ACCOUNT) or not any(parsed):
+            return False
+        return not all(map(_is_code, cells))
 
     def _find_debit_or_credit(self, numbers: Sequence[NumericColumn], direction: str) -> AmountColumn | None:
         """Return the numeric or empty column whose header means only money "out", or only "in"."""
-        meaning, other = (
-            (bank_keywords.OUT, bank_keywords.IN) if direction == "out" else (bank_keywords.IN, bank_keywords.OUT)
-        )
+        wanted = bank_keywords.OUT if direction == "out" else bank_keywords.IN
+        opposite = bank_keywords.IN if direction == "out" else bank_keywords.OUT
         numeric = {column.position for column in numbers}
+
         for position, words in enumerate(map(split_header_words, self._headers)):
-            is_named = bank_keywords.is_direction_header(words, meaning) and not bank_keywords.is_direction_header(
-                words, other
-            )
+            if bank_keywords.is_direction_header(words, opposite):
+                continue
+            is_named = bank_keywords.is_direction_header(words, wanted)
             if is_named and (position in numeric or not self._columns[position]):
                 return self._build_amount_column(position, direction)
         return None
@@ -454,6 +523,8 @@ class StatementColumnDetector:
             raise UnreadableFileError(
                 N_("No line of this list looks like a bank transaction. If it is a statement, choose its columns.")
             )
+
+        # Narrow the choice by the headers, as long as a column remains.
         candidates = [
             column
             for column in numbers
@@ -463,15 +534,19 @@ class StatementColumnDetector:
             candidates = [column for column in candidates if self._words[column.position] & meaning] or candidates
         if all(column.values == candidates[0].values for column in candidates):
             return (candidates[0].as_amount_column(),)
+
         with_negatives = [column for column in candidates if any((value or 0) < 0 for value in column.values)]
         if len(candidates) == 2 and are_debit_credit_pair(*candidates):
             if len(with_negatives) == 1:
                 spent = with_negatives[0]
+            elif self._require_sign_answer(candidates[0].position) == "out":
+                spent = candidates[0]
             else:
-                spent = candidates[self._require_sign_answer(candidates[0].position) != "out"]
+                spent = candidates[1]
             return tuple(column.as_amount_column("out" if column is spent else "in") for column in candidates)
         if len(with_negatives) == 1:
             return (with_negatives[0].as_amount_column(),)
+
         raise AmbiguousStatementError(
             StatementQuestion(
                 "column",
@@ -485,53 +560,70 @@ class StatementColumnDetector:
         Equal debits would otherwise look like credits in reverse order.
         """
         days = [parsed for cells in self._lines if (parsed := parse_date_cell(cells[day]))]
-        amounts = set(self._columns[moves[0].position])
-        return len(days) > 1 and (len(amounts) > 1 or (days[0] != days[-1] and (days[0] > days[-1]) == newest_first))
+        if len(days) < 2:
+            return False
+        if len(set(self._columns[moves[0].position])) > 1:
+            return True
+        return days[0] != days[-1] and (days[0] > days[-1]) == newest_first
 
     def _detect_signs(self, moves: AmountColumns, *, is_proved: bool) -> tuple[AmountColumns, int | None]:
         """Return (amount columns with their direction, debit/credit indicator column or None)."""
-        amounts = self._unfiltered_columns[moves[0].position]
-        if moves[0].direction or any(
-            "+" in cell or (parse_amount_cell(cell, moves[0].mark) or 0) < 0 for cell in amounts
-        ):
+        first = moves[0]
+        amounts = self._unfiltered_columns[first.position]
+        if first.direction or any("+" in cell or (parse_amount_cell(cell, first.mark) or 0) < 0 for cell in amounts):
             return moves, None
+
         for position, cells in enumerate(self._columns):
             if not self._keys[position] and cells and all(map(bank_keywords.parse_debit_credit_sign, cells)):
                 self._assign(_USED, [position])
                 return moves, position
+
+        # "signed" records that an earlier file of this layout had both debits and credits.
         if is_proved or ("signed" in self._answers and "sign" not in self._answers):
             return moves, None
-        return (moves[0]._replace(direction=self._require_sign_answer(moves[0].position)),), None
+        return (first._replace(direction=self._require_sign_answer(first.position)),), None
 
     def _require_sign_answer(self, position: int) -> str:
         answer = self._answers.get("sign", "")
         if answer in ("in", "out"):
             return answer
         description = self._describe_column(position)
-        came = _("{column}: money received", column=description)
+        received = _("{column}: money received", column=description)
         spent = _("{column}: money spent", column=description)
-        raise AmbiguousStatementError(StatementQuestion("sign", (("in", came), ("out", spent))))
+        raise AmbiguousStatementError(StatementQuestion("sign", (("in", received), ("out", spent))))
 
     # Other columns
 
-    def _find_account_column(self) -> list[int]:
-        """Return the column of the account's own number, if any: few values, and so named or a constant IBAN."""
+    def _assign_identifiers(self, row_filter: StatementRowFilter) -> None:
+        """Assign the account's number, the IBAN and the e-mail, and set the currency and the status aside."""
+        self._assign("account", [self._find_account_column()])
+        if not self._is_pointed:
+            self._assign("iban", self._find_by_cells(is_iban)[:1])
+            self._assign("email", self._find_by_cells(is_email)[:1])
+        self._assign(_USED, [*self._find_by_cells(CURRENCY.fullmatch)[:1], row_filter.status])
+
+    def _find_account_column(self) -> int | None:
+        """Return the column of the account's own number: it has few values, and is named so or is a constant IBAN."""
         candidates = []
         for position, cells in enumerate(self._columns):
             is_iban = self._words[position] == {"iban"} and len(set(cells)) == 1 and len(self._lines) > 2
-            is_called = self._meanings[position] & {"account", "payer"} == {"account"}
-            are_numbers = len(cells) == len(self._lines) and all(sum(map(str.isdecimal, cell)) > 3 for cell in cells)
-            if not self._keys[position] and (is_called or is_iban) and are_numbers:
+            is_named = "account" in self._meanings[position] and "payer" not in self._meanings[position]
+            are_numbers = len(cells) == len(self._lines) and all(map(_may_be_account_number, cells))
+            if not self._keys[position] and (is_named or is_iban) and are_numbers:
                 candidates.append((len(set(cells)), position))
-        count, position = min(candidates, default=(0, 0))
-        return [position] if count and (count == 1 or count * 2 < len(self._lines) + 2) else []
+        if not candidates:
+            return None
+
+        value_count, position = min(candidates)
+        has_few_values = value_count == 1 or value_count * 2 < len(self._lines) + 2
+        return position if has_few_values else None
 
     def _find_by_cells(self, test: CellTest) -> list[int]:
         """Return the free columns whose cells pass a test, those of the counterparty first."""
         candidates = [
             position
             for position, cells in enumerate(self._columns)
-            if not self._keys[position] and compute_share(test, cells) >= 3 / 5
+            if not self._keys[position] and compute_share(test, cells) >= _MIN_PASSING_SHARE
         ]
         return sorted(candidates, key=lambda position: "payer" not in self._meanings[position])
 
@@ -550,25 +642,50 @@ class StatementColumnDetector:
         """Assign the reference, the counterparty's name and first name, and the descriptions."""
         ids = [position for position, words in enumerate(self._words) if words == {"transaction", "id"}]
         self._assign("reference", (ids or self._find_by_header("reference"))[:1])
+        self._assign("payer", self._find_payer_columns())
+        self._assign("text", self._find_description_columns(is_order_list=is_order_list))
+
+    def _find_payer_columns(self) -> list[int]:
+        """Return the column of the counterparty's name, then that of the first name if a header matches it."""
         excluded = bank_keywords.ACCOUNT | {"prenom"}
-        for name in [at for at in self._find_by_header("payer") if not self._words[at] & excluded][:1]:
-            first_name_words = (self._words[name] - {"nom"}) | {"prenom"}
-            first_names = [at for at, words in enumerate(self._words) if words == first_name_words]
-            self._assign("payer", [name, *first_names[:1]])
-        free = {at: self._words[at] for at in self._list("")}
-        if is_order_list and "reference" in self._keys:  # form answers must not reach the accountant
-            texts = [at for at, words in free.items() if words and words <= bank_keywords.ORDER_DESCRIPTION]
-        else:  # when an id column exists, « reference » is the payer's message
-            named = [at for at, words in free.items() if "text" in self._meanings[at] or words == {"reference"}]
-            others = [at for at, words in free.items() if not words & bank_keywords.NOT_DESCRIPTION]
-            texts = named or [at for at in others if are_mostly(_has_words, self._columns[at])]
-        self._assign("text", texts)
+        names = [position for position in self._find_by_header("payer") if not self._words[position] & excluded]
+        if not names:
+            return []
+
+        first_name_words = (self._words[names[0]] - {"nom"}) | {"prenom"}
+        first_names = [position for position, words in enumerate(self._words) if words == first_name_words]
+        return [names[0], *first_names[:1]]
+
+    def _find_description_columns(self, *, is_order_list: bool) -> list[int]:
+        free = {position: self._words[position] for position in self._list_positions("")}
+
+        # The answers to a form must not reach the accountant.
+        if is_order_list and "reference" in self._keys:
+            return [position for position, words in free.items() if words and words <= bank_keywords.ORDER_DESCRIPTION]
+
+        # A « reference » that is still free, because an id column exists, is the payer's message.
+        named = [
+            position for position, words in free.items() if "text" in self._meanings[position] or words == {"reference"}
+        ]
+        if named:
+            return named
+
+        others = [position for position, words in free.items() if not words & bank_keywords.NOT_DESCRIPTION]
+        return [position for position in others if are_mostly(_has_words, self._columns[position])]
 
     def _describe_column(self, position: int) -> str:
         """Describe a column to the user by its header or number and its first values."""
         header = self._headers[position] if self._headers else ""
         name = format_column_title(header, position)
         return f"{name} ({', '.join(self._columns[position][:_SAMPLE_CELLS])}…)"
+
+
+def _is_code(cell: str) -> bool:
+    return cell.isdecimal() and (len(cell) > _MAX_AMOUNT_DIGITS or cell.startswith("0"))
+
+
+def _may_be_account_number(cell: str) -> bool:
+    return sum(map(str.isdecimal, cell)) >= _MIN_ACCOUNT_DIGITS
 
 
 def _has_words(cell: str) -> bool:

@@ -11,7 +11,7 @@ from secretariat.importing.cells import is_amount, is_email, is_iban
 from secretariat.importing.fields import ImportField
 
 
-def _list(keywords: Collection[str]) -> tuple[str, ...]:
+def _sort(keywords: Collection[str]) -> tuple[str, ...]:
     return tuple(sorted(keywords))
 
 
@@ -20,35 +20,35 @@ STATEMENT_FIELDS = (
     ImportField(
         key="text",
         title=N_("Label"),
-        headers=_list(words.TEXT),
-        excluded_words=_list(words.NOT_DESCRIPTION | words.ACCOUNT),
+        headers=_sort(words.TEXT),
+        excluded_words=_sort(words.NOT_DESCRIPTION | words.ACCOUNT),
         is_repeatable=True,
     ),
-    ImportField(key="amount", title=N_("Amount"), headers=_list(words.AMOUNT), shape=is_amount),
-    ImportField(key="debit", title=N_("Money spent"), headers=_list(words.OUT), shape=is_amount),
-    ImportField(key="credit", title=N_("Money received"), headers=_list(words.IN), shape=is_amount),
-    ImportField(key="balance", title=N_("Account balance"), headers=_list(words.BALANCE), shape=is_amount),
+    ImportField(key="amount", title=N_("Amount"), headers=_sort(words.AMOUNT), shape=is_amount),
+    ImportField(key="debit", title=N_("Money spent"), headers=_sort(words.OUT), shape=is_amount),
+    ImportField(key="credit", title=N_("Money received"), headers=_sort(words.IN), shape=is_amount),
+    ImportField(key="balance", title=N_("Account balance"), headers=_sort(words.BALANCE), shape=is_amount),
     ImportField(key="fee", title=N_("Bank fees"), shape=is_amount),
     ImportField(key="value_day", title=N_("Value date"), shape=is_date_cell),
     ImportField(
         key="payer",
         title=N_("Payer or payee"),
-        headers=_list(words.COUNTERPARTY),
+        headers=_sort(words.COUNTERPARTY),
         excluded_words=("don", "pay"),  # not abbreviations
         is_repeatable=True,
     ),
-    ImportField(key="reference", title=N_("Reference"), headers=_list(words.REFERENCE)),
+    ImportField(key="reference", title=N_("Reference"), headers=_sort(words.REFERENCE)),
     ImportField(key="iban", title=N_("IBAN"), shape=is_iban, proof=is_iban),
     ImportField(key="email", title=N_("E-mail"), shape=is_email, proof=is_email),
 )
 """The fields that the user may point at."""
 
 STATEMENT_HINTS = (
-    ImportField(key="account", title=N_("Account"), headers=_list(words.ACCOUNT)),
+    ImportField(key="account", title=N_("Account"), headers=_sort(words.ACCOUNT)),
     ImportField(
         key="ticket",
         title=N_("Ticket number"),
-        headers=tuple(f"{words.TICKET} {word}" for word in ("n", *_list(words.REFERENCE))),
+        headers=tuple(f"{words.TICKET} {word}" for word in ("n", *_sort(words.REFERENCE))),
     ),
     ImportField(key="campaign_type", title=N_("Type of campaign"), headers=("type de campagne",)),
     ImportField(key="extra_gift", title=N_("Extra gift"), headers=("don supplementaire",)),

@@ -74,7 +74,7 @@ class DuesMatcher:
             for party_id in (uncalled_due.party_id, *uncalled_due.covered_ids):
                 self._uncalled[party_id].append(uncalled_due)
         self._enrolled: set[tuple[int | None, int | None]] = set()  # the (party id, year) that earlier lines paid
-        self._held_cheques = {cheque.party_id: cheque for cheque in reversed(context.kept)}
+        self._held_cheques = {cheque.party_id: cheque for cheque in reversed(context.held_cheques)}
         for due in context.dues:
             if due.left > 0 and due.party_id in self._members:
                 for party_id in (due.party_id, *due.covered_ids):

@@ -175,7 +175,7 @@ class _Matcher:
                     self._paid[key, amount].append(payment)
             if payment.is_cheque:
                 self._cheques[payment.amount].append(payment)
-        for past_match in context.lessons:
+        for past_match in context.past_matches:
             if past_match.counterpart is not None and past_match.counterpart.accepts(past_match.line.amount):
                 self._habits[ParsedBankLine(past_match.line).key, past_match.line.amount > 0].append(past_match)
 

@@ -72,10 +72,20 @@ class BankMovement(NamedTuple):
     account_id: int = 0
 
 
+def build_outsider_id(rank: int) -> int:
+    """Build an id that no party has, for the debtor or creditor of this rank among those outside the directory."""
+    return -1 - rank
+
+
+def is_party_id(payer_id: int) -> bool:
+    """Return whether a payer's id is that of a party, and not one from ``build_outsider_id``."""
+    return payer_id > 0
+
+
 class MatchableMember(NamedTuple):
     """Describe a possible payer; ``people`` are contact names, ``identifiers`` the IBAN and e-mails.
 
-    A debtor or creditor who is not in the directory has a negative id.
+    A debtor or creditor who is not in the directory has an id from ``build_outsider_id``.
     """
 
     id: int
@@ -109,7 +119,7 @@ class MatchableDue(NamedTuple):
 
     @property
     def is_in_directory(self) -> bool:
-        return self.party_id > 0
+        return is_party_id(self.party_id)
 
 
 class UncalledDue(NamedTuple):
@@ -229,8 +239,8 @@ class PastMatch(NamedTuple):
 class MatchingContext:
     """Hold everything that bank lines may be matched with.
 
-    ``dues`` and ``lessons`` (past matches) are sorted oldest first. ``receivables`` holds all but dues, ``kept`` held
-    cheques, and ``online`` HelloAsso's daily totals. ``open_on`` is the first date that is not locked.
+    ``dues`` and ``past_matches`` are sorted oldest first. ``receivables`` holds all but dues, and ``online``
+    HelloAsso's daily totals. ``open_on`` is the first date that is not locked.
     """
 
     members: Sequence[MatchableMember] = ()
@@ -239,12 +249,12 @@ class MatchingContext:
     payments: Sequence[MatchablePayment] = ()
     deposit_slips: Sequence[UnmatchedDeposit] = ()
     credits: Sequence[MatchableCredit] = ()
-    kept: Sequence[MemberHeldCheque] = ()
+    held_cheques: Sequence[MemberHeldCheque] = ()
     receivables: Sequence[MatchableDue] = ()
     typed: Sequence[TypedTransaction] = ()
     categories: Mapping[CategoryKey, Counterpart] = field(default_factory=dict)
     accounts: Sequence[Counterpart] = ()
-    lessons: Sequence[PastMatch] = ()
+    past_matches: Sequence[PastMatch] = ()
     online: Sequence[tuple[date, Decimal]] = ()
     online_balances: Mapping[int, Decimal] = field(default_factory=dict)  # in the ledger, by account id
     payouts: Sequence[StatedPayout] = ()

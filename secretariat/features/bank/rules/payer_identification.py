@@ -109,7 +109,7 @@ class PayerIndex:
             self._groups[member.group_id or member.id].append(member.id)
             for identifier in filter(None, member.identifiers):
                 self._by_identifier[normalize_payer_identifier(identifier)][member.id] = None
-        for past_match in context.lessons:
+        for past_match in context.past_matches:
             if past_match.party_ids:
                 parsed = ParsedBankLine(past_match.line)
                 paid = dict.fromkeys(past_match.party_ids, past_match.line.booked_on)
