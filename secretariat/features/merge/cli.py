@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from argparse import Namespace
+from collections.abc import Collection, Sequence
 from typing import TYPE_CHECKING, Any
 
 from secretariat.cli.command_context import CommandContext, CommandFailedError, add_command
@@ -13,6 +14,7 @@ from secretariat.core.locale_formatting import NOTHING, format_list, format_mone
 from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
+    from secretariat.features.merge.commands import MergeRecords
     from secretariat.features.merge.rows import FieldComparison, MergeEffect, MergePreview
 
 
@@ -23,11 +25,11 @@ def add_commands(commands: Subparsers) -> None:
     help_text = _("the number of the record to keep, then that of the duplicate")
     parser.add_argument("numbers", nargs="*", metavar=_("NUMBER"), help=help_text)
     parser.add_argument("--dry-run", action="store_true", help=_("show the changes without saving them"))
-    for option, option_help in (
-        ("--keep", _("keep the current value of this field")),
-        ("--take", _("use the duplicate’s value for this field")),
-    ):
-        parser.add_argument(option, action="append", default=[], metavar=_("FIELD"), help=option_help)
+    keep_help = _("keep the current value of this field")
+    parser.add_argument("--keep", action="append", default=[], metavar=_("FIELD"), help=keep_help)
+    take_help = _("use the duplicate’s value for this field")
+    parser.add_argument("--take", action="append", default=[], metavar=_("FIELD"), help=take_help)
+
     parser.add_argument(
         "--call",
         action="append",
@@ -35,6 +37,7 @@ def add_commands(commands: Subparsers) -> None:
         metavar=_("REFERENCE"),
         help=_("the dues request to keep, if there are two for one year"),
     )
+
     exclusive_group = parser.add_mutually_exclusive_group()
     exclusive_group.add_argument("--distinct", action="store_true", help=_("mark the records as not duplicates"))
     exclusive_group.add_argument("--separate", action="store_true", help=_("unmerge the record that had this number"))
@@ -42,7 +45,10 @@ def add_commands(commands: Subparsers) -> None:
 
 
 def run_merge_command(context: CommandContext, arguments: Namespace) -> None:
-    """Merge two members, undo a merge, mark two as distinct, or list duplicates or past merges."""
+    """Merge two members, undo a merge, mark two as distinct, or list duplicates or past merges.
+
+    Raises ``UserError`` for a wrong number or option, and ``CommandFailedError`` if something prevents the action.
+    """
     if arguments.separate:
         _unmerge(context, arguments)
     elif arguments.done:
@@ -87,70 +93,96 @@ def _merge_members(context: CommandContext, arguments: Namespace) -> None:
     kept_id, absorbed_id = (merge_service.find_id_by_member_number(number) for number in arguments.numbers)
     comparison = merge_service.compare(kept_id, absorbed_id, kept_id=kept_id)
     _fail_on_obstacle(comparison.obstacle)
-    sources = {point.key: point.source for point in comparison.differences}
-    calls = {call.reference: call.id for duplicate in comparison.duplicate_dues for call in duplicate.calls}
-    for requested, choices in (((*arguments.keep, *arguments.take), sources), (arguments.call, calls)):
-        if unknown := [key for key in requested if key not in choices]:
-            raise UserError(
-                N_("“{text}” is not a valid value. Choose from: {choices}."),
-                text=unknown[0],
-                choices=format_list([*choices]) or NOTHING,
-            )
+
+    sources = {field.key: field.source for field in comparison.differences}
+    due_ids = {due.reference: due.id for duplicate in comparison.duplicate_dues for due in duplicate.calls}
+    _check_choices([*arguments.keep, *arguments.take], sources)
+    _check_choices(arguments.call, due_ids)
     if conflicting := [key for key in arguments.keep if key in arguments.take]:
         raise UserError(
             N_("“{text}” cannot be both kept and replaced. Remove one of the two options."), text=conflicting[0]
         )
     sources |= dict.fromkeys(arguments.keep, kept_id) | dict.fromkeys(arguments.take, absorbed_id)
-    kept_call_ids = frozenset(calls[reference] for reference in arguments.call)
-    call_pairs = [duplicate.pick_due_to_keep(kept_call_ids) for duplicate in comparison.duplicate_dues]
+    kept_due_ids = frozenset(due_ids[reference] for reference in arguments.call)
 
-    def get_chosen_value(point: FieldComparison) -> str:
-        return (point.kept if sources[point.key] == kept_id else point.absorbed).text
-
-    credited = [other.invoice for _staying, other in call_pairs if other.invoice]
-    credited += [staying.invoice for staying, _other in call_pairs if staying.invoice and staying.added]
-
+    command = MergeRecords(kept_id=kept_id, absorbed_id=absorbed_id, sources=sources, staying=kept_due_ids)
     if not arguments.dry_run:
-        merge_service.merge(
-            MergeRecords(kept_id=kept_id, absorbed_id=absorbed_id, sources=sources, staying=kept_call_ids)
-        )
+        merge_service.merge(command)
+
     if not arguments.json:
-        _echo_comparison(comparison, [get_chosen_value(point) for point in comparison.differences])
-        for enrolment in comparison.enrolments:
-            both = f"{enrolment.kept or NOTHING} / {enrolment.absorbed or NOTHING}"
-            echo(_("{name}: {value}", name=enrolment.title, value=both))
-        for staying, other in call_pairs:
-            echo(_("{staying} is kept and {other} is cancelled.", staying=staying.reference, other=other.reference))
-            if staying.added:
-                amount = format_money(staying.amount + staying.added, comparison.currency)
-                echo(_("With the activities of both records, the dues come to {amount}.", amount=amount))
-        for number in credited:
-            echo(_("A credit note cancels the invoice {number}, for good.", number=number))
-        _echo_consequences(comparison.effects)
+        _echo_merge(comparison, command)
     if comparison.doubt:
         echo_error(comparison.doubt)
+    _echo_result(context, arguments, _build_merge_payload(comparison, command))
+
+
+def _check_choices(requested: Sequence[str], choices: Collection[str]) -> None:
+    for key in requested:
+        if key not in choices:
+            raise UserError(
+                N_("“{text}” is not a valid value. Choose from: {choices}."),
+                text=key,
+                choices=format_list([*choices]) or NOTHING,
+            )
+
+
+def _get_chosen_value(field: FieldComparison, command: MergeRecords) -> str:
+    return field.kept.text if command.sources[field.key] == command.kept_id else field.absorbed.text
+
+
+def _list_cancelled_invoices(comparison: MergePreview, command: MergeRecords) -> list[str]:
+    """List the invoices of the dues that the merge cancels, then of those whose amount it raises."""
+    pairs = [duplicate.pick_due_to_keep(command.staying) for duplicate in comparison.duplicate_dues]
+    numbers = [other.invoice for _staying, other in pairs if other.invoice]
+    numbers += [staying.invoice for staying, _other in pairs if staying.invoice and staying.added]
+    return numbers
+
+
+def _echo_merge(comparison: MergePreview, command: MergeRecords) -> None:
+    """Print the differing fields with the value kept, the enrolments, the dues and the other effects of a merge."""
+    lines = [
+        (field.title, field.key, field.kept.text, field.absorbed.text, _get_chosen_value(field, command))
+        for field in comparison.differences
+    ]
+    if lines:
+        echo_table(("", _("FIELD"), comparison.kept.number, comparison.absorbed.number, _("Value kept")), lines)
+
+    for enrolment in comparison.enrolments:
+        both = f"{enrolment.kept or NOTHING} / {enrolment.absorbed or NOTHING}"
+        echo(_("{name}: {value}", name=enrolment.title, value=both))
+
+    for duplicate in comparison.duplicate_dues:
+        staying, other = duplicate.pick_due_to_keep(command.staying)
+        echo(_("{staying} is kept and {other} is cancelled.", staying=staying.reference, other=other.reference))
+        if staying.added:
+            amount = format_money(staying.amount + staying.added, comparison.currency)
+            echo(_("With the activities of both records, the dues come to {amount}.", amount=amount))
+    for number in _list_cancelled_invoices(comparison, command):
+        echo(_("A credit note cancels the invoice {number}, for good.", number=number))
+
+    _echo_consequences(comparison.effects)
+
+
+def _build_merge_payload(comparison: MergePreview, command: MergeRecords) -> dict[str, Any]:
     fields = [
         {
-            "field": point.key,
-            "kept": point.kept.text,
-            "absorbed": point.absorbed.text,
-            "chosen": get_chosen_value(point),
+            "field": field.key,
+            "kept": field.kept.text,
+            "absorbed": field.absorbed.text,
+            "chosen": _get_chosen_value(field, command),
         }
-        for point in comparison.differences
+        for field in comparison.differences
     ]
-    cancelled = [other.reference for _staying, other in call_pairs]
-    _echo_result(
-        context,
-        arguments,
-        {
-            "kept": comparison.kept.number,
-            "absorbed": comparison.absorbed.number,
-            "fields": fields,
-            "cancelled_calls": cancelled,
-            "cancelled_invoices": credited,
-            "follows": _format_consequences(comparison.effects),
-        },
-    )
+
+    pairs = [duplicate.pick_due_to_keep(command.staying) for duplicate in comparison.duplicate_dues]
+    return {
+        "kept": comparison.kept.number,
+        "absorbed": comparison.absorbed.number,
+        "fields": fields,
+        "cancelled_calls": [other.reference for _staying, other in pairs],
+        "cancelled_invoices": _list_cancelled_invoices(comparison, command),
+        "follows": _format_consequences(comparison.effects),
+    }
 
 
 def _unmerge(context: CommandContext, arguments: Namespace) -> None:
@@ -159,10 +191,12 @@ def _unmerge(context: CommandContext, arguments: Namespace) -> None:
     merge_row = next((row for row in merge_service.merges() if [row.number.lstrip("0")] == numbers), None)
     if merge_row is None:
         raise NotFoundError(N_("Give the number of a merged record. Run “merge --done” to list them."))
+
     preview = merge_service.preview_unmerge(merge_row.id)
     _fail_on_obstacle(preview.obstacle)
     if not arguments.dry_run:
         merge_service.unmerge(merge_row.id)
+
     if not arguments.json:
         for title, lines in preview.sections:
             echo(title)
@@ -184,15 +218,6 @@ def _fail_on_obstacle(obstacle: str) -> None:
         raise CommandFailedError
 
 
-def _echo_comparison(comparison: MergePreview, chosen_values: list[str]) -> None:
-    lines = [
-        (point.title, point.key, point.kept.text, point.absorbed.text, value)
-        for point, value in zip(comparison.differences, chosen_values, strict=True)
-    ]
-    if lines:
-        echo_table(("", _("FIELD"), comparison.kept.number, comparison.absorbed.number, _("Value kept")), lines)
-
-
 def _echo_consequences(lines: tuple[MergeEffect, ...]) -> None:
     for line in _format_consequences(lines):
         echo(f"  {line}")
@@ -205,7 +230,8 @@ def _format_consequences(lines: tuple[MergeEffect, ...]) -> list[str]:
 def _echo_result(context: CommandContext, arguments: Namespace, payload: dict[str, Any]) -> None:
     if arguments.json:
         echo_json(payload | {"dry_run": arguments.dry_run})
+    elif arguments.dry_run:
+        echo(_("This was a dry run. Nothing was saved."))
     else:
-        echo(
-            _("This was a dry run. Nothing was saved.") if arguments.dry_run else context.app.history(limit=1)[0].label
-        )
+        last_action = context.app.history(limit=1)[0]
+        echo(last_action.label)

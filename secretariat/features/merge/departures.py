@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date, time, timedelta
+from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import ColumnElement, func, select
@@ -56,6 +57,16 @@ from secretariat.features.merge.rules import ContactChangeError
 from secretariat.features.tasks.models import Task
 from secretariat.features.tasks.mutations import flag_tasks_of_deceased
 
+_MAX_TASK_LENGTH = 200
+
+
+class UpcomingRegistration(NamedTuple):
+    """Hold a registration, its event's title and date, and the amount paid as a text, empty if nothing was paid."""
+
+    registration: Registration
+    title: str
+    paid: str
+
 
 def load_departure_impact(
     session: Session, contact_id: int, on: date, today: date, joins_id: int | None = None
@@ -67,19 +78,27 @@ def load_departure_impact(
     contact = session.get(Contact, contact_id)
     if contact is None:
         raise NotFoundError(N_("This record no longer exists: it was deleted elsewhere."))
-    firm = load_member_detail(session, contact.organisation_id, max(on, today))
+
+    reference_day = max(on, today)
+    firm = load_member_detail(session, contact.organisation_id, reference_day)
     departing = next(row for row in firm.contacts if row.id == contact_id)
-    others = (row for row in firm.contacts if row.person_id != departing.person_id and row.is_present(max(on, today)))
     colleagues = [
-        Colleague(id=row.id, name=row.name, is_alternate=ContactRoleKind.ALTERNATE in row.roles) for row in others
+        Colleague(id=row.id, name=row.name, is_alternate=ContactRoleKind.ALTERNATE in row.roles)
+        for row in firm.contacts
+        if row.person_id != departing.person_id and row.is_present(reference_day)
     ]
-    assembly = find_next_meeting(session, max(on, today), Meeting.kind.in_(ASSEMBLIES))
-    sent = select_current_convocations(assembly.id if assembly else 0, Message.id).where(Message.party_id == firm.id)
-    joins = select_current_memberships(Membership.state).where(Membership.party_id == joins_id)
-    is_member = joins_id is None or session.scalar(joins) is State.ACTIVE
+
+    assembly = find_next_meeting(session, reference_day, Meeting.kind.in_(ASSEMBLIES))
+    sent_convocations = select_current_convocations(assembly.id if assembly else 0, Message.id).where(
+        Message.party_id == firm.id, Message.sent_on.is_not(None)
+    )
+
+    new_firm_state = select_current_memberships(Membership.state).where(Membership.party_id == joins_id)
+    is_member = joins_id is None or session.scalar(new_firm_state) is State.ACTIVE
     current_mandates = load_current_mandates(
         session, on, Mandate.person_id == departing.person_id, Mandate.organisation_id == firm.id
     )
+
     return DepartureImpact(
         contact_id=contact_id,
         version=contact.version,
@@ -90,23 +109,26 @@ def load_departure_impact(
         is_representative=ContactRoleKind.REPRESENTATIVE in departing.roles,
         colleagues=tuple(sorted(colleagues, key=lambda colleague: not colleague.is_alternate)),
         assembly=assembly.title if assembly else "",
-        is_convened=session.scalar(sent.where(Message.sent_on.is_not(None)).limit(1)) is not None,
-        registrations=tuple(_iter_registration_affiliations(session, contact, firm.name, max(on, today))),
+        is_convened=session.scalar(sent_convocations.limit(1)) is not None,
+        registrations=tuple(_iter_registration_affiliations(session, contact, firm.name, reference_day)),
         clubs=tuple(
-            _build_club_affiliation(*pair, is_member=is_member)
-            for pair in current_mandates
-            if pair[1].kind in JOINABLE_KINDS
+            _build_club_affiliation(mandate, body, is_member=is_member)
+            for mandate, body in current_mandates
+            if body.kind in JOINABLE_KINDS
         ),
         seats=tuple(
-            _build_seat_affiliation(session, *pair, firm.name, today)
-            for pair in current_mandates
-            if pair[1].kind not in JOINABLE_KINDS
+            _build_seat_affiliation(session, mandate, body, firm.name, today)
+            for mandate, body in current_mandates
+            if body.kind not in JOINABLE_KINDS
         ),
     )
 
 
 def find_namesake_contacts(session: Session, name: str, excluded_id: int, on: date) -> tuple[Namesake, ...]:
     """Return the current contacts with this name in organisations other than ``excluded_id``."""
+    if not name_key(name):
+        return ()
+
     firm = alias(Party, "firm")
     query = (
         select(Contact.id, Party.name, firm.name)
@@ -115,7 +137,7 @@ def find_namesake_contacts(session: Session, name: str, excluded_id: int, on: da
         .where(Party.kind == PartyKind.PERSON, Party.folded_name == name, Contact.organisation_id != excluded_id)
         .where(Contact.until.is_(None), Contact.since.is_(None) | (Contact.since <= on))
     )
-    rows = session.execute(query.order_by(Contact.id)) if name_key(name) else ()
+    rows = session.execute(query.order_by(Contact.id))
     return tuple(Namesake(contact_id=id_, name=full_name, organisation=firm_name) for id_, full_name, firm_name in rows)
 
 
@@ -145,11 +167,8 @@ def load_current_mandates(
 
 def iter_upcoming_registrations(
     session: Session, on: date, *conditions: ColumnElement[bool]
-) -> Iterator[tuple[Registration, str, str]]:
-    """Yield (registration, event title and date, amount paid as text) for events from ``on``.
-
-    The amount is empty if nothing was paid.
-    """
+) -> Iterator[UpcomingRegistration]:
+    """Yield the expected or waiting registrations that meet the conditions, for events from ``on``."""
     zone = load_time_zone(session)
     paid = select_splits(func.sum(Split.amount, type_=Cents))
     paid = paid.where(Split.receivable_id == Registration.receivable_id, is_booked())
@@ -159,13 +178,11 @@ def iter_upcoming_registrations(
         .where(Registration.state.in_((*EXPECTED, RegistrationState.WAITING)), Event.state != EventState.CANCELLED)
         .where(Event.starts_at >= local_time_to_utc(on, time(), zone), *conditions)
     )
-    for row, event, amount in session.execute(query.order_by(Event.starts_at)):
+
+    for registration, event, amount in session.execute(query.order_by(Event.starts_at)):
         day = format_day_month(event.starts_at.astimezone(ZoneInfo(zone)).date())
-        yield (
-            row,
-            f"{event.title}, {day}",
-            format_money(amount, load_currency(session)) if amount and amount > 0 else "",
-        )
+        paid_text = format_money(amount, load_currency(session)) if amount and amount > 0 else ""
+        yield UpcomingRegistration(registration, f"{event.title}, {day}", paid_text)
 
 
 def format_seat_title(session: Session, mandate: Mandate, body: Committee) -> str:
@@ -209,6 +226,7 @@ def _build_seat_affiliation(
     board = find_next_board_meeting(session, today)
     if (end := mandate.ended_on or mandate.planned_end_on) is not None:
         title = _("{mandate}, until {year}", mandate=title, year=end.year)
+
     if board is None:
         detail = _("The board must decide. A task will remind you")
     else:
@@ -229,6 +247,7 @@ def load_death_impact(session: Session, contact_id: int, on: date, today: date) 
     impact = load_departure_impact(session, contact_id, on, today)
     person_id = session.get_one(Contact, contact_id).person_id
     current_mandates = load_current_mandates(session, on, Mandate.person_id == person_id)
+
     ends = _("Ends on that date")
     if (board := find_next_board_meeting(session, today)) is None:
         vacant = _("Ends on that date. A task will remind you of the vacant seat")
@@ -237,15 +256,15 @@ def load_death_impact(session: Session, contact_id: int, on: date, today: date) 
             "Ends on that date. The vacant seat is added to the board’s agenda of {date}",
             date=format_day_month(board.held_on),
         )
-    others = [
-        _build_fixed_affiliation(
-            contact.id, _("Contact of {name}", name=session.get_one(Party, contact.organisation_id).name), ends
-        )
-        for contact in load_person_contacts(session, person_id, on)
-        if contact.id != contact_id
-    ]
+
+    others = []
+    for contact in load_person_contacts(session, person_id, on):
+        if contact.id != contact_id:
+            organisation = session.get_one(Party, contact.organisation_id)
+            others.append(_build_fixed_affiliation(contact.id, _("Contact of {name}", name=organisation.name), ends))
     if membership := find_personal_membership(session, person_id):
         others.append(_build_fixed_affiliation(membership.id, _("Individual member"), ends))
+
     return replace(
         impact,
         registrations=tuple(_iter_cancelled_registrations(session, person_id, today)),
@@ -287,18 +306,17 @@ def _build_fixed_affiliation(id_: int, title: str, detail: str) -> ContactAffili
     return ContactAffiliation(id=id_, title=title, detail=detail, is_open=False)
 
 
-_MAX_TASK_LENGTH = 200
-
-
 def add_person_as_contact(unit: WriteUnit, person: Party, command: ChangeFirm | BecomeContact) -> Party:
     """Make a person a contact of an organisation and return it. Raises ``ValidationError``."""
     firm = unit.get(Party, resolve_merged_party_id(unit.session, command.organisation_id))
     contacts = unit.session.query(Contact).filter_by(organisation_id=firm.id).all()
+
     if firm.kind is not PartyKind.ORGANISATION:
         raise _build_field_error("organisation_id", N_("“{name}” is a person: choose an organisation."), name=firm.name)
     if any(contact.person_id == person.id and (contact.until or date.max) >= command.since for contact in contacts):
         message = N_("{person} is a contact of {name} already.")
         raise _build_field_error("organisation_id", message, person=person.name, name=firm.name)
+
     values = Contact.column_values(command) | {
         "organisation_id": firm.id,
         "person_id": person.id,
@@ -306,6 +324,33 @@ def add_person_as_contact(unit: WriteUnit, person: Party, command: ChangeFirm | 
     }
     unit.add(Contact(**values))
     return firm
+
+
+def _check_firm_change(unit: WriteUnit, contact: Contact, person: Party, since: date, today: date) -> None:
+    """Refuse a move of a contact who has left, who is already due to move, or who arrived after ``since``."""
+    if contact.until is not None and contact.until < since:
+        raise ContactChangeError(
+            N_("{person} left on {date} already."), person=person.name, date=format_short_date(contact.until)
+        )
+
+    if contact.until is not None and contact.until >= today:
+        next_day = contact.until + timedelta(days=1)
+        planned = unit.session.query(Contact).filter_by(person_id=person.id, since=next_day).first()
+        if planned is not None:
+            raise ContactChangeError(
+                N_("{person} is already due to join {name} on {date}. First remove the contact from that record."),
+                person=person.name,
+                name=unit.get(Party, planned.organisation_id).name,
+                date=format_short_date(next_day),
+            )
+
+    if contact.since is not None and since < contact.since:
+        raise _build_field_error(
+            "since",
+            N_("{person} has only been a contact there since {date}. Choose a later date."),
+            person=person.name,
+            date=format_short_date(contact.since),
+        )
 
 
 def change_firm(unit: WriteUnit, command: ChangeFirm, today: date) -> None:
@@ -316,29 +361,8 @@ def change_firm(unit: WriteUnit, command: ChangeFirm, today: date) -> None:
     contact = unit.load(Contact, command.contact_id, command.version)
     person = unit.get(Party, contact.person_id)
     since = command.since
-    if contact.until is not None and contact.until < since:
-        raise ContactChangeError(
-            N_("{person} left on {date} already."), person=person.name, date=format_short_date(contact.until)
-        )
-    if contact.until is not None and contact.until >= today:
-        next_contacts = unit.session.query(Contact).filter_by(
-            person_id=person.id, since=contact.until + timedelta(days=1)
-        )
-        if (planned := next_contacts.first()) is not None:
-            message = N_("{person} is already due to join {name} on {date}. First remove the contact from that record.")
-            raise ContactChangeError(
-                message,
-                person=person.name,
-                name=unit.get(Party, planned.organisation_id).name,
-                date=format_short_date(contact.until + timedelta(days=1)),
-            )
-    if contact.since is not None and since < contact.since:
-        raise _build_field_error(
-            "since",
-            N_("{person} has only been a contact there since {date}. Choose a later date."),
-            person=person.name,
-            date=format_short_date(contact.since),
-        )
+    _check_firm_change(unit, contact, person, since, today)
+
     impact = load_departure_impact(unit.session, contact.id, since, today, command.organisation_id)
     firm = add_person_as_contact(unit, person, command)
     unit.label(
@@ -352,12 +376,25 @@ def change_firm(unit: WriteUnit, command: ChangeFirm, today: date) -> None:
             name=firm.name,
             day=format_short_date(since),
         )
+
     if contact.email and person.email.lower() == contact.email.lower():
         # For a future move, clear it: mail then uses the address of the contact valid on each date.
         person.email = command.email if since <= today else ""
     end_contact(unit, contact, since)
     if impact.is_representative:
         replace_representative(unit, impact, command.successor_id, since, today)
+    _hand_over_registrations(unit, impact, command, firm)
+
+    for affiliation in impact.clubs:
+        follows = affiliation.is_open and affiliation.id in command.clubs
+        _leave_club(unit, unit.get(Mandate, affiliation.id), since, firm if follows else None)
+    if impact.seats:
+        title = _("Mandate of {person}, who leaves {name}", person=impact.name, name=impact.former_firm.name)
+        refer_seats_to_board(unit, impact, title, since, today)
+
+
+def _hand_over_registrations(unit: WriteUnit, impact: DepartureImpact, command: ChangeFirm, firm: Party) -> None:
+    """Move the chosen registrations to the new organisation, and create a task for each of the others."""
     for affiliation in impact.registrations:
         if affiliation.id in command.registrations:
             registration = unit.get(Registration, affiliation.id)
@@ -366,13 +403,7 @@ def change_firm(unit: WriteUnit, command: ChangeFirm, today: date) -> None:
             registration.email = command.email
         else:
             message = _("Ask who comes in place of {person}: {event}", person=impact.name, event=affiliation.title)
-            add_departure_task(unit, impact, since, message)
-    for affiliation in impact.clubs:
-        follows = affiliation.is_open and affiliation.id in command.clubs
-        _leave_club(unit, unit.get(Mandate, affiliation.id), since, firm if follows else None)
-    if impact.seats:
-        title = _("Mandate of {person}, who leaves {name}", person=impact.name, name=impact.former_firm.name)
-        refer_seats_to_board(unit, impact, title, since, today)
+            add_departure_task(unit, impact, command.since, message)
 
 
 def refer_seats_to_board(unit: WriteUnit, impact: DepartureImpact, title: str, since: date, today: date) -> None:
@@ -390,46 +421,39 @@ def replace_representative(
 ) -> None:
     """Make the successor the organisation's representative, also on the next assembly's roll.
 
-    Without a successor, a task is created instead, unless the organisation is no longer a member.
+    Without a successor, a task is created instead, unless the organisation is no longer a member. Raises
+    ``ContactChangeError`` if the successor is not a contact of the organisation.
     """
+    firm = impact.former_firm
     successor = next((colleague for colleague in impact.colleagues if colleague.id == successor_id), None)
     if successor is not None:
-        contacts = load_contacts(unit.session, max(since, today), organisation_ids=[impact.former_firm.id])
-        roles = (
-            role
-            for contact in contacts
-            if contact.id == successor.id
-            for role in contact.roles
-            if role is not ContactRoleKind.ALTERNATE
-        )
-        set_roles(unit, unit.get(Contact, successor.id), [ContactRoleKind.REPRESENTATIVE, *roles], since)
+        _make_representative(unit, firm.id, successor.id, since, today)
+        if impact.is_convened:
+            text = _("Send the convocation to {person}: {title}", person=successor.name, title=impact.assembly)
+            add_departure_task(unit, impact, today, text)
     elif successor_id is not None:
         raise ContactChangeError(
-            N_("This person is no longer a contact at {name}. Choose another one."), name=impact.former_firm.name
+            N_("This person is no longer a contact at {name}. Choose another one."), name=firm.name
         )
     elif not impact.has_firm_left:
-        add_departure_task(
-            unit,
-            impact,
-            since,
-            _(
-                "Seat to fill: ask who represents {name} after {person}",
-                name=impact.former_firm.name,
-                person=impact.name,
-            ),
-        )
-    if successor is not None and impact.is_convened:
-        add_departure_task(
-            unit,
-            impact,
-            today,
-            _("Send the convocation to {person}: {title}", person=successor.name, title=impact.assembly),
-        )
+        text = _("Seat to fill: ask who represents {name} after {person}", name=firm.name, person=impact.name)
+        add_departure_task(unit, impact, since, text)
+
     assembly = find_next_meeting(unit.session, max(since, today), Meeting.kind.in_(ASSEMBLIES))
-    if (roll := assembly and load_roll_record(unit.session, assembly.id)) is not None:
-        for line in unit.session.query(RollLine).filter_by(roll_id=roll.id, party_id=impact.former_firm.id):
+    roll = None if assembly is None else load_roll_record(unit.session, assembly.id)
+    if roll is not None:
+        for line in unit.session.query(RollLine).filter_by(roll_id=roll.id, party_id=firm.id):
             line.representative = successor.name if successor else ""
             line.correction = _("{person} left on {date}", person=impact.name, date=format_short_date(since))
+
+
+def _make_representative(unit: WriteUnit, firm_id: int, contact_id: int, since: date, today: date) -> None:
+    """Give a contact the role of representative, in place of that of alternate. Other roles are kept."""
+    roles = [ContactRoleKind.REPRESENTATIVE]
+    for contact in load_contacts(unit.session, max(since, today), organisation_ids=[firm_id]):
+        if contact.id == contact_id:
+            roles += [role for role in contact.roles if role is not ContactRoleKind.ALTERNATE]
+    set_roles(unit, unit.get(Contact, contact_id), roles, since)
 
 
 def _leave_club(unit: WriteUnit, mandate: Mandate, since: date, follows_to: Party | None) -> None:
@@ -437,6 +461,7 @@ def _leave_club(unit: WriteUnit, mandate: Mandate, since: date, follows_to: Part
     if mandate.starts_on >= since and follows_to is not None:
         mandate.organisation_id = follows_to.id
         return
+
     if follows_to is not None:
         unit.add(copy_mandate(mandate, follows_to.id, since))
     mandate.ended_on = max(since - timedelta(days=1), mandate.starts_on)
@@ -452,6 +477,31 @@ def _build_field_error(field: str, message: str, **values: object) -> Validation
     return ValidationError({field: UserError(message, **values)})
 
 
+def _check_death_date(contact: Contact, name: str, died_on: date, today: date) -> None:
+    if contact.until is not None and contact.until < today:
+        raise ContactChangeError(
+            N_("{person} left on {date} already."), person=name, date=format_short_date(contact.until)
+        )
+    if died_on > today:
+        message = N_("{date} is in the future. Check the date of death.")
+        raise _build_field_error("died_on", message, date=format_short_date(died_on))
+    if contact.since is not None and died_on < contact.since <= today:
+        message = N_("{person} has only been a contact there since {date}. Choose a later date.")
+        raise _build_field_error("died_on", message, person=name, date=format_short_date(contact.since))
+
+
+def _cancel_upcoming_registrations(unit: WriteUnit, impact: DepartureImpact, person_id: int, today: date) -> None:
+    """Cancel a person's registrations, and create a task to tell each person who gets a freed place."""
+    upcoming = list(iter_upcoming_registrations(unit.session, today, Registration.person_id == person_id))
+    for registration, title, _paid in upcoming:
+        event = unit.session.get_one(Event, registration.event_id, with_for_update=True)
+        registration.state = RegistrationState.CANCELLED
+        registration.arrived_at = None
+        for promoted in promote_waiting(unit, event):
+            text = _("Tell {person} that a place is free: {event}", person=promoted.name, event=title)
+            add_departure_task(unit, impact, today, text)
+
+
 def record_death(unit: WriteUnit, command: RecordDeath, today: date) -> None:
     """End a deceased person's contacts, registrations, mandates, consents and membership.
 
@@ -463,43 +513,29 @@ def record_death(unit: WriteUnit, command: RecordDeath, today: date) -> None:
     day = command.died_on
     impact = load_death_impact(session, contact.id, day, today)
     person_id = contact.person_id
-    if contact.until is not None and contact.until < today:
-        raise ContactChangeError(
-            N_("{person} left on {date} already."), person=impact.name, date=format_short_date(contact.until)
-        )
-    if day > today:
-        message = N_("{date} is in the future. Check the date of death.")
-        raise ValidationError({"died_on": UserError(message, date=format_short_date(day))})
-    if contact.since is not None and day < contact.since <= today:
-        message = N_("{person} has only been a contact there since {date}. Choose a later date.")
-        raise ValidationError(
-            {"died_on": UserError(message, person=impact.name, date=format_short_date(contact.since))}
-        )
+    _check_death_date(contact, impact.name, day, today)
+
     unit.label(DEATH_RECORDED, person=impact.name)
     flag_tasks_of_deceased(unit, person_id)
-    for post in load_person_contacts(session, person_id, day):
-        post_impact = impact if post is contact else load_departure_impact(session, post.id, day, today)
-        successor_id = command.successor_id if post is contact else None
-        end_contact(unit, post, day)
-        if post_impact.is_representative:
-            replace_representative(unit, post_impact, successor_id, day, today)
-    for registration, title, _paid in list(
-        iter_upcoming_registrations(session, today, Registration.person_id == person_id)
-    ):
-        event = session.get_one(Event, registration.event_id, with_for_update=True)
-        registration.state = RegistrationState.CANCELLED
-        registration.arrived_at = None
-        for promoted in promote_waiting(unit, event):
-            add_departure_task(
-                unit, impact, today, _("Tell {person} that a place is free: {event}", person=promoted.name, event=title)
-            )
-    for mandate in (unit.get(Mandate, affiliation.id) for affiliation in (*impact.clubs, *impact.seats)):
+    for person_contact in load_person_contacts(session, person_id, day):
+        contact_impact = (
+            impact if person_contact is contact else load_departure_impact(session, person_contact.id, day, today)
+        )
+        successor_id = command.successor_id if person_contact is contact else None
+        end_contact(unit, person_contact, day)
+        if contact_impact.is_representative:
+            replace_representative(unit, contact_impact, successor_id, day, today)
+    _cancel_upcoming_registrations(unit, impact, person_id, today)
+
+    for affiliation in (*impact.clubs, *impact.seats):
+        mandate = unit.get(Mandate, affiliation.id)
         mandate.ended_on = max(day, mandate.starts_on)
         mandate.end_reason = _("Death")
     if impact.seats:
         refer_seats_to_board(
             unit, impact, _("Vacant seat after the death of {person}", person=impact.name), today, today
         )
+
     for consent in session.query(Consent).filter_by(party_id=person_id, withdrawn_on=None).all():
         consent.withdrawn_on = max(day, consent.given_on)
     if (membership := find_personal_membership(session, person_id)) is not None:

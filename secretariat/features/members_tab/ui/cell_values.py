@@ -16,25 +16,32 @@ from secretariat.features.members_tab.rows import MemberRow
 
 _SORTED_NUMBER_WIDTH = 16
 
-# Tone and sign of the pill of each status.
-STATUS_STYLES: Mapping[MemberStatus, tuple[Tone, str]] = {
-    MemberStatus.UP_TO_DATE: ("ok", "done"),
-    MemberStatus.CHEQUES_HELD: ("info", "done"),
-    MemberStatus.PARTLY: ("warn", "part"),
-    MemberStatus.DUE: ("info", "wait"),
-    MemberStatus.LATE: ("bad", "act"),
-    MemberStatus.NOT_CALLED: ("neutral", "none"),
-    MemberStatus.TO_RENEW: ("neutral", "wait"),
-    MemberStatus.NEXT_SEASON: ("neutral", "none"),
-    MemberStatus.EXEMPT: ("neutral", "none"),
-    MemberStatus.PROSPECT: ("plum", "wait"),
-    MemberStatus.CANDIDATE: ("plum", "wait"),
-    MemberStatus.SUSPENDED: ("warn", "act"),
-    MemberStatus.RESIGNED: ("neutral", "none"),
-    MemberStatus.STRUCK_OFF: ("neutral", "none"),
-    MemberStatus.EXCLUDED: ("neutral", "none"),
-    MemberStatus.DISSOLVED: ("neutral", "none"),
-    MemberStatus.DECEASED: ("neutral", "none"),
+
+class StatusStyle(NamedTuple):
+    """Hold how the pill of a status is shown."""
+
+    tone: Tone
+    sign: str
+
+
+STATUS_STYLES: Mapping[MemberStatus, StatusStyle] = {
+    MemberStatus.UP_TO_DATE: StatusStyle("ok", "done"),
+    MemberStatus.CHEQUES_HELD: StatusStyle("info", "done"),
+    MemberStatus.PARTLY: StatusStyle("warn", "part"),
+    MemberStatus.DUE: StatusStyle("info", "wait"),
+    MemberStatus.LATE: StatusStyle("bad", "act"),
+    MemberStatus.NOT_CALLED: StatusStyle("neutral", "none"),
+    MemberStatus.TO_RENEW: StatusStyle("neutral", "wait"),
+    MemberStatus.NEXT_SEASON: StatusStyle("neutral", "none"),
+    MemberStatus.EXEMPT: StatusStyle("neutral", "none"),
+    MemberStatus.PROSPECT: StatusStyle("plum", "wait"),
+    MemberStatus.CANDIDATE: StatusStyle("plum", "wait"),
+    MemberStatus.SUSPENDED: StatusStyle("warn", "act"),
+    MemberStatus.RESIGNED: StatusStyle("neutral", "none"),
+    MemberStatus.STRUCK_OFF: StatusStyle("neutral", "none"),
+    MemberStatus.EXCLUDED: StatusStyle("neutral", "none"),
+    MemberStatus.DISSOLVED: StatusStyle("neutral", "none"),
+    MemberStatus.DECEASED: StatusStyle("neutral", "none"),
 }
 
 

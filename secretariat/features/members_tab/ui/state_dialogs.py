@@ -25,7 +25,6 @@ def open_state_change_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCa
     """Open the dialog that changes a member's state as of a date, which may be in the future."""
     app = page.app
     today = page.setting.today
-    form = FormWidget(page.context)
     possible = [
         (state, _(STATE_LABELS[state]))
         for state in list_next_states(row.kind, row.state)
@@ -34,6 +33,8 @@ def open_state_change_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCa
     membership = page.member.detail.membership if page.member is not None and page.member.detail.id == row.id else None
     if membership is not None and membership.scheduled_state is not None:
         possible.append((row.state, _("{state} (cancel the planned change)", state=_(STATE_LABELS[row.state]))))
+
+    form = FormWidget(page.context)
     states = ComboField([(None, _("To choose")), *possible])
     form.add("state", _("New status"), states, 6, value=None, required=True)
     form.add_date("since", _("From"), today, tense=DateTense.EITHER, span=6, required=True)
@@ -44,6 +45,7 @@ def open_state_change_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCa
         help=_("Required to strike off or exclude a member. For example: the board."),
     )
     form.add_text("reason", _("Reason"), span=12)
+
     dialog = FormDialog(
         page,
         form,
@@ -66,6 +68,7 @@ def open_departure_dialog(page: BaseMembersPage, rows: Sequence[MemberRow]) -> F
     ids = tuple(row.id for row in rows)
     form = FormWidget(page.context)
     form.add_date("since", _("Left on"), setting.today, tense=DateTense.EITHER, span=6, required=True)
+
     dialog = FormDialog(
         page,
         form,
@@ -85,26 +88,19 @@ def open_readmission_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCal
     """Open the dialog that starts a new membership period for a former member, who keeps the same number."""
     app = page.app
     setting = page.setting
+
     form = FormWidget(page.context)
+    categories = ComboField([(category.id, category.name) for category in setting.categories])
     form.add(
-        "category_id",
-        get_category_title(setting.member_kind),
-        ComboField([(category.id, category.name) for category in setting.categories]),
-        6,
-        value=row.category_id,
-        required=True,
+        "category_id", get_category_title(setting.member_kind), categories, 6, value=row.category_id, required=True
     )
     if setting.member_kind.has_organisations:
-        form.add_choice(
-            "college_id",
-            _("College"),
-            row.college_id,
-            [(None, "—"), *((c.id, c.name) for c in setting.colleges)],
-            span=6,
-        )
+        colleges = [(college.id, college.name) for college in setting.colleges]
+        form.add_choice("college_id", _("College"), row.college_id, [(None, "—"), *colleges], span=6)
     form.add_date("joined_on", _("Joined on"), setting.today, tense=DateTense.ENTRY, span=4, required=True)
     form.add_text("admitted_by", _("Admitted by"), span=8)
     form.add_date("admitted_on", _("Admitted on"), tense=DateTense.ORIGIN, span=4)
+
     dialog = FormDialog(
         page,
         form,

@@ -5,6 +5,7 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
+from decimal import Decimal
 from functools import lru_cache
 from operator import itemgetter
 from typing import Any
@@ -77,6 +78,7 @@ def _iter_dues_option_columns(setting: Callable[[], MemberPageSettings]) -> Iter
             width=160,
             is_hidden=True,
         )
+
     if setting().has_discounts:
         yield TableColumn(
             key="discount",
@@ -97,6 +99,7 @@ def _adapt_columns_to_persons(
 ) -> tuple[TableColumn, ...]:
     """Show names, phone, e-mail, rate, dues and the first custom field. Hide the rest, and drop company fields."""
     general = {column.key: column for column in columns if column.key not in (*OrganisationField, "called")}
+
     shown = (
         general["tick"],
         replace(
@@ -142,6 +145,7 @@ def _adapt_columns_to_persons(
             for field in setting().custom_fields[:1]  # more would cut off the e-mail addresses
         ),
     )
+
     shown_keys = {column.key for column in shown}
     return (
         *(replace(column, is_hidden=False) for column in shown),
@@ -150,11 +154,8 @@ def _adapt_columns_to_persons(
 
 
 def _build_general_columns(setting: Callable[[], MemberPageSettings]) -> tuple[TableColumn, ...]:
-
-    def money_formatter(name: str) -> Callable[[MemberRow], str]:
-        return lambda row: (
-            locale_formatting.format_money(getattr(row, name), setting().currency) if getattr(row, name) else ""
-        )
+    def format_amount(amount: Decimal) -> str:
+        return locale_formatting.format_money(amount, setting().currency) if amount else ""
 
     return (
         checkbox_column(),
@@ -216,8 +217,8 @@ def _build_general_columns(setting: Callable[[], MemberPageSettings]) -> tuple[T
             text=lambda row: cell_values.format_status_cell(row.status),
             kind="pill",
             width=132,
-            tone=lambda row: cell_values.STATUS_STYLES[row.status][0],
-            sign=lambda row: cell_values.STATUS_STYLES[row.status][1],
+            tone=lambda row: cell_values.STATUS_STYLES[row.status].tone,
+            sign=lambda row: cell_values.STATUS_STYLES[row.status].sign,
             is_brief=True,
         ),
         TableColumn(
@@ -314,7 +315,7 @@ def _build_general_columns(setting: Callable[[], MemberPageSettings]) -> tuple[T
         TableColumn(
             key="called",
             title=lambda: _("Requested"),
-            text=money_formatter("own_called"),
+            text=lambda row: format_amount(row.own_called),
             kind="amount",
             width=104,
             is_hidden=True,
@@ -323,7 +324,7 @@ def _build_general_columns(setting: Callable[[], MemberPageSettings]) -> tuple[T
         TableColumn(
             key="paid",
             title=lambda: _("Paid"),
-            text=money_formatter("own_paid"),
+            text=lambda row: format_amount(row.own_paid),
             kind="amount",
             width=104,
             is_hidden=True,
@@ -332,7 +333,7 @@ def _build_general_columns(setting: Callable[[], MemberPageSettings]) -> tuple[T
         TableColumn(
             key="balance",
             title=lambda: _("Owed"),
-            text=money_formatter("own_balance"),
+            text=lambda row: format_amount(row.own_balance),
             kind="amount",
             width=104,
             is_hidden=True,

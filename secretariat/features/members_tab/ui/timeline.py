@@ -29,6 +29,9 @@ from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, ScrollColumn, make_centred_panel
 
 Index = QModelIndex | QPersistentModelIndex
+JournalLineAction = tuple[str, str, Callable[[], object]]
+"""Action on a journal line: (label, icon name, callback)."""
+
 PAGE_SIZE = 200
 _LINE_HEIGHT = 44
 _HEADING_HEIGHT = 30
@@ -36,6 +39,11 @@ _ICON_TILE_SIZE = 32
 _MENU_BUTTON_WIDTH = 32
 _PADDING = 6
 _ROOT_INDEX = QModelIndex()
+_ALL = "all"
+
+# A text below both limits is shown in a smaller dialog.
+_SHORT_TEXT_LENGTH = 400
+_SHORT_TEXT_LINE_BREAKS = 5
 
 
 def format_journal_time(line: MemberTimelineEntry, today: date) -> str:
@@ -50,12 +58,11 @@ def format_journal_time(line: MemberTimelineEntry, today: date) -> str:
 def _format_heading(day: date | None, today: date, start_month: int) -> str:
     if day is None:
         return _("Without a date")
-    year, this_year = (locale_formatting.format_year_containing(on, start_month) for on in (day, today))
     if day == today:
         return _("Today")
-    if year == this_year:
-        return _("This year")
-    return year
+
+    year = locale_formatting.format_year_containing(day, start_month)
+    return _("This year") if year == locale_formatting.format_year_containing(today, start_month) else year
 
 
 class MemberTimelineModel(QAbstractListModel):
@@ -73,22 +80,26 @@ class MemberTimelineModel(QAbstractListModel):
         self.beginResetModel()
         self.items = []
         self.today = today
+
         previous_heading = ""
         for line in lines:
             heading = _format_heading(line.on, today, self.year_start_month)
-            self.items += [line] if heading == previous_heading else [heading, line]
+            if heading != previous_heading:
+                self.items.append(heading)
+            self.items.append(line)
             previous_heading = heading
+
         self._count = min(len(self.items), max(PAGE_SIZE, self._count if keeps_pages else 0))
         self.endResetModel()
 
     def find_index(self, key: str) -> QModelIndex:
         """Return the index of the line with this key (invalid if none), fetching pages up to it."""
-        position = next(
-            (index for index, item in enumerate(self.items) if not isinstance(item, str) and item.key == key), -1
-        )
-        while position >= self._count:
-            self.fetchMore(_ROOT_INDEX)
-        return self.index(position)
+        for position, item in enumerate(self.items):
+            if not isinstance(item, str) and item.key == key:
+                while position >= self._count:
+                    self.fetchMore(_ROOT_INDEX)
+                return self.index(position)
+        return QModelIndex()
 
     def line_at(self, index: Index) -> MemberTimelineEntry | None:
         """Return the journal line at the index, or None for a date heading or an invalid index."""
@@ -134,6 +145,7 @@ class _JournalDelegate(QStyledItemDelegate):
         model = self._view.lines
         rect = option.rect.adjusted(_PADDING, 0, -_PADDING, 0)
         line = model.line_at(index)
+
         painter.save()
         if line is None:
             font = look.font("small", 600)
@@ -150,15 +162,18 @@ class _JournalDelegate(QStyledItemDelegate):
     ) -> None:
         look = theme.current()
         ratio = self._view.devicePixelRatioF()
-        is_current, is_hovered = (
-            bool(option.state & flag) for flag in (QStyle.StateFlag.State_Selected, QStyle.StateFlag.State_MouseOver)
-        )
+        is_current = bool(option.state & QStyle.StateFlag.State_Selected)
+        is_hovered = bool(option.state & QStyle.StateFlag.State_MouseOver)
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+
+        # The highlight.
         if is_current or is_hovered:
             has_focus = is_current and self._view.hasFocus()
             painter.setPen(QPen(look.color("focus"), 2) if has_focus else QPen(Qt.PenStyle.NoPen))
             painter.setBrush(look.color("selected" if is_current else "hover"))
             painter.drawRoundedRect(option.rect.toRectF().adjusted(1, 1, -1, -1), 6, 6)
+
+        # The icon on its tile.
         tile = QRect(rect.left(), rect.center().y() - _ICON_TILE_SIZE // 2 + 1, _ICON_TILE_SIZE, _ICON_TILE_SIZE)
         painter.setPen(Qt.PenStyle.NoPen)
         painter.setBrush(look.color(f"{line.tone}_soft"))
@@ -167,22 +182,34 @@ class _JournalDelegate(QStyledItemDelegate):
             tile.topLeft() + QPoint(8, 8),
             icon_pixmap(line.icon, indicator_painting.get_tone_text_token(line.tone), 16, ratio),
         )
+
+        # The menu button, which takes its width from the texts.
         right = rect.right()
-        small = look.font("small")
         if is_current or is_hovered:
             painter.drawPixmap(right - 20, rect.center().y() - 7, icon_pixmap("more", "text2", 16, ratio))
             right -= _MENU_BUTTON_WIDTH
+
+        self._paint_texts(painter, line, rect, left=tile.right() + 13, right=right)
+
+    def _paint_texts(self, painter: QPainter, line: MemberTimelineEntry, rect: QRect, *, left: int, right: int) -> None:
+        """Paint the title and the time on a first row, and any detail under them."""
+        look = theme.current()
+        small = look.font("small")
         is_pinned = line.note is not None and line.note.is_pinned
         when = join_details(_("pinned") if is_pinned else "", format_journal_time(line, self._view.lines.today))
         time_width = QFontMetrics(small).horizontalAdvance(when) + 2
-        left = tile.right() + 13
-        half = look.px(18)
-        top = rect.center().y() + 1 - (half if line.detail else half // 2)
-        draw_elided_text(painter, small, "text2", when, QRect(right - time_width, top, time_width, half))
+        row_height = look.px(18)
+        top = rect.center().y() + 1 - (row_height if line.detail else row_height // 2)
+
+        draw_elided_text(painter, small, "text2", when, QRect(right - time_width, top, time_width, row_height))
         draw_elided_text(
-            painter, look.font("bodym"), "text", line.title, QRect(left, top, right - time_width - left - 12, half)
+            painter,
+            look.font("bodym"),
+            "text",
+            line.title,
+            QRect(left, top, right - time_width - left - 12, row_height),
         )
-        draw_elided_text(painter, small, "text2", line.detail, QRect(left, top + half, right - left, half))
+        draw_elided_text(painter, small, "text2", line.detail, QRect(left, top + row_height, right - left, row_height))
 
 
 class MemberTimelineView(QListView):
@@ -213,19 +240,25 @@ class MemberTimelineView(QListView):
         bar = self.verticalScrollBar()
         model = self.lines
         current = self.current_line()
+
+        # The first visible line is the anchor: it keeps its place when lines are added above it.
         top = self.indexAt(QPoint(1, 1))
-        top = top if model.line_at(top) else model.index(top.row() + 1)
+        if model.line_at(top) is None:
+            top = model.index(top.row() + 1)
         anchor = model.line_at(top)
         offset = self.visualRect(top).top()
         scrolled = bar.value()
+
         model.set_lines(lines, today, keeps_pages=is_same)
         if is_same and current is not None:
             self.setCurrentIndex(model.find_index(current.key))
         anchor_index = model.find_index(anchor.key) if is_same and scrolled and anchor else _ROOT_INDEX
         self.doItemsLayout()
-        bar.setValue(
-            bar.value() + self.visualRect(anchor_index).top() - offset if anchor_index.isValid() else scrolled * is_same
-        )
+
+        if anchor_index.isValid():
+            bar.setValue(bar.value() + self.visualRect(anchor_index).top() - offset)
+        else:
+            bar.setValue(scrolled if is_same else 0)
 
     def select_line(self, key: str) -> None:
         """Select the line with this key and scroll it to the centre."""
@@ -235,7 +268,7 @@ class MemberTimelineView(QListView):
     def focusInEvent(self, event: QFocusEvent) -> None:
         """Select the first line if none is current, unless the focus came from the mouse."""
         if self.current_line() is None and event.reason() != Qt.FocusReason.MouseFocusReason:
-            self.setCurrentIndex(self.lines.index(1))
+            self.setCurrentIndex(self.lines.index(1))  # the first row is a heading
         super().focusInEvent(event)
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
@@ -253,8 +286,10 @@ class MemberTimelineView(QListView):
         position = event.position().toPoint()
         pressed = self._pressed
         self._pressed = ""
-        if (line := self.lines.line_at(self.indexAt(position))) is None or line.key != pressed:
+        line = self.lines.line_at(self.indexAt(position))
+        if line is None or line.key != pressed:
             return
+
         if position.x() >= self.viewport().width() - _MENU_BUTTON_WIDTH - _PADDING:
             self.menu_requested.emit(line, event.globalPosition().toPoint())
         else:
@@ -279,10 +314,8 @@ class MemberTimelineView(QListView):
             if event.key() in (Qt.Key.Key_Up, Qt.Key.Key_Down):
                 event.accept()  # also at the ends of the list, or the key would select another member
         elif not event.isAutoRepeat():
-            call_unless_busy(self, lambda: (self.remove_requested if is_removal else self.opened).emit(line))
-
-
-_ALL = "all"
+            signal = self.remove_requested if is_removal else self.opened
+            call_unless_busy(self, lambda: signal.emit(line))
 
 
 class MemberTimelinePane(QWidget):
@@ -297,6 +330,7 @@ class MemberTimelinePane(QWidget):
         self._party_id = 0
         self._today = date.min
         self._is_open = True
+
         self.chips = ChipBar(wraps=True)
         self.chips.add_state(_ALL, _("All"))
         for topic in MemberTimelineTopic:
@@ -304,6 +338,7 @@ class MemberTimelinePane(QWidget):
         self.search = SearchField(_("Search for a note, a file…"))
         self.search.setAcceptDrops(False)
         self.search_button = icon_button("search", _("Search the history"), on=self.take_focus, key="Ctrl+F")
+
         self.add_file_button = icon_button(
             "upload", _("Add a file…"), on=self.file_requested.emit, needs=Permission.COMMON
         )
@@ -316,9 +351,11 @@ class MemberTimelinePane(QWidget):
             needs=Permission.COMMON,
         )
         self.drop_area.setMinimumWidth(1)
+
         self.view = MemberTimelineView()
         self.empty = EmptyState("note", "", has_help=False)
         self._pages = make_stack(self.view, ScrollColumn(make_centred_panel(self.empty)))
+
         top = Qt.AlignmentFlag.AlignTop
         head = row((self.chips, 1), (self.add_file_button, top), (self.search_button, top), spacing=2, margins=(6, 0))
         self.setLayout(
@@ -326,6 +363,7 @@ class MemberTimelinePane(QWidget):
                 head, row(self.search, margins=(6, 0)), (self._pages, 1), row(self.drop_area, margins=(6, 0)), spacing=6
             )
         )
+
         self.search.hide()
         self.chips.chosen.connect(self._on_filter_changed)
         self.search.searched.connect(self._on_filter_changed)
@@ -344,6 +382,7 @@ class MemberTimelinePane(QWidget):
         self._is_open = is_open
         for part in (self.drop_area, self.add_file_button):
             part.setEnabled(is_open)
+
         if not is_unchanged:
             self._search_keys = {}
             if not is_same:
@@ -354,7 +393,7 @@ class MemberTimelinePane(QWidget):
         """Replace the drop area by a small button, to save height in a short window."""
         self.drop_area.setVisible(not is_compact)
         self.add_file_button.setVisible(is_compact)
-        # notices are then shown over the member list instead
+        # In a short window, notices are shown over the member list instead.
         self.view.setProperty("is_needed", not is_compact)
 
     def clear_filters(self) -> None:
@@ -380,6 +419,7 @@ class MemberTimelinePane(QWidget):
         self.chips.set_counts(
             {_ALL: len(matches)} | {chip_topic: counts[chip_topic] for chip_topic in MemberTimelineTopic}
         )
+
         visible_lines = [line for line in matches if topic in (_ALL, line.topic)]
         self.view.set_lines(visible_lines, self._today, is_same=is_same)
         if typed:
@@ -396,9 +436,19 @@ class MemberTimelinePane(QWidget):
         return self._search_keys[line.key]
 
 
-JournalLineAction = tuple[str, str, Callable[[], object]]
-"""Action on a journal line: (label, icon name, callback)."""
-_SHORT_TEXT_LENGTH = 400
+def _format_entry_subtitle(line: MemberTimelineEntry) -> str:
+    """Format a line's date and, for a note, the person concerned and the author."""
+    parts = []
+    if line.on is not None and line.hour:
+        parts.append(locale_formatting.format_date_and_time(line.on, line.hour))
+    elif line.on is not None:
+        parts.append(locale_formatting.format_long_date(line.on))
+
+    if line.note is not None:
+        parts.append(line.note.person)
+        if line.note.author:
+            parts.append(_("noted by {name}", name=line.note.author))
+    return join_details(*parts)
 
 
 class TimelineEntryDialog(ModalDialog):
@@ -406,21 +456,15 @@ class TimelineEntryDialog(ModalDialog):
 
     def __init__(self, parent: QWidget, line: MemberTimelineEntry, actions: Sequence[JournalLineAction]) -> None:
         note = line.note
-        when = ""
-        if line.on is not None:
-            if line.hour:
-                when = locale_formatting.format_date_and_time(line.on, line.hour)
-            else:
-                when = locale_formatting.format_long_date(line.on)
-        people = (note.person, note.author and _("noted by {name}", name=note.author)) if note else ()
         title = _(note.kind.label) if note and note.text.startswith(line.title) else line.title
-        is_short = len(line.text) < _SHORT_TEXT_LENGTH and line.text.count("\n") < 5
-        size = QSize(680, 320 if is_short else 560)
-        super().__init__(parent, title, join_details(when, *people), size=size)
+        is_short = len(line.text) < _SHORT_TEXT_LENGTH and line.text.count("\n") < _SHORT_TEXT_LINE_BREAKS
+        super().__init__(parent, title, _format_entry_subtitle(line), size=QSize(680, 320 if is_short else 560))
+
         self.text = with_accessible_name(QPlainTextEdit(line.text), title)
         self.text.setReadOnly(True)
         self.text.setTabChangesFocus(True)
         self.body.addWidget(self.text, 1)
+
         for index, (caption, icon, call) in enumerate(actions):
             self.footer.insertWidget(index, button(caption, icon=icon, on=partial(self._close_and_run, call)))
         self.add_button(_("Close"), on=self.accept, is_default=True).setFocus()

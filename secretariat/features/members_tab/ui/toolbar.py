@@ -32,7 +32,12 @@ from secretariat.ui.widgets.filter_chips import Chip, ChipBar
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 
 _DEDICATED_CHIPS = (ACTIVITY, "departement", "college")
+_OTHER_FILTERS = ""  # key of the « Filtres » chip, whose menu holds all filters without a chip
 _MAX_CHIP_LENGTH = 22
+_MIN_SEARCH_WIDTH = 132
+_MAX_SEARCH_WIDTH = 248
+_SPACING = 8
+_FIXED_WIDTH = 65  # the bar's margins, the separator, and the gaps that are not counted with a chip or a button
 # Order in which chips are hidden in a narrow window; their choices move to the « Filtres » menu.
 _HIDE_ORDER = (FORMER, "college", "departement", ACTIVITY, CANDIDATES, NOT_RENEWED)
 
@@ -65,8 +70,15 @@ class MemberFilterBar(QFrame):
         self.is_archived = False
         self.list_name = ""
         self._menu_filter_keys: list[str] = []
+
         hint = _("Name, SIRET, town…") if self._has_organisations else _("Name, phone, town…")
         self.search = SearchField(hint, key="Ctrl+F")
+        self._build_action_buttons()
+        self._build_chips()
+        self._build_layout()
+        self._connect()
+
+    def _build_action_buttons(self) -> None:
         self.remind = button(
             pgettext("dues", "Remind"),
             icon="send",
@@ -80,6 +92,8 @@ class MemberFilterBar(QFrame):
         self.ask_papers = button(
             _("Ask for the papers"), icon="send", compact=True, on=self.papers_requested.emit, needs=Permission.COMMON
         )
+
+    def _build_chips(self) -> None:
         self.chips = ChipBar()
         for key in STATES:
             self.chips.add_state(key, format_state_chip(key), checked=key == ALL)
@@ -87,17 +101,21 @@ class MemberFilterBar(QFrame):
                 self.chips.add_widget(self.remind)
             elif key == NOT_RENEWED:
                 self.chips.add_widget(self.departure)
+
         self._separator = divider_line(vertical=True)
         self._separator.setFixedHeight(20)
         self.fields = {
             ACTIVITY: Chip(_("Activity"), key=ACTIVITY, kind="field"),
             "departement": Chip(_("Département"), key="departement", kind="field"),
             "college": Chip(_("College"), key="college", kind="field"),
-            "": Chip(_("Filters"), key="", kind="field"),
+            _OTHER_FILTERS: Chip(_("Filters"), key=_OTHER_FILTERS, kind="field"),
         }
+
         self.with_renewals = QCheckBox(self)
         self.with_renewals.setToolTip(_("Also show those who took this activity and have not renewed yet"))
         self.with_renewals.hide()
+
+    def _build_layout(self) -> None:
         activity, *other_fields = self.fields.values()
         self.columns = icon_button("columns", _("Choose the columns"))
         controls = row(
@@ -113,10 +131,10 @@ class MemberFilterBar(QFrame):
             self.columns,
             margins=(16, 4, 16, 4),
         )
+
         self.setProperty("panel", "surface")
         self.setLayout(column(controls, divider_line(), spacing=0))
         self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
-        self._connect()
 
     def set_territory(self, territory: Territory) -> None:
         """Make the search hint mention RIDET in New Caledonia, and SIRET elsewhere; name the area filter."""
@@ -179,58 +197,69 @@ class MemberFilterBar(QFrame):
 
     def fit(self) -> None:
         """Hide the chips that do not fit the width, least important first, and resize the search field."""
-        hidden = {UNPAID, NOT_RENEWED} if self._has_organisations else {UP_TO_DATE, LATE, "departement", "college"}
-        if not self._has_renewals:
-            hidden.add(NOT_RENEWED)
-        if not (self._has_organisations or self._has_candidates):
-            hidden.add(CANDIDATES)
+        hidden = self._find_unused_chips()
         state = self.chips.current()
         self.departure.setVisible(state == NOT_RENEWED)
         shows_papers = self.values.get(MISSING) == PAPERS
         self.ask_papers.setVisible(shows_papers)
         can_remind = state == UNPAID or (UNPAID not in hidden and state != NOT_RENEWED)
         self.remind.setVisible(can_remind and not shows_papers)
-        if "college" in self.filters and not self.filters["college"].choices:
-            hidden.add("college")
-        if ACTIVITY not in self.filters or not self.filters[ACTIVITY].choices:
-            hidden.add(ACTIVITY)
+
         order = [key for key in _HIDE_ORDER if key not in hidden]
         self._update_chip_texts(hidden)
-        while self._compute_required_width(hidden, 248) > self.width() and order:
+        while self._compute_required_width(hidden, _MAX_SEARCH_WIDTH) > self.width() and order:
             hidden.add(order.pop(0))
             self._update_chip_texts(hidden)
-        space = self.width() - self._compute_required_width(hidden, 0)
-        self.search.setFixedWidth(max(132, min(248, space)))
+
+        space = self.width() - self._compute_required_width(hidden, search_width=0)
+        self.search.setFixedWidth(max(_MIN_SEARCH_WIDTH, min(_MAX_SEARCH_WIDTH, space)))
         for key in STATES:
             self.chips.chip(key).setVisible(key not in hidden or key == self.chips.current())
         for key in _DEDICATED_CHIPS:
             self.fields[key].setVisible(key not in hidden)
 
+    def _find_unused_chips(self) -> set[str]:
+        """Return the keys of the chips that this association has no use for, whatever the width."""
+        unused = {UNPAID, NOT_RENEWED} if self._has_organisations else {UP_TO_DATE, LATE, "departement", "college"}
+        if not self._has_renewals:
+            unused.add(NOT_RENEWED)
+        if not (self._has_organisations or self._has_candidates):
+            unused.add(CANDIDATES)
+        if "college" in self.filters and not self.filters["college"].choices:
+            unused.add("college")
+        if ACTIVITY not in self.filters or not self.filters[ACTIVITY].choices:
+            unused.add(ACTIVITY)
+        return unused
+
     def _compute_required_width(self, hidden: set[str], search_width: int) -> int:
         visible_chips = [self.chips.chip(key) for key in STATES if key not in hidden or key == self.chips.current()]
         visible_chips += [chip for key, chip in self.fields.items() if key not in hidden]
-        chips = sum(chip.sizeHint().width() + 8 for chip in visible_chips)
+        chips_width = sum(chip.sizeHint().width() + _SPACING for chip in visible_chips)
+
         buttons_width = sum(
-            widget.sizeHint().width() + 8
+            widget.sizeHint().width() + _SPACING
             for widget in (self.remind, self.departure, self.ask_papers, self.with_renewals, self.columns)
             if widget.isVisibleTo(self)
         )
-        return 32 + search_width + 16 + chips + 9 + buttons_width + 8
+        return _FIXED_WIDTH + search_width + chips_width + buttons_width
 
     def _update_chip_texts(self, hidden: set[str]) -> None:
         for key in _DEDICATED_CHIPS:
             self.fields[key].set_value(_truncate(self._format_filter_value(key)))
-        others = [key for key in self.values if key not in _DEDICATED_CHIPS or key in hidden]
-        texts = [self._format_filter_value(key) for key in others] + (
-            [_("Archived records")] if self.is_archived else []
-        )
-        texts = [self.list_name, *texts] if self.list_name else texts
+
+        self._menu_filter_keys = [key for key in self.values if key not in _DEDICATED_CHIPS or key in hidden]
+        texts = [self._format_filter_value(key) for key in self._menu_filter_keys]
+        if self.list_name:
+            texts.insert(0, self.list_name)
+        if self.is_archived:
+            texts.append(_("Archived records"))
+
+        chip = self.fields[_OTHER_FILTERS]
         if len(texts) > 1:
-            self.fields[""].set_value(ngettext("{count} filter", "{count} filters", len(texts)))
+            chip.set_value(ngettext("{count} filter", "{count} filters", len(texts)))
         else:
-            self.fields[""].set_value(_truncate(texts[0]) if texts else "")
-        self.fields[""].setToolTip("\n".join(texts))
-        self._menu_filter_keys = others
+            chip.set_value(_truncate(texts[0]) if texts else "")
+        chip.setToolTip("\n".join(texts))
 
     def _format_filter_value(self, key: str) -> str:
         value = self.values.get(key, "")
@@ -245,18 +274,21 @@ class MemberFilterBar(QFrame):
         """Build the menu of a filter chip. The empty key gives the « Filtres » menu, with all other filters."""
         menu = PlainMenu(self)
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        if key:
+        if key != _OTHER_FILTERS:
             self._add_choice_actions(menu, self.filters.get(key))
             return menu
+
         self.lists_requested.emit(menu)
         for state in (UNPAID, NOT_RENEWED, CANDIDATES, FORMER):
             is_useful = state != CANDIDATES or self._has_organisations or self._has_candidates
             if is_useful and not self.chips.chip(state).isVisibleTo(self):
                 action = menu.addAction(format_state_chip(state))
                 action.triggered.connect(self._build_state_handler(state))
+
         for name, field_filter in self.filters.items():
             if field_filter.choices and (name not in _DEDICATED_CHIPS or not self.fields[name].isVisibleTo(self)):
                 self._add_choice_actions(menu.addMenu(field_filter.title.replace("&", "&&")), field_filter)
+
         menu.addSeparator()
         archived = menu.addAction(_("Archived records"))
         archived.setCheckable(True)
@@ -289,9 +321,10 @@ class MemberFilterBar(QFrame):
         return lambda: self._remove(key)
 
     def _remove(self, key: str) -> None:
-        if key:
+        if key != _OTHER_FILTERS:
             self.field_chosen.emit(key, "")
             return
+
         if self.is_archived:
             self.archived_requested.emit(False)
         self.list_dropped.emit()
