@@ -185,7 +185,7 @@ def test_no_field_of_a_card_is_lost_when_it_is_written() -> None:
     reached = (VCardContactPoint(value="a"),)
     address = (VCardAddress(city="Nouméa"),)
     lists = {"emails": reached, "telephones": reached, "addresses": address, "url": "https://exemple.test/a"}
-    lists["own"] = (("extra.a; b", "c; d\ne"),)
+    lists["custom_values"] = (("extra.a; b", "c; d\ne"),)
     card = VCard(**{field.name: lists.get(field.name, f"{field.name}, b; c") for field in fields(VCard)})
     assert read_vcards(build_vcard_bytes(card)) == [card]
 
