@@ -1,4 +1,4 @@
-"""What follows signed minutes: the next vote approves them, the prefecture and the members get them."""
+"""Test what follows finished minutes: their approval, the filing pack for the prefecture and the mailing to members."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ from tests.helpers.tables import assert_undoable
 pytestmark = [pytest.mark.gate, pytest.mark.both_databases]
 
 
-def first_vote(app: Application, clock: FixedClock) -> tuple[int, int]:
+def open_next_assembly_vote(app: Application, clock: FixedClock) -> tuple[int, int]:
     """Open the first vote of the 2028 assembly; return the meeting and resolution ids."""
     following = next_assembly(app)
     resolution = app.voting.create_resolutions_from_agenda(following)[0]
@@ -47,10 +47,12 @@ def first_vote(app: Application, clock: FixedClock) -> tuple[int, int]:
 def test_the_first_resolution_of_the_next_assembly_approves_signed_minutes(app: Application, clock: FixedClock) -> None:
     meeting = held(app, clock)
     app.minute_book.finish(meeting)
-    following, resolution = first_vote(app, clock)
+
+    following, resolution = open_next_assembly_vote(app, clock)
     waiting = app.minute_book.approval(meeting)
     assert waiting.approving is not None
     assert (waiting.state, waiting.approving.id, waiting.approving.position) == (MinutesState.SEALED, following, 1)
+
     vote_all_for(app, resolution)
     assert_undoable(app, lambda: app.voting.proclaim(resolution))
     approved = app.minute_book.approval(meeting)
@@ -58,61 +60,76 @@ def test_the_first_resolution_of_the_next_assembly_approves_signed_minutes(app: 
     assert app.minute_book.verify() is None
 
 
-def test_a_rejected_resolution_approves_nothing(app: Application, clock: FixedClock) -> None:
+def test_rejected_resolution_does_not_approve_the_minutes(app: Application, clock: FixedClock) -> None:
     meeting = held(app, clock)
+
     app.minute_book.finish(meeting)
-    _following, resolution = first_vote(app, clock)
+
+    _following, resolution = open_next_assembly_vote(app, clock)
     against = VoteTally(against_count=app.voting.vote_detail(resolution).votes_present)
     app.voting.record_counts(RecordCounts(resolution_id=resolution, counts=(GroupTally(tally=against),)))
     app.voting.proclaim(resolution)
+
     assert app.minute_book.approval(meeting).approved_on is None
 
 
-def test_an_approval_follows_the_correction_of_its_vote(app: Application, clock: FixedClock) -> None:
+def test_minutes_are_no_longer_approved_once_the_vote_is_corrected_to_a_rejection(
+    app: Application, clock: FixedClock
+) -> None:
     meeting = held(app, clock)
     app.minute_book.finish(meeting)
-    following, resolution = first_vote(app, clock)
+
+    following, resolution = open_next_assembly_vote(app, clock)
     against = (GroupTally(tally=VoteTally(against_count=app.voting.vote_detail(resolution).votes_present)),)
     vote_all_for(app, resolution)
     app.voting.proclaim(resolution)
     app.live_meeting.close_meeting(following)
+
     correction = CorrectVote(meeting_id=following, resolution_id=resolution, at=clock.now(), counts=against)
     app.minutes.correct_vote(correction)
+
     waiting = app.minute_book.approval(meeting)
     assert (waiting.state, waiting.approved_on) == (MinutesState.SEALED, None)
 
 
-def test_minutes_that_were_approved_as_a_draft_are_so_once_signed(app: Application, clock: FixedClock) -> None:
+def test_minutes_approved_as_a_draft_stay_approved_once_finished(app: Application, clock: FixedClock) -> None:
     meeting = held(app, clock)
-    _following, resolution = first_vote(app, clock)
+
+    _following, resolution = open_next_assembly_vote(app, clock)
     vote_all_for(app, resolution)
     app.voting.proclaim(resolution)
+
     app.minute_book.finish(meeting)
     assert app.minute_book.approval(meeting).approved_on == date(2028, 6, 15)
 
 
-def test_statutes_without_approval_put_none_on_the_agenda(app: Application, clock: FixedClock) -> None:
+def test_minutes_are_not_put_to_approval_when_the_statutes_require_none(app: Application, clock: FixedClock) -> None:
     meeting = held(app, clock)
     set_rule(app, "minutes_approved", False, MeetingKind.ORDINARY)
     app.minute_book.finish(meeting)
+
     assert AgendaSubject.MINUTES not in [item.subject for item in app.meetings.detail(next_assembly(app)).agenda]
     with pytest.raises(UserError, match="ne prévoient pas"):
         app.minute_book.approve(meeting)
 
 
-def test_a_changed_article_is_to_be_declared_and_its_rule_updated(app: Application, clock: FixedClock) -> None:
-    """No rule comes from article 30."""
+def test_amended_article_leaves_tasks_until_it_is_declared_and_its_rule_is_updated(
+    app: Application, clock: FixedClock
+) -> None:
+    """Article 30 leaves no task, because no recorded rule comes from it."""
     meeting = held(app, clock)
     app.minute_book.finish(meeting)
-    left = app.minute_book.post_meeting_tasks(meeting)
-    assert left.deadline is not None
-    assert (left.deadline.target, left.articles, left.declared_on) == (date(2027, 9, 17), ("12",), None)
+    tasks = app.minute_book.post_meeting_tasks(meeting)
+    assert tasks.deadline is not None
+    assert (tasks.deadline.target, tasks.articles, tasks.declared_on) == (date(2027, 9, 17), ("12",), None)
+
     app.association.set_statute(
         SetStatute(meeting_kind=MeetingKind.ORDINARY, name="quorum", value="1/5", article="12", effective_on=app.today)
     )
     app.committees.record_declaration(RecordDeclaration(changed_on=app.today, declared_on=date(2027, 7, 1)))
-    left = app.minute_book.post_meeting_tasks(meeting)
-    assert (left.articles, left.declared_on) == ((), date(2027, 7, 1))
+
+    tasks = app.minute_book.post_meeting_tasks(meeting)
+    assert (tasks.articles, tasks.declared_on) == ((), date(2027, 7, 1))
 
 
 def test_a_word_export_says_whether_it_is_a_draft_or_a_copy(app: Application, clock: FixedClock) -> None:
@@ -124,33 +141,37 @@ def test_a_word_export_says_whether_it_is_a_draft_or_a_copy(app: Application, cl
         return [paragraph.text for paragraph in docx.Document(file).paragraphs]
 
     assert "Brouillon" in export_lines()
+
     app.minute_book.finish(meeting)
     copy = "Copie du procès-verbal. L’original est le PDF archivé."
     assert copy in export_lines()
     assert "Brouillon" not in export_lines()
+
     finish_again(app, meeting)
     assert any(line.endswith("(version 2)") for line in export_lines())
 
 
-def test_the_pack_holds_what_was_signed_and_never_the_statutes_of_before(
+def test_filing_pack_holds_the_latest_signed_minutes_and_only_up_to_date_statutes(
     app: Application, clock: FixedClock, tmp_path: Path
 ) -> None:
     meeting = held(app, clock)
     with pytest.raises(MinutesNotFinishedError):
         app.minute_book.build_filing_pack(meeting)
+
     app.minute_book.finish(meeting)
     signed = finish_again(app, meeting)
 
-    def give_statutes(on: date) -> None:
+    def store_statutes(on: date) -> None:
         with app.store.write("Statutes") as unit:
             digest = store_attachment(
                 unit.session, f"%PDF-{on}".encode(), file_name="statuts.pdf", media_type="application/pdf"
             )
             unit.add(StatuteText(effective_on=on, file_name="statuts.pdf", digest=digest))
 
-    give_statutes(date(2020, 1, 1))
+    store_statutes(date(2020, 1, 1))
     assert "datent d’avant cette réunion" in app.minute_book.build_filing_pack(meeting).missing[-1]
-    give_statutes(app.today)
+
+    store_statutes(app.today)
     pack = app.minute_book.build_filing_pack(meeting)
     folder = app.minute_book.write_filing_pack(pack, tmp_path)
     files = {path.name: path.read_bytes() for path in sorted(folder.iterdir())}
@@ -161,43 +182,51 @@ def test_the_pack_holds_what_was_signed_and_never_the_statutes_of_before(
         "03 Extrait certifié conforme.pdf",
         "04 Statuts.pdf",
     ]
+
     guide, minutes, annex, extract, statutes = files.values()
     assert (minutes, annex, statutes) == (
         app.minute_book.signed_document_pdf(signed),
         b"Poste;Montant",
         b"%PDF-2027-06-17",
     )
+
     guide_text = flat(" ".join(texts(guide)))
     assert all(phrase in guide_text for phrase in ("17 septembre 2027", "13972", "Aucun dirigeant"))
-    guide_text = flat(" ".join(texts(extract)))
-    assert ("article 12" in guide_text, "Le budget est adopté" in guide_text, "(version 2)" in guide_text) == (
-        True,
-        False,
-        True,
-    )
+
+    extract_text = flat(" ".join(texts(extract)))
+    assert "article 12" in extract_text
+    assert "Le budget est adopté" not in extract_text
+    assert "(version 2)" in extract_text
+
+    # A second pack does not overwrite the first.
     assert app.minute_book.write_filing_pack(pack, tmp_path) != folder
 
 
-def test_an_extract_of_a_draft_says_so(app: Application, clock: FixedClock) -> None:
+def test_extract_of_draft_minutes_says_that_they_are_not_finished(app: Application, clock: FixedClock) -> None:
     app.minute_book.print_extract(held(app, clock), (1,), file := io.BytesIO())
     assert "pas encore terminé" in flat(" ".join(texts(file.getvalue())))
 
 
-def test_a_changed_annex_is_found(app: Application, clock: FixedClock) -> None:
+def test_minute_book_verification_detects_a_changed_annex(app: Application, clock: FixedClock) -> None:
     app.minute_book.finish(held(app, clock))
     change(app, "UPDATE attachment SET content = :content WHERE file_name = 'budget.csv'", content=b"Autre")
     assert "une annexe a été modifiée" in str(app.minute_book.verify())
 
 
-def test_each_version_goes_once_to_the_members_with_its_annexes(app: Application, clock: FixedClock) -> None:
+def test_each_version_of_the_minutes_is_sent_once_to_the_members_with_its_annexes(
+    app: Application, clock: FixedClock
+) -> None:
     meeting = held(app, clock)
     with pytest.raises(MinutesNotFinishedError):
         app.minute_book.build_minutes_letters(meeting)
+
+    # Letters prepared for an earlier version are refused.
     app.minute_book.finish(meeting)
     before = app.minute_book.build_minutes_letters(meeting)
     signed = finish_again(app, meeting)
     with pytest.raises(StaleRecordError):
         send_minutes(app, before)
+
     mailing = send_minutes(app, app.minute_book.build_minutes_letters(meeting))
     messages = [app.outbox.message_content(row.id) for row in app.outbox.messages(mailing)]
     assert len(messages) == app.minute_book.post_meeting_tasks(meeting).sent_count > 1
@@ -206,41 +235,54 @@ def test_each_version_goes_once_to_the_members_with_its_annexes(app: Application
             app.minute_book.signed_document_pdf(signed),
             b"Poste;Montant",
         ]
-        assert ("en pièce jointe" in message.text, signed.fingerprint[:16] in message.text) == (True, False)
-    again = {
+        assert "en pièce jointe" in message.text
+        assert signed.fingerprint[:16] not in message.text
+
+    # Those who received this version are excluded from another mailing of it.
+    exclusion_reasons = {
         addressee.party_id: addressee.exclusion_reason
         for addressee in app.minute_book.build_minutes_letters(meeting).addressees
     }
-    assert all(again[message.party_id] for message in messages)
+    assert all(exclusion_reasons[message.party_id] for message in messages)
+
     clock.instant += timedelta(minutes=5)
     finish_again(app, meeting)
     assert app.minute_book.post_meeting_tasks(meeting).sent_count == 0
 
 
-def test_the_pack_names_who_left_the_board_and_keeps_an_office(app: Application, clock: FixedClock) -> None:
-    """A secretary's trial: a beaten administrator was declared « Sans changement », and nothing said so."""
+def test_filing_pack_warns_of_an_officer_who_left_the_board(app: Application, clock: FixedClock) -> None:
+    """Regression: an administrator who lost the election was declared « Sans changement » without a warning."""
     meeting = held(app, clock)
     board = app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
     bureau = app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU))
     karim = next(choice for choice in app.committees.person_choices() if choice.name == "Karim Khelifi")
-    his = {"person_id": karim.person_id, "organisation_id": karim.organisation_id, "starts_on": date(2026, 1, 1)}
-    mandate_id = app.committees.save_mandate(SaveMandate(body_id=board, function=MandateFunction.MEMBER, **his))
-    app.committees.save_mandate(SaveMandate(body_id=bureau, function=MandateFunction.TREASURER, **his))
+    mandate_fields = {
+        "person_id": karim.person_id,
+        "organisation_id": karim.organisation_id,
+        "starts_on": date(2026, 1, 1),
+    }
+    mandate_id = app.committees.save_mandate(
+        SaveMandate(body_id=board, function=MandateFunction.MEMBER, **mandate_fields)
+    )
+    app.committees.save_mandate(SaveMandate(body_id=bureau, function=MandateFunction.TREASURER, **mandate_fields))
+
     app.committees.end_mandate(EndMandate(mandate_id=mandate_id, ended_on=app.today))
     app.minute_book.finish(meeting)
+
     assert app.minute_book.build_filing_pack(meeting).missing[0].startswith("Karim Khelifi quitte le conseil")
 
 
-def test_the_pack_names_the_offices_that_nobody_holds(app: Application, clock: FixedClock) -> None:
+def test_filing_pack_lists_the_vacant_offices(app: Application, clock: FixedClock) -> None:
     meeting = held(app, clock)
     app.minute_book.finish(meeting)
     bureau = app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU))
+
     notices = []
     functions = MandateFunction.MEMBER, MandateFunction.CO_PRESIDENT, MandateFunction.TREASURER
-    for who, function in zip(app.committees.person_choices(), functions, strict=False):
+    for person, function in zip(app.committees.person_choices(), functions, strict=False):
         app.committees.save_mandate(
-            SaveMandate(body_id=bureau, function=function, person_id=who.person_id, starts_on=date(2026, 1, 1))
+            SaveMandate(body_id=bureau, function=function, person_id=person.person_id, starts_on=date(2026, 1, 1))
         )
-        lacks = " ".join(app.minute_book.build_filing_pack(meeting).missing)
-        notices.append(("la présidence" in lacks, "la trésorerie" in lacks))
+        missing = " ".join(app.minute_book.build_filing_pack(meeting).missing)
+        notices.append(("la présidence" in missing, "la trésorerie" in missing))
     assert notices == [(True, True), (False, True), (False, False)]

@@ -1,4 +1,4 @@
-"""The commands on assemblies: planning, roll, proxies, extract, register, decisions."""
+"""Test the command line for assemblies: planning, roll, proxies, extracts, minute book and decisions."""
 
 from __future__ import annotations
 
@@ -11,60 +11,63 @@ import pytest
 from tests.helpers.cli.runner import Run
 
 
-def coming(run: Run, demo: Path) -> str:
+def draft_reference(run: Run, demo: Path) -> str:
     """Return the reference of the draft assembly."""
-    return reference(run, demo, status="draft")
+    return find_reference(run, demo, status="draft")
 
 
-def reference(run: Run, demo: Path, *, status: str, kind: str = "ordinary") -> str:
+def find_reference(run: Run, demo: Path, *, status: str, kind: str = "ordinary") -> str:
     rows = json.loads(run("--db", demo, "meetings", "list", "--json").out)
     return str(next(row["reference"] for row in rows if row["kind"] == kind and row["status"] == status))
 
 
-def test_the_planning_tells_each_day_and_where_it_stands(run: Run, demo: Path) -> None:
-    assembly = coming(run, demo)
+def test_planning_command_lists_the_deadlines_of_an_assembly(run: Run, demo: Path) -> None:
+    assembly = draft_reference(run, demo)
     plans = json.loads(run("--db", demo, "meetings", "planning", "--json").out)
     plan: dict[str, Any] = next(plan for plan in plans if plan["reference"] == assembly)
     steps = [deadline["step"] for deadline in plan["deadlines"]]
     assert {"sending", "documents", "candidacies", "proxies", "meeting"} <= set(steps)
     assert steps[-1] == "meeting"
+
     result = run("--db", demo, "meetings", "planning", assembly)
     assert result.code == 0
     assert "Date limite de convocation" in result.out
 
 
-def test_a_meeting_goes_to_a_calendar(run: Run, demo: Path, tmp_path: Path) -> None:
+def test_ics_command_exports_the_meeting_with_its_deadlines(run: Run, demo: Path, tmp_path: Path) -> None:
     target = tmp_path / "ag.ics"
-    assert run("--db", demo, "meetings", "ics", coming(run, demo), target).code == 0
+    assert run("--db", demo, "meetings", "ics", draft_reference(run, demo), target).code == 0
     assert target.read_bytes().count(b"BEGIN:VEVENT") > 3
 
 
-def test_the_roll_is_listed_then_frozen(run: Run, demo: Path) -> None:
-    assembly = coming(run, demo)
+def test_roll_command_lists_the_roll_and_freezes_it_on_request(run: Run, demo: Path) -> None:
+    assembly = draft_reference(run, demo)
     before = json.loads(run("--db", demo, "roll", assembly, "--json").out)
     assert before["frozen_at"] is None
     assert len(before["lines"]) == before["members"]
     assert before["votes"] == sum(line["votes"] for line in before["lines"])
+
     after = json.loads(run("--db", demo, "roll", assembly, "--json", "--freeze").out)
     assert after["frozen_at"]
     assert after["voters"] == before["voters"]
     assert "Liste électorale validée" in run("--db", demo, "roll", assembly).out
 
 
-def test_a_proxy_is_recorded_listed_and_refused_with_its_reason(run: Run, demo: Path) -> None:
-    assembly = coming(run, demo)
+def test_proxies_command_records_valid_proxies_and_rejects_invalid_ones(run: Run, demo: Path) -> None:
+    assembly = draft_reference(run, demo)
     lines = json.loads(run("--db", demo, "roll", assembly, "--json").out)["lines"]
-    giver, holder, silent = (
-        *[line["number"] for line in lines if line["may_vote"]][:2],
-        next(line["number"] for line in lines if not line["may_vote"]),
-    )
+    giver, holder = [line["number"] for line in lines if line["may_vote"]][:2]
+    non_voter = next(line["number"] for line in lines if not line["may_vote"])
     command = ("--db", demo, "proxies", assembly)
+
     assert run(*command, "add", "--giver", giver, "--holder", holder, "--dated", "2020-01-02").code == 0
     rows = json.loads(run(*command, "list", "--json").out)
     assert giver in [row["giver_number"] for row in rows]
     assert "2020" in str(next(row["dated_on"] for row in rows if row["giver_number"] == giver))
-    assert run(*command, "add", "--giver", silent).code == 0  # a late payer is represented for the quorum
-    refused = run(*command, "add", "--giver", holder, "--holder", silent)
+
+    assert run(*command, "add", "--giver", non_voter).code == 0  # a late payer is represented for the quorum
+
+    refused = run(*command, "add", "--giver", holder, "--holder", non_voter)
     assert (refused.code, len(refused.err.strip().splitlines())) == (1, 1)
     unknown = run(*command, "add", "--giver", "9999")
     assert unknown.code == 1
@@ -75,25 +78,28 @@ def test_a_proxy_is_recorded_listed_and_refused_with_its_reason(run: Run, demo: 
 
 
 @pytest.mark.parametrize("text", ["", "a", "0", "1,-2"])
-def test_a_wrong_list_of_resolutions_is_a_wrong_use(run: Run, demo: Path, tmp_path: Path, text: str) -> None:
+def test_extract_with_a_malformed_list_of_resolutions_is_a_usage_error(
+    run: Run, demo: Path, tmp_path: Path, text: str
+) -> None:
     target = tmp_path / "extrait.pdf"
-    ran = run("--db", demo, "extract", "2027-AGO-01", f"--resolutions={text}", target)
-    assert ran.code == 2
+    result = run("--db", demo, "extract", "2027-AGO-01", f"--resolutions={text}", target)
+    assert result.code == 2
     assert not target.exists()
 
 
-def test_an_extract_of_a_resolution_that_is_not_there_is_refused(run: Run, demo: Path, tmp_path: Path) -> None:
+def test_extract_of_an_unknown_resolution_is_refused(run: Run, demo: Path, tmp_path: Path) -> None:
     target = tmp_path / "extrait.pdf"
-    ran = run("--db", demo, "extract", coming(run, demo), "--resolutions", "99", target)
-    assert (ran.code, target.exists()) == (1, False)
-    assert "99" in ran.err
+    result = run("--db", demo, "extract", draft_reference(run, demo), "--resolutions", "99", target)
+    assert (result.code, target.exists()) == (1, False)
+    assert "99" in result.err
 
 
-def test_the_register_is_listed_printed_and_verified(run: Run, demo: Path, tmp_path: Path) -> None:
+def test_minute_book_is_listed_printed_and_verified(run: Run, demo: Path, tmp_path: Path) -> None:
     rows = json.loads(run("--db", demo, "register", "list", "--json").out)
     assert all(len(row["fingerprint"]) == 64 for row in rows)
     assert run("--db", demo, "register", "list").code == 0
     assert run("--db", demo, "register", "verify").code == 0
+
     target = tmp_path / "registre.pdf"
     printed = run("--db", demo, "register", "print", target)
     assert printed.code == (0 if rows else printed.code)
@@ -105,13 +111,17 @@ def test_decisions_are_listed(run: Run, demo: Path) -> None:
     assert run("--db", demo, "decisions", "list").code == 0
 
 
-def test_minutes_are_begun_from_the_sitting_and_never_replaced(run: Run, demo: Path, tmp_path: Path) -> None:
-    past = reference(run, demo, status="closed")
+def test_minutes_command_starts_a_draft_but_never_replaces_existing_minutes(
+    run: Run, demo: Path, tmp_path: Path
+) -> None:
+    past = find_reference(run, demo, status="closed")
     refused = run("--db", demo, "minutes", past, tmp_path / "a.pdf", "--draft")
     assert (refused.code, (tmp_path / "a.pdf").exists()) == (1, False)
-    begun = run("--db", demo, "minutes", coming(run, demo), tmp_path / "b.pdf", "--draft")
+
+    begun = run("--db", demo, "minutes", draft_reference(run, demo), tmp_path / "b.pdf", "--draft")
     assert begun.code == 0
     assert (tmp_path / "b.pdf").read_bytes().startswith(b"%PDF")
+
     assert run("--db", demo, "minutes", past, tmp_path / "c.docx").code == 0
     assert b"word/document.xml" in (tmp_path / "c.docx").read_bytes()
 
@@ -119,20 +129,22 @@ def test_minutes_are_begun_from_the_sitting_and_never_replaced(run: Run, demo: P
 @pytest.mark.parametrize(
     "command", [("roll", "1999-AGO-01"), ("meetings", "planning", "1999-AGO-01"), ("proxies", "x", "list")]
 )
-def test_an_unknown_meeting_is_one_sentence(run: Run, demo: Path, command: tuple[str, ...]) -> None:
-    ran = run("--db", demo, *command)
-    assert (ran.code, ran.out) == (1, "")
-    assert "référence" in ran.err
+def test_unknown_meeting_reference_fails_with_a_message(run: Run, demo: Path, command: tuple[str, ...]) -> None:
+    result = run("--db", demo, *command)
+    assert (result.code, result.out) == (1, "")
+    assert "référence" in result.err
 
 
-def test_the_way_of_voting_is_set_listed_and_printed(run: Run, demo: Path, tmp_path: Path) -> None:
-    past = reference(run, demo, status="closed")
+def test_voting_commands_list_results_set_the_method_and_print_ballots(run: Run, demo: Path, tmp_path: Path) -> None:
+    past = find_reference(run, demo, status="closed")
     assert "Adoptée" in run("--db", demo, "resolutions", past, "list").out
     assert json.loads(run("--db", demo, "elections", past, "list", "--json").out)[0]["elected"]
     assert run("--db", demo, "elections", past, "way", "1", "approval").code == 1
-    assembly = coming(run, demo)
+
+    assembly = draft_reference(run, demo)
     resolution = json.loads(run("--db", demo, "resolutions", assembly, "list", "--json").out)[0]
     assert (resolution["state"], resolution["rounds"]) == ("pending", [])
+
     assert run("--db", demo, "resolutions", assembly, "ballots", "--resolutions", "1", tmp_path / "a.pdf").code == 0
     assert run("--db", demo, "elections", assembly, "way", "1", "approval").code == 0
     assert run("--db", demo, "elections", assembly, "ballots", "1", tmp_path / "b.pdf").code == 0

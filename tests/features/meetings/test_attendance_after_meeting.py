@@ -1,4 +1,4 @@
-"""The attendance list cannot contradict the arrivals of a closed sitting."""
+"""Test that the attendance list cannot contradict the check-ins of a closed meeting."""
 
 from __future__ import annotations
 
@@ -18,11 +18,12 @@ from tests.helpers.services.meetings_sample import MeetingSample, prepare
 
 @pytest.fixture
 def sample(app: Application, clock: FixedClock) -> MeetingSample:
-    """Close a sitting where Abeille came with Tramontane's proxy."""
+    """Hold and close a meeting at which Abeille holds Tramontane's proxy."""
     sample = prepare(app)
     meeting_id = sample.meeting_id
     holder_id = sample.members["Abeille"]
     app.proxies.record(RecordProxy(meeting_id=meeting_id, giver_id=sample.members["Tramontane"], holder_id=holder_id))
+
     clock.instant = datetime(2027, 6, 17, 16, 30, tzinfo=UTC)
     app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting_id, party_id=holder_id))
     app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=meeting_id))
@@ -31,7 +32,9 @@ def sample(app: Application, clock: FixedClock) -> MeetingSample:
 
 
 @pytest.mark.parametrize("name", ["Abeille", "Tramontane"])
-def test_attendance_from_the_sitting_cannot_be_cleared(app: Application, sample: MeetingSample, name: str) -> None:
+def test_attendance_recorded_during_the_live_meeting_cannot_be_cleared(
+    app: Application, sample: MeetingSample, name: str
+) -> None:
     (row,) = (row for row in app.meetings.attendance(sample.meeting_id) if row.party_id == sample.members[name])
     with pytest.raises(UserError, match="Arrivée ou départ"):
         app.meetings.remove_presence(row.attendance_id or 0)
@@ -40,7 +43,7 @@ def test_attendance_from_the_sitting_cannot_be_cleared(app: Application, sample:
 @pytest.mark.parametrize(
     ("name", "presence"), [("Abeille", AttendanceStatus.ABSENT), ("Perdue", AttendanceStatus.PRESENT)]
 )
-def test_a_mark_cannot_contradict_the_sitting(
+def test_typed_attendance_cannot_contradict_the_check_ins(
     app: Application, sample: MeetingSample, name: str, presence: AttendanceStatus
 ) -> None:
     command = RecordPresence(meeting_id=sample.meeting_id, party_id=sample.members[name], presence=presence)

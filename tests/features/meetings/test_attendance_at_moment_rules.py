@@ -1,4 +1,4 @@
-"""What is true at a moment of a sitting: a worked example, and what holds for any roll and any comings and goings."""
+"""Test presence and quorum at a given moment of a meeting, on examples and on random arrivals and departures."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ def count_votes_by(attendance: PresenceSnapshot, mode: ParticipationMode) -> int
     return sum(attendance.electors[party_id].votes for party_id in party_ids)
 
 
-def roll(count: int, without_vote: int = 0, votes: int = 1) -> tuple[RollEntry, ...]:
+def build_roll(count: int, without_vote: int = 0, votes: int = 1) -> tuple[RollEntry, ...]:
     return tuple(
         RollEntry(
             membership_id=rank,
@@ -60,14 +60,8 @@ def roll(count: int, without_vote: int = 0, votes: int = 1) -> tuple[RollEntry, 
     )
 
 
-def moment(
-    entries: tuple[RollEntry, ...],
-    statutes: Statutes,
-    steps: list[MovementEvent],
-    pouvoirs: list[ReceivedProxy],
-    at: datetime = OPENING,
-) -> PresenceSnapshot:
-    electors = [
+def build_electors(entries: tuple[RollEntry, ...]) -> list[Elector]:
+    return [
         Elector(
             party_id=entry.party_id,
             number=entry.number,
@@ -80,11 +74,20 @@ def moment(
         )
         for entry in entries
     ]
+
+
+def compute_snapshot(
+    entries: tuple[RollEntry, ...],
+    statutes: Statutes,
+    movements: list[MovementEvent],
+    proxies: list[ReceivedProxy],
+    at: datetime = OPENING,
+) -> PresenceSnapshot:
     return compute_presence_snapshot(
         at=at,
-        electors=electors,
-        movements=steps,
-        proxies=pouvoirs,
+        electors=build_electors(entries),
+        movements=movements,
+        proxies=proxies,
         statutes=statutes,
         figures=compute_quorum_figures(entries, statutes),
         opened_at=OPENING,
@@ -102,63 +105,65 @@ def departure(party_id: int, minutes: int) -> MovementEvent:
     return MovementEvent(party_id=party_id, kind=MovementKind.LEFT, mode=ParticipationMode.ROOM, at=at)
 
 
-def given_to(id_: int, giver: int, holder: int) -> ReceivedProxy:
+def build_proxy(id_: int, giver: int, holder: int) -> ReceivedProxy:
     return ReceivedProxy(id=id_, giver_id=giver, holder_id=holder, received_at=EARLIER + timedelta(seconds=id_))
 
 
 ROOM = range(10, 41)
 REMOTE = range(50, 62)
 GIVERS = range(70, 79)
-# Two of those in the room hold three pouvoirs in all, the others are spread over those who stay.
+# Members 10 and 11, who leave, hold three proxies in all. The other proxies are held by members who stay.
 HOLDERS = (10, 10, 11, 20, 21, 22, 23, 24, 25)
 
 
 def test_an_assembly_of_184_reaches_its_quorum_then_loses_it() -> None:
-    """Base 178, quorum 45; 31 + 12 + 9 = 52 reached; 43 present only: not; ten leave: 39, lost."""
-    entries = roll(184, without_vote=6)
+    entries = build_roll(184, without_vote=6)
     statutes = usual_statutes(quorum=Fraction(1, 4), quorum_base=QuorumBase.ROLL_UP_TO_DATE)
-    steps = [arrival(party) for party in ROOM] + [arrival(party, ParticipationMode.REMOTE) for party in REMOTE]
-    pouvoirs = [given_to(id_, giver, holder) for id_, (giver, holder) in enumerate(zip(GIVERS, HOLDERS, strict=True))]
-    now = moment(entries, statutes, steps, pouvoirs).quorum
-    assert (now.base, now.threshold) == (178, 45)
-    assert (now.room, now.remote, now.represented, now.counted, now.is_reached) == (31, 12, 9, 52, True)
+    movements = [arrival(party) for party in ROOM] + [arrival(party, ParticipationMode.REMOTE) for party in REMOTE]
+    proxies = [build_proxy(id_, giver, holder) for id_, (giver, holder) in enumerate(zip(GIVERS, HOLDERS, strict=True))]
+
+    # 31 in the room, 12 remote and 9 represented make 52, where 45 are needed.
+    at_opening = compute_snapshot(entries, statutes, movements, proxies).quorum
+    assert (at_opening.base, at_opening.threshold) == (178, 45)
+    assert (at_opening.room, at_opening.remote, at_opening.represented) == (31, 12, 9)
+    assert (at_opening.counted, at_opening.is_reached) == (52, True)
+
     present_only = usual_statutes(
         quorum=Fraction(1, 4), quorum_base=QuorumBase.ROLL_UP_TO_DATE, quorum_counts_represented=False
     )
-    alone = moment(entries, present_only, steps, pouvoirs).quorum
-    assert (alone.counted, alone.is_reached) == (43, False)
+    without_proxies = compute_snapshot(entries, present_only, movements, proxies).quorum
+    assert (without_proxies.counted, without_proxies.is_reached) == (43, False)
+
+    # Ten members leave, with three proxies.
     departures = [departure(party, 60) for party in range(10, 20)]
-    later = moment(entries, statutes, steps + departures, pouvoirs, OPENING + timedelta(minutes=60)).quorum
+    later = compute_snapshot(entries, statutes, movements + departures, proxies, OPENING + timedelta(minutes=60)).quorum
     assert (later.room + later.remote, later.represented, later.counted, later.is_reached) == (33, 6, 39, False)
 
 
-def test_those_at_a_distance_count_only_where_the_statutes_say_so() -> None:
-    entries = roll(10)
+def test_remote_members_do_not_count_for_the_quorum_if_the_statutes_exclude_them() -> None:
+    entries = build_roll(10)
     statutes = usual_statutes(quorum=Fraction(1, 2), quorum_counts_remote=False)
-    steps = [arrival(party) for party in range(1, 5)] + [
+    movements = [arrival(party) for party in range(1, 5)] + [
         arrival(party, ParticipationMode.REMOTE) for party in range(5, 8)
     ]
-    now = moment(entries, statutes, steps, [])
-    assert (now.quorum.counted, now.quorum.is_reached, now.votes) == (4, False, 7)
+    snapshot = compute_snapshot(entries, statutes, movements, [])
+    assert (snapshot.quorum.counted, snapshot.quorum.is_reached, snapshot.votes) == (4, False, 7)
 
 
-def test_a_quorum_exactly_reached_is_reached() -> None:
-    assert (
-        moment(
-            roll(10), usual_statutes(quorum=Fraction(1, 2)), [arrival(party) for party in range(1, 6)], []
-        ).quorum.margin
-        == 0
-    )
+def test_attendance_equal_to_the_quorum_has_a_margin_of_zero() -> None:
+    arrivals = [arrival(party) for party in range(1, 6)]
+    snapshot = compute_snapshot(build_roll(10), usual_statutes(quorum=Fraction(1, 2)), arrivals, [])
+    assert snapshot.quorum.margin == 0
 
 
-def test_votes_weigh_in_the_quorum_where_they_are_its_base() -> None:
-    now = moment(
-        roll(4, votes=3),
+def test_quorum_based_on_votes_counts_weighted_votes() -> None:
+    snapshot = compute_snapshot(
+        build_roll(4, votes=3),
         usual_statutes(quorum=Fraction(1, 2), quorum_base=QuorumBase.VOTES),
         [arrival(1), arrival(2)],
         [],
     )
-    assert (now.quorum.base, now.quorum.threshold, now.quorum.counted) == (12, 6, 6)
+    assert (snapshot.quorum.base, snapshot.quorum.threshold, snapshot.quorum.counted) == (12, 6, 6)
 
 
 MOVES = st.lists(
@@ -177,7 +182,7 @@ def test_votes_never_exceed_the_roll_and_nobody_is_counted_twice(
     minute: int,
     quorum: Fraction | None,
 ) -> None:
-    steps = [
+    movements = [
         MovementEvent(
             party_id=party,
             kind=MovementKind.ARRIVED if comes else MovementKind.LEFT,
@@ -186,24 +191,32 @@ def test_votes_never_exceed_the_roll_and_nobody_is_counted_twice(
         )
         for party, mode, comes, at in moves
     ]
-    pouvoirs = [given_to(id_, giver, holder) for id_, (giver, holder) in enumerate(proxy_forms) if giver != holder]
+    proxies = [build_proxy(id_, giver, holder) for id_, (giver, holder) in enumerate(proxy_forms) if giver != holder]
     at = OPENING + timedelta(minutes=minute)
-    now = moment(roll(12, without_vote=3), usual_statutes(quorum=quorum), steps, pouvoirs, at)
-    assert not set(now.present) & set(now.represented)
-    assert set(now.represented.values()) <= set(now.present)
-    assert now.votes <= 9
-    assert sum(now.votes_of(party) for party in now.present) == now.votes
-    assert now.votes == count_votes_by(now, ParticipationMode.ROOM) + count_votes_by(
-        now, ParticipationMode.REMOTE
-    ) + sum(now.electors[party].votes for party in now.represented)
+
+    snapshot = compute_snapshot(build_roll(12, without_vote=3), usual_statutes(quorum=quorum), movements, proxies, at)
+    assert not set(snapshot.present) & set(snapshot.represented)
+    assert set(snapshot.represented.values()) <= set(snapshot.present)
+    assert snapshot.votes <= 9
+    assert sum(snapshot.votes_of(party) for party in snapshot.present) == snapshot.votes
+    room_votes = count_votes_by(snapshot, ParticipationMode.ROOM)
+    remote_votes = count_votes_by(snapshot, ParticipationMode.REMOTE)
+    proxy_votes = sum(snapshot.electors[party].votes for party in snapshot.represented)
+    assert snapshot.votes == room_votes + remote_votes + proxy_votes
+
     # What comes later never changes what was true before.
     later = MovementEvent(
         party_id=4, kind=MovementKind.ARRIVED, mode=ParticipationMode.ROOM, at=at + timedelta(minutes=1)
     )
-    assert moment(roll(12, without_vote=3), usual_statutes(quorum=quorum), [*steps, later], pouvoirs, at) == now
+    assert (
+        compute_snapshot(
+            build_roll(12, without_vote=3), usual_statutes(quorum=quorum), [*movements, later], proxies, at
+        )
+        == snapshot
+    )
 
 
-def _files() -> list[Path]:
+def _list_rule_files() -> list[Path]:
     paths: list[Path] = []
     for module in (association_rules, proxies_rules, sitting_rules, voting_rules):
         path = Path(module.__file__ or "")
@@ -211,8 +224,8 @@ def _files() -> list[Path]:
     return paths
 
 
-@pytest.mark.parametrize("file", _files(), ids=lambda path: f"{path.parent.parent.name}-{path.stem}")
-def test_no_rule_of_votes_uses_a_float(file: Path) -> None:
+@pytest.mark.parametrize("file", _list_rule_files(), ids=lambda path: f"{path.parent.parent.name}-{path.stem}")
+def test_voting_rules_use_no_float(file: Path) -> None:
     tree = ast.parse(file.read_text(encoding="utf-8"))
     floats = [
         node.lineno
@@ -233,33 +246,22 @@ def test_no_rule_of_votes_uses_a_float(file: Path) -> None:
         ({"quorum_counts_advance": True, "quorum_counts_represented": False}, 5, 2),
     ],
 )
-def test_who_voted_in_advance_counts_once_and_only_where_the_statutes_say_so(
+def test_advance_voter_counts_once_for_the_quorum_and_only_if_the_statutes_allow_it(
     rules: dict[str, bool], counted: int, advance: int
 ) -> None:
-    """One to three are there; one of them voted before, as did 4, whom 1 represents, 5, and 9 without a vote."""
-    entries = (*roll(8), *roll(9, without_vote=9)[8:])
+    """Members 1, 2 and 3 are present. Advance votes come from 3, 4 (represented by 1), 5, and 9 (a non-voter)."""
+    entries = (*build_roll(8), *build_roll(9, without_vote=9)[8:])
     statutes = replace(usual_statutes(quorum=Fraction(1, 2), proxies_allowed=True), **rules)
-    electors = [
-        Elector(
-            party_id=entry.party_id,
-            number=entry.number,
-            name=entry.name,
-            sort_key=entry.sort_key,
-            representative="",
-            college="",
-            votes=entry.votes,
-            may_vote=entry.may_vote,
-        )
-        for entry in entries
-    ]
-    now = compute_presence_snapshot(
+
+    snapshot = compute_presence_snapshot(
         at=OPENING,
-        electors=electors,
+        electors=build_electors(entries),
         movements=[arrival(1), arrival(2), arrival(3)],
-        proxies=[given_to(1, giver=4, holder=1)],
+        proxies=[build_proxy(1, giver=4, holder=1)],
         statutes=statutes,
         figures=compute_quorum_figures(entries, statutes),
         opened_at=OPENING,
         advance={3, 4, 5, 9},
     )
-    assert (now.quorum.counted, now.quorum.advance) == (counted, advance)
+
+    assert (snapshot.quorum.counted, snapshot.quorum.advance) == (counted, advance)

@@ -1,4 +1,4 @@
-"""The attendance sheet of a sitting that was held: everybody who came, with the hours, and figures of one moment."""
+"""Test the attendance sheet of a live meeting: who attended and when, and the totals at the opening."""
 
 from __future__ import annotations
 
@@ -31,10 +31,14 @@ def french() -> Iterator[None]:
     set_language(before)
 
 
-def play(app: Application, clock: FixedClock, *, until_closed: bool = True) -> int:
-    """Paul comes by video, leaves and is back; Hugo comes although represented; Basile and Léa leave."""
+def hold_board_meeting(app: Application, clock: FixedClock, *, until_closed: bool = True) -> int:
+    """Hold a board meeting with arrivals, departures and proxies, and return its id.
+
+    Paul joins by video, leaves and returns. Hugo arrives although he is represented. Basile and Léa leave.
+    """
     meeting, people = prepare_board(app)
     set_rule(app, "max_proxies", 2)
+
     clock.instant = at(14, 0)
     for giver in ("Inès", "Hugo"):
         app.proxies.record(RecordProxy(meeting_id=meeting, giver_id=people[giver], holder_id=people["Léa"]))
@@ -43,10 +47,12 @@ def play(app: Application, clock: FixedClock, *, until_closed: bool = True) -> i
             app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=person_id))
     excused = RecordPresence(meeting_id=meeting, party_id=people["Odile"], presence=AttendanceStatus.EXCUSED)
     app.meetings.record_presence(excused)
+
     clock.instant = at(15, 0)
     app.live_meeting.open_meeting(
         OpenLiveMeeting(meeting_id=meeting, chair_id=people["Alix"], chaired_by="Alix Renard")
     )
+
     paul = MeetingCheckIn(meeting_id=meeting, party_id=people["Paul"], mode=ParticipationMode.REMOTE)
     clock.instant = at(15, 5)
     app.live_meeting.check_in(paul)
@@ -54,19 +60,21 @@ def play(app: Application, clock: FixedClock, *, until_closed: bool = True) -> i
     app.live_meeting.check_out(MeetingCheckOut(meeting_id=meeting, party_id=people["Paul"]))
     clock.instant = at(15, 12)
     app.live_meeting.check_in(paul)
+
     clock.instant = at(15, 20)
     app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=people["Hugo"]))
     clock.instant = at(15, 30)
     app.live_meeting.check_out(MeetingCheckOut(meeting_id=meeting, party_id=people["Basile"], holder_id=people["Noé"]))
     clock.instant = at(15, 40)
     app.live_meeting.check_out(MeetingCheckOut(meeting_id=meeting, party_id=people["Léa"]))
+
     clock.instant = at(16, 0)
     if until_closed:
         app.live_meeting.close_meeting(meeting)
     return meeting
 
 
-def lines(sheet: AttendanceSheetContent) -> dict[str, AttendanceSheetRow]:
+def index_rows_by_first_name(sheet: AttendanceSheetContent) -> dict[str, AttendanceSheetRow]:
     return {row.name.split(" ")[0]: row for row in sheet.rows}
 
 
@@ -74,10 +82,10 @@ def row_texts(row: AttendanceSheetRow) -> tuple[str, ...]:
     return tuple(flat(text) for text in (row.votes, row.proxies, row.hours, row.note))
 
 
-def test_each_line_tells_the_hours_of_who_came_or_went_and_the_fate_of_pouvoirs(
+def test_rows_show_arrival_and_departure_times_and_when_proxies_started_or_ended(
     app: Application, clock: FixedClock
 ) -> None:
-    rows = lines(app.minutes.attendance_sheet(play(app, clock)))
+    rows = index_rows_by_first_name(app.minutes.attendance_sheet(hold_board_meeting(app, clock)))
     assert row_texts(rows["Jules"]) == ("1", "", "", "")
     assert row_texts(rows["Paul"]) == ("—", "", "", "à distance, 15 h 05 – 15 h 10, 15 h 12 – 16 h (1 voix)")
     assert row_texts(rows["Hugo"]) == (
@@ -102,10 +110,9 @@ def test_each_line_tells_the_hours_of_who_came_or_went_and_the_fate_of_pouvoirs(
     assert row_texts(rows["Noé"]) == ("1", "Pouvoir de Basile Cordier (à partir de 15 h 30)", "", "")
 
 
-def test_the_votes_of_the_lines_are_the_total_and_the_figures_say_their_moment(
-    app: Application, clock: FixedClock
-) -> None:
-    sheet = app.minutes.attendance_sheet(play(app, clock))
+def test_totals_are_those_of_the_opening_and_match_the_rows(app: Application, clock: FixedClock) -> None:
+    sheet = app.minutes.attendance_sheet(hold_board_meeting(app, clock))
+
     assert [(flat(label), value) for label, value in sheet.totals] == [
         ("Présents à l’ouverture", "12"),
         ("À distance à l’ouverture", "0"),
@@ -115,6 +122,7 @@ def test_the_votes_of_the_lines_are_the_total_and_the_figures_say_their_moment(
     ]
     assert sum(int(row.votes) for row in sheet.rows if row.votes != "—") == 14
     assert flat(sheet.facts[-1]).startswith("Les voix sont comptées à l’ouverture, à 15 h.")
+
     assert (
         "12 membres présents et 2 membres représentés à l’ouverture de la séance, soit 14 voix sur 17, puis 2 membres "
         "arrivés en cours de séance, est certifiée exacte"
@@ -124,19 +132,20 @@ def test_the_votes_of_the_lines_are_the_total_and_the_figures_say_their_moment(
     ]
 
 
-def test_who_was_not_there_has_a_few_words_and_no_line_to_sign(app: Application, clock: FixedClock) -> None:
-    sheet = app.minutes.attendance_sheet(play(app, clock))
+def test_absent_and_excused_members_are_listed_without_a_row_to_sign(app: Application, clock: FixedClock) -> None:
+    sheet = app.minutes.attendance_sheet(hold_board_meeting(app, clock))
     away = {label: [name.split(" ")[0] for name in names] for label, names in sheet.missing}
     assert away["Excusés"] == ["Odile"]
     assert "Maud" in away["Absents"]
     assert not {name for names in away.values() for name in names} & {row.name.split(" ")[0] for row in sheet.rows}
+
     file = io.BytesIO()
     write_attendance_sheet(file, sheet)
     assert "Excusés (1)" in flat(" ".join(texts(file.getvalue())))
 
 
-def test_lines_are_left_to_sign_until_the_sitting_is_closed(app: Application, clock: FixedClock) -> None:
-    meeting = play(app, clock, until_closed=False)
+def test_sheet_has_spare_lines_until_the_meeting_is_closed(app: Application, clock: FixedClock) -> None:
+    meeting = hold_board_meeting(app, clock, until_closed=False)
     assert app.minutes.attendance_sheet(meeting).spare_line_count > 0
     app.live_meeting.close_meeting(meeting)
     assert app.minutes.attendance_sheet(meeting).spare_line_count == 0
@@ -148,29 +157,32 @@ def test_the_blank_sheet_has_a_box_for_the_secretary_yet_to_be_chosen(app: Appli
     assert (secretary.role, secretary.name) == ("Secrétaire de séance", "")
 
 
-def test_nobody_is_absent_while_the_sitting_goes_on(app: Application, clock: FixedClock) -> None:
-    rows = lines(app.minutes.attendance_sheet(play(app, clock, until_closed=False)))
+def test_sheet_marks_nobody_absent_while_the_meeting_is_open(app: Application, clock: FixedClock) -> None:
+    rows = index_rows_by_first_name(app.minutes.attendance_sheet(hold_board_meeting(app, clock, until_closed=False)))
     assert row_texts(rows["Maud"]) == ("—", "", "", "")
     assert row_texts(rows["Hugo"])[2] == "Représenté par Léa Guérin, 15 h – 15 h 20 ; en salle, 15 h 20 (1 voix)"
 
 
-def test_a_pouvoir_that_waits_for_its_holder_counts_from_the_arrival(app: Application, clock: FixedClock) -> None:
+def test_proxy_counts_from_the_arrival_of_its_holder(app: Application, clock: FixedClock) -> None:
     meeting, people = prepare_board(app)
+
     clock.instant = at(15, 0)
     app.proxies.record(RecordProxy(meeting_id=meeting, giver_id=people["Inès"], holder_id=people["Léa"]))
     app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=people["Alix"]))
     app.live_meeting.open_meeting(
         OpenLiveMeeting(meeting_id=meeting, chair_id=people["Alix"], chaired_by="Alix Renard")
     )
+
     clock.instant = at(15, 30)
     app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=people["Léa"]))
     clock.instant = at(15, 35)
-    # From the room to the video: the stay goes on, and the pouvoir with it.
+    # Moving from the room to video is no departure, so the proxy stays valid.
     app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=people["Léa"], mode=ParticipationMode.REMOTE))
     clock.instant = at(16, 0)
     app.live_meeting.close_meeting(meeting)
+
     sheet = app.minutes.attendance_sheet(meeting)
-    rows = lines(sheet)
+    rows = index_rows_by_first_name(sheet)
     assert row_texts(rows["Léa"]) == (
         "—",
         "Pouvoir d’Inès Carlier (à partir de 15 h 30)",
@@ -181,25 +193,27 @@ def test_a_pouvoir_that_waits_for_its_holder_counts_from_the_arrival(app: Applic
     assert [value for _label, value in sheet.totals] == ["1", "0", "0", "1", "1", "1"]
 
 
-def test_the_printed_sheet_cuts_no_line(app: Application, clock: FixedClock) -> None:
+def test_printed_sheet_repeats_its_header_and_splits_no_row_across_pages(app: Application, clock: FixedClock) -> None:
     file = io.BytesIO()
-    app.minutes.print_attendance_sheet(play(app, clock), file)
+    app.minutes.print_attendance_sheet(hold_board_meeting(app, clock), file)
     pages = [flat(page) for page in texts(file.getvalue())]
-    of_rows = [page for page in pages if "Administrat" in page]
-    assert all("Signature, ou représenté par" in page for page in of_rows)
-    (page,) = [page for page in of_rows if "Léa Guérin Administratrice" in page]
+    pages_with_rows = [page for page in pages if "Administrat" in page]
+    assert all("Signature, ou représenté par" in page for page in pages_with_rows)
+    (page,) = [page for page in pages_with_rows if "Léa Guérin Administratrice" in page]
     assert "et de Hugo Delmas (annulé à 15 h 20) En salle, 14 h – 15 h 40" in page
 
 
-def test_members_without_a_vote_sign_in_a_part_of_their_own_and_are_not_counted(
+def test_members_without_a_vote_sign_in_a_separate_section_and_are_not_counted(
     app: Application, clock: FixedClock
 ) -> None:
     sample = prepare(app)
     clock.instant = at(18, 0)
+
     sheet = app.minutes.attendance_sheet(sample.meeting_id)
     assert [row.name for row in sheet.non_voters] == ["L’Amie du numérique"]
     assert {row.name: row.votes for row in sheet.rows}["Atelier Brume"] == "—"
     assert "L’Amie du numérique" not in [row.name for row in sheet.rows]
+
     for name in ("Abeille", "Amie"):
         app.live_meeting.check_in(MeetingCheckIn(meeting_id=sample.meeting_id, party_id=sample.members[name]))
     clock.instant = at(18, 30)
@@ -210,9 +224,11 @@ def test_members_without_a_vote_sign_in_a_part_of_their_own_and_are_not_counted(
     app.live_meeting.check_out(MeetingCheckOut(meeting_id=sample.meeting_id, party_id=sample.members["Amie"]))
     clock.instant = at(20, 0)
     app.live_meeting.close_meeting(sample.meeting_id)
+
     sheet = app.minutes.attendance_sheet(sample.meeting_id)
     assert [row_texts(row) for row in sheet.non_voters] == [("—", "", "En salle, 18 h – 19 h", "")]
     assert [value for _label, value in sheet.totals] == ["1", "0", "0", "1"]
+
     file = io.BytesIO()
     write_attendance_sheet(file, sheet)
     assert "N° Sans droit de vote, non comptés Voix Signature" in flat(" ".join(texts(file.getvalue())))

@@ -1,4 +1,4 @@
-"""Type up an assembly from the totals of its signed sheet, in a file that holds only ten of its members."""
+"""Test typing up an assembly from the totals of its signed sheet, in a file that holds only ten of its members."""
 
 from __future__ import annotations
 
@@ -58,10 +58,10 @@ class Assembly:
         for name, value in rules.items():
             set_rule(self.app, name, value, MeetingKind.ORDINARY)
 
-    def count(self, present: int, represented: int = 0, **more: Any) -> None:
+    def enter_totals(self, present: int, represented: int = 0, **more: Any) -> None:
         self.app.meetings.record_totals(self.id, AttendanceTotals(present=present, represented=represented, **more))
 
-    def tick(self, count: int) -> None:
+    def mark_present(self, count: int) -> None:
         command = RecordPresence(meeting_id=self.id, presence=AttendanceStatus.PRESENT, party_id=self.people[0])
         self.app.meetings.record_presences(self.people[:count], command)
 
@@ -129,11 +129,12 @@ def test_a_quorum_is_not_judged_on_a_roll_smaller_than_the_attendance(assembly: 
 
     assembly.count(141, 96, members=474)
     assert "atteint : 237 présents ou représentés sur 474, pour 237 requis" in assembly.read_minutes()
+
     assembly.count(141, 96, members=475)
     assert "Le quorum n’est pas atteint" in assembly.read_minutes()
 
 
-def test_a_quorum_entered_after_the_totals_asks_for_the_membership(assembly: Assembly) -> None:
+def test_quorum_rule_entered_after_the_totals_requires_the_number_of_members(assembly: Assembly) -> None:
     assembly.count(141, 96)
     assembly.vote()
     assembly.set_rules(quorum="1/2")
@@ -142,14 +143,15 @@ def test_a_quorum_entered_after_the_totals_asks_for_the_membership(assembly: Ass
 
 
 @pytest.mark.parametrize("counts_proxies", [True, False])
-def test_totals_replace_ticks_and_give_the_same_quorum(
+def test_totals_replace_ticked_names_and_give_the_same_quorum(
     app: Application, assembly: Assembly, counts_proxies: bool
 ) -> None:
     assembly.set_rules(quorum="1/2", quorum_counts_represented=counts_proxies)
     assembly.give_proxy()
     assert app.meetings.totals_form(assembly.id).proxy_count == 1
-    assembly.tick(4)
+    assembly.mark_present(4)
     ticked = app.meetings.quorum(assembly.id)
+
     with answering(lambda _question: True), pytest.raises(UserError, match="noms cochés sont conservés"):
         assembly.count(4, 1)
 
@@ -162,22 +164,23 @@ def test_totals_replace_ticks_and_give_the_same_quorum(
 def test_a_tick_or_a_check_in_replaces_totals_only_on_request(app: Application, assembly: Assembly) -> None:
     assembly.count(8)
     with pytest.raises(UserError, match="totaux sont conservés"):
-        assembly.tick(1)
+        assembly.mark_present(1)
     with pytest.raises(UserError, match="totaux sont conservés"):
         app.live_meeting.check_in(MeetingCheckIn(meeting_id=assembly.id, party_id=assembly.people[0]))
 
     with answering(lambda _question: True):
-        assembly.tick(1)
+        assembly.mark_present(1)
     assert app.meetings.quorum(assembly.id).counted == 1
 
 
-def test_guests_and_apologies_stand_beside_totals(app: Application, assembly: Assembly) -> None:
+def test_guests_and_excused_members_can_be_listed_with_totals(app: Application, assembly: Assembly) -> None:
     assembly.count(8)
     guest = RecordPresence(meeting_id=assembly.id, presence=AttendanceStatus.PRESENT, name="Paul Maire")
     app.meetings.record_presence(guest)
     app.meetings.record_presence(
         replace(guest, name="", party_id=assembly.people[3], presence=AttendanceStatus.EXCUSED)
     )
+
     text = assembly.read_minutes()
     assert "on compte 8 membres présents. Un membre est excusé." in text
     assert "Paul Maire" in text
@@ -191,15 +194,17 @@ def test_votes_cannot_exceed_the_totals_whichever_is_typed_first(app: Applicatio
     assembly.vote(25, 3)
     assembly.count(15, 12)
     assert assembly.list_blocking() == ["Le résultat de la résolution 1"]
+
     app.meetings.clear_totals(assembly.id)
     assert "La liste des présents" in assembly.list_blocking()
 
 
-def test_corrected_totals_decide_the_votes_again(assembly: Assembly) -> None:
+def test_correcting_the_totals_recomputes_the_results(assembly: Assembly) -> None:
     assembly.set_rules(majority="1/2", majority_base="present_and_represented")
     assembly.count(15, 13)
     assembly.vote(15, 5)
     assert assembly.is_adopted()
+
     assembly.count(15, 31)
     assert not assembly.is_adopted()
 
@@ -209,6 +214,7 @@ def test_a_unanimous_vote_is_checked_again_against_a_majority_of_all_members(ass
     assembly.count(51, members=100)
     assembly.vote()
     assert assembly.list_blocking() == []
+
     assembly.count(15, members=100)
     assert assembly.list_blocking() == ["Le résultat de la résolution 1"]
 
@@ -217,6 +223,7 @@ def test_weighted_votes_count_for_the_quorum_and_the_majority(assembly: Assembly
     assembly.set_rules(quorum="1/2", quorum_base="votes")
     assembly.count(22, 31, votes=140, members=150, member_votes=280)
     assembly.vote(100, 40)
+
     text = assembly.read_minutes()
     assert "soit 140 voix" in text
     assert "atteint : 140 voix présentes ou représentées sur 280" in text
@@ -247,7 +254,7 @@ def test_totals_freeze_the_roll(app: Application, assembly: Assembly) -> None:
     assert app.meetings.quorum(assembly.id).base == 10
 
 
-def test_a_second_convocation_has_its_own_totals(app: Application, assembly: Assembly) -> None:
+def test_second_meeting_has_its_own_totals(app: Application, assembly: Assembly) -> None:
     assembly.set_rules(quorum="1/2", second_without_quorum=True)
     assembly.count(20, 5, members=100)
     assert app.meetings.settle_quorum(assembly.id)
@@ -260,14 +267,14 @@ def test_a_second_convocation_has_its_own_totals(app: Application, assembly: Ass
     assert not app.meetings.settle_quorum(assembly.id)
 
 
-def test_colleges_need_names(assembly: Assembly) -> None:
+def test_totals_are_refused_when_voting_is_by_college(assembly: Assembly) -> None:
     assembly.set_rules(votes_by_college=True)
     with pytest.raises(UserError, match="par collège"):
         assembly.count(8)
 
 
-def test_an_assembly_names_its_members_once_and_only_on_request(app: Application, assembly: Assembly) -> None:
-    assembly.tick(4)
+def test_minutes_name_each_attendee_once_and_only_on_request(app: Application, assembly: Assembly) -> None:
+    assembly.mark_present(4)
     assembly.give_proxy()
     assert "Mubert" not in assembly.read_minutes()
 
@@ -276,8 +283,8 @@ def test_an_assembly_names_its_members_once_and_only_on_request(app: Application
     assert (text.count("Bubert"), text.count("Mubert")) == (1, 1)
 
 
-def test_without_a_proxy_the_count_is_given_once(assembly: Assembly) -> None:
-    assembly.tick(4)
+def test_minutes_give_the_attendance_once_when_there_is_no_proxy(assembly: Assembly) -> None:
+    assembly.mark_present(4)
     assert assembly.read_minutes().count("4 membres") == 1
 
 
@@ -319,16 +326,18 @@ def test_impossible_or_insufficient_totals_name_their_field(changes: dict[str, A
     assert list(find_totals_errors(replace(totals, **changes), required)) == fields
 
 
-def test_nobody_loses_a_vote_for_missing_an_assembly_without_names(app: Application, assembly: Assembly) -> None:
+def test_attendance_requirement_removes_no_vote_after_an_assembly_with_only_totals(
+    app: Application, assembly: Assembly
+) -> None:
     assembly.set_rules(requires_attendance=True)
-    assembly.tick(2)
+    assembly.mark_present(2)
     Assembly(app, assembly.people).count(9)
     next_id = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today, starts=None))
     assert app.meetings.roll(next_id).quorum.voter_count == 10
 
 
 @pytest.mark.parametrize("for_count", [0, 35])
-def test_a_change_of_statutes_under_an_ordinary_item_asks_for_the_membership(
+def test_change_of_statutes_under_an_ordinary_item_requires_the_number_of_members(
     app: Application, assembly: Assembly, for_count: int
 ) -> None:
     set_rule(app, "quorum", "1/2", MeetingKind.EXTRAORDINARY)

@@ -1,4 +1,4 @@
-"""Ask once what becomes of blank proxies in a club that has entered no statutes."""
+"""Test the question about blank proxies, asked once in a club that has entered no statutes."""
 
 from __future__ import annotations
 
@@ -47,7 +47,9 @@ def record_blank(app: Application, meeting_id: int, giver_id: int, *answers: boo
     return row.standing
 
 
-def test_the_answer_holds_for_a_convened_assembly_and_for_the_next(app: Application, people: list[int]) -> None:
+def test_blank_proxy_answer_is_remembered_for_a_convened_assembly_and_the_next(
+    app: Application, people: list[int]
+) -> None:
     meeting_id = add_assembly(app)
     app.meetings.convene(meeting_id)
     assert record_blank(app, meeting_id, people[0], True, True) is ProxyStatus.IN_POT
@@ -56,7 +58,7 @@ def test_the_answer_holds_for_a_convened_assembly_and_for_the_next(app: Applicat
     assert not app.statutes.is_interview_begun()
 
 
-def test_the_form_warns_once_blank_proxies_are_said_to_be_void(
+def test_proxy_form_warns_once_blank_proxies_are_declared_void(
     app: Application, people: list[int], tmp_path: Path
 ) -> None:
     meeting_id = add_assembly(app)
@@ -75,7 +77,7 @@ def test_a_blank_proxy_waits_while_no_president_is_recorded(app: Application, pe
     assert record_blank(app, add_assembly(app), people[0], True, False) is ProxyStatus.IN_POT
 
 
-def test_a_wrong_answer_can_be_changed(app: Application, people: list[int]) -> None:
+def test_blank_proxy_answer_can_be_changed(app: Application, people: list[int]) -> None:
     meeting_id = add_assembly(app)
     record_blank(app, meeting_id, people[0], False)
     with answering(lambda _question: True):
@@ -83,6 +85,6 @@ def test_a_wrong_answer_can_be_changed(app: Application, people: list[int]) -> N
     assert [row.standing for row in app.proxies.detail(meeting_id).rows] == [ProxyStatus.IN_POT]
 
 
-def test_nothing_is_asked_where_the_statutes_say(app: Application, people: list[int]) -> None:
+def test_no_question_is_asked_when_the_statutes_cover_blank_proxies(app: Application, people: list[int]) -> None:
     set_rule(app, "blank_proxies", "shared", MeetingKind.ORDINARY)
     assert record_blank(app, add_assembly(app), people[0]) is ProxyStatus.IN_POT

@@ -1,4 +1,4 @@
-"""The program advises and the chair decides: one quorum, opening anyway, late voters, proxies."""
+"""Test the decisions left to the chair: the quorum, opening without it, late voters and irregular proxies."""
 
 from __future__ import annotations
 
@@ -67,7 +67,9 @@ class Assembly:
         for name in names:
             self.app.live_meeting.check_in(MeetingCheckIn(meeting_id=self.id, party_id=self.members[name], mode=mode))
 
-    def tick(self, name: str, presence: AttendanceStatus = AttendanceStatus.PRESENT, holder: str = "") -> None:
+    def mark_attendance(
+        self, name: str, presence: AttendanceStatus = AttendanceStatus.PRESENT, holder: str = ""
+    ) -> None:
         self.clock.instant = max(self.clock.instant, EVENING + timedelta(days=7))
         party_id = self.members[name]
         self.app.meetings.record_presences(
@@ -77,10 +79,10 @@ class Assembly:
             ),
         )
 
-    def read(self) -> str:
+    def read_minutes(self) -> str:
         return " ".join(generate_minutes(self.app, self.id).split())
 
-    def list_gaps(self) -> str:
+    def describe_unmet_checks(self) -> str:
         return " ".join(check.text for check in self.app.minutes.checks(self.id) if not check.is_met)
 
     def leave(self, name: str) -> None:
@@ -94,7 +96,8 @@ class Assembly:
 
     def open(self, reason: str = "") -> None:
         self.wait()
-        self.app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=self.id, **{"reason": reason} if reason else {}))
+        fields = {"reason": reason} if reason else {}
+        self.app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=self.id, **fields))
 
     def admit(self, name: str) -> None:
         self.wait()
@@ -111,7 +114,7 @@ class Assembly:
     def close_and_read(self) -> str:
         self.wait()
         self.app.live_meeting.close_meeting(self.id)
-        return " ".join(generate_minutes(self.app, self.id).split())
+        return self.read_minutes()
 
     def read_with_names(self) -> str:
         self.app.meetings.set_attendees_listed(self.id, True)
@@ -122,15 +125,15 @@ class Assembly:
         self.app.minute_book.print_extract(self.id, numbers, file := io.BytesIO())
         return " ".join(" ".join(page.get_textpage().get_text_range() for page in pypdfium2.PdfDocument(file)).split())
 
-    def count(self) -> int:
+    def count_for_quorum(self) -> int:
         return self.app.live_meeting.snapshot(self.id).quorum.counted
 
 
 @pytest.fixture
 def assembly(app: Application, clock: FixedClock) -> Assembly:
-    held = Assembly(app, clock, prepare(app))
-    held.set_rules(quorum="1/2")
-    return held
+    assembly = Assembly(app, clock, prepare(app))
+    assembly.set_rules(quorum="1/2")
+    return assembly
 
 
 def forget_rules(app: Application, *names: str) -> None:
@@ -140,13 +143,14 @@ def forget_rules(app: Application, *names: str) -> None:
             unit.delete(rule)
 
 
-def test_a_holder_on_video_who_does_not_count_brings_no_proxy_to_the_quorum(assembly: Assembly) -> None:
+def test_proxy_does_not_count_for_the_quorum_when_its_remote_holder_does_not(assembly: Assembly) -> None:
     assembly.set_rules(remote_allowed=True, quorum_counts_remote=False)
     assembly.give_proxy("Perdue", "Abeille")
     assembly.arrive("Abeille", mode=REMOTE)
     assembly.arrive("Tramontane")
     assert assembly.count() == 1
     assert load_assembly_figure(assembly.app, HELD_ON).sentence.split()[2] == "1"
+
     assembly.open("Urgence")
     assert "1 présent ou représenté sur 5" in assembly.close_and_read()
     assert assembly.app.meetings.quorum(assembly.id).counted == 1
@@ -166,6 +170,7 @@ def test_an_attendance_list_is_counted_like_the_check_ins(app: Application, asse
                 meeting_id=assembly.id, party_id=party_id, presence=presence, holder_id=assembly.members.get(holder)
             )
         )
+
     minutes = " ".join(generate_minutes(app, assembly.id).split())
     assert "1 présent ou représenté sur 5" in minutes
     assert "seconde assemblée" not in minutes
@@ -174,21 +179,23 @@ def test_an_attendance_list_is_counted_like_the_check_ins(app: Application, asse
 
 @pytest.mark.parametrize("is_live", [True, False])
 @pytest.mark.parametrize(("counts", "verdict"), [(True, "quorum est atteint : 3"), (False, "pas atteint")])
-def test_the_chair_decides_on_video_under_silent_statutes(
+def test_chair_decides_whether_remote_members_count_when_the_statutes_are_silent(
     app: Application, assembly: Assembly, is_live: bool, counts: bool, verdict: str
 ) -> None:
     forget_rules(app, "remote_allowed", "quorum_counts_remote")
     assembly.give_proxy("Perdue", "Abeille")
+
     with answering(lambda _question: counts):
         if is_live:
             assembly.arrive("Abeille", mode=REMOTE)
             assembly.arrive("Tramontane")
             assembly.open()
         else:
-            assembly.tick("Abeille", AttendanceStatus.REMOTE)
-            assembly.tick("Tramontane")
+            assembly.mark_attendance("Abeille", AttendanceStatus.REMOTE)
+            assembly.mark_attendance("Tramontane")
             app.meetings.settle_quorum(assembly.id)
-    minutes = assembly.read()
+
+    minutes = assembly.read_minutes()
     assert "de 3 avec les membres en visio et de 1 sans eux" in minutes
     assert ("en visio comptent" in minutes) is counts
     assert verdict in minutes
@@ -197,58 +204,68 @@ def test_the_chair_decides_on_video_under_silent_statutes(
 def test_void_proxies_count_only_once_overruled(app: Application, assembly: Assembly) -> None:
     assembly.set_rules(max_proxies=1, proxies_days=2)
     assembly.give_proxy("Perdue", "Abeille")
-    assembly.tick("Abeille")
-    assembly.tick("Tramontane", AttendanceStatus.REPRESENTED, "Abeille")
-    assembly.tick("Doyenne", AttendanceStatus.REPRESENTED, "Perdue")
+    assembly.mark_attendance("Abeille")
+    assembly.mark_attendance("Tramontane", AttendanceStatus.REPRESENTED, "Abeille")
+    assembly.mark_attendance("Doyenne", AttendanceStatus.REPRESENTED, "Perdue")
     app.undo()
     app.redo()
+
     rows = app.proxies.detail(assembly.id).rows
     assert [row.standing for row in rows] == [ProxyStatus.COUNTS, ProxyStatus.UNUSED, ProxyStatus.HOLDER_ABSENT]
     assert app.meetings.quorum(assembly.id).counted == 2
-    assert assembly.list_gaps().count("pouvoir non compté") == 2
+    assert assembly.describe_unmet_checks().count("pouvoir non compté") == 2
+
     for row in rows[1:]:
         app.proxies.overrule(row.id)
-    minutes = assembly.read()
+    minutes = assembly.read_minutes()
     assert "quorum est atteint : 4" in minutes
     assert minutes.count("malgré une irrégularité") == 2
 
 
-def test_an_overruled_proxy_still_needs_its_holder_in_the_sitting(app: Application, assembly: Assembly) -> None:
+def test_overruled_proxy_counts_only_while_its_holder_is_present(app: Application, assembly: Assembly) -> None:
     assembly.set_rules(max_proxies=1)
     assembly.give_proxy("Perdue", "Abeille")
     assembly.give_proxy("Doyenne", "Abeille")
     app.proxies.overrule(app.proxies.detail(assembly.id).rows[1].id)
+
     assembly.arrive("Abeille")
     assembly.open()
     assert assembly.count() == 3
+
     assembly.leave("Abeille")
     assert assembly.count() == 0
     assert "malgré une irrégularité" in assembly.close_and_read()
 
 
-def test_a_missed_quorum_is_asked_about_and_typed_proxies_carry_over(app: Application, assembly: Assembly) -> None:
-    assembly.tick("Abeille")
-    assembly.tick("Perdue", AttendanceStatus.REPRESENTED, "Abeille")
-    assert "quand même" not in assembly.read()
-    assert "report ou le maintien" in assembly.list_gaps()
+def test_missed_quorum_needs_a_decision_and_typed_proxies_carry_over_to_the_second_meeting(
+    app: Application, assembly: Assembly
+) -> None:
+    assembly.mark_attendance("Abeille")
+    assembly.mark_attendance("Perdue", AttendanceStatus.REPRESENTED, "Abeille")
+    assert "quand même" not in assembly.read_minutes()
+    assert "report ou le maintien" in assembly.describe_unmet_checks()
+
     with answering(lambda _question: True):
         assert not app.meetings.settle_quorum(assembly.id)
-    assert "se tient quand même" in assembly.read()
+    assert "se tient quand même" in assembly.read_minutes()
+
     assert app.meetings.settle_quorum(assembly.id)
     assembly.id = app.planning.call_second_meeting(
         CallSecondMeeting(meeting_id=assembly.id, held_on=HELD_ON + timedelta(days=40))
     )
     assembly.clock.instant += timedelta(days=40)
-    assembly.tick("Abeille")
-    assert "Au total, 2 membres sont présents ou représentés" in assembly.read()
+    assembly.mark_attendance("Abeille")
+    assert "Au total, 2 membres sont présents ou représentés" in assembly.read_minutes()
 
 
-def test_a_mistaken_arrival_is_deleted_until_a_vote_counts_it(app: Application, assembly: Assembly) -> None:
+def test_mistaken_arrival_can_be_removed_until_a_vote_has_counted_it(app: Application, assembly: Assembly) -> None:
     resolution = add_resolution(app, assembly.id)
     assembly.arrive("Doyenne", "Abeille", "Tramontane", "Perdue")
     assembly.open()
+
     app.live_meeting.remove_arrival(assembly.id, assembly.members["Doyenne"])
     assembly.adopt(resolution, 3)
+
     with pytest.raises(UserError, match="déjà compté"):
         app.live_meeting.remove_arrival(assembly.id, assembly.members["Perdue"])
     assert "3 membres présents" in assembly.close_and_read()
@@ -257,30 +274,34 @@ def test_a_mistaken_arrival_is_deleted_until_a_vote_counts_it(app: Application, 
 def test_a_proxy_typed_after_a_vote_counts_for_its_quorum(app: Application, assembly: Assembly) -> None:
     assembly.set_rules(proxies_days=2)
     resolution = add_resolution(app, assembly.id)
-    assembly.tick("Abeille")
-    assembly.tick("Tramontane")
+    assembly.mark_attendance("Abeille")
+    assembly.mark_attendance("Tramontane")
     counts = (GroupTally(counted_as=VoteChannel.ROOM, college="", tally=VoteTally(for_count=2)),)
     app.minutes.correct_vote(
         CorrectVote(meeting_id=assembly.id, resolution_id=resolution, at=EVENING, counts=counts, stated=StatedResult())
     )
-    assembly.tick("Perdue", AttendanceStatus.REPRESENTED, "Abeille")
-    assert "sans quorum" not in assembly.read()
+
+    assembly.mark_attendance("Perdue", AttendanceStatus.REPRESENTED, "Abeille")
+    assert "sans quorum" not in assembly.read_minutes()
+
     app.undo()
-    assert "sans quorum" in assembly.read()
+    assert "sans quorum" in assembly.read_minutes()
 
 
 def test_a_secretary_counted_absent_is_flagged(app: Application, assembly: Assembly) -> None:
-    assembly.tick("Abeille")
+    assembly.mark_attendance("Abeille")
     app.meetings.save_minutes(
         SaveMinutes(meeting_id=assembly.id, body="", chaired_by="Claire Aubert", secretary="M. Karim Khelifi")
     )
-    gaps = assembly.list_gaps()
+    gaps = assembly.describe_unmet_checks()
     assert "présence de M. Karim Khelifi" in gaps
     assert "Claire" not in gaps
 
 
-def test_an_old_finished_list_keeps_its_count_until_it_is_corrected(app: Application, assembly: Assembly) -> None:
-    assembly.tick("Abeille")
+def test_attendance_list_from_an_earlier_version_keeps_its_count_until_corrected(
+    app: Application, assembly: Assembly
+) -> None:
+    assembly.mark_attendance("Abeille")
     with app.store.write("Migration") as unit:
         unit.get(Meeting, assembly.id).quorum_counts_list_only = True
         unit.add(
@@ -292,9 +313,12 @@ def test_an_old_finished_list_keeps_its_count_until_it_is_corrected(app: Applica
                 represented_by="Bruno Bar",
             )
         )
+
     assert app.meetings.quorum(assembly.id).counted == 2
-    assembly.tick("Doyenne", AttendanceStatus.EXCUSED)
+
+    assembly.mark_attendance("Doyenne", AttendanceStatus.EXCUSED)
     assert app.meetings.quorum(assembly.id).counted == 1
+
     app.proxies.overrule(app.proxies.detail(assembly.id).rows[0].id)
     assert "par Bruno Bar" in assembly.read_with_names()
 
@@ -308,11 +332,12 @@ def test_a_meeting_opened_by_an_earlier_version_keeps_its_count(app: Application
     assert assembly.count() == 1
 
 
-def test_a_meeting_opened_anyway_votes_and_its_papers_say_so(app: Application, assembly: Assembly) -> None:
+def test_minutes_and_extract_report_a_meeting_opened_without_quorum(app: Application, assembly: Assembly) -> None:
     resolution = add_resolution(app, assembly.id)
     assembly.arrive("Abeille", "Tramontane")
     assembly.open("La banque attend la décision")
     assembly.adopt(resolution, 2)
+
     for paper in (assembly.close_and_read(), assembly.read_extract(1)):
         assert "sans quorum (2 présents ou représentés sur 5, pour 3 requis). Motif : La banque attend" in paper
         assert not any(words in paper for words in ("valablement", "quorum est atteint", "seconde assemblée"))
@@ -322,15 +347,19 @@ def test_each_loss_of_the_quorum_needs_its_own_reason(app: Application, assembly
     first, second, third = (add_resolution(app, assembly.id, title) for title in "ABC")
     assembly.arrive("Abeille", "Tramontane", "Perdue")
     assembly.open()
+
     assembly.leave("Perdue")
     with pytest.raises(ValidationError):
         app.live_meeting.vote_without_quorum(assembly.id, " ")
     app.live_meeting.vote_without_quorum(assembly.id, "Dernier train")
     assembly.adopt(first, 2)
+
+    # The quorum is regained, so the reason given above does not cover the next loss.
     assembly.arrive("Doyenne")
     assembly.adopt(second, 3)
     app.undo()
     app.voting.proclaim(second)
+
     assembly.leave("Doyenne")
     with pytest.raises(NoQuorumError):
         app.voting.open_vote(third)
@@ -338,7 +367,7 @@ def test_each_loss_of_the_quorum_needs_its_own_reason(app: Application, assembly
 
 
 @pytest.mark.both_databases
-def test_who_pays_after_a_vote_votes_from_then_on(app: Application, assembly: Assembly) -> None:
+def test_member_admitted_after_a_vote_counts_only_for_later_votes(app: Application, assembly: Assembly) -> None:
     assembly.set_rules(quorum_base="roll_up_to_date")
     first, second = (add_resolution(app, assembly.id, title) for title in "AB")
     assembly.arrive("Abeille", "Tramontane", "Brume")
@@ -346,11 +375,13 @@ def test_who_pays_after_a_vote_votes_from_then_on(app: Application, assembly: As
     assembly.adopt(first, 2)
     before = app.voting.vote_detail(first)
     totals = app.minutes.attendance_sheet(assembly.id).totals
+
     assembly.admit("Brume")
     app.undo()
     assembly.admit("Brume")
     assembly.arrive("Perdue")
     assembly.adopt(second, 4)
+
     minutes = assembly.close_and_read()
     after = app.voting.vote_detail(first)
     assert (after.quorum, after.votes_present) == (before.quorum, 2)
@@ -360,21 +391,25 @@ def test_who_pays_after_a_vote_votes_from_then_on(app: Application, assembly: As
     assert minutes.index("Motif : Chèque remis.") < minutes.index("4 présents ou représentés sur 5")
 
 
-def test_a_member_added_during_the_meeting_leaves_the_opening_figure(app: Application, assembly: Assembly) -> None:
+def test_member_added_during_the_meeting_does_not_change_the_opening_quorum(
+    app: Application, assembly: Assembly
+) -> None:
     resolution = add_resolution(app, assembly.id)
     assembly.arrive("Abeille", "Tramontane", "Perdue")
     assembly.open()
     assembly.adopt(resolution, 3)
+
     assembly.wait()
     join(app, "Tardive", HELD_ON)
     app.live_meeting.add_newcomers(assembly.id)
     assert app.live_meeting.snapshot(assembly.id).quorum.base == 6
+
     minutes = assembly.close_and_read()
     assert "3 présents ou représentés sur 5" in minutes
     assert "Tardive" in minutes
 
 
-def test_a_correction_before_the_opening_is_told(assembly: Assembly) -> None:
+def test_minutes_report_a_roll_correction_made_before_the_opening(assembly: Assembly) -> None:
     assembly.arrive("Abeille", "Tramontane", "Brume")
     assembly.admit("Brume")
     assembly.open()
@@ -383,16 +418,22 @@ def test_a_correction_before_the_opening_is_told(assembly: Assembly) -> None:
 
 
 @pytest.mark.parametrize("is_forbidden", [False, True])
-def test_a_proxy_is_worth_what_its_form_says(app: Application, assembly: Assembly, tmp_path, is_forbidden) -> None:
+def test_proxy_carries_over_to_the_second_meeting_only_if_its_form_says_so(
+    app: Application, assembly: Assembly, tmp_path, is_forbidden
+) -> None:
     assembly.set_rules(proxies_members_only=True, proxies_carry_over=False, second_gap_days=0)
     if not is_forbidden:
         forget_rules(app, "proxies_carry_over")
+
     convoke(app, assembly.id, tmp_path / "letters.pdf")
     form = " ".join(" ".join(texts(tmp_path / "letters.pdf")).split())
-    assert ("assemblée ultérieure" in form, "pouvoir à un autre membre" in form) == (not is_forbidden, True)
+    assert ("assemblée ultérieure" in form) is not is_forbidden
+    assert "pouvoir à un autre membre" in form
+
     assembly.give_proxy("Perdue", "Abeille")
     assembly.open()
     app.live_meeting.close_meeting(assembly.id, without_quorum=True)
+
     window = app.planning.second_meeting_window(assembly.id)
     second = app.planning.call_second_meeting(CallSecondMeeting(meeting_id=assembly.id, held_on=window.proposed_on))
     assert app.proxies.detail(second).counting == (0 if is_forbidden else 1)
@@ -405,7 +446,8 @@ def test_a_guest_holds_a_proxy_unless_the_statutes_forbid_it(
 ) -> None:
     assembly.set_rules(proxies_members_only=members_only)
     resolution = add_resolution(app, assembly.id)
-    assembly.tick("Abeille")
+    assembly.mark_attendance("Abeille")
+
     guest_id = app.meetings.record_presence(
         RecordPresence(meeting_id=assembly.id, name="Zoé Petit", presence=AttendanceStatus.PRESENT)
     )
@@ -417,16 +459,18 @@ def test_a_guest_holds_a_proxy_unless_the_statutes_forbid_it(
             holder_attendance_id=guest_id,
         )
     )
+
     counts = (GroupTally(tally=VoteTally(for_count=counted)),)
     app.minutes.correct_vote(
         CorrectVote(meeting_id=assembly.id, resolution_id=resolution, at=EVENING, counts=counts, stated=StatedResult())
     )
+
     assert app.meetings.quorum(assembly.id).counted == counted
     assert ("par Zoé Petit" in assembly.read_with_names()) is not members_only
     assert any("Zoé Petit" in row.note for row in app.minutes.attendance_sheet(assembly.id).rows) is not members_only
 
 
-def test_the_proxies_of_a_closed_sitting_can_be_corrected(app: Application, assembly: Assembly) -> None:
+def test_proxies_of_a_closed_meeting_can_be_corrected(app: Application, assembly: Assembly) -> None:
     assembly.set_rules(max_proxies=1, proxies_days=2)
     resolution = add_resolution(app, assembly.id)
     assembly.give_proxy("Perdue", "Abeille")
@@ -436,24 +480,27 @@ def test_the_proxies_of_a_closed_sitting_can_be_corrected(app: Application, asse
     assembly.adopt(resolution, 3)
     assembly.close_and_read()
     assembly.wait()
+
     used, void = app.proxies.detail(assembly.id).rows
     app.proxies.overrule(void.id)
-    assert "quorum est atteint : 4" in assembly.read()
-    assert "malgré une irrégularité" in assembly.read()
+    assert "quorum est atteint : 4" in assembly.read_minutes()
+    assert "malgré une irrégularité" in assembly.read_minutes()
+
     app.proxies.remove(void.id)
     with pytest.raises(UserError, match="3 voix"):
         app.proxies.remove(used.id)
+
     assembly.give_proxy("Doyenne", "Tramontane")
-    assert "quorum est atteint : 4" in assembly.read()
+    assert "quorum est atteint : 4" in assembly.read_minutes()
     assert sum(row.presence is AttendanceStatus.REPRESENTED for row in app.meetings.attendance(assembly.id)) == 2
 
 
-def test_a_second_convocation_cites_no_rule_that_was_not_entered(app: Application, assembly: Assembly) -> None:
+def test_minutes_of_a_second_meeting_cite_no_rule_that_was_not_entered(app: Application, assembly: Assembly) -> None:
     forget_rules(app, "quorum", "second_without_quorum")
     with app.store.write("Second convocation") as unit:
         unit.get(Meeting, assembly.id).rank = 2
-    assembly.tick("Abeille")
-    assert "valablement" not in assembly.read()
+    assembly.mark_attendance("Abeille")
+    assert "valablement" not in assembly.read_minutes()
 
 
 def test_a_late_item_and_its_resolution_are_reported_once(app: Application, assembly: Assembly) -> None:
@@ -462,5 +509,5 @@ def test_a_late_item_and_its_resolution_are_reported_once(app: Application, asse
     app.voting.save_resolution(
         SaveResolution(meeting_id=assembly.id, agenda_item_id=item_id, title="Don", explanation="Urgence")
     )
-    assert assembly.read().count("après l’envoi") == 1
-    assert "Urgence" in assembly.read()
+    assert assembly.read_minutes().count("après l’envoi") == 1
+    assert "Urgence" in assembly.read_minutes()
