@@ -64,7 +64,7 @@ ALLOWED = {
         "members/service/bulk_changes.py",
         "members/service/members.py",
         "members_tab/queries/member_change_history.py",
-        "merge/queries.py",
+        "merge/field_comparison_queries.py",
     ),
 }
 

@@ -27,8 +27,9 @@ def compare_enrolments(session: Session, kept_id: int, absorbed_id: int) -> tupl
     Where dues are called, a season without activities or discount says no more than its due, and is left out.
     """
     ids = (kept_id, absorbed_id)
-    own_years = [set(session.scalars(select(Enrolment.year).filter_by(party_id=id_))) for id_ in ids]
-    shown_years = (own_years[0] & own_years[1]) | {max(years) for years in own_years if years}
+    kept_years, absorbed_years = (set(session.scalars(select(Enrolment.year).filter_by(party_id=id_))) for id_ in ids)
+    last_years = {max(years) for years in (kept_years, absorbed_years) if years}
+    shown_years = (kept_years & absorbed_years) | last_years
 
     comparisons = []
     for year in sorted(shown_years, reverse=True):

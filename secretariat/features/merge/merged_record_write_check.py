@@ -25,8 +25,10 @@ def check_no_write_to_absorbed(unit: WriteUnit) -> None:
     """
     if unit.kind != "do" or any(change.table == PartyMerge.__tablename__ for change in unit.row_changes):
         return
-    if not (references := set(_iter_party_references(unit))):
+    references = set(_iter_party_references(unit))
+    if not references:
         return
+
     query = select(PartyMerge.absorbed_id, PartyMerge.kept_id)
     if len(references) <= MAX_IDS_IN_QUERY:
         query = query.where(PartyMerge.absorbed_id.in_({id_ for _table, id_ in references}))
@@ -43,18 +45,16 @@ def check_no_write_to_absorbed(unit: WriteUnit) -> None:
 
 def _iter_party_references(unit: WriteUnit) -> Iterator[tuple[str, int]]:
     """Yield (table, party id) for each party that the action changed or linked a row to."""
-    for change in (
-        row_change
-        for row_change in unit.row_changes
-        if row_change.operation in ("insert", "update") and row_change.after
-    ):
-        if (
-            change.table == Party.__tablename__
-            and change.operation == "update"
-            and change.after.keys() - _SIDE_EFFECT_COLUMNS
-        ):
+    for change in unit.row_changes:
+        if change.operation not in ("insert", "update") or not change.after:
+            continue
+
+        is_party_update = change.table == Party.__tablename__ and change.operation == "update"
+        if is_party_update and change.after.keys() - _SIDE_EFFECT_COLUMNS:
             yield change.table, change.first_id
-        yield from ((change.table, id_) for name in _get_party_columns(change.table) if (id_ := change.after.get(name)))
+        for name in _get_party_columns(change.table):
+            if party_id := change.after.get(name):
+                yield change.table, party_id
 
 
 @cache

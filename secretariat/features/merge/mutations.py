@@ -6,7 +6,7 @@ current (decision 053).
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Hashable, Iterator
+from collections.abc import Callable, Collection, Hashable, Iterator, Sequence
 from datetime import date
 from typing import Any, TypeVar
 
@@ -62,22 +62,22 @@ from secretariat.features.members.mutations.edit_member import (
 from secretariat.features.members.mutations.households import merge_family_links
 from secretariat.features.members.queries.members import load_former_names
 from secretariat.features.members.rules.members import ENDED, AddressKind, ContactRoleKind, State
-from secretariat.features.merge.policies import belongs_to_final_meeting, get_merge_policies
-from secretariat.features.merge.queries import (
+from secretariat.features.merge.field_comparison_queries import (
     CATEGORY,
     COLLEGE,
     COLUMNS_BY_FIELD,
     EXTRA,
     HEADCOUNT,
     NAME,
-    RevertibleMerge,
-    build_party_filter,
-    is_oldest_undated,
-    load_merge,
 )
+from secretariat.features.merge.policies import belongs_to_final_meeting, get_merge_policies
+from secretariat.features.merge.queries import build_party_filter, is_oldest_undated, load_merge
 from secretariat.features.merge.rules import rank_membership_state
+from secretariat.features.merge.unmerge_queries import RevertibleMerge
 
 R = TypeVar("R", bound=Record)
+
+_ATTENDING = (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE)
 
 
 def merge_roll_lines(unit: WriteUnit, kept: Party, absorbed_id: int, membership: Membership | None, on: date) -> None:
@@ -87,9 +87,11 @@ def merge_roll_lines(unit: WriteUnit, kept: Party, absorbed_id: int, membership:
     """
     session = unit.session
     correction = _("Records merged on {date}: {name}", date=format_short_date(on), name=kept.name)
+
     for line in session.query(RollLine).filter_by(party_id=absorbed_id).all():
         if belongs_to_final_meeting(session, RollLine.__tablename__, get_row_values(line)):
             continue
+
         kept_line = session.query(RollLine).filter_by(roll_id=line.roll_id, party_id=kept.id).first()
         if kept_line is None:
             line.party_id = kept.id
@@ -110,34 +112,46 @@ def merge_roll_lines(unit: WriteUnit, kept: Party, absorbed_id: int, membership:
 def deduplicate_moved_rows(unit: WriteUnit, kept_id: int, moved: Collection[Record], on: date) -> None:
     """Combine each row that a merge ``moved`` with the kept record's equivalent row, if any."""
 
-    def iter_duplicates(kind: type[R], key: Callable[[R], Hashable]) -> Iterator[tuple[R, R]]:
+    def iter_duplicates(kind: type[R], get_key: Callable[[R], Hashable | None]) -> Iterator[tuple[R, R]]:
         """Yield (existing row, moved row) pairs with the same key, skipping rows without a key."""
         rows = unit.session.scalars(select(kind).where(build_party_filter(kind, kept_id)).order_by(kind.id)).all()
-        existing_by_key = {key(row): row for row in rows if row not in moved}
+        existing_by_key = {get_key(row): row for row in rows if row not in moved}
         for row in rows:
-            if row in moved and key(row) and (existing := existing_by_key.pop(key(row), None)) is not None:
-                yield existing, row
+            key = get_key(row) if row in moved else None
+            if key is not None and key in existing_by_key:
+                yield existing_by_key.pop(key), row
                 unit.session.flush()
 
-    for contacts in iter_duplicates(
-        Contact, lambda row: (row.until or on) >= on and (row.organisation_id, row.person_id)
-    ):
-        _join_contacts(unit, *contacts, on)
+    def get_contact_key(contact: Contact) -> Hashable | None:
+        has_left = contact.until is not None and contact.until < on
+        return None if has_left else (contact.organisation_id, contact.person_id)
+
+    def get_mandate_key(mandate: Mandate) -> Hashable | None:
+        return (mandate.body_id, mandate.person_id) if mandate.id in current_mandate_ids else None
+
+    for kept_contact, moved_contact in iter_duplicates(Contact, get_contact_key):
+        _join_contacts(unit, kept_contact, moved_contact, on)
     _keep_one_representative(unit, kept_id, moved, on)
     _apply_later_opt_outs(unit, kept_id)
-    for registrations in iter_duplicates(Registration, _get_registration_key):
-        _join_registrations(unit, *registrations)
-    for kept_row, moved_row in iter_duplicates(Attendance, lambda row: row.meeting_id):
-        attending = (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE)
-        unit.delete(kept_row if moved_row.presence in attending and kept_row.presence not in attending else moved_row)
 
-    current_ids = load_unended_mandate_ids(unit.session, on)
-    for mandates in iter_duplicates(Mandate, lambda row: row.id in current_ids and (row.body_id, row.person_id)):
-        for mandate, other in (mandates, mandates[::-1]):
-            is_within = mandate.starts_on <= other.starts_on and _get_end_date(other) <= _get_end_date(mandate)
-            if is_within and mandate.function is other.function and not _is_referenced(unit, other):
-                unit.delete(other)
-                break
+    for kept_registration, moved_registration in iter_duplicates(Registration, _get_registration_key):
+        _join_registrations(unit, kept_registration, moved_registration)
+    for kept_row, moved_row in iter_duplicates(Attendance, lambda row: row.meeting_id):
+        is_only_moved_present = moved_row.presence in _ATTENDING and kept_row.presence not in _ATTENDING
+        unit.delete(kept_row if is_only_moved_present else moved_row)
+
+    current_mandate_ids = load_unended_mandate_ids(unit.session, on)
+    for kept_mandate, moved_mandate in iter_duplicates(Mandate, get_mandate_key):
+        if _is_redundant_mandate(unit, moved_mandate, kept_mandate):
+            unit.delete(moved_mandate)
+        elif _is_redundant_mandate(unit, kept_mandate, moved_mandate):
+            unit.delete(kept_mandate)
+
+
+def _is_redundant_mandate(unit: WriteUnit, mandate: Mandate, other: Mandate) -> bool:
+    """Return whether another mandate covers this one's function and dates, and no row refers to this one."""
+    is_within = other.starts_on <= mandate.starts_on and _get_end_date(mandate) <= _get_end_date(other)
+    return is_within and mandate.function is other.function and not _is_referenced(unit, mandate)
 
 
 def _join_contacts(unit: WriteUnit, kept: Contact, duplicate: Contact, on: date) -> None:
@@ -151,6 +165,7 @@ def _join_contacts(unit: WriteUnit, kept: Contact, duplicate: Contact, on: date)
             unit.delete(role)
         else:
             role.contact_id = kept.id
+
     for column in (Contact.function, Contact.email, Contact.phone):
         setattr(kept, column.key, getattr(kept, column.key) or getattr(duplicate, column.key))
         unit.session.flush()
@@ -163,11 +178,13 @@ def _keep_one_representative(unit: WriteUnit, kept_id: int, moved: Collection[Re
     query = query.where(Contact.organisation_id == kept_id, ContactRole.until.is_(None)).order_by(ContactRole.id)
     current_roles = unit.session.execute(query).all()
     alternates = {contact.id for role, contact in current_roles if role.role is ContactRoleKind.ALTERNATE}
-    representatives = [
-        (role, contact) for role, contact in current_roles if role.role is ContactRoleKind.REPRESENTATIVE
-    ]
+
+    # Sort the kept record's own representatives before those that the merge moved.
     moved_role_ids = {change.first_id for change in unit.row_changes if change.table == ContactRole.__tablename__}
-    for role, contact in sorted(representatives, key=lambda pair: pair[1] in moved or pair[0].id in moved_role_ids)[1:]:
+    representatives = [row for row in current_roles if row.ContactRole.role is ContactRoleKind.REPRESENTATIVE]
+    representatives.sort(key=lambda row: row.Contact in moved or row.ContactRole.id in moved_role_ids)
+
+    for role, contact in representatives[1:]:
         end_role(unit, role, on)
         if contact.id not in alternates:
             unit.add(ContactRole(contact_id=contact.id, role=ContactRoleKind.ALTERNATE, since=on))
@@ -190,8 +207,10 @@ def _apply_later_opt_outs(unit: WriteUnit, kept_id: int) -> None:
     unit.session.flush()
 
 
-def _get_registration_key(row: Registration) -> Hashable:
-    return row.state is not RegistrationState.CANCELLED and (row.event_id, row.person_id or row.folded_name)
+def _get_registration_key(row: Registration) -> Hashable | None:
+    if row.state is RegistrationState.CANCELLED:
+        return None
+    return row.event_id, row.person_id or row.folded_name
 
 
 def _join_registrations(unit: WriteUnit, *both: Registration) -> None:
@@ -201,8 +220,11 @@ def _join_registrations(unit: WriteUnit, *both: Registration) -> None:
         return row.state is RegistrationState.PRESENT, row.state in EXPECTED
 
     def is_used(row: Registration) -> bool:
-        is_paid = row.receivable_id is not None and load_amount_and_paid(unit.session, row.receivable_id)[1] > 0
-        return is_paid or _is_referenced(unit, row)
+        if row.receivable_id is not None:
+            _amount, paid = load_amount_and_paid(unit.session, row.receivable_id)
+            if paid > 0:
+                return True
+        return _is_referenced(unit, row)
 
     staying, other = sorted(both, key=lambda row: (is_used(row), progress(row)), reverse=True)
     if progress(other) > progress(staying):
@@ -228,13 +250,15 @@ def apply_merge(unit: WriteUnit, merge: PartyMerge, taken_keys: Collection[str])
     kept = unit.get(Party, merge.kept_id)
     absorbed = unit.get(Party, merge.absorbed_id)
     on = merge.merged_on
-    before = kept.name
+    former_name = kept.name
+
     # When a company merges with its parent, the result belongs to the parent's own group.
     if kept.parent_id == absorbed.id:
         kept.parent_id = absorbed.parent_id
     _take_values(unit, kept, absorbed, taken_keys)
     _drop_rejected_rows(unit, kept, absorbed, taken_keys)
     membership = _merge_memberships(unit, kept, absorbed, taken_keys, on)
+
     merge_enrolments(unit, kept.id, absorbed.id)
     _move_money(unit, absorbed.id, kept.id, membership)
     merge_roll_lines(unit, kept, absorbed.id, membership, on)
@@ -242,11 +266,13 @@ def apply_merge(unit: WriteUnit, merge: PartyMerge, taken_keys: Collection[str])
     moved = set(_move_rows(unit, absorbed.id, kept.id))
     deduplicate_moved_rows(unit, kept.id, moved, on)
     _break_parent_cycle(unit, kept)
+
     names = load_former_names(unit.session, kept.id).get(kept.id, ())
-    set_former_names(unit, kept, [*names, before, absorbed.name], on)
-    for name in (before, absorbed.name):
+    set_former_names(unit, kept, [*names, former_name, absorbed.name], on)
+    for name in (former_name, absorbed.name):
         update_name_references(unit, name, kept.name)
     unit.session.flush()
+
     if not absorbed.is_archived:
         kept.is_archived = False
         absorbed.is_archived = True
@@ -262,9 +288,12 @@ def _take_values(unit: WriteUnit, kept: Party, absorbed: Party, taken_keys: Coll
             update_party_names(kept)
         if key.startswith(EXTRA):
             name = key.removeprefix(EXTRA)
-            rest = {other: value for other, value in kept.extra.items() if other != name}
-            kept.extra = rest | ({name: absorbed.extra[name]} if name in absorbed.extra else {})
+            extra = {other: value for other, value in kept.extra.items() if other != name}
+            if name in absorbed.extra:
+                extra[name] = absorbed.extra[name]
+            kept.extra = extra
         unit.session.flush()
+
     if absorbed.notes.strip() not in kept.notes:
         kept.notes = "\n".join(filter(None, (kept.notes.strip(), absorbed.notes.strip())))
     unit.session.flush()
@@ -277,14 +306,15 @@ def _drop_rejected_rows(unit: WriteUnit, kept: Party, absorbed: Party, taken_key
         loser = kept if kind.value in taken_keys else absorbed
         for address in session.query(PartyAddress).filter_by(party_id=loser.id, kind=kind).all():
             unit.delete(address)
+
     winner, loser = (absorbed, kept) if HEADCOUNT in taken_keys else (kept, absorbed)
     chosen = session.query(Headcount).filter_by(party_id=winner.id).order_by(Headcount.counted_on.desc()).first()
     losing_counts = session.query(Headcount).filter_by(party_id=loser.id).order_by(Headcount.counted_on.desc()).all()
-    if chosen is None or not losing_counts or losing_counts[0].count != chosen.count:
-        for count in (
-            headcount for headcount in losing_counts if chosen is None or headcount.counted_on >= chosen.counted_on
-        ):
-            unit.delete(count)
+    if chosen is not None and losing_counts and losing_counts[0].count == chosen.count:
+        return  # both records end on the same count
+    for headcount in losing_counts:
+        if chosen is None or headcount.counted_on >= chosen.counted_on:
+            unit.delete(headcount)
 
 
 def _merge_memberships(
@@ -300,46 +330,63 @@ def _merge_memberships(
     )
     if surviving is None or duplicate is None:
         return surviving
+
     groups = {
-        f"{key}_id": getattr(duplicate if key in taken_keys else surviving, f"{key}_id") for key in (CATEGORY, COLLEGE)
+        "category_id": duplicate.category_id if CATEGORY in taken_keys else surviving.category_id,
+        "college_id": duplicate.college_id if COLLEGE in taken_keys else surviving.college_id,
     }
     states = (
         unit.session.query(MembershipState).filter_by(membership_id=duplicate.id).order_by(MembershipState.id).all()
     )
     future_states = [change for change in states if change.since > on]
+
     if rank_membership_state(duplicate.state) > rank_membership_state(surviving.state):
         period = Membership.column_values(duplicate) | {"party_id": kept.id, "number": surviving.number}
         surviving = _update_membership(unit, Membership() if surviving.state in ENDED else surviving, period)
-        copied = states
+        _copy_states(unit, states, surviving)
     elif surviving.state is duplicate.state and surviving.left_on is None and future_states:
-        copied = future_states
         _update_membership(unit, surviving, {"left_on": duplicate.left_on, "state_since": surviving.state_since or on})
-    else:
-        copied = []
-    for state in copied:
-        unit.add(MembershipState(**MembershipState.column_values(state) | {"membership_id": surviving.id}))
+        _copy_states(unit, future_states, surviving)
     _update_membership(unit, surviving, groups)
-    both_run = {surviving.state, duplicate.state} <= {State.ACTIVE, State.SUSPENDED}
-    if both_run or surviving.state is duplicate.state:
-        # Seniority can decide who votes, so it must not depend on which record is kept.
-        is_duplicate_older = both_run and (duplicate.joined_on or date.max) < (surviving.joined_on or date.max)
-        first, second = (duplicate, surviving) if is_duplicate_older else (surviving, duplicate)
-        columns = (Membership.joined_on, Membership.admitted_by, Membership.admitted_on)
-        seniority = {column.key: getattr(first, column.key) or getattr(second, column.key) for column in columns}
-        if is_oldest_undated((surviving, duplicate)):
-            seniority["joined_on"] = None
-            if surviving.joined_on and surviving.state is duplicate.state:
-                # Without a joining date, only the first state tells since when the member counts.
-                seniority["state_since"] = duplicate.state_since
-                for state in states[:1]:
-                    unit.add(MembershipState(**MembershipState.column_values(state) | {"membership_id": surviving.id}))
-        _update_membership(unit, surviving, seniority)
+    _merge_seniority(unit, surviving, duplicate, states)
+
     for state in future_states:
         unit.delete(state)
     if duplicate.state not in ENDED:
         left_on = min(duplicate.joined_on or on, on)
         _update_membership(unit, duplicate, {"state": State.DISSOLVED, "state_since": on, "left_on": left_on})
     return surviving
+
+
+def _merge_seniority(
+    unit: WriteUnit, surviving: Membership, duplicate: Membership, duplicate_states: Sequence[MembershipState]
+) -> None:
+    """Combine the joining dates and admissions of two memberships that both run, or are in the same state."""
+    both_run = {surviving.state, duplicate.state} <= {State.ACTIVE, State.SUSPENDED}
+    if not both_run and surviving.state is not duplicate.state:
+        return
+
+    # Seniority can decide who votes, so it must not depend on which record is kept.
+    is_duplicate_older = both_run and (duplicate.joined_on or date.max) < (surviving.joined_on or date.max)
+    first, second = (duplicate, surviving) if is_duplicate_older else (surviving, duplicate)
+    seniority: dict[str, Any] = {
+        "joined_on": first.joined_on or second.joined_on,
+        "admitted_by": first.admitted_by or second.admitted_by,
+        "admitted_on": first.admitted_on or second.admitted_on,
+    }
+
+    if is_oldest_undated((surviving, duplicate)):
+        seniority["joined_on"] = None
+        if surviving.joined_on and surviving.state is duplicate.state:
+            # Without a joining date, only the first state tells since when the member counts.
+            seniority["state_since"] = duplicate.state_since
+            _copy_states(unit, duplicate_states[:1], surviving)
+    _update_membership(unit, surviving, seniority)
+
+
+def _copy_states(unit: WriteUnit, states: Sequence[MembershipState], membership: Membership) -> None:
+    for state in states:
+        unit.add(MembershipState(**MembershipState.column_values(state) | {"membership_id": membership.id}))
 
 
 def _update_membership(unit: WriteUnit, row: Membership, values: dict[str, Any]) -> Membership:
@@ -369,16 +416,14 @@ def _move_money(unit: WriteUnit, absorbed_id: int, kept_id: int, membership: Mem
 def _move_rows(unit: WriteUnit, absorbed_id: int, kept_id: int) -> Iterator[Record]:
     """Point the movable rows at the kept record, yielding each row moved."""
     session = unit.session
-    for column in (
-        column for column, policy in get_merge_policies().items() if policy in (OnMerge.FOLLOWS, OnMerge.UNTIL_HELD)
-    ):
+    for column, policy in get_merge_policies().items():
+        if policy not in (OnMerge.FOLLOWS, OnMerge.UNTIL_HELD):
+            continue
+
         kind = get_model_class(column.table.name)
         rows = session.scalars(select(kind).where(column == absorbed_id).order_by(kind.id)).all()
-        for row in [
-            candidate
-            for candidate in rows
-            if not (isinstance(candidate, Message) and _is_duplicate_message(unit, candidate, kept_id))
-        ]:
+        rows = [row for row in rows if not (isinstance(row, Message) and _is_duplicate_message(unit, row, kept_id))]
+        for row in rows:
             if _may_move(unit, row, column, kept_id):
                 setattr(row, column.name, kept_id)
                 yield row
@@ -387,9 +432,9 @@ def _move_rows(unit: WriteUnit, absorbed_id: int, kept_id: int) -> Iterator[Reco
 
 def _may_move(unit: WriteUnit, row: Record, column: Column[Any], kept_id: int) -> bool:
     values = get_row_values(row) | {column.name: kept_id}
-    return not belongs_to_final_meeting(unit.session, column.table.name, values) and not violates_unique_constraint(
-        unit.session, column.table, values
-    )
+    if belongs_to_final_meeting(unit.session, column.table.name, values):
+        return False
+    return not violates_unique_constraint(unit.session, column.table, values)
 
 
 def _is_duplicate_message(unit: WriteUnit, message: Message, kept_id: int) -> bool:
@@ -424,10 +469,14 @@ def unmerge_records(unit: WriteUnit, merge_id: int) -> tuple[str, str]:
     session = unit.session
     merge = load_merge(session, merge_id)
     merged = RevertibleMerge(session, merge)
+
     open_on = load_first_unlocked_date(session)
     if merged.obstacle:
         raise merged.obstacle
-    for change in (row_change for row_change in reversed(merged.row_changes) if row_change.operation != "insert"):
+
+    for change in reversed(merged.row_changes):
+        if change.operation == "insert":
+            continue
         row = session.get(get_model_class(change.table), change.first_id)
         if not isinstance(row, Receivable | Transaction) or "party_id" not in (change.after or ()):
             restore_row(unit, change)
@@ -436,6 +485,7 @@ def unmerge_records(unit: WriteUnit, merge_id: int) -> tuple[str, str]:
             if isinstance(row, Due):
                 row.membership_id = change.before.get("membership_id", row.membership_id)
             session.flush()
+
     delete_inserted_rows(unit, [row_change for row_change in merged.row_changes if row_change.operation == "insert"])
     repair_enrolments(unit)
     repair_dues(unit, (merge.kept_id, merge.absorbed_id))

@@ -24,6 +24,8 @@ SEALED_TABLES = frozenset(
 )
 """The tables covered by the seal of a meeting."""
 
+UPCOMING_STATES = (MeetingState.DRAFT, MeetingState.CONVENED)
+
 
 @cache
 def get_merge_policies() -> dict[Column[Any], OnMerge | None]:
@@ -41,9 +43,6 @@ def get_merge_policies() -> dict[Column[Any], OnMerge | None]:
     return policies
 
 
-UPCOMING_STATES = (MeetingState.DRAFT, MeetingState.CONVENED)
-
-
 def is_meeting_final(session: Session, meeting: Meeting) -> bool:
     """Return whether a meeting's minutes are signed, or it is no longer upcoming and has its own roll."""
     is_over = meeting.state not in UPCOMING_STATES and load_roll_record(session, meeting.id) is not None
@@ -54,9 +53,12 @@ def belongs_to_final_meeting(session: Session, table: str, values: Mapping[str, 
     """Return whether a row, given by its column values, is in a sealed table of a final meeting."""
     if table not in SEALED_TABLES:
         return False
+
     if (meeting_id := values.get("meeting_id")) is not None:
         meeting = session.get(Meeting, meeting_id)
         return meeting is not None and is_meeting_final(session, meeting)
+
+    # A row that names no meeting belongs to that of the sealed rows to which it refers.
     for key in Base.metadata.tables[table].foreign_keys:
         parent_table = key.column.table.name
         id_ = values.get(key.parent.name)

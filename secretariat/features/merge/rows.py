@@ -51,7 +51,10 @@ class DuplicateDueOption:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DuplicateDues:
-    """Hold both records' dues for a year, the kept record's first; ``staying`` is the proposed id."""
+    """Hold both records' dues for a season, the kept record's first.
+
+    ``year`` is the season's label, and ``staying`` the id of the due that is proposed to keep.
+    """
 
     year: str
     calls: tuple[DuplicateDueOption, DuplicateDueOption]
@@ -130,13 +133,13 @@ class UnmergePreview:
     @property
     def sections(self) -> tuple[tuple[str, tuple[MergeEffect, ...]], ...]:
         """Return the non-empty (title, effects) sections of the preview."""
-        # the two records often have the same name
-        number = self.merge.number and _("No. {number}", number=self.merge.number)
-        both = (
+        # The two records often have the same name, so give the number too.
+        number = _("No. {number}", number=self.merge.number) if self.merge.number else ""
+        sections = (
             (_("Returned to {name}", name=join_details(self.merge.name, number)), self.returns),
             (_("Added since the merge, and kept by {name}", name=self.merge.kept), self.stays),
         )
-        return tuple(part for part in both if part[1])
+        return tuple((title, effects) for title, effects in sections if effects)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -73,11 +73,19 @@ def is_same_person(contact: ContactIdentity, other: ContactIdentity) -> bool:
 
     Colleagues who share an address such as « accueil@ » remain distinct.
     """
-    firsts = (name_key(contact.first_name), name_key(other.first_name))
-    lasts = (name_key(contact.last_name), name_key(other.last_name))
-    if firsts[0] + lasts[0] and firsts[0] + lasts[0] in (firsts[1] + lasts[1], lasts[1] + firsts[1]):
+    first_name = name_key(contact.first_name)
+    last_name = name_key(contact.last_name)
+    other_first_name = name_key(other.first_name)
+    other_last_name = name_key(other.last_name)
+
+    full_name = first_name + last_name
+    if full_name and full_name in (other_first_name + other_last_name, other_last_name + other_first_name):
         return True
     if not contact.email or contact.email.lower() != other.email.lower():
         return False
-    short, long = sorted(firsts, key=len)
-    return bool(short and short == long) or (long.startswith(short) and (lasts[0] == lasts[1] or not all(lasts)))
+
+    if first_name and first_name == other_first_name:
+        return True
+    first_names_agree = first_name.startswith(other_first_name) or other_first_name.startswith(first_name)
+    last_names_agree = last_name == other_last_name or not last_name or not other_last_name
+    return first_names_agree and last_names_agree

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any
 
@@ -31,16 +31,13 @@ from secretariat.features.merge.departures import (
     load_departure_impact,
     record_death,
 )
+from secretariat.features.merge.field_comparison_queries import compare_fields
+from secretariat.features.merge.merge_preview_queries import build_merge_preview
 from secretariat.features.merge.mutations import apply_merge, unmerge_records
-from secretariat.features.merge.queries import (
-    build_merge_preview,
-    build_unmerge_preview,
-    compare_fields,
-    find_duplicate_dues,
-    find_merge_obstacle,
-)
+from secretariat.features.merge.queries import find_duplicate_dues, find_merge_obstacle
 from secretariat.features.merge.rows import DepartureImpact, MergePreview, Namesake
 from secretariat.features.merge.rules import CannotMergeError, ContactChangeError
+from secretariat.features.merge.unmerge_queries import build_unmerge_preview
 
 SEPARATION = "separation"
 """The counter-entry that undoes a merge which issued a credit note."""
@@ -61,11 +58,11 @@ class MergeService(BaseService):
         with self._store.read() as unit:
             today = self._today(unit)
             both = queries.load_mergeable_pair(unit.session, one_id, other_id, today)
-            order = sorted(
+            kept, absorbed = sorted(
                 both,
                 key=lambda record: (not record.memberships, record.id != kept_id, queries.seniority_sort_key(record)),
             )
-            return build_merge_preview(unit.session, order[0], order[1], today, self._store.clock.now())
+            return build_merge_preview(unit.session, kept, absorbed, today, self._store.clock.now())
 
     def merge(self, command: MergeRecords) -> int:
         """Merge two records with their dues, contacts and other rows; return the merge's id.
@@ -77,39 +74,33 @@ class MergeService(BaseService):
             session = unit.session
             today = self._today(unit)
             ids = (command.kept_id, command.absorbed_id)
+
             session.execute(select(Party.id).where(Party.id.in_(ids)).order_by(Party.id).with_for_update())
             kept, absorbed = queries.load_mergeable_pair(session, *ids, today)
             for id_, version in zip(ids, command.versions, strict=True):
                 unit.load(Party, id_, version)
             if absorbed.memberships and not kept.memberships:
                 raise CannotMergeError(N_("Only “{name}” is a member: keep that record."), name=absorbed.name)
+
             people = queries.find_shared_contacts(session, kept, absorbed, today)
             shared = [(one.person_id, other.person_id) for one, other in people]
-            if error := find_merge_obstacle(session, [*ids, *(person_id for both in shared for person_id in both)]):
+            shared_person_ids = [person_id for pair in shared for person_id in pair]
+            if error := find_merge_obstacle(session, [*ids, *shared_person_ids]):
                 raise error
-            differing = compare_fields(session, today, kept, absorbed)[0]
-            merge = unit.add(PartyMerge(kept_id=kept.id, absorbed_id=absorbed.id, merged_on=today))
-            choices = [duplicate.pick_due_to_keep(command.staying) for duplicate in find_duplicate_dues(session, *ids)]
-            combine_activities(unit, *ids, [staying.id for staying, _other in choices])
-            for staying, other in choices:
-                merge_dues(unit, unit.get(Due, staying.id), unit.get(Due, other.id))
-                session.flush()
 
-            for one_id, other_id in (both for both in shared if both[0] != both[1]):
-                differences = compare_fields(
-                    session,
-                    today,
-                    *(load_member_detail(session, person_id, today) for person_id in (one_id, other_id)),
-                )[0]
-                contact_merge = PartyMerge(kept_id=one_id, absorbed_id=other_id, merged_on=today, within_id=merge.id)
-                apply_merge(unit, unit.add(contact_merge), [field.key for field in differences if not field.kept.text])
+            differing, _same = compare_fields(session, today, kept, absorbed)
+            merge = unit.add(PartyMerge(kept_id=kept.id, absorbed_id=absorbed.id, merged_on=today))
+            _merge_duplicate_dues(unit, command)
+            _merge_shared_contacts(unit, merge, shared)
             sources = {field.key: command.sources.get(field.key, field.source) for field in differing}
             apply_merge(unit, merge, [key for key, source in sources.items() if source == absorbed.id])
             follow_merge(unit, kept.id)
+
             unit.label(N_("Two records of {name} merged"), name=unit.get(Party, kept.id).name)
-            if any(
+            has_credit_note = any(
                 change.table == Invoice.__tablename__ and change.operation == "insert" for change in unit.row_changes
-            ):
+            )
+            if has_credit_note:
                 unit.is_undoable = True
                 unit.set_undo_handler(SEPARATION, merge_id=merge.id)
             return merge.id
@@ -121,11 +112,15 @@ class MergeService(BaseService):
             unit.label(N_("{name} separated from {kept}"), name=name, kept=kept)
 
     def mark_not_duplicates(self, one_id: int, other_id: int) -> None:
-        """Record that two similar records are distinct, so that they are never proposed for merging."""
+        """Record that two similar records are distinct, so that they are never proposed for merging.
+
+        Raises ``CannotMergeError`` if both ids are the same.
+        """
         with self._store.write() as unit:
             first, second = (unit.get(Party, party_id) for party_id in sorted((one_id, other_id)))
             if first is second:
                 raise CannotMergeError(N_("You chose the same record twice. Choose another one."))
+
             unit.label(N_("“{name}” and “{other}” are not duplicates"), name=first.name, other=second.name)
             if unit.session.query(NonDuplicatePair).filter_by(one_id=first.id, other_id=second.id).first() is None:
                 unit.add(NonDuplicatePair(one_id=first.id, other_id=second.id))
@@ -176,14 +171,41 @@ class MergeService(BaseService):
                 raise ContactChangeError(
                     N_("“{name}” is an organisation: only a person is a contact."), name=person.name
                 )
+
             firm = add_person_as_contact(unit, person, command)
             unit.label(N_("{person} added to {name}"), person=person.name, name=firm.name)
+
             if command.resigns:
                 membership = load_latest_membership(unit, person.id)
                 reason = _("Contact of {name}", name=firm.name)
                 change_membership_state(
                     unit, membership, State.RESIGNED, command.since, "", reason, today=self._today(unit)
                 )
+
+
+def _merge_duplicate_dues(unit: WriteUnit, command: MergeRecords) -> None:
+    """Combine the activities of the two records, and keep one due for each season in which both have one."""
+    ids = (command.kept_id, command.absorbed_id)
+    choices = [duplicate.pick_due_to_keep(command.staying) for duplicate in find_duplicate_dues(unit.session, *ids)]
+    combine_activities(unit, *ids, [staying.id for staying, _other in choices])
+
+    for staying, other in choices:
+        merge_dues(unit, unit.get(Due, staying.id), unit.get(Due, other.id))
+        unit.session.flush()
+
+
+def _merge_shared_contacts(unit: WriteUnit, merge: PartyMerge, person_pairs: Sequence[tuple[int, int]]) -> None:
+    """Merge each (kept, absorbed) pair of persons as part of ``merge``, filling only the fields that are empty."""
+    on = merge.merged_on
+    for kept_id, absorbed_id in person_pairs:
+        if kept_id == absorbed_id:
+            continue
+
+        kept = load_member_detail(unit.session, kept_id, on)
+        absorbed = load_member_detail(unit.session, absorbed_id, on)
+        differing, _same = compare_fields(unit.session, on, kept, absorbed)
+        contact_merge = PartyMerge(kept_id=kept_id, absorbed_id=absorbed_id, merged_on=on, within_id=merge.id)
+        apply_merge(unit, unit.add(contact_merge), [field.key for field in differing if not field.kept.text])
 
 
 def undo_merge(unit: WriteUnit, values: Mapping[str, Any]) -> None:

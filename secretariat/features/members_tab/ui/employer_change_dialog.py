@@ -21,13 +21,7 @@ from secretariat.features.merge.rows import DepartureImpact
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.permissions import needs
-from secretariat.ui.widgets.basic_controls import (
-    Avatar,
-    ThemedIcon,
-    column,
-    label,
-    row,
-)
+from secretariat.ui.widgets.basic_controls import Avatar, ThemedIcon, column, label, row
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.validated_form_grid import FormWidget

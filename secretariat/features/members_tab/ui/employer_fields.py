@@ -10,12 +10,7 @@ from secretariat.features.members.rules.members import PartyKind
 from secretariat.features.members.ui.shared.field_widgets import FormattedCodeEdit
 from secretariat.features.members_tab.ui.name_choices import describe_member
 from secretariat.features.members_tab.ui.page_base import BaseMembersPage
-from secretariat.ui.widgets.basic_controls import (
-    Avatar,
-    LayoutItem,
-    row,
-    wrap_layout,
-)
+from secretariat.ui.widgets.basic_controls import Avatar, LayoutItem, row, wrap_layout
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.name_picker import NamePicker
