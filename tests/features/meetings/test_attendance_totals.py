@@ -112,7 +112,7 @@ def assembly(app: Application) -> Assembly:
 def test_minutes_are_finished_from_totals_in_a_file_without_members(app: Application) -> None:
     create_club(app)
     assembly = Assembly(app, [])
-    assembly.count(141, 96)
+    assembly.enter_totals(141, 96)
     assembly.vote(230, 7)
     app.minute_book.finish(assembly.id)
 
@@ -125,17 +125,17 @@ def test_minutes_are_finished_from_totals_in_a_file_without_members(app: Applica
 def test_a_quorum_is_not_judged_on_a_roll_smaller_than_the_attendance(assembly: Assembly) -> None:
     assembly.set_rules(quorum="1/2")
     with pytest.raises(ValidationError, match="nombre total de membres"):
-        assembly.count(141, 96)
+        assembly.enter_totals(141, 96)
 
-    assembly.count(141, 96, members=474)
+    assembly.enter_totals(141, 96, members=474)
     assert "atteint : 237 présents ou représentés sur 474, pour 237 requis" in assembly.read_minutes()
 
-    assembly.count(141, 96, members=475)
+    assembly.enter_totals(141, 96, members=475)
     assert "Le quorum n’est pas atteint" in assembly.read_minutes()
 
 
 def test_quorum_rule_entered_after_the_totals_requires_the_number_of_members(assembly: Assembly) -> None:
-    assembly.count(141, 96)
+    assembly.enter_totals(141, 96)
     assembly.vote()
     assembly.set_rules(quorum="1/2")
     assert assembly.list_blocking() == ["Les totaux de la feuille de présence"]
@@ -153,16 +153,16 @@ def test_totals_replace_ticked_names_and_give_the_same_quorum(
     ticked = app.meetings.quorum(assembly.id)
 
     with answering(lambda _question: True), pytest.raises(UserError, match="noms cochés sont conservés"):
-        assembly.count(4, 1)
+        assembly.enter_totals(4, 1)
 
-    assembly.count(4, 1)
+    assembly.enter_totals(4, 1)
     assert app.meetings.quorum(assembly.id) == ticked
     assert ticked.is_reached is counts_proxies
     assert not [row for row in app.meetings.attendance(assembly.id) if row.presence]
 
 
 def test_a_tick_or_a_check_in_replaces_totals_only_on_request(app: Application, assembly: Assembly) -> None:
-    assembly.count(8)
+    assembly.enter_totals(8)
     with pytest.raises(UserError, match="totaux sont conservés"):
         assembly.mark_present(1)
     with pytest.raises(UserError, match="totaux sont conservés"):
@@ -174,7 +174,7 @@ def test_a_tick_or_a_check_in_replaces_totals_only_on_request(app: Application, 
 
 
 def test_guests_and_excused_members_can_be_listed_with_totals(app: Application, assembly: Assembly) -> None:
-    assembly.count(8)
+    assembly.enter_totals(8)
     guest = RecordPresence(meeting_id=assembly.id, presence=AttendanceStatus.PRESENT, name="Paul Maire")
     app.meetings.record_presence(guest)
     app.meetings.record_presence(
@@ -187,12 +187,12 @@ def test_guests_and_excused_members_can_be_listed_with_totals(app: Application, 
 
 
 def test_votes_cannot_exceed_the_totals_whichever_is_typed_first(app: Application, assembly: Assembly) -> None:
-    assembly.count(15, 13)
+    assembly.enter_totals(15, 13)
     with pytest.raises(UserError, match="28"):
         assembly.vote(25, 4)
 
     assembly.vote(25, 3)
-    assembly.count(15, 12)
+    assembly.enter_totals(15, 12)
     assert assembly.list_blocking() == ["Le résultat de la résolution 1"]
 
     app.meetings.clear_totals(assembly.id)
@@ -201,27 +201,27 @@ def test_votes_cannot_exceed_the_totals_whichever_is_typed_first(app: Applicatio
 
 def test_correcting_the_totals_recomputes_the_results(assembly: Assembly) -> None:
     assembly.set_rules(majority="1/2", majority_base="present_and_represented")
-    assembly.count(15, 13)
+    assembly.enter_totals(15, 13)
     assembly.vote(15, 5)
     assert assembly.is_adopted()
 
-    assembly.count(15, 31)
+    assembly.enter_totals(15, 31)
     assert not assembly.is_adopted()
 
 
 def test_a_unanimous_vote_is_checked_again_against_a_majority_of_all_members(assembly: Assembly) -> None:
     assembly.set_rules(majority="1/2", majority_base="roll")
-    assembly.count(51, members=100)
+    assembly.enter_totals(51, members=100)
     assembly.vote()
     assert assembly.list_blocking() == []
 
-    assembly.count(15, members=100)
+    assembly.enter_totals(15, members=100)
     assert assembly.list_blocking() == ["Le résultat de la résolution 1"]
 
 
 def test_weighted_votes_count_for_the_quorum_and_the_majority(assembly: Assembly) -> None:
     assembly.set_rules(quorum="1/2", quorum_base="votes")
-    assembly.count(22, 31, votes=140, members=150, member_votes=280)
+    assembly.enter_totals(22, 31, votes=140, members=150, member_votes=280)
     assembly.vote(100, 40)
 
     text = assembly.read_minutes()
@@ -230,18 +230,18 @@ def test_weighted_votes_count_for_the_quorum_and_the_majority(assembly: Assembly
 
 
 def test_finished_totals_change_only_in_a_new_version(app: Application, assembly: Assembly) -> None:
-    assembly.count(6)
+    assembly.enter_totals(6)
     assembly.vote()
     app.minute_book.finish(assembly.id)
     with pytest.raises(MinutesLockedError):
-        assembly.count(9)
+        assembly.enter_totals(9)
 
     app.minute_book.correct(assembly.id)
-    assembly.count(7)
+    assembly.enter_totals(7)
     with pytest.raises(UserError, match="ont été modifiées"):  # The seal covers the totals.
         app.minute_book.discard_correction(assembly.id)
 
-    assembly.count(9)
+    assembly.enter_totals(9)
     app.minute_book.finish(assembly.id)
     assert "9 membres présents" in assembly.read_minutes()
     assert "9 membres présents" in assembly.read_extract()
@@ -249,28 +249,28 @@ def test_finished_totals_change_only_in_a_new_version(app: Application, assembly
 
 
 def test_totals_freeze_the_roll(app: Application, assembly: Assembly) -> None:
-    assembly.count(6)
+    assembly.enter_totals(6)
     add_person(app, "Zoé Tardive")
     assert app.meetings.quorum(assembly.id).base == 10
 
 
 def test_second_meeting_has_its_own_totals(app: Application, assembly: Assembly) -> None:
     assembly.set_rules(quorum="1/2", second_without_quorum=True)
-    assembly.count(20, 5, members=100)
+    assembly.enter_totals(20, 5, members=100)
     assert app.meetings.settle_quorum(assembly.id)
     assert "25 présents ou représentés sur 100" in assembly.read_minutes()
 
     call = CallSecondMeeting(meeting_id=assembly.id, held_on=app.today - timedelta(days=1), starts=time(20))
     assembly.id = app.planning.call_second_meeting(call)
     assert app.meetings.detail(assembly.id).totals is None
-    assembly.count(12)
+    assembly.enter_totals(12)
     assert not app.meetings.settle_quorum(assembly.id)
 
 
 def test_totals_are_refused_when_voting_is_by_college(assembly: Assembly) -> None:
     assembly.set_rules(votes_by_college=True)
     with pytest.raises(UserError, match="par collège"):
-        assembly.count(8)
+        assembly.enter_totals(8)
 
 
 def test_minutes_name_each_attendee_once_and_only_on_request(app: Application, assembly: Assembly) -> None:
@@ -331,7 +331,7 @@ def test_attendance_requirement_removes_no_vote_after_an_assembly_with_only_tota
 ) -> None:
     assembly.set_rules(requires_attendance=True)
     assembly.mark_present(2)
-    Assembly(app, assembly.people).count(9)
+    Assembly(app, assembly.people).enter_totals(9)
     next_id = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today, starts=None))
     assert app.meetings.roll(next_id).quorum.voter_count == 10
 
@@ -341,12 +341,12 @@ def test_change_of_statutes_under_an_ordinary_item_requires_the_number_of_member
     app: Application, assembly: Assembly, for_count: int
 ) -> None:
     set_rule(app, "quorum", "1/2", MeetingKind.EXTRAORDINARY)
-    assembly.count(30, 5)
+    assembly.enter_totals(30, 5)
     assembly.vote(for_count, text="L’assemblée modifie l’article 2 des statuts.")
     assert assembly.list_blocking() == ["Les totaux de la feuille de présence"]
     assert "quorum" not in assembly.read_minutes()
 
-    assembly.count(30, 5, members=70)
+    assembly.enter_totals(30, 5, members=70)
     assert assembly.list_blocking() == []
     assert "35 présents ou représentés sur 70" in assembly.read_minutes()
 
@@ -358,7 +358,7 @@ def test_change_of_statutes_under_an_ordinary_item_requires_the_number_of_member
 def test_votes_that_contradict_the_roll_give_a_warning(
     app: Application, assembly: Assembly, present: int, votes: int, hints: list[str]
 ) -> None:
-    assembly.count(present, votes=votes)
+    assembly.enter_totals(present, votes=votes)
     assembly.vote()
 
     found = [check.hint for check in app.minutes.checks(assembly.id) if "totaux" in check.text]
@@ -381,10 +381,10 @@ def test_one_figure_may_cover_those_present_and_represented(app: Application, as
 
 
 def test_more_votes_than_voters_are_kept_on_request_with_a_warning(app: Application, assembly: Assembly) -> None:
-    assembly.count(6, 2)
+    assembly.enter_totals(6, 2)
     with answering(lambda _question: True):
         assembly.vote(43, 4)
-    assembly.count(6, 3)
+    assembly.enter_totals(6, 3)
 
     assert any("plus de voix" in check.hint for check in app.minutes.checks(assembly.id))
     app.minute_book.finish(assembly.id)

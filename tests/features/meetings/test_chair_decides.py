@@ -148,7 +148,7 @@ def test_proxy_does_not_count_for_the_quorum_when_its_remote_holder_does_not(ass
     assembly.give_proxy("Perdue", "Abeille")
     assembly.arrive("Abeille", mode=REMOTE)
     assembly.arrive("Tramontane")
-    assert assembly.count() == 1
+    assert assembly.count_for_quorum() == 1
     assert load_assembly_figure(assembly.app, HELD_ON).sentence.split()[2] == "1"
 
     assembly.open("Urgence")
@@ -230,10 +230,10 @@ def test_overruled_proxy_counts_only_while_its_holder_is_present(app: Applicatio
 
     assembly.arrive("Abeille")
     assembly.open()
-    assert assembly.count() == 3
+    assert assembly.count_for_quorum() == 3
 
     assembly.leave("Abeille")
-    assert assembly.count() == 0
+    assert assembly.count_for_quorum() == 0
     assert "malgré une irrégularité" in assembly.close_and_read()
 
 
@@ -329,7 +329,7 @@ def test_a_meeting_opened_by_an_earlier_version_keeps_its_count(app: Application
     assembly.arrive("Abeille", "Tramontane", mode=REMOTE)
     with app.store.write("Migration") as unit:
         unit.get(Meeting, assembly.id).quorum_counts_proxies_apart = True
-    assert assembly.count() == 1
+    assert assembly.count_for_quorum() == 1
 
 
 def test_minutes_and_extract_report_a_meeting_opened_without_quorum(app: Application, assembly: Assembly) -> None:
