@@ -67,6 +67,8 @@ class AlreadyMatchedError(UserError):
 
 
 class _Link(NamedTuple):
+    """Hold the columns of a ``BankMatch`` that depend on its transaction, which an ignored line lacks."""
+
     transaction_id: int | None
     is_recorded: bool = True
     typed_on: date | None = None
@@ -85,28 +87,43 @@ class BankMatchRecorder:
         self._today = today
         self._currency = load_currency(unit.session)
         self._open_on = load_first_unlocked_date(unit.session)
-        self.lines: dict[int, BankMovement] = {}
         self.has_taken_numbers = False
-        self._claimed: set[tuple[int, int]] = set()
-        for condition in iter_id_filters(BankLine.id, [command.line_id for command in commands]):
-            done = select(BankLine.booked_on, BankMatch.matched_by).join(BankMatch).where(condition)
-            if (existing := unit.session.execute(done.limit(1)).first()) is not None:
-                message = N_("{name} has just matched the line of {day}. Check the list.")
-                raise AlreadyMatchedError(message, day=format_short_date(existing[0]), name=existing[1])
-            movements = map(BankMovement._make, unit.session.execute(select_bank_movements().where(condition)))
-            self.lines |= {line.id: line for line in movements}
-        if len(self.lines) != len(commands):
-            raise NotFoundError(N_("This line no longer exists or was chosen twice. Check the list."))
-        shares = [share for command in commands for share in command.shares]
+        self._claimed: set[tuple[int, int]] = set()  # (transaction id, account id), confirmed by this action
+        self.lines = self._load_lines()
+
         lock_due_creation(unit)
         self._enrolments: dict[date, PayerEnrolment] = {}
         self._enrol_payers()
-        self._balances: dict[int, Decimal] = {}
-        for condition in iter_id_filters(Receivable.id, {share.receivable_id or 0 for share in shares}):
+        self._balances = self._load_balances()
+
+    def _load_lines(self) -> dict[int, BankMovement]:
+        """Load the lines of the commands by id, and check that each is still there and unmatched."""
+        session = self._unit.session
+        lines: dict[int, BankMovement] = {}
+        for condition in iter_id_filters(BankLine.id, [command.line_id for command in self._commands]):
+            matched = select(BankLine.booked_on, BankMatch.matched_by).join(BankMatch).where(condition)
+            if (existing := session.execute(matched.limit(1)).first()) is not None:
+                message = N_("{name} has just matched the line of {day}. Check the list.")
+                raise AlreadyMatchedError(message, day=format_short_date(existing.booked_on), name=existing.matched_by)
+
+            movements = map(BankMovement._make, session.execute(select_bank_movements().where(condition)))
+            lines |= {line.id: line for line in movements}
+
+        if len(lines) != len(self._commands):
+            raise NotFoundError(N_("This line no longer exists or was chosen twice. Check the list."))
+        return lines
+
+    def _load_balances(self) -> dict[int, Decimal]:
+        """Lock the receivables that the shares name, and load their balances by id."""
+        session = self._unit.session
+        receivable_ids = {share.receivable_id or 0 for command in self._commands for share in command.shares}
+        balances: dict[int, Decimal] = {}
+        for condition in iter_id_filters(Receivable.id, receivable_ids):
             # Lock first: another workstation may be paying them.
-            unit.session.execute(select(Receivable.id).where(condition).order_by(Receivable.id).with_for_update())
+            session.execute(select(Receivable.id).where(condition).order_by(Receivable.id).with_for_update())
             ledger = BalanceSql(Receivable, LATEST, condition)
-            self._balances |= dict(unit.session.execute(ledger.select(Receivable.id, ledger.balance)).all())
+            balances |= dict(session.execute(ledger.select(Receivable.id, ledger.balance)).all())
+        return balances
 
     def _get_enrolment(self, day: date) -> PayerEnrolment:
         if day not in self._enrolments:
@@ -125,7 +142,11 @@ class BankMatchRecorder:
             self._get_enrolment(day).enrol(by_party, year, paid_amounts=by_party)
 
     def apply(self) -> list[int]:
-        """Record the transactions and the matches, and return the ids of the matches."""
+        """Record the transactions and the matches, and return the ids of the matches.
+
+        Raises ``ValidationError`` for shares that do not fit their line or their records, and ``AlreadyMatchedError``
+        for a transaction that another line confirms.
+        """
         rows: list[dict[str, Any]] = []
         for command in self._commands:
             line = self.lines[command.line_id]
@@ -138,6 +159,7 @@ class BankMatchRecorder:
             enrolment.link_payments(
                 [row["transaction_id"] for row in recorded if self.lines[row["line_id"]].booked_on == day]
             )
+
         match_ids = self._unit.insert_rows(BankMatch, rows)
         apply_promotion_codes(self._unit, [line.id for line in self.lines.values() if line.is_online])
         self._cover_payouts()  # last, because the other lines may bring the payments of a payout
@@ -152,19 +174,25 @@ class BankMatchRecorder:
 
     def _iter_links(self, line: BankMovement, shares: Sequence[BankLineShare]) -> Iterator[_Link]:
         if rest := line.amount - sum(share.amount for share in shares):
-            raise _refuse(
+            raise _build_shares_error(
                 N_("{rest} is left to allocate. The total must equal the amount of the line."), rest=self._format(rest)
             )
         if all(share.kind is MatchKind.IGNORED for share in shares):
             yield _Link(None, is_recorded=False)
             return
         if self._unit.get(Account, line.account_id).currency not in ("", self._currency.code):
-            raise _refuse(N_("This account is in another currency and is not part of your books. Ignore the line."))
-        new = [share for share in shares if not share.transaction_id]
-        personal = [share for share in new if share.kind is MatchKind.PAYMENT or _is_personal_income(share)]
+            raise _build_shares_error(
+                N_("This account is in another currency and is not part of your books. Ignore the line.")
+            )
+
+        # All that comes from somebody, or settles what is owed, makes one transaction.
+        personal = [share for share in shares if not share.transaction_id and _is_personal(share)]
         if personal:
             yield _Link(self._record(line, personal).id)
-        for share in (share for share in shares if share not in personal):
+
+        for share in shares:
+            if share in personal:
+                continue
             if share.transaction_id is not None:
                 yield from self._confirm(line, self._unit.get(Transaction, share.transaction_id), share.amount)
             elif share.kind is MatchKind.CLASSED:
@@ -184,16 +212,20 @@ class BankMatchRecorder:
         amount = sum((share.amount for share in shares), ZERO)
         party_ids = {share.party_id for share in shares if share.party_id or share.kind is MatchKind.PAYMENT}
         party_id = next(iter(party_ids)) if len(party_ids) == 1 else None
-        splits = [
-            split for share in shares for split in self._build_splits(line, share, may_keep_credit=bool(party_id))
-        ]
+        splits = []
+        for share in shares:
+            splits += self._build_splits(line, share, may_keep_credit=bool(party_id))
         settled = [self._unit.get(Receivable, split.receivable_id) for split in splits if split.receivable_id]
-        is_personal = any(share.kind is MatchKind.PAYMENT or _is_personal_income(share) for share in shares)
+
+        is_personal = any(map(_is_personal, shares))
         is_grant = bool(settled) and all(owed.kind is ReceivableKind.GRANT for owed in settled)
-        transaction = Transaction()
+        transaction: Transaction
         if amount > 0 and is_personal and not is_grant:
             transaction = Payment(season_year=self._find_paid_season(settled))
             self.has_taken_numbers = True
+        else:
+            transaction = Transaction()
+
         transaction.account_id = line.account_id
         transaction.paid_on = self._get_booking_date(line)
         transaction.amount = amount
@@ -202,12 +234,13 @@ class BankMatchRecorder:
         transaction.party_id = party_id
         transaction.reference = collapse_spaces(line.reference or line.text)
         if party_id is None:
-            name = settled[0].counterparty if len(settled) == 1 else ""
-            transaction.payer = (name or extract_payer_name(line) or "?") if is_personal else line.payer
-        labels = dict.fromkeys(collapse_spaces(share.label) for share in shares if share.counterpart)
+            transaction.payer = _find_payer_name(line, settled) if is_personal else line.payer
+
         # The text may name somebody, and a description is kept when a person is anonymised.
         text = "" if party_id or transaction.payer else line.text
+        labels = dict.fromkeys(collapse_spaces(share.label) for share in shares if share.counterpart)
         transaction.description = ", ".join(filter(None, labels)) or text
+
         for share in shares:
             if share.is_credit and share.year is not None:
                 reserve_credit(transaction, transaction.paid_on, share.year)
@@ -227,15 +260,23 @@ class BankMatchRecorder:
             return [SplitDraft(share.amount, account_id=self._get_account_id(share.counterpart))]
         if share.counterpart is not None:
             return [SplitDraft(share.amount, category_id=share.counterpart.category_id, event_id=share.event_id)]
+
         if share.receivable_id is not None:
             left = self._balances.get(share.receivable_id, ZERO)
+            # The share must have the sign of the balance, and not exceed it.
             if not left or not 0 < share.amount / left <= 1:
-                raise _refuse(N_("The amount owed has just been paid or changed. Check the amount."))
+                raise _build_shares_error(N_("The amount owed has just been paid or changed. Check the amount."))
             self._balances[share.receivable_id] = left - share.amount
             return [SplitDraft(share.amount, share.receivable_id)]
+
+        return self._split_among_dues(line, share, may_keep_credit=may_keep_credit)
+
+    def _split_among_dues(self, line: BankMovement, share: BankLineShare, *, may_keep_credit: bool) -> list[SplitDraft]:
+        """Split a share that names only a member among her dues; the rest becomes credit."""
         session = self._unit.session
         party_id = share.party_id or 0
         session.execute(select(Receivable.id).where(Receivable.party_id == party_id).with_for_update())
+
         charges = [] if share.is_credit else self._load_dues(party_id)
         first_ids = [charge.id for charge in charges if charge.year == share.year]
         if not (share.is_credit or share.is_called):
@@ -243,11 +284,13 @@ class BankMatchRecorder:
             enrolment = self._get_enrolment(line.booked_on)
             first_ids = enrolment.choose_dues(party_id, share.amount, charges, year, with_next=True)
             charges = self._load_dues(party_id)
+
         split = split_payment(share.amount, charges, first_ids=first_ids)
         if split.rest and not may_keep_credit:
             name = self._unit.get(Party, party_id).name
             owed = self._format(share.amount - split.rest)
-            raise _refuse(N_("{name} owes only {owed}. Lower this amount."), name=name, owed=owed)
+            raise _build_shares_error(N_("{name} owes only {owed}. Lower this amount."), name=name, owed=owed)
+
         for due_id, part in split.parts.items():
             self._balances[due_id] -= part
         return [SplitDraft(part, due_id) for due_id, part in split.shares]
@@ -271,10 +314,12 @@ class BankMatchRecorder:
         """Record money that leaves the gifts against the gift that it returns; None if there is no such gift."""
         if share.amount > 0 or share.category_key is not CategoryKey.GIFTS:
             return None
+
         day = self._get_booking_date(line)
         gift_id = find_returned_gift(self._unit.session, -share.amount, day, f"{line.text} {line.payer}")
         if gift_id is None:
             return None
+
         split = self._build_splits(line, share, may_keep_credit=False)[0]
         return refund_income(
             self._unit, gift_id, split, on=day, account_id=line.account_id, method=_detect_method(line), is_cleared=True
@@ -284,10 +329,12 @@ class BankMatchRecorder:
         day = self._get_booking_date(line)
         method = _detect_method(line)
         _check_paid_by(self._unit.get(Payment, share.payment_id or 0), day)
+
         try:
             refund = refund_credit(self._unit, share.payment_id or 0, -share.amount, day, method, line.account_id)
         except ValidationError as error:
             raise ValidationError({"shares": error.errors["amount"]}) from error
+
         refund.is_cleared = True
         bring_forward(self._unit, refund, day)
         return refund
@@ -296,17 +343,20 @@ class BankMatchRecorder:
         """Confirm that a payment went back if that was entered already, or else record it."""
         payment = self._unit.get(Payment, share.payment_id)
         day = self._get_booking_date(line)
-        _check_counts(payment)
+        _check_is_booked(payment)
         _check_paid_by(payment, day)
+
         if (reversal := self._unit.session.scalar(select(Reversal).filter_by(payment_id=payment.id))) is not None:
             yield from self._confirm(line, reversal, share.amount)
             return
+
         is_bounce = share.kind is MatchKind.BOUNCE
         reason = _("Returned unpaid by the bank") if is_bounce else _("Refunded")
         ending = PaymentReversal.BOUNCED if is_bounce else PaymentReversal.REFUNDED
         reversal = reverse_payment(self._unit, payment, reason, self._today, day, ending)
         assert reversal is not None
         self._check_amount(payment.number, reversal.amount, share.amount)
+
         reversal.account_id = line.account_id
         reversal.is_cleared = True
         bring_forward(self._unit, reversal, day)
@@ -319,28 +369,39 @@ class BankMatchRecorder:
         unit.session.execute(select(Transaction.id).where(Transaction.id == transaction.id).with_for_update())
         original = unit.get(Transaction, transaction.payment_id or transaction.id)
         name = original.number or f"« {transaction.description or self._format(abs(transaction.amount))} »"
+
+        # A transfer is confirmed once in each of its accounts, any other transaction once in all.
         other_side = load_transfer_splits(unit, transaction, line.account_id)
-        matched = select(BankLine.account_id).join(BankMatch).where(BankMatch.transaction_id == transaction.id)
-        account_ids = set(unit.session.scalars(matched)) | {id_ for key, id_ in self._claimed if key == transaction.id}
-        is_here = bool(other_side) or transaction.account_id == line.account_id
-        if line.account_id in account_ids or (account_ids and not is_here):
+        account_ids = self._load_confirming_account_ids(transaction.id)
+        is_in_account = bool(other_side) or transaction.account_id == line.account_id
+        if line.account_id in account_ids or (account_ids and not is_in_account):
             raise AlreadyMatchedError(N_("{number} is already matched with another line. Check the list."), number=name)
         self._claimed.add((transaction.id, line.account_id))
-        _check_counts(transaction)
+
+        _check_is_booked(transaction)
         if original is not transaction:
             _check_paid_by(original, day)
         if transaction.slip_id is not None:
-            raise _refuse(N_("Payment {number} is on a deposit slip. Match the slip instead."), number=name)
+            raise _build_shares_error(N_("Payment {number} is on a deposit slip. Match the slip instead."), number=name)
         self._check_amount(name, -sum(split.amount for split in other_side) or transaction.amount, amount)
+
         tick_transaction(unit, transaction, line.account_id, is_cleared=True)
-        if not is_here and (transfer := move_to_account(unit, transaction, line.account_id, day)):
-            yield _Link(transfer.id)
+        if not is_in_account:
+            transfer = move_to_account(unit, transaction, line.account_id, day)
+            if transfer:
+                yield _Link(transfer.id)
 
         cheque_dates = load_later_cheque_dates(unit, transaction, day)
         typed_on = bring_forward(unit, transaction, day)
         if typed_on is None and not account_ids and self._takes_bank_date(line, transaction, day):
             typed_on = redate_transaction(unit, transaction, day)
-        yield _Link(transaction.id, False, typed_on, cheque_dates or None)
+        yield _Link(transaction.id, is_recorded=False, typed_on=typed_on, cheque_dates=cheque_dates or None)
+
+    def _load_confirming_account_ids(self, transaction_id: int) -> set[int]:
+        """Load the accounts in which a line confirms a transaction, counting the lines of this action."""
+        matched = select(BankLine.account_id).join(BankMatch).where(BankMatch.transaction_id == transaction_id)
+        claimed = {account_id for claimed_id, account_id in self._claimed if claimed_id == transaction_id}
+        return set(self._unit.session.scalars(matched)) | claimed
 
     def _takes_bank_date(self, line: BankMovement, transaction: Transaction, day: date) -> bool:
         typed_on = transaction.booked_on or day
@@ -353,7 +414,7 @@ class BankMatchRecorder:
 
     def _check_amount(self, name: str, expected: Decimal, amount: Decimal) -> None:
         if amount != expected:
-            raise _refuse(
+            raise _build_shares_error(
                 N_("{number} has a different amount: {amount}."), number=name, amount=self._format(abs(expected))
             )
 
@@ -361,22 +422,35 @@ class BankMatchRecorder:
         return format_money(amount, self._currency)
 
 
-def _is_personal_income(share: BankLineShare) -> bool:
+def _is_personal(share: BankLineShare) -> bool:
+    """Return whether a share is a payment, a gift, or an income from a named party."""
+    if share.kind is MatchKind.PAYMENT:
+        return True
     is_income = share.kind is MatchKind.CLASSED and share.amount > 0 and share.account_kind is None
     return is_income and (share.party_id is not None or share.category_key is CategoryKey.GIFTS)
+
+
+def _find_payer_name(line: BankMovement, settled: Sequence[Receivable]) -> str:
+    """Return the name of a payer who has no record: that on the only receivable, or else that in the line."""
+    name = settled[0].counterparty if len(settled) == 1 else ""
+    return name or extract_payer_name(line) or "?"
 
 
 def _check_paid_by(payment: Transaction, day: date) -> None:
     """Refuse a line that gives money back before it was received."""
     if day < payment.paid_on:
-        raise _refuse(N_("Payment {number} is dated after this line."), number=payment.number or payment.description)
+        raise _build_shares_error(
+            N_("Payment {number} is dated after this line."), number=payment.number or payment.description
+        )
 
 
-def _check_counts(transaction: Transaction) -> None:
+def _check_is_booked(transaction: Transaction) -> None:
     if transaction.booked_on is None and transaction.cancelled_on is None:
-        raise _refuse(N_("Cheque {number} is deferred. Record its deposit first."), number=transaction.number)
+        raise _build_shares_error(
+            N_("Cheque {number} is deferred. Record its deposit first."), number=transaction.number
+        )
     if transaction.booked_on is None:
-        raise _refuse(N_("{number} has just been cancelled. Check the list."), number=transaction.number)
+        raise _build_shares_error(N_("{number} has just been cancelled. Check the list."), number=transaction.number)
 
 
 def _detect_method(line: BankMovement) -> PaymentMethod:
@@ -388,5 +462,5 @@ def _detect_method(line: BankMovement) -> PaymentMethod:
     return PaymentMethod.DEBIT if line.amount < 0 and DIRECT_DEBIT_PATTERN.search(text) else PaymentMethod.TRANSFER
 
 
-def _refuse(message: str, **values: object) -> ValidationError:
+def _build_shares_error(message: str, **values: object) -> ValidationError:
     return ValidationError({"shares": UserError(message, **values)})

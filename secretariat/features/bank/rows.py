@@ -213,7 +213,7 @@ class BankAccountDetail:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MatchChoices:
-    """Hold what the user can give a line by hand.
+    """Hold the choices that the user has to match a line by hand.
 
     ``records`` are the receivables other than dues and the unconfirmed transactions, each with its date. ``events``
     holds ``(id, title)`` pairs, latest first.

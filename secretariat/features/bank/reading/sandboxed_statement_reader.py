@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import asdict
@@ -9,7 +10,6 @@ from datetime import date
 from functools import partial
 from hashlib import blake2b
 from itertools import islice
-from re import compile as pattern
 from typing import Any
 
 from secretariat.core.i18n import N_
@@ -38,7 +38,12 @@ _SAMPLE_ROWS = 3_000
 _MAX_REPORTED_LINES = 20
 _MAX_AMOUNT = 10**12  # hundredths: no movement is larger, and a million of them still add up in a database
 # Removed before fingerprinting, so that a text still matches after losing its accents.
-_NON_ALPHANUMERIC = pattern(r"[^a-z0-9]+")
+_NON_ALPHANUMERIC = re.compile(r"[^a-z0-9]+")
+_DIGEST_BYTES = 5
+_OLE_SIGNATURE_START = b"\xd0\xcf"  # of an old Excel workbook
+# Up to this size and number of lines, a repeated half is taken for identical transactions, not for a doubled file.
+_MAX_REPEATED_BYTES = 1_000
+_MAX_REPEATED_LINES = 3
 
 
 def stream_statement(
@@ -46,7 +51,8 @@ def stream_statement(
 ) -> Iterator[Any]:
     """Yield a statement's summary, then its lines in blocks, as plain values. Runs in the sandbox.
 
-    Yields only a question if the user must decide. ``remembered`` holds earlier answers by layout.
+    Yields only a question if the user must decide. ``remembered`` holds earlier answers by layout. Raises
+    ``UnreadableFileError`` for a file that is broken or has no line.
     """
     if is_doubled := _is_doubled(data):
         data = data[: len(data) // 2]
@@ -55,13 +61,12 @@ def stream_statement(
     except _AnswerRequiredError as pending:
         yield {"layout": pending.layout, "question": pending.question}
         return
+
+    # The first pass only checks and sums up.
     collector = _SectionCollector(reader.newest_first)
     for _line in collector.iter_transactions(reader.events()):
         pass
-    if not any(
-        section.count or section.refunded or section.refused or section.closing is not None
-        for section in collector.sections
-    ):
+    if not any(map(_has_content, collector.sections)):
         raise UnreadableFileError(
             N_("“{file}” contains no readable line. Download the statement again."), file=file_name
         )
@@ -71,14 +76,22 @@ def stream_statement(
         "is_doubled": is_doubled,
         "sections": [asdict(section) for section in collector.sections],
     }
-    is_sorted = [not {1, -1} <= turns for turns in collector.date_directions]
+
+    is_sorted = [collector.is_sorted(index) for index in range(len(collector.sections))]
     yield from _iter_blocks(_SectionCollector(reader.newest_first).iter_transactions(reader.events()), is_sorted)
+
+
+def _has_content(section: StatementSection) -> bool:
+    return bool(section.count or section.refunded or section.refused) or section.closing is not None
 
 
 def stream_statement_columns(
     data: bytes, *, file_name: str, remembered: Mapping[str, Mapping[str, str]]
 ) -> Iterator[Any]:
-    """Yield (headers, sample rows, field keys, whether they are sure) for a table. Runs in the sandbox."""
+    """Yield the ``ColumnDescription`` of a table. Runs in the sandbox.
+
+    Raises ``UnreadableFileError`` if the file is not a table.
+    """
     if detect_statement_format(data):
         raise UnreadableFileError(N_("“{file}” is not a table: it has no columns to choose."), file=file_name)
     detector = StatementColumnDetector(list(islice(open_raw_rows(data, file_name)(), _SAMPLE_ROWS)))
@@ -100,32 +113,57 @@ def _build_reader(
     kind = detect_statement_format(data)
     if kind == "camt":
         return _build_structured_reader(kind, partial(camt.parse_camt, data, file_name), answers)
+
     if kind in ("ofx", "cfonb"):
-        text = fix_mojibake(decode_text(data)[0])
+        text = _decode(data)
         is_whole = ofx.is_whole_ofx if kind == "ofx" else cfonb.is_whole_cfonb
         if not is_whole(text):
             raise UnreadableFileError(camt.TRUNCATED_MESSAGE, file=file_name)
         parse = ofx.parse_ofx if kind == "ofx" else cfonb.parse_cfonb
         return _build_structured_reader(kind, partial(parse, text), answers)
-    rows: Callable[[], Iterable[Row]]
+
     if kind == "qif":
-        rows = partial(qif.parse_qif_rows, fix_mojibake(decode_text(data)[0]))
-    else:
-        rows = open_raw_rows(data, file_name)
-    lacks_final_newline = (
-        not kind and not data.startswith((*ZIP_SIGNATURES, b"\xd0\xcf")) and data.rstrip(b"\0")[-1:] not in b"\r\n>"
+        rows = partial(qif.parse_qif_rows, _decode(data))
+        return _build_table_reader(rows, answers, remembered, may_be_truncated=False)
+    return _build_table_reader(
+        open_raw_rows(data, file_name), answers, remembered, may_be_truncated=not kind and _lacks_final_newline(data)
     )
-    detector = StatementColumnDetector(
-        list(islice(rows(), _SAMPLE_ROWS)), next(iter(deque(rows(), 1)), None) if lacks_final_newline else None
-    )
+
+
+def _decode(data: bytes) -> str:
+    text, _encoding = decode_text(data)
+    return fix_mojibake(text)
+
+
+def _lacks_final_newline(data: bytes) -> bool:
+    """Return whether a text file ends in the middle of a line. A workbook never does, nor a text that closes a tag."""
+    if data.startswith((*ZIP_SIGNATURES, _OLE_SIGNATURE_START)):
+        return False
+    return data.rstrip(b"\0")[-1:] not in b"\r\n>"
+
+
+def _build_table_reader(
+    rows: Callable[[], Iterable[Row]],
+    answers: Mapping[str, str],
+    remembered: Mapping[str, Mapping[str, str]],
+    *,
+    may_be_truncated: bool,
+) -> StatementReader:
+    sample = list(islice(rows(), _SAMPLE_ROWS))
+    last_row = None
+    if may_be_truncated:
+        last_row = next(iter(deque(rows(), maxlen=1)), None)
+    detector = StatementColumnDetector(sample, last_row)
     layout = compute_header_signature(detector.layout)
+
+    # Once the user has chosen the columns, the earlier answers are about other ones.
+    if "columns" not in answers:
+        answers = {**remembered.get(layout, {}), **answers}
     try:
-        # Earlier answers were about other columns.
-        columns = detector.detect_columns(
-            answers if "columns" in answers else {**remembered.get(layout, {}), **answers}
-        )
+        columns = detector.detect_columns(answers)
     except AmbiguousStatementError as unclear:
         raise _AnswerRequiredError(layout, unclear.question) from None
+
     return StatementReader(
         layout=layout,
         events=lambda: table_parser.parse_statement_rows(rows(), columns),
@@ -146,8 +184,7 @@ def _build_structured_reader(
 def _is_doubled(data: bytes) -> bool:
     """Return whether the file consists of the same content twice."""
     half = len(data) // 2
-    # two identical lines are two real transactions
-    is_long = half > 1_000 or data.count(b"\n", 0, half) > 3
+    is_long = half > _MAX_REPEATED_BYTES or data.count(b"\n", 0, half) > _MAX_REPEATED_LINES
     return is_long and len(data) % 2 == 0 and data[:half] == data[half:]
 
 
@@ -156,29 +193,37 @@ class _SectionCollector:
 
     def __init__(self, newest_first: bool) -> None:
         self.sections: list[StatementSection] = []
-        self.date_directions: list[set[int]] = []
-        """Per section, the directions seen between consecutive dates: 1, 0 or -1."""
         self._newest_first = newest_first
-        self._days: dict[int, date] = {}
+
+        # These refer to the sections by index.
+        self._last_days: dict[int, date] = {}
+        self._with_rising_dates: set[int] = set()
+        self._with_falling_dates: set[int] = set()
+
+    def is_sorted(self, index: int) -> bool:
+        """Return whether the lines of a section are in order of date, one way or the other."""
+        return index not in self._with_rising_dates or index not in self._with_falling_dates
 
     def iter_transactions(self, events: Iterable[StatementEvent]) -> Iterator[tuple[int, ParsedTransaction]]:
-        """Yield (section index, transaction); the sections are complete once iteration ends."""
-        index = -1
+        """Yield (section index, transaction); the sections are complete once iteration ends.
+
+        Raises ``UnreadableFileError`` for an amount that is too large.
+        """
+        index = None
         for event in events:
             if isinstance(event, StatementStart):
                 index = self._find_or_add_section(event)
                 continue
-            if index < 0:
+            if index is None:
                 index = self._find_or_add_section(StatementStart())
+
             section = self.sections[index]
             if isinstance(event, ParsedTransaction):
                 if abs(event.amount) >= _MAX_AMOUNT:
                     message = N_("The amount of “{text}” is not valid. Download the statement again.")
                     raise UnreadableFileError(message, text=event.text)
                 self._add(section, event)
-                before = self._days.get(index, event.booked_on)
-                self.date_directions[index].add((event.booked_on > before) - (event.booked_on < before))
-                self._days[index] = event.booked_on
+                self._note_date(index, event.booked_on)
                 yield index, event
             elif isinstance(event, StatementEnd):
                 _apply_end(section, event)
@@ -191,17 +236,25 @@ class _SectionCollector:
                 if len(section.unread) < _MAX_REPORTED_LINES:
                     section.unread.append((event.line_number, event.cell))
 
-    def _find_or_add_section(self, begun: StatementStart) -> int:
+    def _note_date(self, index: int, day: date) -> None:
+        previous = self._last_days.get(index, day)
+        if day > previous:
+            self._with_rising_dates.add(index)
+        elif day < previous:
+            self._with_falling_dates.add(index)
+        self._last_days[index] = day
+
+    def _find_or_add_section(self, start: StatementStart) -> int:
         """Return the index of the section to continue, or of a new one after a restart or a gap."""
         for index in reversed(range(len(self.sections))):
             section = self.sections[index]
-            if section.number == begun.number:
-                is_next = begun.opening is None or section.closing is None or begun.opening == section.closing
-                if is_next and not begun.is_again:
+            if section.number == start.number:
+                is_next = start.opening is None or section.closing is None or start.opening == section.closing
+                if is_next and not start.is_again:
                     return index
                 break
-        self.sections.append(StatementSection(number=begun.number, currency=begun.currency, opening=begun.opening))
-        self.date_directions.append(set())
+
+        self.sections.append(StatementSection(number=start.number, currency=start.currency, opening=start.opening))
         return len(self.sections) - 1
 
     def _add(self, section: StatementSection, line: ParsedTransaction) -> None:
@@ -212,6 +265,7 @@ class _SectionCollector:
             if is_first or not self._newest_first:
                 section.closing = line.balance
                 section.closing_on = line.booked_on
+
         section.count += 1
         section.total += line.amount
         section.first_on = min(section.first_on or line.booked_on, line.booked_on)
@@ -226,6 +280,7 @@ def _add_pending(section: StatementSection, skipped: SkippedStatementLine) -> No
         section.refunded.append(
             RefundedOrderPayment(day, order.amount, order.email, order.reference, order.text, order.payment_reference)
         )
+
     if (order := skipped.refused) is not None and order.reference and 0 < order.amount < _MAX_AMOUNT:
         section.refused.append((order.booked_on.isoformat(), order.amount, order.reference, order.payment_reference))
 
@@ -247,17 +302,34 @@ def _iter_blocks(lines: Iterable[tuple[int, ParsedTransaction]], is_sorted: Sequ
     """Yield (section index, block of lines with their fingerprints)."""
     fingerprinters = [_Fingerprinter(is_section_sorted) for is_section_sorted in is_sorted]
     block: list[Any] = []
-    last = 0
+    block_index = 0
     for index, line in lines:
-        if block and (index != last or len(block) == _BLOCK_SIZE):
-            yield last, block
+        if block and (index != block_index or len(block) == _BLOCK_SIZE):
+            yield block_index, block
             block = []
-        last = index
+        block_index = index
+
         # Never translated: the matching rules read the type back from the stored text.
-        stored = line._replace(text=f"{line.text} (type : {line.campaign_type})") if line.campaign_type else line
-        block.append((fingerprinters[index].compute_fingerprint(line), *stored[:-4]))
+        text = f"{line.text} (type : {line.campaign_type})" if line.campaign_type else line.text
+        # The fields of ``StatementLine``, in order.
+        block.append(
+            (
+                fingerprinters[index].compute_fingerprint(line),
+                line.booked_on,
+                line.amount,
+                text,
+                line.payer,
+                line.iban,
+                line.email,
+                line.reference,
+                line.payment_reference,
+                line.value_on,
+                line.details,
+            )
+        )
+
     if block:
-        yield last, block
+        yield block_index, block
 
 
 class _Fingerprinter:
@@ -273,10 +345,12 @@ class _Fingerprinter:
         if self._is_sorted and line.booked_on != self._day:  # lines of other dates cannot be identical
             self._day = line.booked_on
             self._counts.clear()
+
         normalized = _NON_ALPHANUMERIC.sub("", f"{line.text}{line.payer}{line.reference}".lower())
         identity = f"{line.booked_on}|{line.amount if line.tariff is None else line.tariff}|{normalized}"
         key = hash(identity)
         self._counts[key] = count = self._counts.get(key, 0) + 1
-        digest = int.from_bytes(blake2b(f"{identity}|{count}".encode(), digest_size=5).digest(), "big")
+        digest = int.from_bytes(blake2b(f"{identity}|{count}".encode(), digest_size=_DIGEST_BYTES).digest(), "big")
+
         # The date comes first so that inserts follow the index order and do not rewrite it.
-        return line.booked_on.toordinal() << 40 | digest
+        return line.booked_on.toordinal() << (8 * _DIGEST_BYTES) | digest

@@ -37,7 +37,7 @@ def open_statement(
 ) -> StatementFile:
     """Parse a bank statement or HelloAsso payment export in the sandbox; its lines arrive lazily.
 
-    Raises like ``open_list_file``.
+    Raises ``UnreadableFileError`` if the file cannot be read as a statement.
 
     Args:
         answers: The user's answers to this file's questions, by subject.
@@ -57,11 +57,14 @@ def open_statement(
         remembered=dict(remembered or {}),
     )
     results = translate_sandbox_errors(work, name)
+
+    # The first result is the summary or a question; the others are the blocks of lines.
     metadata = next(results)
     if "question" in metadata:
         subject, choices, sample = metadata["question"]
         question = StatementQuestion(subject, tuple((choice, meaning) for choice, meaning in choices), sample)
         return StatementFile(layout=metadata["layout"], question=question)
+
     sections = tuple(map(_decode_section, metadata.pop("sections")))
     return StatementFile(**metadata, sections=sections, blocks=map(_decode_block, results))
 
@@ -82,6 +85,7 @@ def propose_statement_columns(
         file_name=source.name,
         remembered=dict(remembered),
     )
+
     ((headers, rows, keys, is_sure),) = translate_sandbox_errors(work, source.name)
     return ColumnProposal(
         headers, rows, STATEMENT_FIELDS, [ColumnMatch(key, is_sure=is_sure or not key) for key in keys]

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, field
 from datetime import date
 
 from secretariat.core.text_normalization import normalize
 from secretariat.features.bank.reading.column_detection import StatementColumns
 from secretariat.formats.statements import bank_keywords
-from secretariat.formats.statements.amount_columns import sum_amount_columns
+from secretariat.formats.statements.amount_columns import AmountColumn, sum_amount_columns
 from secretariat.formats.statements.cell_parsing import (
     detect_decimal_mark,
     get_cell,
@@ -35,62 +36,80 @@ _IBAN = re.compile(r"\b[A-Z]{2}\d\d(?: ?[A-Z0-9]{4}){3,7}(?: ?[A-Z0-9]{1,3})?\b"
 _NUMBER = re.compile(r"(?<![\w/.,:-])(?=(?:[A-Z*]*\d){4})[A-Z0-9*]{5,34}(?![\w/.,:-]*\d)")
 _MONEY = re.compile(r"(?<![\d/.-])-?(?:\d{1,3}(?:[ .\u00a0\u202f']\d{3})+|\d+)[.,]\d\d(?=\D*$)")
 _OPENING = re.compile(r"\b(?:debut|initial|ouverture|opening|precedent|ancien|anterieur|anterior|inicial|iniziale)")
+_BALANCE = re.compile(r"\b(?:solde|saldo|balance)\b")
+_AVAILABLE = re.compile(r"\b(?:availa|dispo)")
+_CURRENCY = re.compile(r"\b(?P<code>EUR|XPF)\b|€|euros?\b")
+_ACCOUNT_WORDS = ("compte", "account", "iban", "konto")
+_MIN_LONG_NUMBER_LENGTH = 7
+_MAX_AMOUNT_LENGTH = 19
 
 
 def parse_statement_rows(rows: Iterable[Row], columns: StatementColumns) -> Iterator[StatementEvent]:
     """Yield the statement events of a table; rows around the transactions give account and balances."""
-    above: list[Row] = []
-    number = ""
-    is_begun = False
-    is_again = False
-    is_above = bool(columns.headers)
     row_filter = columns.row_filter
+    context_rows: list[Row] = []  # those that are not transactions, since the last start of an account
+    account_number = ""
     day: date | None = None
+    has_started = False
+    is_restarted = False
+    is_above_headers = bool(columns.headers)
+
     for row in rows:
         if columns.headers and row.cells == columns.headers[: len(row.cells)]:
-            is_again = is_again or is_begun
-            is_begun = False
-            is_above = False
+            is_restarted = is_restarted or has_started
+            has_started = False
+            is_above_headers = False
             continue
         if row.line == row_filter.repeat_line:
-            is_again = True
-            is_begun = False
-        event = None if is_above or row_filter.is_balance(row) else _parse_row(row, columns)
+            is_restarted = True
+            has_started = False
+
+        event = None if is_above_headers or row_filter.is_balance(row) else _parse_row(row, columns)
         if event is None:
-            above = [*above[-_MAX_CONTEXT_ROWS:], row]
+            context_rows = [*context_rows[-_MAX_CONTEXT_ROWS:], row]
             continue
-        day = event.booked_on if isinstance(event, ParsedTransaction) else day
+        if isinstance(event, ParsedTransaction):
+            day = event.booked_on
+
         row_account = get_cell(row.cells, columns.account)
-        if not is_begun or row_account != number:
-            summary = _parse_summary(above, columns, day, is_above=True)
+        if not has_started or row_account != account_number:
+            summary = _parse_summary(context_rows, columns, day, is_above=True)
             yield StatementStart(
                 number=row_account or summary.number,
                 currency=row_filter.currency or summary.currency,
-                is_again=is_again,
+                is_again=is_restarted,
             )
             yield summary.balances
-            above = []
-            number = row_account
-            is_begun = True
-        if isinstance(event, ParsedTransaction) and columns.fee and (fee := columns.fee.read(row.cells)):
-            yield from _split_off_fee(
-                event, fee, columns.headers[columns.fee.position], newest_first=columns.newest_first
-            )
+            context_rows = []
+            account_number = row_account
+            has_started = True
+
+        if isinstance(event, ParsedTransaction) and columns.fee:
+            yield from _split_off_fee(event, row, columns.fee, columns)
         else:
             yield event
-    if is_begun:
-        summary = _parse_summary(above, columns, day, is_above=False)
-        yield summary.balances._replace(number=summary.number if any(map(row_filter.is_balance, above)) else "")
+
+    if has_started:
+        summary = _parse_summary(context_rows, columns, day, is_above=False)
+        has_balance_row = any(map(row_filter.is_balance, context_rows))
+        yield summary.balances._replace(number=summary.number if has_balance_row else "")
 
 
-def _split_off_fee(line: ParsedTransaction, fee: int, name: str, *, newest_first: bool) -> Sequence[ParsedTransaction]:
-    """Return a transaction and its fee in file order; the row's balance applies after both."""
-    text = join_distinct_texts([name, line.payer or line.text])
+def _split_off_fee(
+    line: ParsedTransaction, row: Row, fee_column: AmountColumn, columns: StatementColumns
+) -> Sequence[ParsedTransaction]:
+    """Return a transaction and its fee, if it has one, in file order; the row's balance applies after both."""
+    fee = fee_column.read(row.cells)
+    if not fee:
+        return (line,)
+
+    text = join_distinct_texts([columns.headers[fee_column.position], line.payer or line.text])
     fee_line = ParsedTransaction(line.booked_on, fee, text, reference=line.reference, balance=line.balance)
     if line.details is not None:
         fee_line = fee_line._replace(details=OnlinePaymentDetails(paid_out_on=line.details.paid_out_on))
+
     paid = line if line.balance is None else line._replace(balance=line.balance - fee)
-    return (fee_line, paid) if newest_first else (paid, fee_line)
+    return (fee_line, paid) if columns.newest_first else (paid, fee_line)
 
 
 def _parse_row(row: Row, columns: StatementColumns) -> StatementEvent | None:
@@ -98,6 +117,7 @@ def _parse_row(row: Row, columns: StatementColumns) -> StatementEvent | None:
     cells = row.cells
     if row.line == columns.row_filter.truncated_line:
         return SkippedStatementLine(row.line, join_distinct_texts(cells))
+
     date_cell = get_cell(cells, columns.day)
     day = parse_date_cell(date_cell, columns.order)
     sale = columns.sale
@@ -105,15 +125,17 @@ def _parse_row(row: Row, columns: StatementColumns) -> StatementEvent | None:
     amounts = [column.read(cells) for column in parts]
     text = join_distinct_texts(get_cell(cells, index) for index in columns.texts)
     payer = " ".join(" ".join(get_cell(cells, index) for index in columns.payer).split())
+
     if not any(get_cell(cells, column.position) for column in columns.moves):
         return None
     if not payer and bank_keywords.is_balance_label(text):
         return None
     is_dated = any(map(str.isdecimal, date_cell))
-    if not is_dated and (
-        date_cell or not text or None in amounts or bank_keywords.MAY_BE_BALANCE.search(join_distinct_texts(cells))
-    ):
-        return None
+    if not is_dated:
+        # Without a date, a row may still be a transaction if that cell is empty and all else is in order.
+        is_complete = not date_cell and text and None not in amounts
+        if not is_complete or bank_keywords.MAY_BE_BALANCE.search(join_distinct_texts(cells)):
+            return None
 
     online_status = get_cell(cells, columns.row_filter.status) if columns.is_online else ""
     if online_status and bank_keywords.is_refused(online_status) and day is not None and None not in amounts:
@@ -127,11 +149,13 @@ def _parse_row(row: Row, columns: StatementColumns) -> StatementEvent | None:
         return SkippedStatementLine(row.line)
     if columns.row_filter.is_foreign(row):
         return SkippedStatementLine(row.line, is_foreign=True)
-    if day is None or None in amounts:
-        wrong = (
-            get_cell(cells, column.position) for column, value in zip(parts, amounts, strict=True) if value is None
-        )
-        return SkippedStatementLine(row.line, (date_cell or text) if day is None else next(wrong))
+
+    if day is None:
+        return SkippedStatementLine(row.line, date_cell or text)
+    if None in amounts:
+        unreadable = parts[amounts.index(None)]
+        return SkippedStatementLine(row.line, get_cell(cells, unreadable.position))
+
     line = _build_transaction(cells, columns, day, amounts, text=text, payer=payer)
     return SkippedStatementLine(row.line, refunded=line) if is_refunded else line
 
@@ -140,11 +164,14 @@ def _build_transaction(
     cells: Sequence[str], columns: StatementColumns, day: date, amounts: Sequence[int | None], *, text: str, payer: str
 ) -> ParsedTransaction:
     sale = columns.sale
-    amount = sale.compute_paid(amounts[0] or 0, cells) if sale else sum(value or 0 for value in amounts)
+    tariff = amounts[0] if sale else None
+    amount = sale.compute_paid(tariff or 0, cells) if sale else sum(value or 0 for value in amounts)
     if columns.sign is not None:
         amount = bank_keywords.parse_debit_credit_sign(get_cell(cells, columns.sign)) * abs(amount)
+
     if ticket := get_cell(cells, columns.ticket):
         text = join_distinct_texts([text, f"{bank_keywords.TICKET} {ticket}"])
+
     return ParsedTransaction(
         day,
         amount,
@@ -157,7 +184,7 @@ def _build_transaction(
         value_on=parse_date_cell(get_cell(cells, columns.value_day), columns.order),
         balance=columns.balance.read(cells) if columns.balance and get_cell(cells, columns.balance.position) else None,
         details=_read_details(cells, columns) if columns.details else None,
-        tariff=amounts[0] if sale else None,
+        tariff=tariff,
         campaign_type="" if ticket else _read_campaign_type(cells, columns),
     )
 
@@ -188,13 +215,14 @@ def _read_campaign_type(cells: Sequence[str], columns: StatementColumns) -> str:
     return campaign_type
 
 
+@dataclass(slots=True)
 class _AccountSummary:
     """Hold the account data found in the rows around the transactions."""
 
-    number = currency = ""
-
-    def __init__(self) -> None:
-        self.balances = StatementEnd()
+    number: str = ""
+    currency: str = ""
+    balances: StatementEnd = field(default_factory=StatementEnd)
+    number_score: int = 0  # how surely the number found in a free text is the account's
 
 
 def _parse_summary(
@@ -202,48 +230,71 @@ def _parse_summary(
 ) -> _AccountSummary:
     """Extract the account number, period and balances; ``nearest_date`` is the adjacent transaction's."""
     summary = _AccountSummary()
-    best_score = 0
     for row in rows:
-        cells = row.cells
-        if columns.row_filter.is_balance(row):
-            day = parse_date_cell(get_cell(cells, columns.day), columns.order)
-            amount = sum_amount_columns(columns.moves, cells)
-            summary.number = find_account_number(cells) or summary.number
-            if day < nearest_date if day and nearest_date and day != nearest_date else is_above != columns.newest_first:
-                summary.balances = summary.balances._replace(opening=amount)
-            else:
-                summary.balances = summary.balances._replace(closing=amount, closing_on=day)
+        if not columns.row_filter.is_balance(row):
+            _read_free_text(summary, row.cells)
             continue
-        text = " ".join(cells)
-        normalized = normalize(text)
-        days = sorted(day for match in _DAYS.findall(text) if (day := parse_date_cell(match)))
-        number = _IBAN.search(text) or _NUMBER.search(text)
-        is_named = any(word in normalized for word in ("compte", "account", "iban", "konto"))
-        name_score = 2 if is_named else 0
-        if number and (score := (len(number[0]) > 6) + name_score) > best_score:
-            summary.number = number[0].replace(" ", "")
-            best_score = score
-        if not summary.currency and (match := re.search(r"\b(EUR|XPF)\b|(€|euros?\b)", text)):
-            summary.currency = match[1] or "EUR"
-        if len(set(days)) > 1:
-            summary.balances = summary.balances._replace(first_on=days[0], last_on=days[-1])
-        is_balance = re.search(r"\b(?:solde|saldo|balance)\b", normalized) and not re.search(
-            r"\b(?:availa|dispo)", normalized
-        )
-        if (is_balance or (number and days)) and (amount := _find_last_amount(cells)) is not None:
-            if _OPENING.search(normalized):
-                summary.balances = summary.balances._replace(opening=amount)
-            elif summary.balances.closing is None:
-                summary.balances = summary.balances._replace(closing=amount, closing_on=days[-1] if days else None)
+
+        day = parse_date_cell(get_cell(row.cells, columns.day), columns.order)
+        amount = sum_amount_columns(columns.moves, row.cells)
+        summary.number = find_account_number(row.cells) or summary.number
+
+        # The dates tell the opening balance from the closing one, or else the row's place in the file does.
+        if day and nearest_date and day != nearest_date:
+            is_opening = day < nearest_date
+        else:
+            is_opening = is_above != columns.newest_first
+        if is_opening:
+            summary.balances = summary.balances._replace(opening=amount)
+        else:
+            summary.balances = summary.balances._replace(closing=amount, closing_on=day)
     return summary
+
+
+def _read_free_text(summary: _AccountSummary, cells: Sequence[str]) -> None:
+    """Complete a summary with the number, currency, period and balance that a row outside the table mentions."""
+    text = " ".join(cells)
+    normalized = normalize(text)
+
+    number = _IBAN.search(text) or _NUMBER.search(text)
+    score = _score_account_number(number.group(), normalized) if number else 0
+    if number and score > summary.number_score:
+        summary.number = number.group().replace(" ", "")
+        summary.number_score = score
+
+    if not summary.currency and (match := _CURRENCY.search(text)):
+        summary.currency = match["code"] or "EUR"
+
+    days = sorted(day for written in _DAYS.findall(text) if (day := parse_date_cell(written)))
+    if len(set(days)) > 1:
+        summary.balances = summary.balances._replace(first_on=days[0], last_on=days[-1])
+
+    is_balance = _BALANCE.search(normalized) and not _AVAILABLE.search(normalized)
+    amount = _find_last_amount(cells) if is_balance or (number and days) else None
+    if amount is None:
+        return
+    if _OPENING.search(normalized):
+        summary.balances = summary.balances._replace(opening=amount)
+    elif summary.balances.closing is None:
+        summary.balances = summary.balances._replace(closing=amount, closing_on=days[-1] if days else None)
+
+
+def _score_account_number(number: str, normalized_row: str) -> int:
+    """Rate a number as the account's: a word such as « compte » in its row counts more than its length."""
+    score = 0
+    if any(word in normalized_row for word in _ACCOUNT_WORDS):
+        score += 2
+    if len(number) >= _MIN_LONG_NUMBER_LENGTH:
+        score += 1
+    return score
 
 
 def _find_last_amount(cells: Sequence[str]) -> int | None:
     """Return the last amount of a row, alone in its cell or at the end of a sentence."""
     for cell in reversed(cells):
         match = _MONEY.search(cell)
-        written = match[0] if match else cell
-        if not 0 < len(written) < 20 or parse_date_cell(written):
+        written = match.group() if match else cell
+        if not 0 < len(written) <= _MAX_AMOUNT_LENGTH or parse_date_cell(written):
             continue
         amount = parse_amount_cell(written, detect_decimal_mark([written]))
         if amount is not None:

@@ -24,6 +24,7 @@ PARTIAL_NAME_SCORE = 60
 
 _TRUNCATED_NAME_LENGTH = 16  # letters that banks keep of a long name
 _MAX_NAMES_PER_WORD = 40  # more common words are not indexed
+# The groups are the prefix, the year and the number. A damaged reference also has the numbers that follow it.
 _REFERENCE = re.compile(r"(cot|fac|rem|\b[a-z]{3}(?=-20\d\d-))[a-z]*\W*(?:no?\W*)?(20\d\d)\W*(\d{3,6})(?!\d)")
 _DAMAGED_REFERENCE = re.compile(
     r"(cot|fac)[a-z]*\W*(?:no?\W*)?(2 ?0 ?\d ?\d)\W*(\d(?: ?\d){2,3})(?!\d)((?:\W+(?:et\W+)?0\d{2,3}(?!\d))*)"
@@ -50,7 +51,9 @@ _EXPENSE_HINTS = (
     (CategoryKey.SOCIAL_CHARGES, re.compile(r"urssaf")),
 )
 _ACCOUNT_FEE = re.compile(r"\bcotis\w* (?:mensuelle )?(?:carte|compte|offre|forfait)\b|\btenue (?:de )?compte\b")
-_DUES_YEAR = re.compile(r"\b(?:cotis\w*|adhesions?|saison)\W+(?:annuelle\W+)?(20\d\d)\b(\W(?:20)?\d\d\b)?")
+_DUES_YEAR = re.compile(
+    r"\b(?:cotis\w*|adhesions?|saison)\W+(?:annuelle\W+)?(?P<year>20\d\d)\b(?P<end_year>\W(?:20)?\d\d\b)?"
+)
 _PURPOSE = re.compile(r"\W*(?:cotis|adhesion|(?:cot|motif|ref|20\d\d)\b)")
 _DUES = re.compile(r"\b(?:cot\b|coti|adh)")
 _CAMPAIGN_CATEGORIES = (
@@ -77,20 +80,18 @@ def extract_references(folded: str) -> list[str]:
 
 def extract_damaged_references(folded: str) -> list[str]:
     """Extract the references that lack a zero, were cut by the bank, or follow another one without their prefix."""
-    return [
-        f"{prefix}{year.replace(' ', '')}{int(number):04d}"
-        for prefix, year, first, others in _DAMAGED_REFERENCE.findall(folded)
-        for number in (first.replace(" ", ""), *re.findall(r"\d+", others))
-    ]
+    references = []
+    for prefix, year, first, others in _DAMAGED_REFERENCE.findall(folded):
+        for number in (first.replace(" ", ""), *re.findall(r"\d+", others)):
+            references.append(f"{prefix}{year.replace(' ', '')}{int(number):04d}")
+    return references
 
 
 def split_bank_prefix(text: str) -> tuple[str, str]:
     """Split a bank line's text into ``(generic bank prefix, rest)``; ``(text, "")`` if either is missing."""
     tokens = text.split()
-    index = next((index for index, word in enumerate(tokens) if normalize(word) not in _BANK_PREFIX_WORDS), 0) or len(
-        tokens
-    )
-    return " ".join(tokens[:index]), " ".join(tokens[index:])
+    prefix = list(takewhile(lambda word: normalize(word) in _BANK_PREFIX_WORDS, tokens)) or tokens
+    return " ".join(prefix), " ".join(tokens[len(prefix) :])
 
 
 def extract_payer_name(line: BankMovement) -> str:
@@ -98,22 +99,26 @@ def extract_payer_name(line: BankMovement) -> str:
 
     For example, « VIR SEPA RECU CASSIN SA COTISATIONS 2027 » gives « CASSIN SA ».
     """
-    tokens = (split_bank_prefix(line.text)[1] or line.text).split()
+    _prefix, rest = split_bank_prefix(line.text)
+    tokens = (rest or line.text).split()
     name = takewhile(lambda word: not _PURPOSE.match(normalize(word)), tokens)
     return line.payer or " ".join(name) or line.text
 
 
-def are_line_texts_compatible(one: str, other: str) -> bool:
+def are_line_texts_compatible(first_text: str, second_text: str) -> bool:
     """Return whether two texts may describe the same transaction.
 
     That is so if they share a distinctive word, or if either has none.
     """
-    first, second = (
-        {word for word in split_words(normalize(text)) if len(word) > 2 and not _is_generic_word(word)}
-        | set(extract_references(normalize(text)))
-        for text in (one, other)
-    )
+    first = _extract_distinctive_words(first_text)
+    second = _extract_distinctive_words(second_text)
     return not first or not second or not first.isdisjoint(second)
+
+
+def _extract_distinctive_words(text: str) -> set[str]:
+    folded = normalize(text)
+    words = {word for word in split_words(folded) if len(word) > 2 and not _is_generic_word(word)}
+    return words | set(extract_references(folded))
 
 
 def _is_generic_word(word: str) -> bool:
@@ -126,21 +131,39 @@ def find_named_counterpart(offered: Sequence[Counterpart], text: str, amount: De
     For example, « Loyer » finds « Loyers et salles ».
     """
     words = split_words(normalize(text))
-    names = [(item, split_words(normalize(item.name))) for item in offered]
-    names.sort(key=lambda pair: pair[0].is_income is (amount < 0))
-    similar = [
-        item
-        for item, parts in names
-        if item.is_income is not (amount < 0)
-        and words
-        and all(any(part in (word, f"{word}s") for part in parts) for word in words)
-    ]
-    return next((item for item, parts in names if parts == words), similar[0] if len(similar) == 1 else None)
+    same_side = []
+    other_side = []
+    for item in offered:
+        is_other_side = item.is_income is (amount < 0)  # never so for an account
+        if is_other_side:
+            other_side.append(item)
+        else:
+            same_side.append(item)
+
+    for item in (*same_side, *other_side):
+        if split_words(normalize(item.name)) == words:
+            return item
+
+    similar = [item for item in same_side if words and _has_words(item.name, words)]
+    return similar[0] if len(similar) == 1 else None
+
+
+def _has_words(name: str, words: Sequence[str]) -> bool:
+    """Return whether a name has each of the words, or its plural."""
+    parts = split_words(normalize(name))
+    return all(word in parts or f"{word}s" in parts for word in words)
 
 
 def normalize_payer_identifier(text: str) -> str:
     """Normalise an IBAN or an e-mail address for comparison."""
     return text.replace(" ", "").casefold()
+
+
+class CategoryHint(NamedTuple):
+    """Hold the category that a bank line suggests, with the word that suggests it."""
+
+    category: CategoryKey
+    word: str
 
 
 class ParsedBankLine:
@@ -155,28 +178,36 @@ class ParsedBankLine:
         text = normalize(line.text)
         self.folded = text if payer in text else f"{payer} {text}"
         self.words = split_words(self.folded)
+
         quoting = f"{self.folded} {normalize(line.reference)}"
         self.references = extract_references(quoting)
         self.damaged_references = extract_damaged_references(quoting)
         self.identifiers = [
             normalize_payer_identifier(identifier) for identifier in (line.iban, line.email) if identifier
         ]
+
         key_words = [word for word in self.words if word.isalpha() and word not in _MONTHS]
         self.key = "" if _STOP_WORDS.issuperset(key_words) else " ".join(key_words)
         self.payer_key = " ".join(word for word in (split_words(payer) or key_words) if word not in _STOP_WORDS)
+
         self.hint = self.find_hint()
         self.campaign_type, self.extra_gift = parse_campaign_type(line.text if line.is_online else "")
         self.ticket = parse_ticket_number(line.text) if line.is_online else ""
 
-    def find_hint(self, name_indexes: Container[int] = ()) -> tuple[CategoryKey, str] | None:
+    def find_hint(self, name_indexes: Container[int] = ()) -> CategoryHint | None:
         """Return the category that a word of the line suggests, with that word; words of names are skipped."""
         if self.line.amount < 0 and (match := _ACCOUNT_FEE.search(self.folded)):
-            return CategoryKey.BANK_FEES, match[0]
+            return CategoryHint(CategoryKey.BANK_FEES, match.group())
         if self.line.amount <= 0 and "note de frais" in self.folded:
             return None
+
         words = [word for index, word in enumerate(self.words) if index not in name_indexes]
         hints = _INCOME_HINTS if self.line.amount > 0 else _EXPENSE_HINTS
-        return next(((key, word) for key, pattern in hints for word in words if pattern.fullmatch(word)), None)
+        for category, pattern in hints:
+            for word in words:
+                if pattern.fullmatch(word):
+                    return CategoryHint(category, word)
+        return None
 
     @property
     def stated_purpose(self) -> CategoryKey | None:
@@ -189,7 +220,7 @@ class ParsedBankLine:
     @property
     def has_other_purpose(self) -> bool:
         """Return whether a word of the line names something else than dues; a club's « inscription » may be either."""
-        return self.hint is not None and not self.campaign_type and not self.hint[1].startswith("inscription")
+        return self.hint is not None and not self.campaign_type and not self.hint.word.startswith("inscription")
 
     @property
     def excludes_dues(self) -> bool:
@@ -200,7 +231,7 @@ class ParsedBankLine:
     def dues_year(self) -> int | None:
         """Return the year, or the first year of the season, that follows a word such as « cotisation »."""
         match = _DUES_YEAR.search(self.folded)
-        return int(match[1]) if match else find_named_season(self.folded)
+        return int(match["year"]) if match else find_named_season(self.folded)
 
     @property
     def is_stated_gift(self) -> bool:
@@ -208,19 +239,22 @@ class ParsedBankLine:
         return self.line.amount > 0 and normalize(self.campaign_type).startswith("don")
 
     def names_season(self, year: int, label: str) -> bool:
-        """Return whether the payer names this season beyond doubt."""
+        """Return whether the payer names, beyond doubt, the season that starts in ``year``."""
         if label in ("", str(year)):
             return self.dues_year is not None and str(year) in self.words
         return find_named_season(self.folded) == year
 
     def names_other_season(self, year: int, label: str) -> bool:
-        """Return whether the payer names another season than this one; « 2027 » alone may mean 2026-2027."""
+        """Return whether the payer names another season than the one that starts in ``year``.
+
+        « 2027 » alone may mean 2026-2027.
+        """
         if find_named_season(self.folded) is not None:
             return not self.names_season(year, label)
         match = _DUES_YEAR.search(self.folded)
         if match is None or str(year) in self.words:
             return False
-        return bool(match[2]) or match[1] not in label
+        return bool(match["end_year"]) or match["year"] not in label
 
     def mentions(self, payer: str) -> bool:
         """Return whether the line contains all the distinctive words of a payer's name."""
@@ -249,15 +283,13 @@ class MemberNameIndex:
     def __init__(self, members: Iterable[MatchableMember]) -> None:
         by_word: defaultdict[str, list[_IndexedName]] = defaultdict(list)
         for member in members:
-            own_names = (
-                (name, FULL_NAME_SCORE) for name in (member.name, member.short_name, *member.former_names) if name
-            )
-            for written, score in (*own_names, *((name, CONTACT_NAME_SCORE) for name in member.people)):
+            for written, score in _iter_scored_names(member):
                 parts = split_words(sort_name(written))
                 if distinctive_words := tuple(word for word in parts if word not in _STOP_WORDS):
                     name = _IndexedName(member.id, written, distinctive_words, "".join(parts), score)
-                    for word in {*distinctive_words, name.key, *map("".join, pairwise(parts))}:
+                    for word in {*distinctive_words, name.key, *_join_pairs(parts)}:
                         by_word[word].append(name)
+
         self._by_word = {word: names for word, names in by_word.items() if len(names) <= _MAX_NAMES_PER_WORD}
 
     def find_matches(self, parsed: ParsedBankLine) -> dict[int, PayerNameMatch]:
@@ -265,47 +297,82 @@ class MemberNameIndex:
 
         Matches covered by a longer name are dropped: « ORME CONSEIL » does not also match Orme.
         """
-        sought = (*parsed.words, *map("".join, pairwise(parsed.words)))
+        # Pairs of words are looked up too, so that a name matches however it is spaced.
+        sought = (*parsed.words, *_join_pairs(parsed.words))
         names = dict.fromkeys(name for word in sought for name in self._by_word.get(word, ()))
+
         best: dict[int, PayerNameMatch] = {}
-        for party_id, name_match in _iter_name_matches(names, parsed.words):
-            if party_id not in best or name_match.score > best[party_id].score:
-                best[party_id] = name_match
+        line_words = _LineWords(parsed.words)
+        for name in names:
+            match = line_words.match_in_order(name) or line_words.match_in_any_order(name)
+            if match and (name.party_id not in best or match.score > best[name.party_id].score):
+                best[name.party_id] = match
+
         sure = [match.word_indexes for match in best.values() if match.score > PARTIAL_NAME_SCORE]
-        return {
-            party_id: match
-            for party_id, match in best.items()
-            if not any(
-                match.word_indexes < other or (match.score <= PARTIAL_NAME_SCORE and match.word_indexes & other)
-                for other in sure
-            )
-        }
+        return {party_id: match for party_id, match in best.items() if not _is_covered(match, sure)}
 
 
-def _iter_name_matches(names: Iterable[_IndexedName], tokens: tuple[str, ...]) -> Iterator[tuple[int, PayerNameMatch]]:
-    joined = "".join(tokens)
-    starts = [0, *accumulate(map(len, tokens))]
-    ends = {start: index for index, start in enumerate(starts)}
-    word_indexes = {
-        word: index for words in (map("".join, pairwise(tokens)), tokens) for index, word in enumerate(words)
-    }
-    for name in names:
-        begins = joined.rfind(name.key[:_TRUNCATED_NAME_LENGTH])
-        if begins in ends:
-            fits = [
-                index for start, index in ends.items() if start > begins and name.key.startswith(joined[begins:start])
-            ]
-            length = starts[fits[-1]] - begins if fits else 0
-            if length == len(name.key) or length >= _TRUNCATED_NAME_LENGTH:
-                score = name.score if length == len(name.key) else min(name.score, TRUNCATED_NAME_SCORE)
-                yield name.party_id, PayerNameMatch(score, name.written, frozenset(range(ends[begins], fits[-1])))
-                continue
-        present_words = [word for word in name.distinctive_words if word in word_indexes]
-        is_all = len(present_words) == len(name.distinctive_words)
-        is_half = 2 * sum(map(len, present_words)) >= sum(map(len, name.distinctive_words))
-        if is_all or (name.score == FULL_NAME_SCORE and (is_half or name.distinctive_words[0] in word_indexes)):
-            score = name.score if is_all else PARTIAL_NAME_SCORE
-            yield (
-                name.party_id,
-                PayerNameMatch(score, name.written, frozenset(word_indexes[word] for word in present_words)),
-            )
+def _iter_scored_names(member: MatchableMember) -> Iterator[tuple[str, int]]:
+    """Yield each name under which a member may pay, with its score."""
+    for name in (member.name, member.short_name, *member.former_names):
+        if name:
+            yield name, FULL_NAME_SCORE
+    for name in member.people:
+        yield name, CONTACT_NAME_SCORE
+
+
+def _join_pairs(words: Sequence[str]) -> list[str]:
+    return [first + second for first, second in pairwise(words)]
+
+
+def _is_covered(match: PayerNameMatch, sure_word_indexes: Sequence[frozenset[int]]) -> bool:
+    """Return whether a match lies within a longer sure one, or is partial and shares a word with a sure one."""
+    is_partial = match.score <= PARTIAL_NAME_SCORE
+    return any(match.word_indexes < other or (is_partial and match.word_indexes & other) for other in sure_word_indexes)
+
+
+class _LineWords:
+    """Compare names with the words of one bank line."""
+
+    def __init__(self, words: tuple[str, ...]) -> None:
+        self._joined = "".join(words)
+        # Each word's offset in the joined text, then the text's length.
+        self._offsets = [0, *accumulate(map(len, words))]
+        self._indexes_by_offset = {offset: index for index, offset in enumerate(self._offsets)}
+        self._indexes_by_word = {pair: index for index, pair in enumerate(_join_pairs(words))}
+        self._indexes_by_word |= {word: index for index, word in enumerate(words)}
+
+    def match_in_order(self, name: _IndexedName) -> PayerNameMatch | None:
+        """Match a name that consecutive words spell, however they are spaced, whole or truncated by the bank."""
+        start = self._joined.rfind(name.key[:_TRUNCATED_NAME_LENGTH])
+        if start not in self._indexes_by_offset:
+            return None
+
+        ends = [end for end in self._offsets if end > start and name.key.startswith(self._joined[start:end])]
+        if not ends:
+            return None
+
+        length = ends[-1] - start
+        if length == len(name.key):
+            score = name.score
+        elif length >= _TRUNCATED_NAME_LENGTH:
+            score = min(name.score, TRUNCATED_NAME_SCORE)
+        else:
+            return None
+
+        word_indexes = range(self._indexes_by_offset[start], self._indexes_by_offset[ends[-1]])
+        return PayerNameMatch(score, name.written, frozenset(word_indexes))
+
+    def match_in_any_order(self, name: _IndexedName) -> PayerNameMatch | None:
+        """Match a name by all its distinctive words. A member's own name also matches in part."""
+        present_words = [word for word in name.distinctive_words if word in self._indexes_by_word]
+        has_half_of_letters = 2 * sum(map(len, present_words)) >= sum(map(len, name.distinctive_words))
+        has_first_word = name.distinctive_words[0] in self._indexes_by_word
+
+        if len(present_words) == len(name.distinctive_words):
+            score = name.score
+        elif name.score == FULL_NAME_SCORE and (has_half_of_letters or has_first_word):
+            score = PARTIAL_NAME_SCORE
+        else:
+            return None
+        return PayerNameMatch(score, name.written, frozenset(self._indexes_by_word[word] for word in present_words))
