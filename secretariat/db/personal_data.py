@@ -78,7 +78,8 @@ class PersonalDataSpec:
     of another table: when the person's row there refers to it), or when a column in ``known_by`` mentions the person.
     Links in ``beside`` add a row to a person's export without making the person its owner. Owned rows are deleted if
     ``delete_on_erasure``. Voucher retention starts at the date in ``dated``; ``file`` is the attachment column.
-    With ``dated`` but no ``law``, only the file is a voucher.
+    With ``dated`` but no ``law``, only the file is a voucher. Users see the file under the first filled column of
+    ``file_named_by``, else under the name with which it was stored.
     The date in ``active_on`` counts as dealings with the parties in ``whose``, and restarts their retention period.
     """
 
@@ -92,6 +93,7 @@ class PersonalDataSpec:
     law: LegalRetention | None = None
     dated: Attribute | None = None
     file: Attribute | None = None
+    file_named_by: tuple[Attribute, ...] = ()
     active_on: Attribute | None = None
 
     @property

@@ -194,7 +194,13 @@ PERSONAL_DATA_SPECS = (
         known_by=(UserAccount.name,),
     ),
     *ownerless_tables(N_("Statutes"), Association, StatuteParameter, law=LegalRetention.STATUTES),
-    PersonalDataSpec(StatuteText, N_("Statutes"), law=LegalRetention.STATUTES, file=StatuteText.digest),
+    PersonalDataSpec(
+        StatuteText,
+        N_("Statutes"),
+        law=LegalRetention.STATUTES,
+        file=StatuteText.digest,
+        file_named_by=(StatuteText.file_name,),
+    ),
     PersonalDataSpec(PeriodLock, N_("Dues")),
     PersonalDataSpec(CustomisedTemplate, N_("Settings")),
 )

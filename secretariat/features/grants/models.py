@@ -121,6 +121,7 @@ PERSONAL_DATA_SPECS = (
         law=LegalRetention.VOUCHER,
         dated=GrantFile.added_on,
         file=GrantFile.digest,
+        file_named_by=(GrantFile.name,),
     ),
 )
 PERSONAL_DATA.add(FEATURE, PERSONAL_DATA_SPECS)

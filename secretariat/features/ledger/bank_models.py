@@ -163,6 +163,7 @@ PERSONAL_DATA_SPECS = (
         law=LegalRetention.VOUCHER,
         dated=BankStatement.last_on,
         file=BankStatement.digest,
+        file_named_by=(BankStatement.file_name,),
     ),
     *ownerless_tables(N_("Dues"), BankLayout, RefusedPayment),
 )

@@ -415,6 +415,7 @@ PERSONAL_DATA_SPECS = (
         whose=(Receivable.party_id,),
         known_by=(Receivable.counterparty,),
         file=Receivable.receipt_digest,
+        file_named_by=(Receivable.receipt_name,),
         dated=Receivable.called_on,
     ),
     PersonalDataSpec(
@@ -479,6 +480,7 @@ PERSONAL_DATA_SPECS = (
         known_by=(Transaction.payer, Transaction.payer_name),
         active_on=Transaction.paid_on,
         file=Transaction.receipt_digest,
+        file_named_by=(Transaction.receipt_name,),
         dated=Transaction.paid_on,
     ),
     *ownerless_tables(N_("Accounts"), Account, FinanceCategory, Budget, TreasurerComment, Split, ConversionNote),

@@ -59,7 +59,7 @@ PERSONAL_DATA_SPECS = (
     ),
     PersonalDataSpec(MeetingMinutes, N_("Minutes"), law=LegalRetention.MEETING),
     *ownerless_tables("", SignedDocument, Seal, law=LegalRetention.MEETING),
-    _meeting_spec(OnlineVote, "", file=OnlineVote.digest),
+    _meeting_spec(OnlineVote, "", file=OnlineVote.digest, file_named_by=(OnlineVote.file_name,)),
     *ownerless_tables(
         N_("Meetings"),
         LiveMeetingPause,
@@ -69,8 +69,13 @@ PERSONAL_DATA_SPECS = (
         OnlineBox,
         law=LegalRetention.MEETING,
     ),
-    _meeting_spec(MeetingDocument, N_("Meetings"), file=MeetingDocument.digest),
-    _meeting_spec(Annex, N_("Meetings"), file=Annex.digest),
+    _meeting_spec(
+        MeetingDocument,
+        N_("Meetings"),
+        file=MeetingDocument.digest,
+        file_named_by=(MeetingDocument.file_name, MeetingDocument.title),
+    ),
+    _meeting_spec(Annex, N_("Meetings"), file=Annex.digest, file_named_by=(Annex.file_name, Annex.title)),
     _meeting_spec(
         RollLine,
         N_("Lists of voters"),

@@ -62,7 +62,7 @@ class Tender(Record):
 
 
 PERSONAL_DATA_SPECS = (
-    PersonalDataSpec(IssueBlock, N_("Newsletter"), file=IssueBlock.digest),
+    PersonalDataSpec(IssueBlock, N_("Newsletter"), file=IssueBlock.digest, file_named_by=(IssueBlock.file_name,)),
     *ownerless_tables(N_("Newsletter"), Issue, Tender),
 )
 PERSONAL_DATA.add(FEATURE, PERSONAL_DATA_SPECS)

@@ -8,7 +8,7 @@ from datetime import date, datetime, time
 from decimal import Decimal
 from functools import partial
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import Column, Table, select
@@ -31,7 +31,7 @@ from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.mail.rows import MailAttachment, build_guest_recipient
 from secretariat.features.members.fields.existing_member_values import format_field_value
 from secretariat.features.members.fields.importable_fields import BY_KEY
-from secretariat.features.members.models import Consent, MemberPhoto, Party, PartyAddress
+from secretariat.features.members.models import Consent, MemberPhoto, Party
 from secretariat.features.members.queries.addressees import AddressBook
 from secretariat.features.members.queries.households import load_housemates
 from secretariat.features.members.rows import ConsentRow, MemberAddressee
@@ -45,6 +45,7 @@ from secretariat.features.privacy.queries.data_subjects import (
     load_selected_subjects,
 )
 from secretariat.features.privacy.queries.rows_mentioning_people import (
+    IDENTIFYING_SPECS,
     PERSONAL_DATA_SPECS,
     PersonalDataScan,
     find_row_label,
@@ -56,47 +57,49 @@ from secretariat.features.privacy.rules.personal_traces import collect_strings
 from secretariat.features.tasks.models import PartyFile
 from secretariat.pdf.atomic_file_output import PdfWriteError
 
-_PURPOSES = {purpose.value: purpose.label for purpose in Purpose}
+_PURPOSE_LABELS = {purpose.value: purpose.label for purpose in Purpose}
 _INTERNAL_COLUMNS = (Party.version.key, Party.sort_key.key, Party.folded_name.key)
 
 
-def build_dossier(
-    session: Session, person: DataSubjectRow, today: date, facts: Mapping[str, tuple[str, Any]]
-) -> PersonalDataDossier:
-    """Collect all data held on a person, to answer an access request.
-
-    ``facts`` maps each party field to its (title, formatter).
-    """
+def load_dossier(session: Session, person: DataSubjectRow, today: date) -> PersonalDataDossier:
+    """Collect all data held on a person, labelling and formatting fields as member exports do."""
+    field_formats = {name: (field.label, partial(format_field_value, name)) for name, field in BY_KEY.items()}
     scan = PersonalDataScan(session, (person,), today)
-    builder = _DossierBuilder(scan, facts)
-    parts = (
-        builder.build_identity_section(),
-        builder.build_photo_section(),
-        builder.build_household_section(),
-        *(
-            builder.build_table_section(spec)
-            for spec in PERSONAL_DATA_SPECS
-            if spec.facts and spec.title and spec.kind not in (Party, MemberPhoto)
-        ),
-        builder.build_former_values_section(),
-        builder.build_mentions_section(),
-    )
+    builder = _DossierBuilder(scan, field_formats | {Party.name.key: (_("Name"), str)})
+
+    sections = [builder.build_identity_section(), builder.build_photo_section(), builder.build_household_section()]
+    for spec in PERSONAL_DATA_SPECS:
+        if spec.facts and spec.title and spec.kind not in (Party, MemberPhoto):
+            sections.append(builder.build_table_section(spec))
+    sections += [builder.build_former_values_section(), builder.build_mentions_section()]
+
     consents = scan.rows[Consent.__tablename__].values()
     return PersonalDataDossier(
         person=person,
         on=today,
-        parts=tuple(section for section in parts if section.rows),
+        parts=tuple(section for section in sections if section.rows),
         consents=tuple(ConsentRow(**{name: row[name] for name in ConsentRow.__annotations__}) for row in consents),
     )
 
 
-class _DossierBuilder:
-    """Build readable sections, showing foreign keys as names and enums as labels."""
+class _FormerValue(NamedTuple):
+    """Hold a formatted value that a field had until it was changed."""
 
-    def __init__(self, scan: PersonalDataScan, facts: Mapping[str, tuple[str, Any]]) -> None:
+    title: str
+    value: str
+    until: datetime
+
+
+class _DossierBuilder:
+    """Build readable sections, showing foreign keys as names and enums as labels.
+
+    ``field_formats`` maps each party field to its (title, formatter).
+    """
+
+    def __init__(self, scan: PersonalDataScan, field_formats: Mapping[str, tuple[str, Any]]) -> None:
         self._scan = scan
         self._session = scan.session
-        self._facts = facts
+        self._field_formats = field_formats
         self._person = scan.people[0]
         association = load_association_detail(scan.session)
         self._zone = ZoneInfo(association.time_zone)
@@ -107,10 +110,10 @@ class _DossierBuilder:
         """List the party's fields, with differing values from merged or deleted records."""
         spec = get_data_spec(Party)
         rows = self._get_owned_rows(spec)
-        rows.sort(key=lambda row: row["id"] != self._person.id)
-        lines = dict.fromkeys(line for row in rows for line in self._format_fields(row))
-        if not rows:
-            lines = dict.fromkeys(self._format_fields({"name": self._person.name, "email": self._person.email}))
+        rows.sort(key=lambda row: row["id"] != self._person.id)  # the current record first
+
+        records = rows or [{"name": self._person.name, "email": self._person.email}]
+        lines = dict.fromkeys(line for record in records for line in self._format_fields(record))
         return DossierSection(
             key=spec.name,
             title=_("Identity"),
@@ -123,11 +126,12 @@ class _DossierBuilder:
         """List the person's photographs, with the replaced or removed ones that the history still holds."""
         spec = get_data_spec(MemberPhoto)
         rows = self._get_owned_rows(spec)
-        contents = select(attachment.c.digest, attachment.c.content)
-        photos = dict(
-            self._session.execute(contents.where(attachment.c.digest.in_([row["digest"] for row in rows]))).all()
-        )
+
+        digests = [row["digest"] for row in rows]
+        contents = select(attachment.c.digest, attachment.c.content).where(attachment.c.digest.in_(digests))
+        photos = dict(self._session.execute(contents).all())
         rows = [row for row in rows if row["digest"] in photos]
+
         return DossierSection(
             key=spec.name,
             title=_(spec.title),
@@ -154,11 +158,14 @@ class _DossierBuilder:
         for link in spec.beside:
             rows += load_rows_by_column(self._session, spec.table, self._person.party_ids, link.key).values()
         rows = list({row["id"]: row for row in rows}.values())
+
         labels = list(dict.fromkeys(fact.label for fact in spec.facts if fact.label))
         cells = [[self._format_cell(spec, row, label) for label in labels] for row in rows]
+
         visible_columns = [
             index for index in range(len(labels)) if any(line[index] not in ("", self._person.name) for line in cells)
         ]
+
         return DossierSection(
             key=spec.name,
             title=_(spec.title),
@@ -169,42 +176,45 @@ class _DossierBuilder:
 
     def build_former_values_section(self) -> DossierSection:
         """List the earlier values of the person's data that the journal still holds."""
-        lines = []
-        for spec in (
-            candidate
-            for candidate in PERSONAL_DATA_SPECS
-            if candidate.kind is PartyAddress or any(f.is_identifier for f in candidate.facts)
-        ):
+        former_values = []
+        for spec in IDENTIFYING_SPECS:
             for _id, before, changed_at in iter_former_values(self._session, spec.table, self._scan.rows[spec.name]):
                 text_values = {name: value for name, value in before.items() if name in spec.text_columns}
-                lines += [(changed_at, *line) for line in self._format_fields(text_values)]
-        lines.sort(key=lambda line: line[0])
+                for title, value in self._format_fields(text_values):
+                    former_values.append(_FormerValue(title, value, until=changed_at))
+        former_values.sort(key=lambda former: former.until)
+
         return DossierSection(
             key="former_values",
             title=_("Former values, in the history"),
             titles=(_("Field"), _("Value"), _("Until")),
-            rows=tuple((title, value, self._format_date(changed_at)) for changed_at, title, value in lines),
+            rows=tuple((former.title, former.value, self._format_date(former.until)) for former in former_values),
             data=tuple(
-                {"field": title, "value": value, "until": to_journal_value(changed_at)}
-                for changed_at, title, value in lines
+                {"field": former.title, "value": former.value, "until": to_journal_value(former.until)}
+                for former in former_values
             ),
         )
 
     def build_mentions_section(self) -> DossierSection:
         """List excerpts that mention the person in rows that are not the person's own."""
-        lines: dict[tuple[str, str], None] = {}
-        for spec in (candidate for candidate in PERSONAL_DATA_SPECS if candidate.title):
+        lines = []
+        for spec in PERSONAL_DATA_SPECS:
+            if not spec.title:
+                continue
             for row in self._scan.mentions[spec.name].values():
                 texts = collect_strings([row[name] for name in spec.text_columns if name not in _INTERNAL_COLUMNS])
                 excerpt = max(map(self._scan.traces.excerpt, texts), key=len, default="")
                 where = join_details(_(spec.title), find_row_label(self._session, spec.table, row))
-                lines |= {(where, excerpt): None} if excerpt else {}
+                if excerpt:
+                    lines.append((where, excerpt))
+
+        distinct_lines = tuple(dict.fromkeys(lines))
         return DossierSection(
             key="mentions",
             title=_("Other texts that mention this name"),
             titles=(_("Where"), _("Text")),
-            rows=tuple(lines),
-            data=tuple({"where": where, "text": excerpt} for where, excerpt in lines),
+            rows=distinct_lines,
+            data=tuple({"where": where, "text": excerpt} for where, excerpt in distinct_lines),
         )
 
     def _get_owned_rows(self, spec: PersonalDataSpec) -> list[Values]:
@@ -212,37 +222,44 @@ class _DossierBuilder:
         rows = list(self._scan.rows[spec.name].values())
         if not self._person.has_record or spec.kind in (Party, MemberPhoto):
             columns = spec.table.c
-            empty = dict.fromkeys(spec.table.c.keys())
+            empty_row = dict.fromkeys(columns.keys())
             for row in self._scan.deleted_rows[spec.name].values():
-                rows.append(
-                    empty | {name: from_journal_value(columns[name], row[name]) for name in row if name in columns}
-                )
+                values = {name: from_journal_value(columns[name], row[name]) for name in row if name in columns}
+                rows.append(empty_row | values)
         return sorted(rows, key=lambda row: row["id"])
 
     def _format_fields(self, row: Values) -> Iterator[tuple[str, str]]:
-        for name in (field for field in (*PARTY_FACTS, *row) if row.get(field) and field != Party.kind.key):
+        """Yield the (title, formatted value) of each filled party field, those of ``PARTY_FACTS`` first."""
+        for name in dict.fromkeys((*PARTY_FACTS, *row)):
+            if not row.get(name) or name == Party.kind.key:
+                continue
             if name == Party.extra.key:
-                yield from ((get_extra_title(title), format_extra_value(value)) for title, value in row[name].items())
-            elif name in self._facts:
-                title, write = self._facts[name]
-                yield title, write(row[name])
-            row = {**row, name: None}
+                for title, value in row[name].items():
+                    yield get_extra_title(title), format_extra_value(value)
+            elif name in self._field_formats:
+                title, format_value = self._field_formats[name]
+                yield title, format_value(row[name])
 
     def _format_cell(self, spec: PersonalDataSpec, row: Values, label: str) -> str:
-        return ", ".join(filter(None, (self._format_column(spec, row, f) for f in spec.facts if f.label == label)))
+        """Join the values of the columns that share a label."""
+        texts = [self._format_column(spec, row, fact) for fact in spec.facts if fact.label == label]
+        return ", ".join(filter(None, texts))
 
     def _format_column(self, spec: PersonalDataSpec, row: Values, fact: PersonalColumnSpec) -> str:
         column = fact.column
         value = self._resolve_column(spec.table, row, column)
-        if value is not None and (key := next(iter(column.foreign_keys), None)) is not None:
-            target = self._load_row(key.column.table, value)
+        foreign_key = next(iter(column.foreign_keys), None)
+        if value is not None and foreign_key is not None:
+            target = self._load_row(foreign_key.column.table, value)
             return str(target.get("name", target.get("title", "")))
+
         if column is get_mapped_column(Consent.purpose):
-            return _(_PURPOSES.get(value, value))
+            return _(_PURPOSE_LABELS.get(value, value))
         if column is get_mapped_column(Consent.given_on):
             return format_consent_answer(value, row["withdrawn_on"], row["is_undated"])
         if column is get_mapped_column(Mandate.starts_on) and value == SINCE_ALWAYS:
             return ""
+
         if isinstance(value, datetime):
             if fact.label == "Time":
                 return locale_formatting.format_time(value.astimezone(self._zone).time())
@@ -274,16 +291,19 @@ class _DossierBuilder:
 
     def _resolve_column(self, table: Table, row: Values, column: Column[Any], steps: int = 2) -> Any:
         """Return a column's value from the row, or from a row up to ``steps`` foreign keys away."""
-        if column.table is table or not steps:
-            return row.get(column.name) if column.table is table else None
+        if column.table is table:
+            return row.get(column.name)
+        if not steps:
+            return None
+
+        # The keys that lead straight to the column's table are tried first.
         keys = sorted(table.foreign_keys, key=lambda key: (key.column.table is not column.table, key.parent.name))
-        for key in (
-            foreign_key
-            for foreign_key in keys
-            if row.get(foreign_key.parent.name) and foreign_key.column.table is not table
-        ):
+        for key in keys:
+            if not row.get(key.parent.name) or key.column.table is table:
+                continue
             target = self._load_row(key.column.table, row[key.parent.name])
-            if (value := self._resolve_column(key.column.table, target, column, steps - 1)) is not None:
+            value = self._resolve_column(key.column.table, target, column, steps - 1)
+            if value is not None:
                 return value
         return None
 
@@ -299,17 +319,10 @@ def _serialize_rows(rows: Sequence[Values]) -> tuple[dict[str, Any], ...]:
     )
 
 
-def load_dossier(session: Session, person: DataSubjectRow, today: date) -> PersonalDataDossier:
-    """Load all data held on a person, labelling and formatting fields as member exports do."""
-    facts = {name: (field.label, partial(format_field_value, name)) for name, field in BY_KEY.items()}
-    return build_dossier(session, person, today, facts | {Party.name.key: (_("Name"), str)})
-
-
 def has_attached_files(session: Session, subjects: Iterable[DataSubjectRow]) -> bool:
     """Return whether a file is attached to the record of any of these people."""
-    return not {id_ for subject in subjects for id_ in subject.party_ids}.isdisjoint(
-        session.scalars(select(PartyFile.party_id))
-    )
+    party_ids = {party_id for subject in subjects for party_id in subject.party_ids}
+    return not party_ids.isdisjoint(session.scalars(select(PartyFile.party_id)))
 
 
 def load_subject_files(session: Session, person: DataSubjectRow) -> tuple[MailAttachment, ...]:
@@ -321,10 +334,14 @@ def load_subject_files(session: Session, person: DataSubjectRow) -> tuple[MailAt
 
 
 def export_dossier(session: Session, person_id: int, target: Path, today: date, actor: str) -> None:
-    """Write all data held on a person as JSON if ``target`` ends in ``.json``, else as a PDF."""
+    """Write all data held on a person as JSON if ``target`` ends in ``.json``, else as a PDF.
+
+    Raises ``PdfWriteError`` if the file cannot be written.
+    """
     build_file = build_dossier_json if target.suffix.lower() == ".json" else build_personal_data_pdf
     (person,) = load_selected_subjects(session, [person_id], today)
     export = build_file(load_dossier(session, person, today), load_stationery(session, today, actor))
+
     with write_atomically(target, kind=PdfWriteError) as file:
         file.write_bytes(export.content)
     mark_as_downloaded(target)  # it holds the person's attachments
@@ -340,6 +357,7 @@ def build_subject_recipient(session: Session, person: DataSubjectRow, on: date) 
     )
     own_email = "" if person.has_left_email else person.email
     email = next(filter(None, session.scalars(request_emails.order_by(DataRequest.id.desc()))), own_email)
+
     if not person.has_record:
         return build_guest_recipient(person.id, person.name, email, is_person=True)
     party = session.get_one(Party, person.id)

@@ -31,7 +31,9 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
 
     from secretariat.application import Application
-    from secretariat.features.privacy.rows import DataSubjectRow
+    from secretariat.features.privacy.rows import DataSubjectRow, ErasurePlan, ErasureResult
+
+_Sections = list[tuple[str, list[str]]]  # the title and the sentences of each
 
 _PERSON_JSON_KEYS = "id name email number organisation tie since until"
 _REQUEST_JSON_KEYS = "id name email kind received_on due_on identity extended=is_extended answered_on answer"
@@ -41,68 +43,88 @@ _NOT_WIPED = N_("The traces of the erased data could not be removed. Close the o
 def add_commands(commands: Subparsers) -> None:
     """Register the ``privacy`` subcommands."""
     privacy = add_command_group(commands, "privacy", _("manage personal data"))
-    person_metavar = _("PERSON")
-    person_help = _("a name, an e-mail address, a member number, or # and the id that “privacy people” gives")
+    _add_access_commands(privacy)
+    _add_retention_commands(privacy)
+    _add_request_commands(privacy)
 
-    def add(name: str, run: CommandHandler, help_text: str) -> ArgumentParser:
-        return add_command(privacy, name, run, help_text, has_json=True)
 
-    add("people", list_people, _("list all people and the end of their retention period")).add_argument(
-        "words", nargs="*"
+def _add_access_commands(privacy: Subparsers) -> None:
+    parser = _add_json_command(
+        privacy, "people", list_people, _("list all people and the end of their retention period")
     )
-    add("show", show_personal_data, _("show all data held on a person")).add_argument(
-        "person", metavar=person_metavar, help=person_help
+    parser.add_argument("words", nargs="*")
+
+    parser = _add_json_command(privacy, "show", show_personal_data, _("show all data held on a person"))
+    _add_person_argument(parser, "person")
+
+    parser = _add_json_command(privacy, "export", export_personal_data, _("export as a PDF or a data file"))
+    _add_person_argument(parser, "person")
+    parser.add_argument("target", metavar="TARGET.pdf|.json")
+
+
+def _add_retention_commands(privacy: Subparsers) -> None:
+    parser = _add_json_command(
+        privacy, "due", list_expired_people, _("list the people whose retention period has ended")
     )
-    export_parser = add("export", export_personal_data, _("export as a PDF or a data file"))
-    export_parser.add_argument("person", metavar=person_metavar, help=person_help)
-    export_parser.add_argument("target", metavar="TARGET.pdf|.json")
-    due_parser = add("due", list_expired_people, _("list the people whose retention period has ended"))
-    due_parser.add_argument("--year", type=parse_year_argument, help=_("include periods that end this year"))
-    keep_parser = add("keep", extend_retention, _("keep people for one more year"))
-    keep_parser.add_argument("people", nargs="+", metavar=person_metavar, help=person_help)
-    keep_parser.add_argument("--reason", default="")
-    anonymise_parser = add(
-        "anonymise", anonymise_people, _("show what would be erased, or erase it permanently with --yes")
+    parser.add_argument("--year", type=parse_year_argument, help=_("include periods that end this year"))
+
+    parser = _add_json_command(privacy, "keep", extend_retention, _("keep people for one more year"))
+    _add_person_argument(parser, "people", nargs="+")
+    parser.add_argument("--reason", default="")
+
+    parser = _add_json_command(
+        privacy, "anonymise", anonymise_people, _("show what would be erased, or erase it permanently with --yes")
     )
-    anonymise_parser.add_argument("people", nargs="*", metavar=person_metavar, help=person_help)
-    anonymise_parser.add_argument(
-        "--due", action="store_true", help=_("list the people whose retention period has ended")
-    )
-    anonymise_parser.add_argument(
-        "--documents", action="store_true", help=_("also remove the documents that name them")
-    )
+    _add_person_argument(parser, "people", nargs="*")
+    parser.add_argument("--due", action="store_true", help=_("list the people whose retention period has ended"))
+    parser.add_argument("--documents", action="store_true", help=_("also remove the documents that name them"))
     firm_help = _("also erase their phones and e-mails from their organisation’s record")
-    anonymise_parser.add_argument("--firm-details", action="store_true", help=firm_help)
-    anonymise_parser.add_argument("--yes", action="store_true")
-    add("wipe", wipe_free_space, _("remove the traces of erased data"))
-    years_parser = add("years", set_retention_years, _("show or change the retention periods"))
-    for relation in RetentionCategory:
-        years_parser.add_argument(f"--{relation}", type=parse_positive_int, metavar="N", help=_(relation.label))
-    add("requests", list_requests, _("list the requests received"))
-    request_parser = add("request", record_request, _("record a request"))
-    request_parser.add_argument("person", metavar=person_metavar, help=person_help)
+    parser.add_argument("--firm-details", action="store_true", help=firm_help)
+    parser.add_argument("--yes", action="store_true")
+
+    _add_json_command(privacy, "wipe", wipe_free_space, _("remove the traces of erased data"))
+
+    parser = _add_json_command(privacy, "years", set_retention_years, _("show or change the retention periods"))
+    for category in RetentionCategory:
+        parser.add_argument(f"--{category}", type=parse_positive_int, metavar="N", help=_(category.label))
+
+
+def _add_request_commands(privacy: Subparsers) -> None:
+    _add_json_command(privacy, "requests", list_requests, _("list the requests received"))
+
+    request_parser = _add_json_command(privacy, "request", record_request, _("record a request"))
+    _add_person_argument(request_parser, "person")
     request_parser.add_argument("kind", choices=[str(right) for right in DataSubjectRight])
     request_parser.add_argument("--identity", default="", help=_("how the person’s identity was checked"))
-    answered_parser = add("answered", mark_request_answered, _("record the answer to a request"))
+
+    answered_parser = _add_json_command(privacy, "answered", mark_request_answered, _("record the answer to a request"))
     answered_parser.add_argument("number", type=parse_positive_int, metavar="N")
     answered_parser.add_argument("--answer", default="")
+
     for parser in (request_parser, answered_parser):
         parser.add_argument("--on", default="", metavar=_("DATE"), help=_("default: today"))
+
+
+def _add_json_command(privacy: Subparsers, name: str, run: CommandHandler, help_text: str) -> ArgumentParser:
+    return add_command(privacy, name, run, help_text, has_json=True)
+
+
+def _add_person_argument(parser: ArgumentParser, name: str, nargs: str | None = None) -> None:
+    help_text = _("a name, an e-mail address, a member number, or # and the id that “privacy people” gives")
+    parser.add_argument(name, nargs=nargs, metavar=_("PERSON"), help=help_text)
 
 
 def list_people(context: CommandContext, arguments: Namespace) -> None:
     """Print the people that match the search words, with the end of their retention period."""
     query = " ".join(arguments.words)
-    _echo_people(
-        [person for person in context.app.privacy.people() if matches_search_key(query, person.search_key)], arguments
-    )
+    people = [person for person in context.app.privacy.people() if matches_search_key(query, person.search_key)]
+    _echo_people(people, arguments)
 
 
 def list_expired_people(context: CommandContext, arguments: Namespace) -> None:
-    """Print the people whose retention period is over, or will be by the end of ``--year``."""
-    _echo_people(
-        context.app.privacy.expired_people(date(arguments.year + 1, 1, 1) if arguments.year else None), arguments
-    )
+    """Print the people whose retention period is over, or will be by the end of the calendar year ``--year``."""
+    on = date(arguments.year + 1, 1, 1) if arguments.year else None
+    _echo_people(context.app.privacy.expired_people(on), arguments)
 
 
 def show_personal_data(context: CommandContext, arguments: Namespace) -> None:
@@ -113,6 +135,7 @@ def show_personal_data(context: CommandContext, arguments: Namespace) -> None:
     if arguments.json:
         echo_json({"person": dossier.person.name, "data": {part.key: part.data for part in dossier.parts}})
         return
+
     echo(f"{dossier.person.name} · {format_retention(dossier.person, dossier.on)}")
     for part in dossier.parts:
         echo(f"\n{part.title}")
@@ -121,9 +144,8 @@ def show_personal_data(context: CommandContext, arguments: Namespace) -> None:
 
 def export_personal_data(context: CommandContext, arguments: Namespace) -> None:
     """Write all the data held on a person to a PDF or JSON file."""
-    target = check_document_path(
-        arguments.target, ending=".json" if arguments.target.lower().endswith(".json") else ".pdf"
-    )
+    ending = ".json" if arguments.target.lower().endswith(".json") else ".pdf"
+    target = check_document_path(arguments.target, ending=ending)
     context.app.privacy.write_dossier(_require_person_id(context.app, arguments.person), target)
     echo_saved(target, as_json=arguments.json)
 
@@ -137,28 +159,27 @@ def extend_retention(context: CommandContext, arguments: Namespace) -> None:
 
 
 def anonymise_people(context: CommandContext, arguments: Namespace) -> None:
-    """Preview the erasure of people's personal data; with ``--yes``, erase it permanently."""
+    """Preview the erasure of people's personal data; with ``--yes``, erase it permanently.
+
+    Raises ``CommandFailedError``, after printing the obstacles, if somebody cannot be anonymised yet.
+    """
     from secretariat.features.privacy.text import describe_erasure_plan
 
     app = context.app
     ids = [_require_person_id(app, identifier) for identifier in arguments.people]
-    ids += [person.id for person in app.privacy.expired_people()] if arguments.due else []
-    if arguments.due and not ids:
-        _echo_result(arguments, {"people": [], "erased": []}, _("No retention period has ended."))
-        return
+    if arguments.due:
+        ids += [person.id for person in app.privacy.expired_people()]
+        if not ids:
+            _echo_result(arguments, {"people": [], "erased": []}, _("No retention period has ended."))
+            return
+
     plan = app.privacy.plan_erasure(ids, ConsoleProgress())
     if plan.obstacles:
         echo_error("\n".join(plan.obstacles))
         raise CommandFailedError
-    parts = describe_erasure_plan(plan, app.backup_manager.find_remaining_copies())
-    if plan.documents:
-        title = _("Documents also deleted") if arguments.documents else _("Kept documents that mention this name")
-        parts.append((title, list(plan.documents)))
-    if plan.firm_details and arguments.firm_details:
-        parts.append((_("Also erased from the organisation’s record"), list(plan.firm_details)))
-    elif plan.firm_details:
-        hint = _("If these are personal, add --firm-details to erase them too.")
-        parts.append((_("Contact details that stay on the organisation’s record"), [*plan.firm_details, hint]))
+    sections = describe_erasure_plan(plan, app.backup_manager.find_remaining_copies())
+    sections += _describe_optional_erasures(plan, arguments)
+
     result = None
     if arguments.yes:
         result = app.anonymise(
@@ -167,32 +188,62 @@ def anonymise_people(context: CommandContext, arguments: Namespace) -> None:
             with_firm_details=arguments.firm_details,
             progress=ConsoleProgress(),
         )
+
     if arguments.json:
-        echo_json(
-            {
-                "people": [person.name for person in plan.people],
-                "erased": result.names if result else [],
-                "wiped": result and result.is_wiped,
-                "by_law": plan.by_law,
-                "shared": plan.shared,
-                "documents": plan.documents,
-                "kept_files": plan.kept_files,
-                "unread_files": plan.unread_files,
-                "firm_details": plan.firm_details,
-                "told": dict(parts),
-            }
-        )
-        return
+        _echo_erasure_json(plan, sections, result)
+    else:
+        _echo_erasure_text(plan, sections, result)
+
+
+def _describe_optional_erasures(plan: ErasurePlan, arguments: Namespace) -> _Sections:
+    """Describe what ``--documents`` and ``--firm-details`` erase, or what stays without them."""
+    sections = []
+    if plan.documents:
+        title = _("Documents also deleted") if arguments.documents else _("Kept documents that mention this name")
+        sections.append((title, list(plan.documents)))
+
+    if plan.firm_details and arguments.firm_details:
+        sections.append((_("Also erased from the organisation’s record"), list(plan.firm_details)))
+    elif plan.firm_details:
+        hint = _("If these are personal, add --firm-details to erase them too.")
+        sections.append((_("Contact details that stay on the organisation’s record"), [*plan.firm_details, hint]))
+    return sections
+
+
+def _echo_erasure_json(plan: ErasurePlan, sections: _Sections, result: ErasureResult | None) -> None:
+    echo_json(
+        {
+            "people": [person.name for person in plan.people],
+            "erased": result.names if result else [],
+            "wiped": result.is_wiped if result else None,
+            "by_law": plan.by_law,
+            "shared": plan.shared,
+            "documents": plan.documents,
+            "kept_files": plan.kept_files,
+            "unread_files": plan.unread_files,
+            "firm_details": plan.firm_details,
+            "told": dict(sections),
+        }
+    )
+
+
+def _echo_erasure_text(plan: ErasurePlan, sections: _Sections, result: ErasureResult | None) -> None:
     echo(format_list([person.name for person in plan.people]))
-    for title, sentences in parts:
-        echo("\n".join((f"\n{title}", *(indent(sentence, "  ") for sentence in sentences))))
-    echo("\n" + (format_list(result.names) if result else _("Nothing was changed. Add --yes to erase permanently.")))
+    for title, sentences in sections:
+        lines = [f"\n{title}", *(indent(sentence, "  ") for sentence in sentences)]
+        echo("\n".join(lines))
+
+    outcome = format_list(result.names) if result else _("Nothing was changed. Add --yes to erase permanently.")
+    echo(f"\n{outcome}")
     if result and not result.is_wiped:
         echo_error(_(_NOT_WIPED))
 
 
 def wipe_free_space(context: CommandContext, arguments: Namespace) -> None:
-    """Clear the database's free space, so that erased data cannot be recovered."""
+    """Clear the database's free space, so that erased data cannot be recovered.
+
+    Raises ``UserError`` if the space could not be cleared.
+    """
     if not context.app.privacy.wipe():
         raise UserError(_NOT_WIPED)
     _echo_result(arguments, {"wiped": True}, _("The traces of the erased data were removed"))
@@ -202,26 +253,28 @@ def set_retention_years(context: CommandContext, arguments: Namespace) -> None:
     """Save the retention periods given as options, if any, then print all of them."""
     from secretariat.features.privacy.commands import SaveRetentionYears
 
-    if new_years := {
-        relation: getattr(arguments, relation) for relation in RetentionCategory if getattr(arguments, relation)
-    }:
+    options = vars(arguments)
+    new_years = {category: options[category] for category in RetentionCategory if options[category]}
+    if new_years:
         context.app.privacy.save_retention_years(SaveRetentionYears(years=new_years))
+
     retention_years = context.app.privacy.retention_years()
     if arguments.json:
         echo_json(retention_years)
     else:
-        echo_table((_("Who"), _("Years")), [(_(relation.label), count) for relation, count in retention_years.items()])
+        echo_table((_("Who"), _("Years")), [(_(category.label), count) for category, count in retention_years.items()])
 
 
-def list_requests(context: CommandContext, arguments: Namespace, request_id: int = 0) -> None:
-    """Print the register of personal data requests, or only ``request_id`` if it is not 0."""
+def list_requests(context: CommandContext, arguments: Namespace, request_id: int | None = None) -> None:
+    """Print the register of personal data requests, or only the request ``request_id``."""
     from secretariat.features.privacy.text import format_request_state
 
-    rows = [row for row in context.app.privacy.requests() if request_id in (0, row.id)]
+    rows = [row for row in context.app.privacy.requests() if request_id is None or row.id == request_id]
     today = context.app.today
     if arguments.json:
         echo_json_rows(rows, _REQUEST_JSON_KEYS)
         return
+
     echo_table(
         (_("No."), _("Received on"), _("Name"), _("Request"), _("State")),
         [
@@ -249,7 +302,10 @@ def record_request(context: CommandContext, arguments: Namespace) -> None:
 
 
 def mark_request_answered(context: CommandContext, arguments: Namespace) -> None:
-    """Record the date and text of the answer to a personal data request."""
+    """Record the date and text of the answer to a personal data request.
+
+    Raises ``NotFoundError`` if no request has that number.
+    """
     from secretariat.features.privacy.commands import SaveDataRequest
 
     app = context.app
@@ -258,6 +314,7 @@ def mark_request_answered(context: CommandContext, arguments: Namespace) -> None
         raise NotFoundError(
             N_("No request has the number {number}. Run “privacy requests” to list them."), number=arguments.number
         )
+
     day = _parse_date_or_today(app, arguments.on)
     app.privacy.save_request(copy_fields(SaveDataRequest, row, answered_on=day, answer=arguments.answer or row.answer))
     list_requests(context, arguments, row.id)
@@ -278,21 +335,21 @@ def _echo_people(rows: Sequence[DataSubjectRow], arguments: Namespace) -> None:
     if arguments.json:
         echo_json_rows(rows, _PERSON_JSON_KEYS)
         return
-    organisation = [_("Organisation")] if any(row.organisation for row in rows) else []
-    echo_table(
-        ("#", _("Name"), _("E-mail"), *organisation, _("Who"), _("Kept until")),
-        [
-            (
-                row.id,
-                row.name,
-                row.email,
-                *([row.organisation] if organisation else []),
-                row.standing,
-                row.until and format_short_date(row.until),
-            )
-            for row in rows
-        ],
-    )
+
+    has_organisations = any(row.organisation for row in rows)
+    titles = ["#", _("Name"), _("E-mail")]
+    if has_organisations:
+        titles.append(_("Organisation"))
+    titles += [_("Who"), _("Kept until")]
+
+    lines = []
+    for row in rows:
+        cells: list[object] = [row.id, row.name, row.email]
+        if has_organisations:
+            cells.append(row.organisation)
+        cells += [row.standing, format_short_date(row.until) if row.until else None]
+        lines.append(cells)
+    echo_table(titles, lines)
 
 
 def _find_person(app: Application, identifier: str) -> DataSubjectRow | None:
@@ -300,14 +357,15 @@ def _find_person(app: Application, identifier: str) -> DataSubjectRow | None:
 
     A partial name never matches, because the person may be erased. Raises ``UserError`` if several people match.
     """
-    matches = []
-    if search_key(identifier):
-        matches = [
-            person
-            for person in app.privacy.people()
-            if is_same_name(identifier, person.name)
-            or identifier.casefold() in (person.email, person.number.casefold(), f"#{person.id}")
-        ]
+    if not search_key(identifier):
+        return None
+
+    matches = [
+        person
+        for person in app.privacy.people()
+        if is_same_name(identifier, person.name)
+        or identifier.casefold() in (person.email, person.number.casefold(), f"#{person.id}")
+    ]
     if len(matches) > 1:
         message = N_("Several people match “{text}”. Give one of these ids: {ids}.")
         raise UserError(message, text=identifier, ids=", ".join(f"#{person.id}" for person in matches))

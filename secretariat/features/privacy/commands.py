@@ -51,5 +51,10 @@ class SaveRetentionYears:
 
     def __post_init__(self) -> None:
         error = UserError(N_("Type a number between {low} and {high}."), low=1, high=MAX_RETENTION_YEARS)
-        if wrong := [tie for tie, years in self.years.items() if not 1 <= (years or 0) <= MAX_RETENTION_YEARS]:
-            raise ValidationError({tie.value: error for tie in wrong})
+        errors = {
+            category.value: error
+            for category, years in self.years.items()
+            if years is None or not 1 <= years <= MAX_RETENTION_YEARS
+        }
+        if errors:
+            raise ValidationError(errors)

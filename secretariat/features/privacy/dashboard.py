@@ -10,7 +10,7 @@ from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext
 from secretariat.features.privacy import FEATURE
 from secretariat.features.privacy.routes import DataRequestsRoute, PeopleToEraseRoute
-from secretariat.features.privacy.rows import PrivacyReminders
+from secretariat.features.privacy.rows import DataRequestRow, PrivacyReminders
 from secretariat.hookspecs.dashboard import (
     TODO_ITEMS,
     TodoItem,
@@ -24,26 +24,8 @@ _SOON_DAYS = 10
 def iter_privacy_todos(reminders: PrivacyReminders, today: date) -> Iterator[TodoItem]:
     """Yield a to-do item for each open personal data request, and one if retention periods have expired."""
     for request in reminders.requests:
-        days_left = (request.due_on - today).days
-        day = locale_formatting.format_short_day_month(request.due_on, today)
-        if days_left <= _URGENT_DAYS:
-            urgency = Urgency.URGENT
-        elif days_left <= _SOON_DAYS:
-            urgency = Urgency.TODAY
-        else:
-            urgency = Urgency.WEEK
-        yield TodoItem(
-            key=f"data-request:{request.id}",
-            icon="lock",
-            tone="bad" if days_left < 0 else "warn",
-            urgency=urgency,
-            title=_("Answer {name} about personal data", name=request.name),
-            detail=_(request.kind.label),
-            when=_("too late since {day}", day=day) if days_left < 0 else _("until {date}", date=day),
-            is_late=days_left < 0,
-            verb=_("Open"),
-            route=DataRequestsRoute(request.id),
-        )
+        yield _build_request_todo(request, today)
+
     if count := reminders.lapsed_count:
         yield TodoItem(
             key="data-lapsed",
@@ -59,6 +41,31 @@ def iter_privacy_todos(reminders: PrivacyReminders, today: date) -> Iterator[Tod
             verb=_("See"),
             route=PeopleToEraseRoute(),
         )
+
+
+def _build_request_todo(request: DataRequestRow, today: date) -> TodoItem:
+    days_left = (request.due_on - today).days
+    if days_left <= _URGENT_DAYS:
+        urgency = Urgency.URGENT
+    elif days_left <= _SOON_DAYS:
+        urgency = Urgency.TODAY
+    else:
+        urgency = Urgency.WEEK
+
+    is_late = days_left < 0
+    day = locale_formatting.format_short_day_month(request.due_on, today)
+    return TodoItem(
+        key=f"data-request:{request.id}",
+        icon="lock",
+        tone="bad" if is_late else "warn",
+        urgency=urgency,
+        title=_("Answer {name} about personal data", name=request.name),
+        detail=_(request.kind.label),
+        when=_("too late since {day}", day=day) if is_late else _("until {date}", date=day),
+        is_late=is_late,
+        verb=_("Open"),
+        route=DataRequestsRoute(request.id),
+    )
 
 
 @TODO_ITEMS.implement(FEATURE, order=70)

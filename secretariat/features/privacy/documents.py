@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import io
 import json
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _
@@ -20,6 +20,7 @@ from secretariat.pdf.table_layout import PdfColumn, fit_column_widths
 _MAX_COLUMNS = 5
 _MIN_COLUMN_WIDTH = 12  # characters
 _MAX_COLUMN_WIDTH = 48  # characters
+_COLUMN_PADDING = 3  # characters
 _LINE_WIDTH = 105  # characters
 
 
@@ -31,16 +32,17 @@ def format_dossier_title(dossier: PersonalDataDossier) -> str:
 def build_personal_data_pdf(dossier: PersonalDataDossier, stationery: Stationery) -> MailAttachment:
     """Build the PDF of a person's data: a table per category, then the legally required notices."""
     dateline = _("Data as of {date}", date=format_date(dossier.on))
-    notes = (join_details(dateline, stationery.actor and _("Handled by {name}", name=stationery.actor)),)
+    handled_by = _("Handled by {name}", name=stationery.actor) if stationery.actor else ""
     ending = sectioned_summary.SummarySection(
         title=_("Use of your data, retention and your rights"), texts=tuple(_iter_rights_notices(dossier, stationery))
     )
     document = sectioned_summary.SectionedSummaryContent(
         letterhead=build_letterhead(stationery.association, stationery.logo),
         title=format_dossier_title(dossier),
-        notes=notes,
+        notes=(join_details(dateline, handled_by),),
         parts=(*map(_build_table, dossier.parts), ending),
     )
+
     pages = io.BytesIO()
     sectioned_summary.write_summary(pages, document)
     return MailAttachment(name=f"{safe_file_name(format_dossier_title(dossier))}.pdf", content=pages.getvalue())
@@ -53,7 +55,7 @@ def build_dossier_json(dossier: PersonalDataDossier, stationery: Stationery) -> 
         "person": dossier.person.name,
         "made_on": dossier.on.isoformat(),
         "made_by": stationery.actor,
-        "kept_until": dossier.person.until and dossier.person.until.isoformat(),
+        "kept_until": dossier.person.until.isoformat() if dossier.person.until else None,
         "data": {
             part.key: {
                 "title": part.title,
@@ -63,6 +65,7 @@ def build_dossier_json(dossier: PersonalDataDossier, stationery: Stationery) -> 
             for part in dossier.parts
         },
     }
+
     encoded = json.dumps(content, ensure_ascii=False, indent=2).encode()
     return MailAttachment(
         name=f"{safe_file_name(format_dossier_title(dossier))}.json", content=encoded, media_type="application/json"
@@ -78,12 +81,8 @@ def _build_table(part: DossierSection) -> sectioned_summary.SummarySection:
         rows = [(*row[:last], "\n".join(part.format_cells(row, last))) for row in rows]
         titles = (*titles[:last], _("Details"))
     rows = [tuple(cell or NOTHING for cell in row) for row in rows]
-    longest = [
-        max(len(line) for row in (titles, *rows) for line in row[index].splitlines()) for index in range(len(titles))
-    ]
-    widths = [min(max(length, _MIN_COLUMN_WIDTH), _MAX_COLUMN_WIDTH) + 3 for length in longest]
-    # aligns the dates across tables
-    widths[-1:] = [max(widths[-1], _LINE_WIDTH - sum(widths[:-1]))] if widths else []
+
+    widths = _compute_column_widths(titles, rows)
     columns = [PdfColumn(title=title, width=width) for title, width in zip(titles, widths, strict=True)]
     return sectioned_summary.SummarySection(
         title=part.title,
@@ -93,6 +92,19 @@ def _build_table(part: DossierSection) -> sectioned_summary.SummarySection:
     )
 
 
+def _compute_column_widths(titles: Sequence[str], rows: Sequence[Sequence[str]]) -> list[int]:
+    """Return the width of each column, in characters, from its longest line."""
+    widths = []
+    for cells in zip(titles, *rows, strict=True):
+        longest = max(len(line) for cell in cells for line in cell.splitlines())
+        widths.append(min(max(longest, _MIN_COLUMN_WIDTH), _MAX_COLUMN_WIDTH) + _COLUMN_PADDING)
+
+    # The last column fills the line, which aligns the dates across tables.
+    if widths:
+        widths[-1] = max(widths[-1], _LINE_WIDTH - sum(widths[:-1]))
+    return widths
+
+
 def _iter_rights_notices(dossier: PersonalDataDossier, stationery: Stationery) -> Iterator[str]:
     """Yield the information that must accompany the data (GDPR, art. 15)."""
     yield _(
@@ -100,11 +112,13 @@ def _iter_rights_notices(dossier: PersonalDataDossier, stationery: Stationery) -
         "serve to manage the memberships, the dues, the meetings and the events of the association, and are read by "
         "those who do so, and by its accountant for what is about money."
     )
+
     until = dossier.person.until
     if until is None:
         yield _("Your data is kept while you are involved with the association, then for the period that it has set.")
     else:
         yield _("The retention period ends on {date}. The data will then be anonymised.", date=format_date(until))
+
     yield _(
         "Invoices and accounts are kept for ten years, as the law requires. Minutes are kept for as long as the "
         "association exists."

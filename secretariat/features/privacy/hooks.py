@@ -118,6 +118,7 @@ SETTINGS_SECTIONS.add(
     ),
     order=140,
 )
+
 MENU_ENTRIES.add(
     FEATURE,
     MenuEntry(

@@ -20,14 +20,22 @@ def mark_access_requests_answered(unit: WriteUnit, mailing: Mailing) -> None:
     """Mark open access requests as answered on the date this mailing actually sent their data."""
     if mailing.kind != ACCESS_ANSWER_KIND:
         return
+
     session = unit.session
     today = unit.now.astimezone(ZoneInfo(load_time_zone(session))).date()
     sent = session.scalars(
         select(Message).where(Message.mailing_id == mailing.id, Message.state.in_(SENT_STATES))
     ).all()
     waiting = select(DataRequest).where(DataRequest.kind == DataSubjectRight.ACCESS, DataRequest.answered_on.is_(None))
+
     for request in session.scalars(waiting).all():
         for message in sent:
-            if message.party_id == request.party_id if request.party_id else is_same_name(request.name, message.name):
+            if _is_sent_to_requester(message, request):
                 request.answered_on = max(message.sent_on or today, request.received_on)
                 request.answer = request.answer or _("Copy of the data sent")
+
+
+def _is_sent_to_requester(message: Message, request: DataRequest) -> bool:
+    if request.party_id:
+        return message.party_id == request.party_id
+    return is_same_name(request.name, message.name)

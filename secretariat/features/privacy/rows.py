@@ -21,11 +21,11 @@ STILL_A_CONTACT = N_("{name} is still a contact of {firm}: remove this contact f
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DataSubjectRow:
-    """Hold a person in the database; ``id`` is the party id, or negative without a record.
+    """Hold a person in the database; ``id`` is the party id if ``has_record``, else a negative number.
 
     ``party_ids`` includes merged and deleted records; ``registration_ids`` are guest registrations. Retention for the
-    category ``tie`` runs from ``since`` to ``until``; all three are None while ``is_still`` names an active role. An
-    ``obstacle`` prevents anonymisation.
+    category ``tie`` runs from ``since`` to ``until``; all three are None while the person has an ``active_role``. Any
+    of the ``obstacles`` prevents anonymisation.
     """
 
     id: int
@@ -40,13 +40,12 @@ class DataSubjectRow:
     registration_ids: frozenset[int] = frozenset()
     # (table, id) of owned rows that have no link to a party
     other_rows: frozenset[tuple[str, int]] = frozenset()
-    is_still: str = ""
+    active_role: str = ""  # untranslated
     tie: RetentionCategory | None = None
     since: date | None = None
     until: date | None = None
-    reprieve: str | None = None  # reason for extended retention, if any
-    obstacle: Reason | None = None
-    other_obstacles: tuple[Reason, ...] = ()
+    extension_reason: str | None = None  # None unless the retention was extended
+    obstacles: tuple[Reason, ...] = ()
     is_officer: bool = False  # former officers keep their name
 
     @property
@@ -63,8 +62,8 @@ class DataSubjectRow:
         """Return the label of the person's role, such as « Adhérent » or « Ancien contact »."""
         if self.tie:
             return _(self.tie.label)
-        if self.is_still:
-            return _(self.is_still)
+        if self.active_role:
+            return _(self.active_role)
         return ""
 
 

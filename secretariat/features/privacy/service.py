@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from datetime import UTC, date, datetime, time
+from operator import attrgetter
 from pathlib import Path
 
 from sqlalchemy import exists, or_, select
@@ -50,34 +51,36 @@ def load_privacy_reminders(session: Session, today: date) -> PrivacyReminders:
             for person in load_data_subjects(session, today)
             if person.until is not None and person.until < today
         ]
-        count = len(expiry_dates) if expiry_dates and min(expiry_dates) < new_year else 0
+        if expiry_dates and min(expiry_dates) < new_year:
+            count = len(expiry_dates)
+
     return PrivacyReminders(requests=load_data_requests(session, only_open=True), lapsed_count=count)
 
 
 def _may_have_expired_people(session: Session, on: date) -> bool:
     """Return whether any retention period can have expired, to avoid scanning a recent database."""
     cutoffs = {category: years_after(on, -years) for category, years in load_retention_years(session).items()}
-    left = max(
+    departure_cutoff = max(
         cutoffs[RetentionCategory.MEMBER], cutoffs[RetentionCategory.PROSPECT], cutoffs[RetentionCategory.CONTACT]
     )
-    guests, deleted = (
-        datetime.combine(cutoffs[category], time.max, UTC)
-        for category in (RetentionCategory.GUEST, RetentionCategory.DELETED)
-    )
-    old = (
-        exists().where(Membership.state.in_((*ENDED, State.PROSPECT)), Membership.state_since < left),
-        exists().where(Membership.left_on < left),
+    event_cutoff = datetime.combine(cutoffs[RetentionCategory.GUEST], time.max, UTC)
+    deletion_cutoff = datetime.combine(cutoffs[RetentionCategory.DELETED], time.max, UTC)
+
+    has_old_rows = or_(
+        exists().where(Membership.state.in_((*ENDED, State.PROSPECT)), Membership.state_since < departure_cutoff),
+        exists().where(Membership.left_on < departure_cutoff),
         exists().where(Contact.until < cutoffs[RetentionCategory.CONTACT]),
-        exists().where(Event.ends_at < guests, Registration.event_id == Event.id),
+        exists().where(Event.ends_at < event_cutoff, Registration.event_id == Event.id),
         exists().where(
-            journal_entry.c.at < deleted,
+            journal_entry.c.at < deletion_cutoff,
             journal_change.c.entry_id == journal_entry.c.id,
             journal_change.c.table_name == Party.__tablename__,
             journal_change.c.operation == "delete",
         ),
     )
-    if session.scalar(select(or_(*old))):
+    if session.scalar(select(has_old_rows)):
         return True
+
     for list_people in EXTERNAL_PEOPLE.all():
         for person in list_people(session):
             category = RetentionCategory.DELETED if person.is_deleted else RetentionCategory.OUTSIDER
@@ -111,25 +114,25 @@ class PrivacyService(BaseService):
         """Return the people whose retention ends before ``by`` (default today), earliest first."""
         with self._store.read() as unit:
             day = by or self._today(unit)
-        expired = (
-            (person.until, person) for person in self.people() if person.until is not None and person.until < day
-        )
-        return tuple(person for _until, person in sorted(expired, key=lambda pair: pair[0]))
+
+        expired = [person for person in self.people() if person.until is not None and person.until < day]
+        return tuple(sorted(expired, key=attrgetter("until")))
 
     def dossier(self, person_id: int) -> PersonalDataDossier:
-        """Return all data held on a person or organisation. Raises ``NotFoundError``."""
+        """Return all data held on a person or organisation. Raises ``NotFoundError`` if the id is unknown."""
         from secretariat.features.privacy.access_request import load_dossier
         from secretariat.features.privacy.queries.data_subjects import load_selected_subjects
 
         with self._store.read() as unit:
             today = self._today(unit)
-            return load_dossier(unit.session, load_selected_subjects(unit.session, [person_id], today)[0], today)
+            (person,) = load_selected_subjects(unit.session, [person_id], today)
+            return load_dossier(unit.session, person, today)
 
     @document_language()
     def write_dossier(self, person_id: int, target: Path) -> None:
         """Write all data held on a person as a PDF, or as JSON if the name ends in ``.json``.
 
-        Raises ``NotFoundError`` or ``PdfWriteError``.
+        Raises ``NotFoundError`` if the id is unknown, and ``PdfWriteError`` if the file cannot be written.
         """
         from secretariat.features.privacy.access_request import export_dossier
 
@@ -137,7 +140,10 @@ class PrivacyService(BaseService):
             export_dossier(unit.session, person_id, target, self._today(unit), self._store.person)
 
     def plan_erasure(self, person_ids: Collection[int], progress: Progress | None = None) -> ErasurePlan:
-        """Preview what ``anonymise`` would erase and keep, or what blocks it. Raises ``NotFoundError``."""
+        """Preview what ``anonymise`` would erase and keep, or what blocks it.
+
+        Raises ``UserError`` if no id is given, and ``NotFoundError`` if one is unknown.
+        """
         from secretariat.features.privacy.erasure import preview_erasure
 
         with self._store.read() as unit:
@@ -154,7 +160,10 @@ class PrivacyService(BaseService):
         """Erase these people irreversibly and atomically from tables, files and history (GDPR-5).
 
         Other parties' documents that name them are deleted only ``with_documents``, and the plan's ``firm_details``
-        only ``with_firm_details``. Raises ``NotFoundError`` or ``ErasureBlockedError``.
+        only ``with_firm_details``.
+
+        Raises ``UserError`` if no id is given, ``NotFoundError`` if one is unknown, and ``ErasureBlockedError`` if the
+        plan has an obstacle.
         """
         from secretariat.features.privacy.erasure import anonymise
 
@@ -181,30 +190,37 @@ class PrivacyService(BaseService):
         return wipe_file(file)
 
     def extend_retention(self, person_ids: Collection[int], reason: str = "") -> None:
-        """Keep these people's data for one year from today. Raises ``NotFoundError``."""
+        """Keep these people's data for one year from today.
+
+        Raises ``UserError`` if no id is given, and ``NotFoundError`` if one is unknown.
+        """
         from secretariat.features.privacy.queries.data_subjects import load_selected_subjects
 
         with self._store.write() as unit:
             today = self._today(unit)
             subjects = load_selected_subjects(unit.session, person_ids, today)
             until = years_after(today, 1)
+
             if len(subjects) == 1:
                 unit.label(N_("{name} kept until {date}"), name=subjects[0].name, date=format_date(until))
             else:
                 unit.label(N_("{count} people kept until {date}"), count=len(subjects), date=format_date(until))
+
             for person in subjects:
-                identity: dict[str, object]
+                extension = RetentionExtension(until=until, reason=collapse_spaces(reason))
                 if person.has_record:
-                    identity = {"party_id": person.id}
+                    extension.party_id = person.id
                 else:
-                    identity = {"name": person.name, "email": person.email}
-                unit.add(RetentionExtension(until=until, reason=collapse_spaces(reason), **identity))
+                    extension.name = person.name
+                    extension.email = person.email
+                unit.add(extension)
 
     def save_retention_years(self, command: SaveRetentionYears) -> None:
         """Save the retention period of each category of people."""
         with self._store.write(N_("Retention periods changed")) as unit:
             current = load_retention_years(unit.session)
             check_value_unchanged(command.over, current)
+
             rows = {row.tie: row for row in unit.session.scalars(select(Retention))}
             for category, years in command.years.items():
                 if years is not None and years != current[category]:
@@ -215,15 +231,17 @@ class PrivacyService(BaseService):
     def save_request(self, command: SaveDataRequest) -> int:
         """Add or update a GDPR request and return its id.
 
-        Raises ``ValidationError`` for a future date, or ``StaleRecordError``.
+        Raises ``ValidationError`` for a future date, and ``StaleRecordError`` if the request was changed meanwhile.
         """
         message = N_("Request of {name} changed") if command.id else N_("Request of {name} noted")
         with self._store.write(message, name=command.name) as unit:
             today = self._today(unit)
             future_error = UserError(N_("This date is in the future."))
             days = {"received_on": command.received_on, "answered_on": command.answered_on}
-            if wrong := {field: future_error for field, day in days.items() if day is not None and day > today}:
-                raise ValidationError(wrong)
+            errors = {field: future_error for field, day in days.items() if day is not None and day > today}
+            if errors:
+                raise ValidationError(errors)
+
             party_id = command.person_id if is_party_id(command.person_id) else None
             return unit.save(DataRequest, command.id, command, party_id=party_id).id
 

@@ -14,11 +14,12 @@ def format_retention(person: DataSubjectRow, today: date) -> str:
     """Explain until when a person's data are kept, and why."""
     if person.until is None or person.since is None:
         return _("This person is still involved with the association, so the retention period has not started.")
+
     until = format_date(person.until)
     since = format_date(person.since)
     if person.until < today:
         return _("Last activity on {since}. The retention period ended on {until}.", since=since, until=until)
-    if person.reprieve is not None:
+    if person.extension_reason is not None:
         return _("Last activity on {since}. You chose to keep the data until {until}.", since=since, until=until)
     return _("Last activity on {since}. The data is kept until {until}.", since=since, until=until)
 

@@ -16,12 +16,17 @@ def sync_report_approvals(unit: WriteUnit) -> None:
 
     If the adoption is reversed, the report stays frozen but is no longer approved.
     """
-    changed = unit.find_changed_rows(Resolution, Resolution.state.key) if unit.kind == "do" else {}
-    for resolution_id, (before, after) in changed.items():
+    if unit.kind != "do":
+        return
+
+    for resolution_id, (before, after) in unit.find_changed_rows(Resolution, Resolution.state.key).items():
         if ResolutionState.ADOPTED not in (before.get("state"), after["state"]):
             continue
         item_id = unit.get(Resolution, resolution_id).agenda_item_id
-        if item_id is not None and (item := unit.get(MeetingAgendaItem, item_id)).subject is AgendaSubject.ACTIVITY:
+        if item_id is None:
+            continue
+        item = unit.get(MeetingAgendaItem, item_id)
+        if item.subject is AgendaSubject.ACTIVITY:
             _sync_approval(unit, item, unit.get(Meeting, item.meeting_id))
 
 
@@ -33,6 +38,7 @@ def _sync_approval(unit: WriteUnit, item: MeetingAgendaItem, meeting: Meeting) -
     version = report_versions.find_attached_version(session, meeting, year)
     if version is None:
         return  # The assembly heard a report written elsewhere.
+
     states = session.scalars(select(Resolution.state).where(Resolution.agenda_item_id == item.id))
     document = report_versions.find_report_document(session, meeting.id)
     if ResolutionState.ADOPTED not in set(states):

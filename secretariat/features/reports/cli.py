@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from argparse import Namespace
+from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from secretariat.cli.command_context import (
@@ -34,10 +35,12 @@ def add_commands(commands: Subparsers) -> None:
     parser.add_argument(
         "--number", type=parse_positive_int, metavar="N", help=_("version number (default: the latest)")
     )
+
     parser.add_argument("--lines", metavar="KEY", help=_("show the details of the figure with this key"))
     parser.add_argument("--pdf", metavar="FILE", help=_("save the report for the assembly"))
     parser.add_argument("--docx", metavar="FILE", help=_("save the report as a Word document"))
     parser.add_argument("--xlsx", metavar="FILE", help=_("save the figures as a spreadsheet"))
+
     exclusive_group = parser.add_mutually_exclusive_group()
     exclusive_group.add_argument("--freeze", action="store_true", help=_("freeze the report’s figures and text"))
     exclusive_group.add_argument(
@@ -47,34 +50,43 @@ def add_commands(commands: Subparsers) -> None:
 
 
 def run_report_command(context: CommandContext, arguments: Namespace) -> None:
-    """Print or export the annual report, after freezing it or starting a new version if requested."""
+    """Print or export the annual report, after freezing it or starting a new version if requested.
+
+    ``--year`` and ``--compare`` are the starting years of seasons. Raises ``NotFoundError`` if no figure has the key
+    ``--lines``, and ``UserError`` if ``--number`` comes with an option that changes the report.
+    """
     service = context.app.reports
-    outputs = [
-        (name, check_document_path(target, ending=ending))
-        for name, ending in (("pdf", ".pdf"), ("docx", ".docx"), ("xlsx", ".xlsx"))
-        if (target := getattr(arguments, name))
-    ]
+    pdf_path = _check_optional_path(arguments.pdf, ".pdf")
+    docx_path = _check_optional_path(arguments.docx, ".docx")
+    xlsx_path = _check_optional_path(arguments.xlsx, ".xlsx")
+
     year = arguments.year or service.reporting_year()
     _apply_version_option(context, arguments, year)
     detail = service.detail(year, compared_year=arguments.compare, number=arguments.number)
     if arguments.lines and arguments.lines not in detail.lines:
         raise NotFoundError(N_("No figure has the key “{key}”. Run “report” to list the keys."), key=arguments.lines)
-    for name, target in outputs:
-        if name == "xlsx":
-            service.write_workbook(detail.report, target, ConsoleProgress())
-        elif name == "docx":
-            service.write_docx(detail.report, target)
-        else:
-            service.write_pdf(detail.report, target)
+
+    if pdf_path:
+        service.write_pdf(detail.report, pdf_path)
+    if docx_path:
+        service.write_docx(detail.report, docx_path)
+    if xlsx_path:
+        service.write_workbook(detail.report, xlsx_path, ConsoleProgress())
+    saved_paths = [path for path in (pdf_path, docx_path, xlsx_path) if path]
+
     if arguments.lines:
         _echo_figure_lines(detail, arguments.lines, as_json=arguments.json)
     elif arguments.json:
-        echo_json(_serialize_report(detail) | {"files": [target for _name, target in outputs]})
-    elif outputs:
-        for _name, target in outputs:
-            echo(_("“{name}” saved", name=target))
+        echo_json(_serialize_report(detail) | {"files": saved_paths})
+    elif saved_paths:
+        for path in saved_paths:
+            echo(_("“{name}” saved", name=path))
     else:
         _echo_figures(detail)
+
+
+def _check_optional_path(target: str | None, ending: str) -> Path | None:
+    return check_document_path(target, ending=ending) if target else None
 
 
 def _apply_version_option(context: CommandContext, arguments: Namespace, year: int) -> None:
@@ -90,13 +102,29 @@ def _apply_version_option(context: CommandContext, arguments: Namespace, year: i
 
 
 def _serialize_report(detail: ReportDetail) -> dict[str, Any]:
+    report = detail.report
+    return {
+        "year": report.year,
+        "first_on": report.span.first_on,
+        "last_on": report.span.last_on,
+        "compared_year": report.compared_year,
+        "number": report.number,
+        "frozen_on": report.frozen_on,
+        "approved_on": report.approved_on,
+        "changed_since": detail.changed,
+        "figures": _serialize_figures(detail),
+        "sentences": {card.value: sentence.text for card, sentence in report.sentences.items()},
+    }
+
+
+def _serialize_figures(detail: ReportDetail) -> dict[str, dict[str, Any]]:
     from secretariat.features.reports.indicators import get_all_indicators
     from secretariat.features.reports.rules import ReportCard
     from secretariat.features.reports.text import convert_figure_value, format_figure_definition, format_figure_label
     from secretariat.features.reports.workbook_export import get_unit_symbol
 
-    report = detail.report
     # Scripts can rely on the main keys: an unknown figure is null.
+    report = detail.report
     figures: dict[str, dict[str, Any]] = {
         key: {
             "card": indicator.card,
@@ -110,6 +138,7 @@ def _serialize_report(detail: ReportDetail) -> dict[str, Any]:
         for key, indicator in get_all_indicators().items()
         if indicator.card is ReportCard.HEAD and key in detail.counted_keys
     }
+
     figures |= {
         figure.key: {
             "card": figure.indicator.card,
@@ -122,18 +151,7 @@ def _serialize_report(detail: ReportDetail) -> dict[str, Any]:
         }
         for figure in report.figures
     }
-    return {
-        "year": report.year,
-        "first_on": report.span.first_on,
-        "last_on": report.span.last_on,
-        "compared_year": report.compared_year,
-        "number": report.number,
-        "frozen_on": report.frozen_on,
-        "approved_on": report.approved_on,
-        "changed_since": detail.changed,
-        "figures": figures,
-        "sentences": {card.value: sentence.text for card, sentence in report.sentences.items()},
-    }
+    return figures
 
 
 def _echo_figures(detail: ReportDetail) -> None:
@@ -146,27 +164,26 @@ def _echo_figures(detail: ReportDetail) -> None:
         echo(reports_text.format_no_figures_notice(report))
     if detail.changed:
         echo(reports_text.format_changed_figure_count(len(detail.changed)))
-    for card in (card for card in ReportCard if report.get_card_figures(card)):
-        echo("")
-        echo_table(
+
+    for card in ReportCard:
+        figures = report.get_card_figures(card)
+        if not figures:
+            continue
+
+        compared_label = report.compared_label if report.has_comparison else ""
+        titles = (reports_text.format_card_title(report, card), report.label, compared_label, "", "--lines")
+        rows = [
             (
-                reports_text.format_card_title(report, card),
-                report.label,
-                report.compared_label if report.has_comparison else "",
-                "",
-                "--lines",
-            ),
-            [
-                (
-                    reports_text.format_figure_label(report, figure),
-                    reports_text.format_figure_value(report, figure),
-                    reports_text.format_compared_value(report, figure),
-                    reports_text.format_figure_change(figure),
-                    figure.key,
-                )
-                for figure in report.get_card_figures(card)
-            ],
-        )
+                reports_text.format_figure_label(report, figure),
+                reports_text.format_figure_value(report, figure),
+                reports_text.format_compared_value(report, figure),
+                reports_text.format_figure_change(figure),
+                figure.key,
+            )
+            for figure in figures
+        ]
+        echo("")
+        echo_table(titles, rows)
         if card in report.sentences and report.sentences[card].text:
             echo(report.sentences[card].text)
 
@@ -178,6 +195,7 @@ def _echo_figure_lines(detail: ReportDetail, key: str, *, as_json: bool) -> None
     report: AnnualReport = detail.today
     lines = detail.lines[key]
     unit = get_indicator(key).line_unit
+
     if as_json:
         echo_json(
             [
@@ -186,17 +204,19 @@ def _echo_figure_lines(detail: ReportDetail, key: str, *, as_json: bool) -> None
                     "kind": line.lead,
                     "id": line.lead_id,
                     "on": line.on,
-                    **{
-                        name: convert_figure_value(getattr(line, name), None, unit, report.currency)
-                        for name in ("amount", "whole")
-                    },
+                    "amount": convert_figure_value(line.amount, None, unit, report.currency),
+                    "whole": convert_figure_value(line.whole, None, unit, report.currency),
                 }
                 for line in lines
             ]
         )
     else:
         rows = [
-            (line.on and format_short_date(line.on), line.label, format_line_contribution(line, unit, report.currency))
+            (
+                format_short_date(line.on) if line.on else None,
+                line.label,
+                format_line_contribution(line, unit, report.currency),
+            )
             for line in lines
         ]
         echo_table((_("Date"), _("Name"), ""), rows)

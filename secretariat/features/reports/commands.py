@@ -13,7 +13,7 @@ from secretariat.features.reports.rules import LONGEST_SENTENCE, ReportCard
 class SaveReportSentence:
     """Set the sentence under a card of a year's draft report; an empty text means no sentence."""
 
-    year: int
+    year: int  # the season's starting year
     card: ReportCard
     text: str
     over: str | None = None  # the sentence that the edit started from
@@ -34,7 +34,7 @@ class SaveReportSentence:
 class SaveReportChapter:
     """Set the title and Markdown text of a chapter of a year's draft report; no title keeps the standard one."""
 
-    year: int
+    year: int  # the season's starting year
     key: str
     title: str = ""
     text: str

@@ -58,11 +58,15 @@ _CURRENT_CHAPTERS = (
 
 
 def write_demo_report(app: Application, year: int, word: str, chapters: Sequence[tuple[str, str]]) -> None:
-    """Write the president's word and one or two (title, text) chapters in a draft report whose year had events."""
+    """Write the president's word and one or two (title, text) chapters in a draft report whose year had events.
+
+    ``year`` is the season's starting year.
+    """
     with app.store.read() as unit:
         is_frozen = any(version.frozen_at for version in load_report_versions(unit.session, year))
         if is_frozen or not load_held_events(unit.session, load_year_span(unit.session, year), app.clock.now()):
             return
+
     app.reports.save_chapter(SaveReportChapter(year=year, key=PRESIDENT_CHAPTER, text=word))
     for (title, text), after in zip(chapters, (PRESIDENT_CHAPTER, "bodies"), strict=False):
         key = app.reports.add_chapter(year, after=after)
@@ -75,6 +79,7 @@ def write_report_to_approve(demo: DemoContext) -> None:
     app = demo.app
     year = compute_report_year(demo.today) - 1
     write_demo_report(app, year, _APPROVED_WORD, _APPROVED_CHAPTERS)
+
     assembly = find_last_assembly(app)
     with app.store.write() as unit:
         versions = load_report_versions(unit.session, year)
@@ -82,9 +87,11 @@ def write_report_to_approve(demo: DemoContext) -> None:
             return
         freeze(unit, versions[-1])
         versions[-1].frozen_at = datetime.combine(assembly.held_on - timedelta(days=30), time(12), UTC)
+
     app.reports.attach_to_assembly(year, assembly.id)
 
 
 @DEMO_STEPS.implement(FEATURE, order=76)
 def write_current_report(demo: DemoContext) -> None:
+    """Write the draft of the report that the next assembly will hear."""
     write_demo_report(demo.app, compute_report_year(demo.today), _CURRENT_WORD, _CURRENT_CHAPTERS)

@@ -24,8 +24,9 @@ from secretariat.pdf.styles import TEXT_WIDTH
 from secretariat.pdf.writer import create_pdf
 
 _TOP_HEADING = re.compile(r"^# ", re.MULTILINE)
+_KEY_FIGURES = N_("Key figures")
 _TABLE_SECTIONS = (
-    (N_("Key figures"), (ReportCard.HEAD,)),
+    (_KEY_FIGURES, (ReportCard.HEAD,)),
     (N_("The members"), (ReportCard.MEMBERS,)),
     (N_("The activity"), (ReportCard.AUDIENCE, ReportCard.NETWORK, ReportCard.BODIES)),
     (N_("The finances"), (ReportCard.MONEY,)),
@@ -33,8 +34,21 @@ _TABLE_SECTIONS = (
 _MAX_ROWS_IN_ONE_TABLE = 12
 _MAX_UNBROKEN_ROWS = 15
 _WORKING_FIGURES = frozenset(
-    "first_members balance up_to_date jobs_known presence full_time label_rate resolutions called collection "  # noqa: SIM905
-    "funding budget enrolled".split()
+    {
+        "first_members",
+        "balance",
+        "up_to_date",
+        "jobs_known",
+        "presence",
+        "full_time",
+        "label_rate",
+        "resolutions",
+        "called",
+        "collection",
+        "funding",
+        "budget",
+        "enrolled",
+    }
 )
 """Figures that tell a reader little, or mislead without their definition. They stay on screen and in the workbook."""
 _PRINTED_LABELS = {
@@ -88,6 +102,7 @@ def _keep_table_together(block: Block) -> Block:
 
 
 def write_report_docx(target: Target, document: AnnualReportDocument) -> None:
+    """Write the report as a Word document."""
     word_document = WordDocument(
         letterhead=document.letterhead,
         title=document.title,
@@ -108,11 +123,15 @@ def build_report_document(
         listing = format_chapter_listing(report, chapters, chapter)
         if not chapter.is_included or not (chapter.is_written or listing):
             continue
-        heading = chapter.heading and f"# {escape_markdown_inline(chapter.heading)}"
-        parts += (heading, _TOP_HEADING.sub("## ", chapter.text), listing)
+
+        if chapter.heading:
+            parts.append(f"# {escape_markdown_inline(chapter.heading)}")
+        parts += (_TOP_HEADING.sub("## ", chapter.text), listing)
         for photo in chapter.photos:
-            photos[name := f"photo-{photo.id}"] = photo.content
+            name = f"photo-{photo.id}"
+            photos[name] = photo.content
             parts.append(f"![{escape_markdown_inline(photo.caption)}]({name})")
+
     lines = [reports_text.format_report_period(report)]
     if report.assembly_on:
         lines.append(_("General assembly of {day}", day=format_date(report.assembly_on)))
@@ -133,6 +152,7 @@ def format_chapter_listing(
         return chapter.listing
     if not report.figures:
         return "" if any(other.is_written for other in chapters) else reports_text.format_no_figures_notice(report)
+
     listed_cards = {other.card for other in chapters if other.is_included and other.listing}
     # Suggested sentences repeat the table, except the one that sums up the membership.
     sentences = {
@@ -148,6 +168,7 @@ def format_chapter_listing(
     ]
     if not any(parts):
         return ""
+
     note = reports_text.format_figures_note(report)
     if report.value("participations"):
         note = _("A participation is one person present at one event.") + f" {note}"
@@ -160,9 +181,10 @@ def _format_tables(report: AnnualReport) -> list[str]:
         title: [figure for card in cards for figure in report.get_card_figures(card) if _is_printed(report, figure)]
         for title, cards in _TABLE_SECTIONS
     }
+
     printed = [figure for figures in sections.values() for figure in figures]
     if len(printed) <= _MAX_ROWS_IN_ONE_TABLE:
-        sections = {_TABLE_SECTIONS[0][0]: printed}
+        sections = {_KEY_FIGURES: printed}
     return [_format_table(report, _(title), figures) for title, figures in sections.items() if figures]
 
 
@@ -177,6 +199,8 @@ def _format_table(report: AnnualReport, title: str, figures: Sequence[IndicatorF
                 reports_text.format_compared_value(report, figure) if figure.before else "",
             )
         )
+
+    # The column of the compared year is left out if it is empty.
     width = 3 if any(figure.before for figure in figures) else 2
     return "\n".join(f"| {' | '.join(row[:width])} |" for row in rows)
 
@@ -194,14 +218,18 @@ def _iter_breakdowns(report: AnnualReport, listed_cards: Collection[ReportCard |
     for card in _BREAKDOWN_CARDS:
         if card in listed_cards or (card is ReportCard.FIRMS and not report.names_firms):
             continue
+
         figures = [row for row in report.get_card_figures(card) if row.value and row.key not in report.persons]
-        if len(figures) < (1 if card in (ReportCard.FIRMS, ReportCard.FUNDERS, *_ENROLMENT_CARDS) else 2):
+        min_entries = 1 if card in (ReportCard.FIRMS, ReportCard.FUNDERS, *_ENROLMENT_CARDS) else 2
+        if len(figures) < min_entries:
             continue
+
         title = reports_text.format_card_title(report, card)
         if card is ReportCard.FIRMS:
             title = _("Most active members")
         elif card is ReportCard.DOMAINS and len(figures) > _MAX_ENTRIES[card]:
             title = _("Members' main fields")
+
         entries = (
             f"{figure.name}{NO_BREAK}({reports_text.format_figure_value(report, figure)})"
             for figure in figures[: _MAX_ENTRIES.get(card)]

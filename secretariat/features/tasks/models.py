@@ -133,6 +133,7 @@ PERSONAL_DATA_SPECS = (
         whose=(PartyFile.party_id,),
         delete_on_erasure=True,
         file=PartyFile.digest,
+        file_named_by=(PartyFile.name,),
     ),
     PersonalDataSpec(Objective, N_("Objectives")),
 )

@@ -14,7 +14,7 @@ from tests.helpers.services.tickets_sample import prepare_workshop
 def test_the_count_of_expired_people_does_not_fetch_each_registration(app: Application) -> None:
     """It walked through 57 877 registrations after every change."""
     prepare_workshop(app)
-    person = next(person for person in app.privacy.people() if person.is_still)
+    person = next(person for person in app.privacy.people() if person.active_role)
     registration = BulkRegistration(
         name=person.name, person_id=person.id, registered_at=datetime(2010, 1, 1, tzinfo=UTC)
     )

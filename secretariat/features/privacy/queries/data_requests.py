@@ -13,14 +13,15 @@ from secretariat.features.privacy.rules.data_rights import DEFAULT_RETENTION_YEA
 
 def load_data_requests(session: Session, *, only_open: bool = False) -> tuple[DataRequestRow, ...]:
     """Load the GDPR requests: open ones by deadline, then answered ones, newest first."""
-    query = select(DataRequest).where(DataRequest.answered_on.is_(None)) if only_open else select(DataRequest)
+    query = select(DataRequest)
+    if only_open:
+        query = query.where(DataRequest.answered_on.is_(None))
     rows = [copy_fields(DataRequestRow, request, person_id=request.party_id) for request in session.scalars(query)]
-    waiting = sorted(
-        (request for request in rows if request.answered_on is None), key=lambda request: (request.due_on, request.id)
-    )
-    answered = sorted(
-        (request for request in rows if request.answered_on), key=lambda request: (request.received_on, request.id)
-    )
+
+    waiting = [row for row in rows if row.answered_on is None]
+    waiting.sort(key=lambda row: (row.due_on, row.id))
+    answered = [row for row in rows if row.answered_on is not None]
+    answered.sort(key=lambda row: (row.received_on, row.id))
     return (*waiting, *reversed(answered))
 
 

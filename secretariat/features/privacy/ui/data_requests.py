@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from PySide6.QtCore import QSize, Qt
 
@@ -57,14 +57,21 @@ def _add_request_fields(
     form: FormWidget, requester_field: NamePicker, today: Callable[[], date], *, is_new: bool
 ) -> None:
     def build_deadline_hint(day: Any) -> tuple[str, str] | None:
-        last = compute_answer_deadline(day, is_extended=not is_new and form.value("is_extended")) if day else None
-        return ("ok", _("Answer by {date}", date=locale_formatting.format_date(last))) if last else None
+        if not day:
+            return None
+        deadline = compute_answer_deadline(day, is_extended=not is_new and form.value("is_extended"))
+        return "ok", _("Answer by {date}", date=locale_formatting.format_date(deadline))
+
+    def refresh_deadline_hint(changed_key: str) -> None:
+        if changed_key == "is_extended":
+            form.validate("received_on")
 
     if is_new:
         form.add("name", _("Requester"), requester_field, 6, required=True, check=_describe_requester)
     form.add("kind", _("Request"), EnumField(DataSubjectRight, get_choice_labels(DataSubjectRight)), 6 if is_new else 7)
     received = DateEdit(DateTense.PAST, today=today)
     form.add("received_on", _("Received on"), received, 5, required=True, check=build_deadline_hint)
+
     form.add_text(
         "email",
         _("Reply e-mail"),
@@ -78,11 +85,12 @@ def _add_request_fields(
         span=12 if is_new else 7,
         help=_("For example: usual e-mail address, identity card"),
     )
+
     if not is_new:
         form.add_date("answered_on", _("Answered on"), tense=DateTense.PAST, span=5)
         form.add_text("answer", _("Answer given"), span=7)
         form.add_checkbox("is_extended", _("Extension"), text=_("The person was told of a two-month extension"))
-        form.changed.connect(lambda key: key == "is_extended" and form.validate("received_on"))
+        form.changed.connect(refresh_deadline_hint)
 
 
 def open_data_request_dialog(
@@ -103,13 +111,15 @@ def open_data_request_dialog(
     def build_command(values: dict[str, Any]) -> SaveDataRequest:
         if row is not None:
             return SaveDataRequest(id=row.id, version=row.version, person_id=row.person_id, name=row.name, **values)
+
         requester = requester_field.known_value()
-        if requester is not None:  # a person without a record is later matched by name and e-mail
-            values = values | {
-                "name": requester.name,
-                "email": values["email"] or ("" if requester.has_record else requester.email),
-            }
-        return SaveDataRequest(person_id=requester.id if requester else None, **values)
+        if requester is None:
+            return SaveDataRequest(person_id=None, **values)
+
+        values = values | {"name": requester.name}
+        if not requester.has_record and not values["email"]:
+            values["email"] = requester.email  # a person without a record is later matched by name and e-mail
+        return SaveDataRequest(person_id=requester.id, **values)
 
     if row:
         draft_name = f"data-request:{row.id}"
@@ -125,29 +135,34 @@ def open_data_request_dialog(
         size=QSize(720, 400 if row is None else 500),
         draft_name=draft_name,
     )
-    if row is not None:
 
-        def remove() -> None:
-            act(
-                context,
-                lambda _progress: privacy.remove_request(row.id),
-                on_done=dialog.finish,
-                on_refused=dialog.show_error,
-                owner=dialog,
-            )
-
-        dialog.footer.insertWidget(0, button(_("Delete the request"), "quiet", icon="trash", on=remove))
-    defaults = {
-        "name": next((known for known in people if person and known.id == person.id), None),
-        "received_on": context.today(),
-    }
-    dialog.begin({key: getattr(row, key) for key in form.fields} if row is not None else defaults)
+    if row is None:
+        requester = next((known for known in people if person and known.id == person.id), None)
+        dialog.begin({"name": requester, "received_on": context.today()})
+    else:
+        _add_delete_button(context, dialog, row.id)
+        dialog.begin({key: getattr(row, key) for key in form.fields})
     form.validate("received_on")
     return dialog
 
 
+def _add_delete_button(context: UiContext, dialog: FormDialog, request_id: int) -> None:
+    privacy = context.opened.privacy
+
+    def remove() -> None:
+        act(
+            context,
+            lambda _progress: privacy.remove_request(request_id),
+            on_done=dialog.finish,
+            on_refused=dialog.show_error,
+            owner=dialog,
+        )
+
+    dialog.footer.insertWidget(0, button(_("Delete the request"), "quiet", icon="trash", on=remove))
+
+
 class GdprRequestsSection(PrivacySection):
-    """List GDPR requests; ``wanted`` is the id to select once the list is loaded."""
+    """List GDPR requests, and select the one that a route names once the list is loaded."""
 
     def __init__(self, context: UiContext) -> None:
         super().__init__(
@@ -158,16 +173,19 @@ class GdprRequestsSection(PrivacySection):
                 "answer. The home page shows a reminder."
             ),
         )
-        self.wanted: int | None = None
+        self._requested_id: int | None = None
         self._people: tuple[DataSubjectRow, ...] | None = None
+
         self.model = RowTableModel(self._build_columns())
         self.view = RowTableView(self.model, row_height=46, lead=12, name=_("Requests received"))
         fill_remaining_height(self.view)
         self.view.activated_row.connect(lambda _row: self._show_person())
         self.view.edit_requested.connect(lambda _row: self._edit())
+
         self.empty = label(_("No requests yet."), "small")
         self.empty.setAlignment(Qt.AlignmentFlag.AlignTop)
         self.body.add((self.view, 1), (self.empty, 1))
+
         self.add = button(_("Add a request…"), icon="plus", on=self.new_request)
         self.head.addWidget(self.add)
         self.edit = button(_("Record the answer…"), icon="edit", on=self._edit)
@@ -180,13 +198,12 @@ class GdprRequestsSection(PrivacySection):
 
     def go_to(self, route: Route) -> None:
         if isinstance(route, DataRequestsRoute):
-            self.wanted = route.request_id
+            self._requested_id = route.request_id
         super().go_to(route)
 
     def take_focus(self) -> None:
-        (self.view if self.model.rows or not self.add.isEnabled() else self.add).setFocus(
-            Qt.FocusReason.OtherFocusReason
-        )
+        target = self.add if self.add.isEnabled() and not self.model.rows else self.view
+        target.setFocus(Qt.FocusReason.OtherFocusReason)
 
     @needs(Permission.SECRETARIAT)
     def new_request(self) -> None:
@@ -221,19 +238,24 @@ class GdprRequestsSection(PrivacySection):
                 min_width=270,
                 text=lambda row: format_request_state(row, today()),
                 sort=lambda row: (bool(row.answered_on), row.due_on),
-                tone=lambda row: _get_pill_style(row, today())[0],
-                sign=lambda row: _get_pill_style(row, today())[1],
+                tone=lambda row: _get_pill_style(row, today()).tone,
+                sign=lambda row: _get_pill_style(row, today()).sign,
             ),
         )
 
     def _show_data(self, data: tuple[tuple[DataRequestRow, ...], tuple[DataSubjectRow, ...]]) -> None:
-        is_first = self._people is None
+        is_first_load = self._people is None
         rows, self._people = data
-        new_ids = [request.id for request in rows if request.id not in {listed.id for listed in self.model.rows}]
+        listed_ids = {request.id for request in self.model.rows}
+        new_ids = [request.id for request in rows if request.id not in listed_ids]
         self._show_rows(rows)
-        if rows and (new_ids or self.view.current_row() is None):
-            self.view.select_id(self.wanted if self.wanted in new_ids else next(iter(new_ids), rows[0].id))
-        if is_first and self.add.hasFocus():
+
+        if new_ids:
+            self.view.select_id(self._requested_id if self._requested_id in new_ids else new_ids[0])
+        elif rows and self.view.current_row() is None:
+            self.view.select_id(rows[0].id)
+        if is_first_load and self.add.hasFocus():
+            self.take_focus()
             self.take_focus()
 
     def _show_rows(self, rows: tuple[DataRequestRow, ...]) -> None:
@@ -250,10 +272,14 @@ class GdprRequestsSection(PrivacySection):
     def _show_person(self) -> None:
         if (row := self.view.select_action_row()) is None:
             return
+        if row.person_id:
+            self.context.go_to(PersonalDataRoute(row.person_id))
+            return
+
         namesakes = [person for person in self._people or () if is_same_name(row.name, person.name)]
         namesakes = [person for person in namesakes if person.email == row.email.casefold()] or namesakes
-        if (person_id := row.person_id or (namesakes[0].id if len(namesakes) == 1 else None)) is not None:
-            self.context.go_to(PersonalDataRoute(person_id))
+        if len(namesakes) == 1:
+            self.context.go_to(PersonalDataRoute(namesakes[0].id))
         elif namesakes:
             self.show_hint(_("Several people have this name. Choose the right one under “By person”."))
         else:
@@ -264,10 +290,15 @@ def _load_data(app: Application) -> tuple[tuple[DataRequestRow, ...], tuple[Data
     return app.privacy.requests(), app.privacy.people()
 
 
-def _get_pill_style(request: DataRequestRow, today: date) -> tuple[Tone, str]:
+class _PillStyle(NamedTuple):
+    tone: Tone
+    sign: str
+
+
+def _get_pill_style(request: DataRequestRow, today: date) -> _PillStyle:
     """Return the tone and the sign that show a request's state."""
     if request.answered_on:
-        return "ok", "done"
+        return _PillStyle("ok", "done")
     if request.due_on < today:
-        return "bad", "act"
-    return "warn", "wait"
+        return _PillStyle("bad", "act")
+    return _PillStyle("warn", "wait")

@@ -35,15 +35,17 @@ class ErasureDialog(ModalDialog):
         names = [person.name for person in people]
         if len(names) == 1:
             title = _("Anonymise {name}?", name=names[0])
+            subtitle = ""
         else:
             title = _("Anonymise {count} people?", count=len(names))
-        name_list = (
-            format_list(names) if len(names) <= _MAX_LISTED_NAMES else ", ".join((*names[:_MAX_LISTED_NAMES], "…"))
-        )
-        super().__init__(parent, title, name_list if len(names) > 1 else "", size=QSize(720, 560))
+            subtitle = _format_names(names)
+        super().__init__(parent, title, subtitle, size=QSize(720, 560))
+
         self._context = context
         self._then = then
         self._ids = [person.id for person in people]
+        self._contact_ids: Sequence[int] = ()
+
         self.strip = ResultStrip("info", _("Looking through the file"))
         self.plan_panel = Panel("surface", margins=(0, 0, 8, 0), spacing=12)
         self.documents = QCheckBox(_("Remove these documents too"), self)
@@ -52,14 +54,16 @@ class ErasureDialog(ModalDialog):
         self.firm_details.hide()
         self.body.addWidget(self.strip)
         self.body.addWidget(ScrollColumn(self.plan_panel), 1)
+
         self.cancel = self.add_button(_("Close"), on=self.reject, is_default=True)
         self.erase = self.add_button(_("Erase permanently"), "danger", icon="trash", on=self._erase)
         self.erase.setEnabled(False)
+
         # Away from « Effacer définitivement », which a second click would otherwise reach.
         self.remove_contacts = button(_("Remove and anonymise…"), on=self._remove_contacts)
         self.body.insertWidget(1, self.remove_contacts, 0, Qt.AlignmentFlag.AlignLeft)
         self.remove_contacts.hide()
-        self._contact_ids: Sequence[int] = ()
+
         self.cancel.setFocus()
         self._load_plan()
 
@@ -91,27 +95,37 @@ class ErasureDialog(ModalDialog):
         self._contact_ids = plan.contact_ids
         self.remove_contacts.setVisible(bool(plan.contact_ids))
         self.erase.setVisible(not plan.obstacles)
+
         if plan.obstacles:
-            self.strip.set_result("warn", _("Anonymising is not possible yet"))
-            self.plan_panel.add(*(label(obstacle, wrap=True) for obstacle in plan.obstacles), None)
-            self.cancel.setText(_("Close"))
+            self._show_obstacles(plan.obstacles)
         else:
-            reminder = ""
-            if len(self._ids) == 1:
-                reminder = _("If you owe this person an answer, send it first. The address will be erased.")
-            self.strip.set_result("warn", _("This cannot be undone."), reminder)
-            parts = describe_erasure_plan(plan, copies)
-            if plan.firm_details:
-                title = _("Contact details that stay on the organisation’s record")
-                self.plan_panel.add(_build_section(title, list(plan.firm_details)), self.firm_details)
-                self.firm_details.show()
-            if plan.documents:
-                title = _("Kept documents that mention this name")
-                self.plan_panel.add(_build_section(title, plan.documents), self.documents)
-                self.documents.show()
-            self.plan_panel.add(*(_build_section(*section) for section in parts), None)
-            self.erase.setEnabled(True)
+            self._show_effects(plan, copies)
         show_added_widgets(self.plan_panel.layout())  # type: ignore[arg-type]
+
+    def _show_obstacles(self, obstacles: Sequence[str]) -> None:
+        self.strip.set_result("warn", _("Anonymising is not possible yet"))
+        self.plan_panel.add(*(label(obstacle, wrap=True) for obstacle in obstacles), None)
+        self.cancel.setText(_("Close"))
+
+    def _show_effects(self, plan: ErasurePlan, copies: RemainingCopies) -> None:
+        """Show the optional erasures with their check boxes, then what is erased and kept."""
+        reminder = ""
+        if len(self._ids) == 1:
+            reminder = _("If you owe this person an answer, send it first. The address will be erased.")
+        self.strip.set_result("warn", _("This cannot be undone."), reminder)
+
+        if plan.firm_details:
+            title = _("Contact details that stay on the organisation’s record")
+            self.plan_panel.add(_build_section(title, plan.firm_details), self.firm_details)
+            self.firm_details.show()
+        if plan.documents:
+            title = _("Kept documents that mention this name")
+            self.plan_panel.add(_build_section(title, plan.documents), self.documents)
+            self.documents.show()
+
+        sections = [_build_section(title, sentences) for title, sentences in describe_erasure_plan(plan, copies)]
+        self.plan_panel.add(*sections, None)
+        self.erase.setEnabled(True)
 
     def _erase(self) -> None:
         context = self._context
@@ -122,6 +136,7 @@ class ErasureDialog(ModalDialog):
             with_documents=self.documents.isChecked(),
             with_firm_details=self.firm_details.isChecked(),
         )
+
         self.erase.setEnabled(False)
         job = act(
             context,
@@ -148,17 +163,27 @@ class ErasureDialog(ModalDialog):
 
     def _on_erased(self, erased: ErasureResult) -> None:
         context = self._context
-        # unsaved drafts on this workstation may mention the people too
+        # Unsaved drafts on this workstation may mention the people too.
         for name in context.drafts.names():
-            if any(map(erased.traces.find_matches, collect_strings(context.drafts.get(name)))):
+            texts = collect_strings(context.drafts.get(name))
+            if any(erased.traces.find_matches(text) for text in texts):
                 context.drafts.discard(name)
+
         self.accept()
         self._then()
         if not erased.is_wiped:
             _offer_wipe_retry(context)
 
 
+def _format_names(names: Sequence[str]) -> str:
+    if len(names) <= _MAX_LISTED_NAMES:
+        return format_list(names)
+    return ", ".join((*names[:_MAX_LISTED_NAMES], "…"))
+
+
 def _offer_wipe_retry(context: UiContext) -> None:
+    """Warn that the erased data left traces, and offer to wipe them again if this login may do so."""
+
     def report(is_done: bool) -> None:
         if is_done:
             context.notify(_("The traces of the erased data were removed"))
@@ -169,7 +194,8 @@ def _offer_wipe_retry(context: UiContext) -> None:
         app = context.opened
         act(context, lambda _progress: app.privacy.wipe(), title=_("Erasing"), on_done=report)
 
-    if (rights := context.opened.store.login_rights) is not None and not rights.is_owner:
+    rights = context.opened.store.login_rights
+    if rights is not None and not rights.is_owner:
         message = _(
             "The data are erased, but only the login “{owner}” can clean the server of their remains."
             " Ask its holder to run “secretariat privacy wipe”.",
@@ -177,6 +203,7 @@ def _offer_wipe_retry(context: UiContext) -> None:
         )
         context.notify(message, kind="warning")
         return
+
     message = _("The data is erased, but traces remain in the file. Close the other windows in which it is open.")
     context.notify(message, kind="warning", action=_("Try again"), on_action=retry)
 

@@ -78,37 +78,40 @@ class PersonalDataSummary(QWidget):
         """Show a person's data; an unchanged dossier is not redrawn."""
         if dossier == self._dossier:
             return
+
         self._dossier = dossier
-        person = dossier.person
         clear_layout(self._box)
-        state = Pill(person.standing, "warn" if person.until and person.until < dossier.on else "neutral", small=True)
+        self._add_header(dossier)
+
+        if dossier.person.has_record:
+            consents = ConsentHistoryWidget(dossier.consents, self._consent, self._unused_purposes)
+            self._add_section(_("Consents"), consents)
+
+        identity, *others = dossier.parts
+        self._add_section(identity.title, _build_field_grid(identity))
+        for part in others:
+            if part.title != _("Consents"):
+                self._add_section(f"{part.title} ({len(part.rows)})", _build_latest_rows(part))
+
+        fill_layout(self._box, None)
+        show_added_widgets(self._box)
+
+    def _add_header(self, dossier: PersonalDataDossier) -> None:
+        person = dossier.person
+        is_expired = person.until is not None and person.until < dossier.on
+        state = Pill(person.standing, "warn" if is_expired else "neutral", small=True)
         subtitle = join_details(person.organisation, person.email)
         name = column(label(person.name, "sub", wrap=True), label(subtitle, "small", wrap=True), spacing=1)
         fill_layout(self._box, wrap_layout(row(Avatar(person.name, 40), (name, 1), state, spacing=12)))
+
         if person.standing:
             fill_layout(self._box, label(format_retention(person, dossier.on), "muted", wrap=True))
         if self._consent is not None:
             request_button = button(_("Add a request…"), "link", icon="plus", compact=True, on=self._request)
             fill_layout(self._box, wrap_layout(row(request_button, None)))
-        if person.has_record:
-            fill_layout(
-                self._box,
-                divider_line(),
-                SectionTitle(_("Consents")),
-                ConsentHistoryWidget(dossier.consents, self._consent, self._unused_purposes),
-            )
-        first, *others = dossier.parts
-        fill_layout(self._box, divider_line(), SectionTitle(first.title), _build_field_grid(first))
-        for part in others:
-            if part.title != _("Consents"):
-                fill_layout(
-                    self._box,
-                    divider_line(),
-                    SectionTitle(f"{part.title} ({len(part.rows)})"),
-                    _build_latest_rows(part),
-                )
-        fill_layout(self._box, None)
-        show_added_widgets(self._box)
+
+    def _add_section(self, title: str, content: QWidget) -> None:
+        fill_layout(self._box, divider_line(), SectionTitle(title), content)
 
 
 def _build_field_grid(part: DossierSection) -> QWidget:
@@ -117,6 +120,7 @@ def _build_field_grid(part: DossierSection) -> QWidget:
     grid.setHorizontalSpacing(16)
     grid.setVerticalSpacing(4)
     grid.setColumnStretch(1, 1)
+
     for index, (title, value) in enumerate(part.rows):
         grid.addWidget(label(title, "muted"), index, 0)
         grid.addWidget(label(_truncate(value), wrap=True), index, 1)
@@ -131,8 +135,11 @@ def _build_latest_rows(part: DossierSection) -> QWidget:
 
 
 def _truncate(text: str) -> str:
-    text = " ".join(text.split(" ")).replace("\n", ", ")
-    return text if len(text) <= _MAX_CHARS else text[:_MAX_CHARS].rpartition(" ")[0] + " …"
+    text = text.replace("\n", ", ")
+    if len(text) <= _MAX_CHARS:
+        return text
+    whole_words, _space, _cut_word = text[:_MAX_CHARS].rpartition(" ")
+    return f"{whole_words} …"
 
 
 class PersonalDataBrowserSection(PrivacySection):
@@ -142,6 +149,7 @@ class PersonalDataBrowserSection(PrivacySection):
         super().__init__(context, _("By person"))
         self.person_id: int | None = None
         self.dossier: PersonalDataDossier | None = None
+
         self.about = label(
             _("Open a member, a contact or a guest to view, send or erase their data. Deleted records are listed too."),
             "muted",
@@ -151,20 +159,24 @@ class PersonalDataBrowserSection(PrivacySection):
         self.view = RowTableView(self.model, row_height=46, lead=12, name=_("People"))
         fill_remaining_height(self.view)
         self.view.activated_row.connect(lambda row: self.open_person(row.id))
+
         self.search = SearchField(_("Name or e-mail"))
         self.search.setMinimumWidth(theme.current().px(240))
         self.search.searched.connect(self._apply_search)
         self.search.list_focus_requested.connect(self.view.setFocus)
         self.back = button(_("All people"), "quiet", icon="back", compact=True, on=self.on_escape)
         fill_layout(self.head, self.search, self.back)
+
         self.summary = PersonalDataSummary(
             self.note_consent,
             self._note_request,
             list_unused_purposes(context.features, context.member_kind),
         )
         self.body.add(self.about, (self.view, 1), (self.summary, 1))
+
         self.open = button(_("View the data"), "primary", on=self._open_current)
         self.list_foot = self.add_footer(None, self.open)
+
         self.erase = button(_("Anonymise…"), "quiet", icon="trash", on=self._erase)
         self.pdf_button = button(_("See the PDF"), on=self._preview_pdf)
         self.data = button(_("Data file…"), on=self._save_data, tip=_("Data that another program can read"))
@@ -197,7 +209,8 @@ class PersonalDataBrowserSection(PrivacySection):
 
     def take_focus(self) -> None:
         """Focus the search field, or the back button if a person is open."""
-        (self.search if self.person_id is None else self.back).setFocus(Qt.FocusReason.OtherFocusReason)
+        target = self.search if self.person_id is None else self.back
+        target.setFocus(Qt.FocusReason.OtherFocusReason)
         self.search.selectAll()
 
     def on_escape(self) -> bool:
@@ -222,7 +235,8 @@ class PersonalDataBrowserSection(PrivacySection):
     def _apply_search(self, text: str) -> None:
         self.model.set_search(text)
         self.strip.hide()
-        if (first := self.model.row_at(0)) is not None and self.view.current_row() is None:
+        first = self.model.row_at(0)
+        if first is not None and self.view.current_row() is None:
             self.view.select_id(first.id)
         elif text and self.model.rows and first is None:
             self.show_hint(_("No record or registration matches this name or e-mail."))
@@ -242,10 +256,10 @@ class PersonalDataBrowserSection(PrivacySection):
         assert self.dossier is not None
         return self.dossier.person
 
-    def _build_export_callback(self) -> Any:
+    def _build_export_callback(self) -> Callable[[Path, Progress], None]:
         app = self.app
         person_id = self._get_person().id
-        return lambda target, _progress=None: app.privacy.write_dossier(person_id, target)
+        return lambda target, _progress: app.privacy.write_dossier(person_id, target)
 
     def _format_title(self) -> str:
         return _("Data kept about {name}", name=self._get_person().name)
@@ -265,19 +279,17 @@ class PersonalDataBrowserSection(PrivacySection):
         title = self._format_title()
         write = self._build_export_callback()
         target: Path | None = self.context.ask_save(self, _("Save as"), f"{title}.json", [(_("Data file"), "*.json")])
-        if target is not None:
+        if target is None:
+            return
 
-            def work(_progress: Progress) -> None:
-                write(target)
-
-            write_file(
-                self.context,
-                target,
-                work,
-                title=title,
-                owner=self,
-                format_message=lambda _done: _("“{name}” saved", name=target.name),
-            )
+        write_file(
+            self.context,
+            target,
+            lambda progress: write(target, progress),
+            title=title,
+            owner=self,
+            format_message=lambda _done: _("“{name}” saved", name=target.name),
+        )
 
     @needs(Permission.SECRETARIAT)
     def _compose_answer(self) -> None:

@@ -48,19 +48,23 @@ class ExpiredRetentionSection(PrivacySection):
         )
         self._rows: tuple[DataSubjectRow, ...] = ()
         self._toggled_ids: set[int] = set()  # expired people who were unticked, and others who were ticked
+
         self.list_selector = SegmentedControl(
             [(_EXPIRED, _("Period ended")), (_UPCOMING, _("To come"))], name=_("People to show")
         )
         self.list_selector.chosen.connect(lambda _key: self._show_people(self._rows))
         self.head.addWidget(self.list_selector)
+
         self.model = RowTableModel((checkbox_column(self._is_ticked), *PERSON_COLUMNS))
         self.view = CheckableTableView(self.model, self._is_ticked, row_height=46, lead=12, name=_("Yearly review"))
         fill_remaining_height(self.view)
         self.view.activated_row.connect(lambda row: context.go_to(PersonalDataRoute(row.id)))
         self.view.ticked.connect(self._tick)
+
         self.empty = label("", "small", wrap=True)
         self.empty.setAlignment(Qt.AlignmentFlag.AlignTop)
         self.body.add((self.view, 1), (self.empty, 1))
+
         self.count = label("", "muted")
         self.extend_button = button(_("Keep one more year"), on=self._extend_retention)
         self.erase = button(_("Anonymise…"), "primary", on=self._erase)
@@ -77,21 +81,26 @@ class ExpiredRetentionSection(PrivacySection):
     def _show_people(self, rows: tuple[DataSubjectRow, ...]) -> None:
         self._rows = rows
         today = self.context.today()
-        is_over = self.list_selector.current() == _EXPIRED
-        visible_rows = [person for person in rows if person.until is not None and (person.until < today) == is_over]
+        shows_expired = self.list_selector.current() == _EXPIRED
+        visible_rows = [
+            person for person in rows if person.until is not None and (person.until < today) == shows_expired
+        ]
         self.model.replace(visible_rows)
-        empty_text = _("No retention period has ended.") if is_over else _("No retention period has started.")
+
+        empty_text = _("No retention period has ended.") if shows_expired else _("No retention period has started.")
         self.empty.setText(empty_text)
         self.empty.setVisible(not visible_rows)
         self.view.setVisible(bool(visible_rows))
         self.foot.setVisible(bool(visible_rows))
+
         if visible_rows and self.view.current_row() is None:
             self.view.select_id(visible_rows[0].id)
-        self.extend_button.setVisible(is_over)
+        self.extend_button.setVisible(shows_expired)
         self._update_count()
 
     def _is_ticked(self, row: DataSubjectRow) -> bool:
-        return (self.list_selector.current() == _EXPIRED) != (row.id in self._toggled_ids)
+        is_ticked_by_default = self.list_selector.current() == _EXPIRED
+        return is_ticked_by_default != (row.id in self._toggled_ids)
 
     def _tick(self, rows: Sequence[DataSubjectRow], is_ticked: bool) -> None:
         self._toggled_ids ^= {person.id for person in rows if self._is_ticked(person) != is_ticked}
@@ -139,6 +148,7 @@ class RetentionPeriodsSection(FormSection):
             for category in DEFAULT_RETENTION_YEARS
             if category is not RetentionCategory.PROSPECT or context.member_kind.has_organisations
         ]
+
         for category in self._categories:
             years = DEFAULT_RETENTION_YEARS[category]
             self.form.add(
@@ -149,6 +159,7 @@ class RetentionPeriodsSection(FormSection):
                 required=True,
                 help=_("Usually {count}", count=years),
             )
+
         self.form.add_section(_("Documents that the law requires you to keep"))
         legal_notice = _(
             "Accounting records are kept for ten years. Minutes, meeting records and the names of board members are "

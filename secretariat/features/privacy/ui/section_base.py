@@ -8,7 +8,6 @@ from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import join_details
 from secretariat.core.routes import Route
-from secretariat.ui.context import UiContext
 from secretariat.ui.kit.settings_section import SettingsSection
 from secretariat.ui.widgets.basic_controls import column, divider_line, fill_layout, row, wrap_layout
 from secretariat.ui.widgets.table_column import TableColumn
@@ -43,10 +42,7 @@ def fill_remaining_height(view: QWidget) -> None:
 
 
 class PrivacySection(SettingsSection):
-    """Base of sections with a fixed button footer; editing buttons are hidden when read-only."""
-
-    def __init__(self, context: UiContext, title: str, text: str = "") -> None:
-        super().__init__(context, title, text)
+    """Provide the personal data sections with a fixed footer of buttons and a strip for hints."""
 
     def go_to(self, route: Route) -> None:
         self.take_focus()

@@ -62,7 +62,7 @@ def test_a_request_is_noted_stands_on_the_first_page_and_leads_to_the_desk(
 def test_echap_goes_back_to_the_list_and_a_contact_who_is_still_one_is_not_erased(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    person = next(row for row in demo_window.context.opened.privacy.people() if row.obstacle)
+    person = next(row for row in demo_window.context.opened.privacy.people() if row.obstacles)
     demo_window.go_to(PersonalDataRoute())
     dialog = front(demo_window)
     user.type(person.email)

@@ -1,0 +1,305 @@
+"""Find the stored files and sent messages that mention given people, and the vouchers that concern them."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass, field
+from typing import Any
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import NotFoundError
+from secretariat.core.i18n import _
+from secretariat.core.progress import Progress
+from secretariat.db.attachment_chunk_deduplication import assemble_blobs
+from secretariat.db.attachments import attachment, load_attachment_content
+from secretariat.db.journal_reading import Values, load_deleted_rows
+from secretariat.db.model_base import Base
+from secretariat.db.personal_data import PersonalDataSpec
+from secretariat.features.association.models import AssociationSignatory
+from secretariat.features.closing.models import AccountantExport
+from secretariat.features.ledger.bank_models import BankLine, BankStatement
+from secretariat.features.ledger.models import Account, Invoice, Receivable, Transaction
+from secretariat.features.ledger.rules.kinds import AccountKind
+from secretariat.features.mail.models import Mailing, Message, MessageFile
+from secretariat.features.mail.queries import HTML_MEDIA_TYPE, TEXT_MEDIA_TYPE
+from secretariat.features.members.models import ImportMapping, MemberPhoto
+from secretariat.features.privacy.queries.rows_mentioning_people import (
+    PERSONAL_DATA_SPECS,
+    PersonalDataScan,
+    contains_trace,
+    find_row_label,
+    get_data_spec,
+    load_rows_by_column,
+)
+from secretariat.formats.text_extraction import FileText
+
+TextExtractor = Callable[[bytes, str], FileText]
+"""Callable returning the text of (content, file name)."""
+TableRow = tuple[PersonalDataSpec, Values]
+"""The declaration of a table, and one of its rows."""
+
+_FILE_SPECS = tuple(spec for spec in PERSONAL_DATA_SPECS if spec.file is not None)
+_MESSAGES_PER_STEP = 500  # bodies read between two updates of the progress
+_IS_WHOLE = attachment.c.file_name != ""  # excludes the deduplicated chunks of sent messages
+
+
+@dataclass(slots=True, kw_only=True)
+class FileMentions:
+    """Hold the files that mention the people, grouped by how erasure treats them.
+
+    ``saved_emails`` are deleted. ``documents`` and ``enclosures`` (ids of message parts by title) are deleted on
+    request. ``kept`` are retained by law; ``outdated`` are statements and accountant's files past their retention.
+    ``messages`` were sent to others and are rewritten. ``unread`` are the titles of the files that could not be read
+    in full, and showed no mention; they stay.
+    """
+
+    saved_emails: list[TableRow] = field(default_factory=list)
+    documents: list[TableRow] = field(default_factory=list)
+    kept: list[TableRow] = field(default_factory=list)
+    outdated: list[TableRow] = field(default_factory=list)
+    enclosures: dict[str, list[int]] = field(default_factory=dict)
+    messages: set[int] = field(default_factory=set)
+    removed: set[str] = field(default_factory=set)  # digests of attachments that are kept only for undo
+    unread: list[str] = field(default_factory=list)
+
+
+def find_file_mentions(scan: PersonalDataScan, extract_text: TextExtractor, progress: Progress) -> FileMentions:
+    """Search stored files and sent messages for mentions of the scanned people, skipping their own files."""
+    finder = _MentionFinder(scan, extract_text, progress)
+    finder.search_files_of_others()
+    finder.search_files_kept_for_undo()
+    finder.search_sent_messages()
+    return finder.mentions
+
+
+class _MentionFinder:
+    """Fill ``mentions``, reading each stored file once at most."""
+
+    def __init__(self, scan: PersonalDataScan, extract_text: TextExtractor, progress: Progress) -> None:
+        self.mentions = FileMentions()
+        self._scan = scan
+        self._session = scan.session
+        self._extract_text = extract_text
+        self._progress = progress
+
+        stored_files = select(attachment.c.digest, attachment.c.file_name).where(_IS_WHOLE)
+        self._names_by_digest = dict(self._session.execute(stored_files).all())
+        self._has_mention_by_digest: dict[str, bool] = {}
+        self._unread_digests: set[str] = set()
+        self._unread_part_ids: set[int] = set()
+
+    def search_files_of_others(self) -> None:
+        """Sort the files of other people's rows that mention the people by what erasure does with them."""
+        files = [file for file in _iter_files_of_others(self._scan) if get_file_digest(*file) in self._names_by_digest]
+        # One stored file may serve twice, such as a votes file that is also an annex of the minutes.
+        retained_digests = {get_file_digest(*file) for file in files if self._scan.is_file_retained(*file)}
+
+        for spec, row in files:
+            digest = get_file_digest(spec, row)
+            if not self._has_mention_in_file(digest):
+                if digest in self._unread_digests:
+                    self.mentions.unread += list_file_titles(self._session, [(spec, row)])
+            elif digest in retained_digests:
+                self.mentions.kept.append((spec, row))
+            elif spec.kind in (AccountantExport, BankStatement):
+                self.mentions.outdated.append((spec, row))
+            elif is_saved_email(_get_file_name(spec, row)):
+                self.mentions.saved_emails.append((spec, row))
+            else:
+                self.mentions.documents.append((spec, row))
+
+    def search_files_kept_for_undo(self) -> None:
+        """Search the stored files to which no row refers any more."""
+        own_digests = {
+            get_file_digest(spec, row) for spec in _FILE_SPECS for row in self._scan.deleted_rows[spec.name].values()
+        }
+        # A portrait shows only its owner, so those of other members need no search and no warning.
+        deleted_photos = load_deleted_rows(self._session, get_data_spec(MemberPhoto).table)
+        photo_digests = {row["digest"] for row, _deleted_at in deleted_photos.values()}
+        unused_digests = self._names_by_digest.keys() - load_digests_in_use(self._session)
+
+        for digest in sorted(unused_digests - own_digests - photo_digests):
+            if self._has_mention_in_file(digest):
+                self.mentions.removed.add(digest)
+            elif digest in self._unread_digests:
+                self.mentions.unread.append(" · ".join((self._names_by_digest[digest], _("History"))))
+
+    def search_sent_messages(self) -> None:
+        """Search the body of every message sent to others, and a sample of the attachments."""
+        own_message_ids = self._scan.owners[Message.__tablename__]
+        query = select(MessageFile.__table__, Message.mailing_id).join(Message, Message.id == MessageFile.message_id)
+        all_parts = self._session.execute(query.order_by(MessageFile.id))
+        parts = [part for part in all_parts if part.message_id not in own_message_ids]
+
+        self._search_bodies([part for part in parts if not part.name and part.media_type == TEXT_MEDIA_TYPE])
+        self._search_attachments(
+            [part for part in parts if part.name or part.media_type not in (TEXT_MEDIA_TYPE, HTML_MEDIA_TYPE)]
+        )
+
+    def _search_bodies(self, parts: list[Any]) -> None:
+        for start in range(0, len(parts), _MESSAGES_PER_STEP):
+            self._progress.update(start, len(parts), _("Looking through what was sent"))
+            batch = parts[start : start + _MESSAGES_PER_STEP]
+            contents = _load_contents(self._session, [part.pieces for part in batch])
+            for part, content in zip(batch, contents, strict=True):
+                if contains_trace(self._scan.traces, content.decode()):
+                    self.mentions.messages.add(part.message_id)
+
+    def _search_attachments(self, parts: list[Any]) -> None:
+        """Search the attachments, grouped by their mailing and their place in its messages."""
+        groups = defaultdict(list)
+        for part in parts:
+            groups[part.mailing_id, part.position, part.media_type].append(part)
+        mentioning_message_ids = self.mentions.messages | self._scan.mentions[Message.__tablename__].keys()
+
+        for group in groups.values():
+            first = group[0]
+            # The first and last stand for the whole group. Otherwise, only those of messages with a mention are read.
+            if self._has_mention_in_part(first) and self._has_mention_in_part(group[-1]):
+                part_ids = [part.id for part in group]
+            else:
+                candidates = [part for part in group if part.message_id in mentioning_message_ids]
+                part_ids = [part.id for part in candidates if self._has_mention_in_part(part)]
+
+            if part_ids:
+                title = _("Attachments of “{title}”", title=self._session.get_one(Mailing, first.mailing_id).title)
+                self.mentions.enclosures.setdefault(title, []).extend(part_ids)
+            elif first.id in self._unread_part_ids:
+                self.mentions.unread.append(f"{first.name} · {self._session.get_one(Mailing, first.mailing_id).title}")
+
+    def _has_mention_in_file(self, digest: str) -> bool:
+        """Read a stored file, and note it if it cannot be read in full."""
+        if digest not in self._has_mention_by_digest:
+            self._progress.update(0, 0, _("Looking through the documents"))
+            name = self._names_by_digest[digest]
+            text, is_complete = self._extract_text(load_attachment_content(self._session, digest), name)
+            if not is_complete:
+                self._unread_digests.add(digest)
+            self._has_mention_by_digest[digest] = contains_trace(self._scan.traces, [name, text])
+        return self._has_mention_by_digest[digest]
+
+    def _has_mention_in_part(self, part: Any) -> bool:
+        """Read a message's attachment, and note it if it cannot be read in full."""
+        self._progress.update(0, 0, _("Looking through what was sent"))
+        (content,) = _load_contents(self._session, [part.pieces])
+        text, is_complete = self._extract_text(content, part.name)
+        if part.name and not is_complete:
+            self._unread_part_ids.add(part.id)
+        return contains_trace(self._scan.traces, [part.name, text])
+
+
+def _load_contents(session: Session, pieces_of_parts: list[list[object]]) -> list[bytes]:
+    """Assemble message parts. A part that lacks a chunk, as it may in a repaired database, is empty."""
+    try:
+        return list(assemble_blobs(session, pieces_of_parts, {}))
+    except NotFoundError:
+        if len(pieces_of_parts) <= 1:
+            return [b""]
+        return [content for pieces in pieces_of_parts for content in _load_contents(session, [pieces])]
+
+
+def _iter_files_of_others(scan: PersonalDataScan) -> Iterator[TableRow]:
+    """Yield the rows whose file may mention the people without being theirs."""
+    for spec in _FILE_SPECS:
+        if spec.kind in (AssociationSignatory, MemberPhoto):  # somebody else's signature or face
+            continue
+
+        skipped_ids = load_online_statements_with_files(scan) if spec.kind is BankStatement else scan.owners[spec.name]
+        for mapping in scan.session.execute(select(spec.table).order_by(spec.table.c.id)).mappings().all():
+            row = dict(mapping)
+            if row["id"] not in skipped_ids and get_file_digest(spec, row):
+                yield spec, row
+
+
+def get_file_digest(spec: PersonalDataSpec, row: Values) -> str:
+    """Return the digest of a row's file, or an empty string if it has none."""
+    assert spec.file is not None
+    return str(row.get(spec.file.key) or "")
+
+
+def _get_file_name(spec: PersonalDataSpec, row: Values) -> str:
+    return next((str(row[column.key]) for column in spec.file_named_by if row.get(column.key)), "")
+
+
+def list_file_titles(session: Session, files: Iterable[TableRow]) -> list[str]:
+    """Return the name and place of each file that is still stored."""
+    titles = []
+    for spec, row in files:
+        stored_name = session.scalar(select(attachment.c.file_name).filter_by(digest=get_file_digest(spec, row)))
+        if not stored_name:
+            continue
+
+        name = _get_file_name(spec, row) or stored_name
+        place = find_row_label(session, spec.table, row) or _(spec.title)
+        titles.append(name if name == place else f"{name} · {place}")
+    return titles
+
+
+def is_saved_email(name: str) -> bool:
+    """Return whether a file name is that of a saved e-mail (.eml or .msg)."""
+    return name.lower().endswith((".eml", ".msg"))
+
+
+def load_digests_in_use(session: Session) -> set[str]:
+    """Load the attachment digests referenced by any column whose name ends in ``digest``."""
+    digests: set[str] = set()
+    for table in Base.metadata.tables.values():
+        # An import remembers the digest of its source only to recognise it.
+        if table is ImportMapping.__table__ or "id" not in table.c:
+            continue
+        for column in table.columns:
+            if column.name.endswith("digest"):
+                digests.update(session.scalars(select(column)))
+    return digests
+
+
+def load_online_statements_with_files(scan: PersonalDataScan) -> dict[int, Values]:
+    """Load the payment-site statements whose source file an earlier version stored.
+
+    These files contain form answers, and no law requires keeping them.
+    """
+    query = (
+        select(BankStatement.id)
+        .join(Account)
+        .where((Account.kind == AccountKind.ONLINE).label("is_online"), BankStatement.digest.is_not(None))
+    )
+    return load_rows_by_column(scan.session, get_data_spec(BankStatement).table, set(scan.session.scalars(query)))
+
+
+def load_retained_invoice_copies(scan: PersonalDataScan) -> dict[int, Values]:
+    """Load the invoices under legal retention that were sent to the people, by id of the message attachment."""
+    spec = get_data_spec(Invoice)
+    messages = scan.rows[Message.__tablename__]
+    invoices = load_rows_by_column(scan.session, spec.table, {row["paper"] for row in messages.values()}, "number")
+    retained_by_number = {row["number"]: row for row in invoices.values() if scan.is_retained_by_law(spec, row)}
+
+    copies = {}
+    for part_id, part in scan.rows[MessageFile.__tablename__].items():
+        if not part["name"]:  # the body of the message
+            continue
+        number = messages[part["message_id"]]["paper"]
+        if number in retained_by_number:
+            copies[part_id] = retained_by_number[number]
+    return copies
+
+
+def iter_voucher_files(scan: PersonalDataScan) -> Iterator[TableRow]:
+    """Yield the people's supporting documents, and the statements and accountant's exports that cover them."""
+    statement_spec = get_data_spec(BankStatement)
+    bank_lines = scan.get_affected_rows(get_data_spec(BankLine)).values()
+    statement_ids = {row["statement_id"] for row in bank_lines} - load_online_statements_with_files(scan).keys()
+    statements = load_rows_by_column(scan.session, statement_spec.table, statement_ids)
+    yield from ((statement_spec, row) for row in statements.values() if row["digest"])
+
+    for spec in (get_data_spec(Transaction), get_data_spec(Receivable)):
+        yield from ((spec, row) for row in scan.rows[spec.name].values() if row["receipt_digest"])
+
+    days = [row["booked_on"] for row in bank_lines]
+    days += [row["called_on"] for row in scan.rows[Receivable.__tablename__].values()]
+    days += [row["paid_on"] for row in scan.rows[Transaction.__tablename__].values()]
+    for export in scan.session.execute(select(AccountantExport.__table__)).mappings().all():
+        if any(export["first_on"] <= day <= export["last_on"] for day in days):
+            yield get_data_spec(AccountantExport), dict(export)
