@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import csv
 import io
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 from random import SystemRandom
+from typing import Any
 from zoneinfo import ZoneInfo
 
 from secretariat.core.atomic_write import write_atomically
@@ -19,6 +20,7 @@ from secretariat.features.evoting.commands import ImportOnlineVotes
 from secretariat.features.evoting.queries import load_vote_import_context
 from secretariat.features.evoting.rules.import_context import Poll, VoteImportContext
 from secretariat.features.evoting.rules.import_preview import (
+    TIE_KEY_PREFIX,
     VoteImportBlocker,
     VoteImportPreview,
     build_tie_key,
@@ -49,7 +51,7 @@ from secretariat.features.meetings.proxies.mutations import switch_to_names
 from secretariat.features.meetings.queries.advance_voters import load_imported_boxes
 from secretariat.features.meetings.rules.presence import PresenceSnapshot
 from secretariat.features.meetings.rules.states import AssemblyPart
-from secretariat.features.meetings.rules.vote_enums import ADVANCE_CHANNELS, VoteChannel, VoteProcedure
+from secretariat.features.meetings.rules.vote_enums import ADVANCE_CHANNELS, BallotChoice, VoteChannel, VoteProcedure
 from secretariat.features.meetings.service.roll import ensure_frozen_roll
 from secretariat.features.meetings.voting.mutations import set_tally
 from secretariat.features.meetings.voting.queries import elections as election_queries
@@ -84,7 +86,7 @@ from secretariat.formats.table_writer import escape_csv_cell, write_table
 def write_voters(target: Path, tool: VotingTool, rows: Sequence[InvitedVoter]) -> int:
     """Write the voter list for an e-voting tool and return the number of lines.
 
-    Raises an error for an unknown file extension or a failed write.
+    Raises ``UserError`` for an unknown file extension, and ``InfrastructureError`` if the file cannot be written.
     """
     headers, lines = build_voters_table(tool, rows)
     if tool is VotingTool.TABLE:
@@ -104,24 +106,27 @@ def build_archived_vote_file(preview: VoteImportPreview, context: VoteImportCont
     assert file is not None
     if may_store_original_file(preview, context):
         return file.name, file.content
+
     boxes = preview.boxes_to_record
     text = io.StringIO()
     writer = csv.writer(text, delimiter=";")
     names = [escape_csv_cell(box.poll.name) for box in boxes]
     writer.writerow([_("Number"), _("Name"), _("Votes"), _("Votes cast by"), *names])
+
     for party_id, elector in context.electors.items():
-        if caster_id := next((box.voters[party_id] for box in boxes if party_id in box.voters), None):
-            cells = [
-                _(box.choices[party_id].label) if party_id in box.choices else _("Took part") * (party_id in box.voters)
-                for box in boxes
-            ]
-            writer.writerow(
-                map(
-                    escape_csv_cell,
-                    (elector.number, elector.name, str(elector.votes), context.electors[caster_id].name, *cells),
-                )
-            )
+        caster_id = next((box.voters[party_id] for box in boxes if party_id in box.voters), None)
+        if caster_id:
+            cells = [elector.number, elector.name, str(elector.votes), context.electors[caster_id].name]
+            cells += [_format_archived_vote(box, party_id) for box in boxes]
+            writer.writerow([escape_csv_cell(cell) for cell in cells])
+
     return _("voters of {name}.csv", name=Path(file.name).stem), text.getvalue().encode("utf-8-sig")
+
+
+def _format_archived_vote(box: BallotBox, party_id: int) -> str:
+    if party_id in box.choices:
+        return _(box.choices[party_id].label)
+    return _("Took part") if party_id in box.voters else ""
 
 
 class VoteFileRejectedError(UserError):
@@ -139,7 +144,10 @@ class EvotingService(ResolutionVotingActions, RoundActions):
 
     @document_language()
     def write_voters(self, meeting_id: int, tool: VotingTool, target: Path) -> int:
-        """Write the voter list for an e-voting tool, with current proxies, and return the number of lines."""
+        """Write the voter list for an e-voting tool, with current proxies, and return the number of lines.
+
+        Raises ``UserError`` for an unknown file extension, and ``InfrastructureError`` if the file cannot be written.
+        """
         return write_voters(target, tool, build_invited_voters(self.load_import_context(meeting_id)))
 
     def load_imported_file(self, online_vote_id: int) -> bytes:
@@ -162,11 +170,8 @@ class EvotingService(ResolutionVotingActions, RoundActions):
             switch_to_names(meeting)  # Totals cannot tell who also voted online.
             context = load_vote_import_context(unit.session, meeting, now=unit.now, today=self._today(unit))
             preview = preview_vote_import(context, command.files, command.answers)
-            if preview.obstacle is not None:
-                error_class = (
-                    VotingNotAllowedError if preview.blocker is VoteImportBlocker.STATUTES else VoteFileRejectedError
-                )
-                raise error_class(preview.obstacle[0], **preview.obstacle[1])
+            _check_not_blocked(preview)
+
             if not preview.needs_totals:
                 message = N_("{count} votes recorded") if preview.voter_count > 1 else N_("One vote recorded")
                 unit.label(message, count=preview.voter_count)
@@ -174,42 +179,65 @@ class EvotingService(ResolutionVotingActions, RoundActions):
                 unit.label(N_("Totals of the vote recorded"))
             else:
                 unit.label(N_("List of those who voted recorded: {count}"), count=preview.voter_count)
+
             ensure_frozen_roll(unit, meeting, self._today(unit))
             for box in preview.replacing_boxes:
                 _remove_earlier_import(unit, preview, box, channel)
             file = _save_import_record(unit, preview, context, channel)
             for box in preview.boxes_to_record:
                 _save_ballot_box(unit, file, box, context)
+
             if context.is_meeting_closed:
                 for box in preview.boxes_to_record:
-                    self._decide_after_meeting(
-                        unit, meeting, box.poll, preview.meanings.get(build_tie_key(box.poll), "")
-                    )
+                    tie_break = preview.meanings.get(build_tie_key(box.poll), "")
+                    self._decide_after_meeting(unit, meeting, box.poll, tie_break)
             return for_screen(preview)
 
-    def _decide_after_meeting(self, unit: WriteUnit, meeting: Meeting, poll: Poll, settled: str) -> None:
-        """Decide a poll of a closed meeting from imported votes only; ``settled`` is the user's tie-break."""
+    def _decide_after_meeting(self, unit: WriteUnit, meeting: Meeting, poll: Poll, tie_break: str) -> None:
+        """Decide a poll of a closed meeting from imported votes only. ``tie_break`` is the user's answer to a tie."""
         if poll.seats is None:
-            resolution = unit.get(Resolution, poll.id)
-            check_resolution_votable(unit, meeting, resolution)
-            moment = _check_quorum_and_clear_attendance(
-                self._load_attendance(unit, meeting, resolution.part, unit.now, resolution)
-            )
-            resolution.opened_at = resolution.opened_at or unit.now
-            explanation = format_late_count_note(unit.now, ZoneInfo(meeting.time_zone))
-            self._proclaim(unit, meeting, resolution, moment, unit.now, CHOICES_BY_COUNT_KEY.get(settled), explanation)
-            return
+            self._decide_resolution_after_meeting(unit, meeting, poll, CHOICES_BY_COUNT_KEY.get(tie_break))
+        else:
+            self._decide_round_after_meeting(unit, meeting, poll)
+
+    def _decide_resolution_after_meeting(
+        self, unit: WriteUnit, meeting: Meeting, poll: Poll, casting_choice: BallotChoice | None
+    ) -> None:
+        resolution = unit.get(Resolution, poll.id)
+        check_resolution_votable(unit, meeting, resolution)
+        attendance = self._load_attendance(unit, meeting, resolution.part, unit.now, resolution)
+        moment = _check_quorum_and_clear_attendance(attendance)
+
+        resolution.opened_at = resolution.opened_at or unit.now
+        explanation = format_late_count_note(unit.now, ZoneInfo(meeting.time_zone))
+        self._proclaim(unit, meeting, resolution, moment, unit.now, casting_choice, explanation)
+
+    def _decide_round_after_meeting(self, unit: WriteUnit, meeting: Meeting, poll: Poll) -> None:
+        """Hold a round of an election with the imported ballots, drawing lots if there is a tie."""
         election = unit.get(Election, poll.id)
         round_ = unit.add(ElectionRound(election_id=poll.id, number=poll.round, opened_at=unit.now))
         add_advance_ballots(unit, round_)
-        if (tie := self._compute_round_outcome(unit, meeting, election, round_).tie) is not None:
-            for rank, candidate_id in enumerate(SystemRandom().sample(tie.contender_ids, len(tie.contender_ids)), 1):
+
+        tie = self._compute_round_outcome(unit, meeting, election, round_).tie
+        if tie is not None:
+            drawn_ids = SystemRandom().sample(tie.contender_ids, len(tie.contender_ids))
+            for rank, candidate_id in enumerate(drawn_ids, start=1):
                 unit.get(Candidate, candidate_id).drawn_rank = rank
-        moment = _check_quorum_and_clear_attendance(
-            self._load_attendance(unit, meeting, AssemblyPart.ORDINARY, unit.now)
-        )
+
+        attendance = self._load_attendance(unit, meeting, AssemblyPart.ORDINARY, unit.now)
+        moment = _check_quorum_and_clear_attendance(attendance)
         if not self._close_round(unit, meeting, election, round_, moment, unit.now).needs_next:
             end_election(unit, meeting, election)
+
+
+def _check_not_blocked(preview: VoteImportPreview) -> None:
+    if preview.obstacle is None:
+        return
+
+    message, values = preview.obstacle
+    if preview.blocker is VoteImportBlocker.STATUTES:
+        raise VotingNotAllowedError(message, **values)
+    raise VoteFileRejectedError(message, **values)
 
 
 def _check_quorum_and_clear_attendance(moment: PresenceSnapshot) -> PresenceSnapshot:
@@ -222,10 +250,12 @@ def _save_import_record(
 ) -> OnlineVote:
     name, content = build_archived_vote_file(preview, context)
     digest = attachments.store_attachment(unit.session, content, file_name=name, media_type="application/octet-stream")
-    meanings = {key: meaning for key, meaning in preview.meanings.items() if not key.startswith(build_tie_key(None))}
+
+    meanings = {key: meaning for key, meaning in preview.meanings.items() if not key.startswith(TIE_KEY_PREFIX)}
     for box in preview.boxes_to_record:
         if box.poll.seats is None:
             meanings[build_ruling_key(box.poll.key)] = compute_text_digest(unit.get(Resolution, box.poll.id).text)
+
     summary = preview.build_summary(channel, unit.now)
     return unit.add(
         OnlineVote(
@@ -248,40 +278,61 @@ def _save_import_record(
 def _save_ballot_box(unit: WriteUnit, file: OnlineVote, box: BallotBox, context: VoteImportContext) -> None:
     """Save a poll's imported votes. Voters are sorted by id, as file order would reveal their choices."""
     poll = box.poll
-    channel = file.counted_as
-    voters = [[party_id, context.electors[party_id].votes, by] for party_id, by in sorted(box.voters.items())]
-    owner = {"resolution_id" if poll.seats is None else "election_id": poll.id}
+    votes_by_voter = {party_id: context.electors[party_id].votes for party_id in sorted(box.voters)}
+    voters = [[party_id, votes, box.voters[party_id]] for party_id, votes in votes_by_voter.items()]
     counts = {college: dict(college_counts) for college, college_counts in box.counts.items() if college_counts}
+    owner = {"resolution_id": poll.id} if poll.seats is None else {"election_id": poll.id}
     stored_box = unit.add(OnlineBox(online_vote_id=file.id, number=poll.round, counts=counts, voters=voters, **owner))
-    if poll.seats is not None:
-        if poll.is_running:
-            add_box_to_round(unit, election_queries.load_rounds(unit.session, poll.id)[-1], stored_box, channel)
-        else:
-            unit.touch(unit.get(Election, poll.id))
-        return
-    rows = [{**owner, "party_id": party_id, "votes": votes, "counted_as": channel} for party_id, votes, _by in voters]
-    if box.choices:
-        choices = (box.choices[party_id] for party_id in sorted(box.voters))
-        unit.insert_rows(NamedVote, [{**row, "choice": choice} for row, choice in zip(rows, choices, strict=True)])
+
+    if poll.seats is None:
+        _save_resolution_voters(unit, box, votes_by_voter, file.counted_as)
+        _add_resolution_counts(unit, box, counts, file.counted_as)
+    elif poll.is_running:
+        add_box_to_round(unit, election_queries.load_rounds(unit.session, poll.id)[-1], stored_box, file.counted_as)
     else:
-        unit.insert_rows(BallotMark, rows)
+        unit.touch(unit.get(Election, poll.id))
+
+
+def _save_resolution_voters(
+    unit: WriteUnit, box: BallotBox, votes_by_voter: Mapping[int, int], channel: VoteChannel
+) -> None:
+    """Save each voter's choice on a resolution or, if the box has no choices, only who voted."""
+    rows = []
+    for party_id, votes in votes_by_voter.items():
+        row: dict[str, Any] = {
+            "resolution_id": box.poll.id,
+            "party_id": party_id,
+            "votes": votes,
+            "counted_as": channel,
+        }
+        if box.choices:
+            row["choice"] = box.choices[party_id]
+        rows.append(row)
+    unit.insert_rows(NamedVote if box.choices else BallotMark, rows)
+
+
+def _add_resolution_counts(
+    unit: WriteUnit, box: BallotBox, counts: Mapping[str, Mapping[str, int]], channel: VoteChannel
+) -> None:
+    """Add the counts of each college to those of a resolution."""
+    poll = box.poll
     existing = load_count_records(unit.session, poll.id)
-    if not voters:  # Totals without voters are the attendees' count and replace any earlier one.
+    if not box.voters:  # Totals without voters are the attendees' count and replace any earlier one.
         for row in existing:
             if row.counted_as not in ADVANCE_CHANNELS:
                 unit.delete(row)
         existing = []
         channel = VoteChannel.ALL
+
     for college, college_counts in counts.items():
-        before = next(
-            (record for record in existing if (record.college, record.counted_as) == (college, channel)), None
-        )
+        before = next((row for row in existing if row.college == college and row.counted_as == channel), None)
         tally = VoteTally.from_json(college_counts) + (build_tally(before) if before else VoteTally())
         row = before or VoteCount(resolution_id=poll.id, college=college, counted_as=channel)
         set_tally(row, tally)
         unit.add(row)
+
     resolution = unit.get(Resolution, poll.id)
-    if box.is_final and voters and not (poll.is_secret or box.before):  # Nobody votes by show of hands.
+    if box.is_final and box.voters and not (poll.is_secret or box.before):  # Nobody votes by show of hands.
         resolution.method = VoteProcedure.ELECTRONIC if channel is VoteChannel.ELECTRONIC else VoteProcedure.PAPER
     unit.touch(resolution)
 
@@ -289,14 +340,16 @@ def _save_ballot_box(unit: WriteUnit, file: OnlineVote, box: BallotBox, context:
 def _remove_earlier_import(unit: WriteUnit, preview: VoteImportPreview, box: BallotBox, channel: VoteChannel) -> None:
     """Remove the votes previously imported for a poll through one channel."""
     poll = box.poll
-    boxes = [
-        stored_box
-        for summary in preview.earlier
-        for stored_box in load_imported_boxes(unit.session, summary.id)
-        if (vote_import_queries.get_box_poll_key(stored_box), stored_box.number) == (poll.key, poll.round)
-    ]
+    boxes = []
+    for summary in preview.earlier:
+        for stored_box in load_imported_boxes(unit.session, summary.id):
+            if vote_import_queries.get_box_poll_key(stored_box) == poll.key and stored_box.number == poll.round:
+                boxes.append(stored_box)
+
+    # Earlier counts stay if this import brings nothing in their place.
     if box not in preview.boxes_to_record and any(stored_box.counts for stored_box in boxes):
         return
+
     if poll.seats is None:
         cast: list[VoteCount | NamedVote | BallotMark] = [
             *load_count_records(unit.session, poll.id),
@@ -306,7 +359,7 @@ def _remove_earlier_import(unit: WriteUnit, preview: VoteImportPreview, box: Bal
         for row in cast:
             if row.counted_as is channel:
                 unit.delete(row)
-    if poll.seats is not None and poll.is_running:
+    elif poll.is_running:
         for stored_box in boxes:
             remove_box_from_round(unit, election_queries.load_rounds(unit.session, poll.id)[-1], stored_box)
     delete_imported_boxes(unit, boxes)

@@ -193,7 +193,7 @@ def test_a_column_that_names_no_vote_for_sure_is_asked(held: EvotingSample, head
 
 def test_a_plain_choice_is_on_the_vote_in_hand_and_a_day_is_no_choice(held: EvotingSample) -> None:
     file = build_vote_file("Numéro;Date du vote;Choix", "1;12/05/2026;Pour", "2;12/05/2026;Je m'abstiens")
-    reading = held.examine(file, in_hand=f"r{held.second}")
+    reading = held.examine(file, current_poll_key=f"r{held.second}")
     assert reading.columns.meanings == (VoteColumnRole.NUMBER, VoteColumnRole.TIME, f"r{held.second}")
     assert counts(reading) == [(1, 0, 1)]
 

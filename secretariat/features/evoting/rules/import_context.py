@@ -101,6 +101,11 @@ def _build_lookup_key(text: str) -> str:
     return plain.lstrip("0") if plain.isdecimal() else " ".join(sorted(split_header_words(plain)))
 
 
+def build_against_key(subject: str) -> str:
+    """Build the count key of the votes against a candidate, in the stored format that ``build_round_count`` reads."""
+    return f"-{subject}"
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ElectionRoundSetup:
     """Hold the rules and contenders of an election round; ``organisations`` is by contender id."""
@@ -186,7 +191,7 @@ class Poll:
 
     def get_yes_no_labels(self, subject: str) -> dict[str, str]:
         """Return the labels of a candidate's yes and no by count key; empty unless the poll is by approval."""
-        return {subject: _("Yes"), f"-{subject}": _("No")} if self.is_by_approval else {}
+        return {subject: _("Yes"), build_against_key(subject): _("No")} if self.is_by_approval else {}
 
     @cached_property
     def count_labels(self) -> dict[str, str]:

@@ -15,6 +15,7 @@ from secretariat.core.locale_formatting import format_list, format_long_date, jo
 from secretariat.features.association.rules import Statutes
 from secretariat.features.evoting.rules.anonymous_ballots import count_anonymous_ballots, has_anonymous_ballots
 from secretariat.features.evoting.rules.ballot_lines import (
+    SET_ASIDE,
     UNRESOLVED_BALLOT_STATUSES,
     BallotLine,
     BallotStatus,
@@ -54,6 +55,7 @@ from secretariat.features.meetings.voting.rules.imported_ballots import (
 from secretariat.formats.table_reader import compute_header_signature
 from secretariat.formats.table_types import VoteFile
 
+TIE_KEY_PREFIX = "tie|"
 _MAX_DAYS_FROM_MEETING = 92  # votes are cast within some weeks of their meeting
 
 
@@ -71,17 +73,20 @@ def get_channel_refusal(statutes: Statutes, channel: VoteChannel) -> str:
 class VoteImportOptions:
     """Hold the user's choices for an import of vote files.
 
-    ``meanings`` answers each prompt by key; with ``forgets``, remembered mappings are ignored. ``people`` assigns a
-    party id or ``SET_ASIDE`` to a line. ``totals`` are entered by poll, college and answer key. ``in_hand`` is the
-    current poll's key. ``replaces`` discards earlier imports for the same channel and polls. ``is_confirmed`` accepts a
-    file that seems to belong to another meeting.
+    Attributes:
+        meanings: The answer to each prompt, by key.
+        people: A party id or ``SET_ASIDE``, by line number.
+        totals: The totals typed, by poll key, college and answer key.
+        replaces: Discards the earlier imports for the same channel and polls.
+        forgets: Ignores the mappings remembered from earlier imports.
+        is_confirmed: Accepts a file that seems to belong to another meeting.
     """
 
     meanings: Mapping[str, str] = field(default_factory=dict)
     people: Mapping[int, int] = field(default_factory=dict)
     totals: Mapping[str, Mapping[str, Mapping[str, int]]] = field(default_factory=dict)
     counted_as: VoteChannel = VoteChannel.ELECTRONIC
-    in_hand: str = ""
+    current_poll_key: str = ""
     replaces: bool = False
     forgets: bool = False
     is_confirmed: bool = False
@@ -89,6 +94,14 @@ class VoteImportOptions:
     def __post_init__(self) -> None:
         if self.counted_as not in ADVANCE_CHANNELS:
             raise ValueError("only votes cast in advance come from a file")
+
+
+class VoteFileKind(enum.Enum):
+    """List the kinds of vote files; an import uses at most one file of each."""
+
+    VOTERS = enum.auto()
+    TOTALS = enum.auto()
+    QUESTIONS = enum.auto()
 
 
 class VoteImportBlocker(enum.Enum):
@@ -156,8 +169,10 @@ class VoteImportPreview:
 
         Totals imported after their voter list replace that list in every poll.
         """
-        boxes = self.boxes if self.replaces else ()
-        return [box for box in boxes if box in self.boxes_to_record or (self.table is None and not box.poll.counted)]
+        if not self.replaces:
+            return []
+        recorded = self.boxes_to_record
+        return [box for box in self.boxes if box in recorded or (self.table is None and not box.poll.counted)]
 
     @property
     def aside_count(self) -> int:
@@ -195,13 +210,12 @@ class VoteImportPreview:
             self.obstacle = (message, values)
 
 
-def classify_vote_file(file: VoteFile, context: VoteImportContext) -> str:
-    """Classify a vote file as ``people``, ``totals`` or ``questions``; an import uses one of each."""
+def classify_vote_file(file: VoteFile, context: VoteImportContext) -> VoteFileKind:
     if file.questions:
-        return "questions"
+        return VoteFileKind.QUESTIONS
     if file.results or parse_table_totals(file) or has_anonymous_ballots(file, context):
-        return "totals"
-    return "people"
+        return VoteFileKind.TOTALS
+    return VoteFileKind.VOTERS
 
 
 def preview_vote_import(
@@ -209,60 +223,23 @@ def preview_vote_import(
 ) -> VoteImportPreview:
     """Analyse e-voting files and return the votes to record and any blocking problem, without saving.
 
-    Of two files of the same kind, the last is used.
+    Of two files of the same kind, the last is used. Only the first problem found is kept, so the order of the checks
+    decides which one the user sees.
     """
     files_by_kind = {classify_vote_file(file, context): file for file in files}
+    questions_file = files_by_kind.get(VoteFileKind.QUESTIONS)
     preview = VoteImportPreview(
-        table=files_by_kind.get("people"), result=files_by_kind.get("totals"), replaces=answers.replaces
+        table=files_by_kind.get(VoteFileKind.VOTERS),
+        result=files_by_kind.get(VoteFileKind.TOTALS),
+        replaces=answers.replaces,
     )
-    first = preview.table or preview.result
-    preview.layout = compute_header_signature(first.headers) if first is not None and any(first.headers) else ""
-    # Mappings made for a result without question names do not apply to the next one.
-    is_unnamed = preview.result is not None and bool(preview.result.results) and "questions" not in files_by_kind
-    remembered = {} if answers.forgets else context.remembered.get(preview.layout, {})
-    remembered = {
-        key: meaning for key, meaning in remembered.items() if not (is_unnamed and is_result_mapping_key(key))
-    }
-    preview.meanings = {**remembered, **answers.meanings}
-    parser = VoteAnswerParser(preview.meanings)
-    topics = PollTitleResolver(context, preview.meanings)
-    if answers.counted_as not in get_allowed_advance_channels(context.live_meeting.statutes):
-        preview.block_import(
-            VoteImportBlocker.STATUTES, get_channel_refusal(context.live_meeting.statutes, answers.counted_as)
-        )
-    if not context.open_polls:
-        preview.block_import(VoteImportBlocker.FILE, N_("This meeting has no resolution or election left to vote on."))
-    if first is None:
-        preview.block_import(
-            VoteImportBlocker.FILE, N_("This file contains only the questions. Add the result file too.")
-        )
-    if preview.table is not None:
-        preview.columns = detect_vote_columns(preview.table, context, preview.meanings, answers.in_hand)
-        preview.lines = parse_ballot_lines(preview.table, preview.columns, context, answers.people, parser, topics)
-        if not preview.columns.get_indexes(*IDENTITY_ROLES):
-            preview.block_import(
-                VoteImportBlocker.COLUMNS,
-                N_("The voters’ column was not found. Select it with the list above each column."),
-            )
-    if preview.result is not None and preview.needs_totals and has_anonymous_ballots(preview.result, context):
-        file_counts = count_anonymous_ballots(preview.result, context, parser, topics)
-    else:
-        totals = _read_totals(preview, files_by_kind.get("questions"))
-        if not answers.forgets and all(total.shown for total in totals):
-            topics.assume_poll_order(list(dict.fromkeys(total.topic for total in totals)))
-        file_counts = map_totals_to_polls(totals, context, parser, topics)
-    preview.prompts = (
-        *preview.columns.prompts,
-        *topics.prompts.values(),
-        *sorted(parser.prompts.values(), key=lambda ask: ask.key),
-    )
-    preview.translated = topics.used | parser.used
-    if preview.prompts:
-        preview.block_import(
-            VoteImportBlocker.ASKS, N_("Choose what the answer “{text}” means."), text=preview.prompts[0].text
-        )
+    _set_meanings(preview, context, answers, has_questions=questions_file is not None)
+    _check_importable(preview, context, answers.counted_as)
+
+    file_counts = _parse_files(preview, context, answers, questions_file)
     _fill_boxes(preview, context, answers, file_counts)
     _count_voters(preview, context)
+
     _check_plausibility(preview, context, answers)
     _check_unresolved_lines(preview, context)
     if preview.needs_totals:
@@ -272,6 +249,71 @@ def preview_vote_import(
     if context.is_meeting_closed and preview.blocker is None:
         _add_tie_prompts(preview, context)
     return preview
+
+
+def _set_meanings(
+    preview: VoteImportPreview, context: VoteImportContext, answers: VoteImportOptions, *, has_questions: bool
+) -> None:
+    """Set the files' layout, and the mappings to apply: those remembered for it, overridden by the user's answers."""
+    file = preview.table or preview.result
+    if file is not None and any(file.headers):
+        preview.layout = compute_header_signature(file.headers)
+    remembered = {} if answers.forgets else context.remembered.get(preview.layout, {})
+
+    # Mappings made for a result without question names do not apply to the next one.
+    if preview.result is not None and preview.result.results and not has_questions:
+        remembered = {key: meaning for key, meaning in remembered.items() if not is_result_mapping_key(key)}
+    preview.meanings = {**remembered, **answers.meanings}
+
+
+def _check_importable(preview: VoteImportPreview, context: VoteImportContext, channel: VoteChannel) -> None:
+    """Block the import if the statutes refuse the channel, no poll is open, or no file holds votes."""
+    statutes = context.live_meeting.statutes
+    if channel not in get_allowed_advance_channels(statutes):
+        preview.block_import(VoteImportBlocker.STATUTES, get_channel_refusal(statutes, channel))
+    if not context.open_polls:
+        preview.block_import(VoteImportBlocker.FILE, N_("This meeting has no resolution or election left to vote on."))
+    if preview.table is None and preview.result is None:
+        preview.block_import(
+            VoteImportBlocker.FILE, N_("This file contains only the questions. Add the result file too.")
+        )
+
+
+def _parse_files(
+    preview: VoteImportPreview, context: VoteImportContext, answers: VoteImportOptions, questions_file: VoteFile | None
+) -> dict[str, Counter[str]]:
+    """Set the preview's columns, lines and prompts, and return the result file's totals by poll and answer key."""
+    parser = VoteAnswerParser(preview.meanings)
+    topics = PollTitleResolver(context, preview.meanings)
+
+    if preview.table is not None:
+        preview.columns = detect_vote_columns(preview.table, context, preview.meanings, answers.current_poll_key)
+        preview.lines = parse_ballot_lines(preview.table, preview.columns, context, answers.people, parser, topics)
+        if not preview.columns.get_indexes(*IDENTITY_ROLES):
+            preview.block_import(
+                VoteImportBlocker.COLUMNS,
+                N_("The voters’ column was not found. Select it with the list above each column."),
+            )
+
+    if preview.result is not None and preview.needs_totals and has_anonymous_ballots(preview.result, context):
+        file_counts = count_anonymous_ballots(preview.result, context, parser, topics)
+    else:
+        totals = _read_totals(preview, questions_file)
+        if not answers.forgets and all(total.shown for total in totals):
+            topics.assume_poll_order(list(dict.fromkeys(total.topic for total in totals)))
+        file_counts = map_totals_to_polls(totals, context, parser, topics)
+
+    preview.prompts = (
+        *preview.columns.prompts,
+        *topics.prompts.values(),
+        *sorted(parser.prompts.values(), key=lambda prompt: prompt.key),
+    )
+    preview.translated = topics.used | parser.used
+    if preview.prompts:
+        preview.block_import(
+            VoteImportBlocker.ASKS, N_("Choose what the answer “{text}” means."), text=preview.prompts[0].text
+        )
+    return file_counts
 
 
 def may_store_original_file(preview: VoteImportPreview, context: VoteImportContext) -> bool:
@@ -288,40 +330,43 @@ def is_result_mapping_key(key: str) -> bool:
     return key.startswith(("topic|", "word|")) and not key.startswith("word|tick|")
 
 
-def build_tie_key(poll: Poll | None) -> str:
-    """Build the key that stores the user's tie-break for a poll; for None, the prefix of all such keys."""
-    return f"tie|{poll.key if poll else ''}"
+def build_tie_key(poll: Poll) -> str:
+    """Build the key that stores the user's tie-break for a poll."""
+    return f"{TIE_KEY_PREFIX}{poll.key}"
 
 
 def _add_tie_prompts(preview: VoteImportPreview, context: VoteImportContext) -> None:
     """Ask how to break each tie, since a closed meeting offers no other way to do so."""
     for box in preview.boxes_to_record:
-        outcome = box.compute_outcome()
         poll = box.poll
-        if isinstance(outcome, RoundOutcome):
-            options = {"lot": _("Draw lots")} if outcome.tie else {}
-        elif outcome is None or not outcome.awaits_casting:
+        key = build_tie_key(poll)
+        options = _list_tie_breaks(box, context.live_meeting.chair_id)
+        if not options or preview.meanings.get(key) in options:
             continue
-        else:
-            chair_id = context.live_meeting.chair_id
-            is_chair_choice_unknown = chair_id in box.voters and chair_id not in box.choices
-            options = {key: _("The chair votes: {choice}", choice=poll.count_labels[key]) for key in (FOR, AGAINST)}
-            options = options if is_chair_choice_unknown else {}
-        if options and preview.meanings.get(build_tie_key(poll)) not in options:
-            text = _("Tie in “{name}”", name=poll.name)
-            preview.prompts = (
-                *preview.prompts,
-                MappingPrompt(key=build_tie_key(poll), text=text, options=tuple(options.items())),
-            )
-            preview.block_import(VoteImportBlocker.ASKS, N_("Choose how to break the tie in “{name}”."), name=poll.name)
+
+        prompt = MappingPrompt(key=key, text=_("Tie in “{name}”", name=poll.name), options=tuple(options.items()))
+        preview.prompts = (*preview.prompts, prompt)
+        preview.block_import(VoteImportBlocker.ASKS, N_("Choose how to break the tie in “{name}”."), name=poll.name)
+
+
+def _list_tie_breaks(box: BallotBox, chair_id: int | None) -> dict[str, str]:
+    """Return the labels of the ways to break a poll's tie, by value; empty if the user has nothing to decide."""
+    outcome = box.compute_outcome()
+    if isinstance(outcome, RoundOutcome):
+        return {"lot": _("Draw lots")} if outcome.tie else {}
+
+    is_chair_choice_unknown = chair_id in box.voters and chair_id not in box.choices
+    if outcome is not None and outcome.awaits_casting and is_chair_choice_unknown:
+        return {key: _("The chair votes: {choice}", choice=box.poll.count_labels[key]) for key in (FOR, AGAINST)}
+    return {}
 
 
 def _read_totals(preview: VoteImportPreview, questions_file: VoteFile | None) -> list[AnswerTotal]:
     if preview.result is None or not preview.needs_totals:
         return []
-    totals = parse_table_totals(preview.result) or parse_result_totals(
-        preview.result.results, questions_file.questions if questions_file else ()
-    )
+
+    questions = questions_file.questions if questions_file else ()
+    totals = parse_table_totals(preview.result) or parse_result_totals(preview.result.results, questions)
     if totals is None:
         preview.block_import(
             VoteImportBlocker.FILE,
@@ -336,17 +381,24 @@ def _fill_boxes(
     answers: VoteImportOptions,
     file_counts: Mapping[str, Counter[str]],
 ) -> None:
+    """Set the status of each line, and build the ballot box of each poll concerned."""
     polls = _select_polls(preview, context, file_counts)
-    preview.earlier = _find_earlier_imports(
-        context, answers.counted_as, set(file_counts) or {poll.key for poll in polls}
-    )
-    listed_voters = {party_id: cast_by for earlier in preview.earlier for party_id, cast_by in earlier.waiting.items()}
+    poll_keys = set(file_counts) or {poll.key for poll in polls}
+    preview.earlier = _find_earlier_imports(context, answers.counted_as, poll_keys)
+
+    # Totals that follow an imported list of voters replace that import.
+    listed_voters: dict[int, int] = {}
+    for earlier in preview.earlier:
+        listed_voters.update(earlier.waiting)
     preview.replaces = answers.replaces or (preview.table is None and bool(listed_voters))
     replaced = answers.counted_as if preview.replaces else None
-    voted = {
-        poll.key: {party_id for party_id, channel in poll.cast.items() if channel is not replaced} for poll in polls
-    }
-    assign_line_statuses(preview.lines, context, voted, (line for line, party_id in answers.people.items() if party_id))
+
+    voted = {}
+    for poll in polls:
+        voted[poll.key] = {party_id for party_id, channel in poll.cast.items() if channel is not replaced}
+    confirmed_line_ids = [line_id for line_id, party_id in answers.people.items() if party_id != SET_ASIDE]
+    assign_line_statuses(preview.lines, context, voted, confirmed_line_ids)
+
     boxes = [
         build_ballot_box(poll, preview.lines, context, voted[poll.key], has_choices=not preview.needs_totals)
         for poll in polls
@@ -357,6 +409,7 @@ def _fill_boxes(
                 add_voter_to_box(box, party_id, listed_voters[party_id], context)
         if preview.needs_totals:
             _apply_totals(box, answers, file_counts)
+
         is_room_count = preview.table is None and not box.voters
         _keep_earlier_counts(box, replaced, is_room_count=is_room_count)
         box.is_final = _is_count_final(box, context, voted[box.poll.key], is_room_count=is_room_count)
@@ -364,12 +417,15 @@ def _fill_boxes(
 
 
 def _select_polls(
-    reading: VoteImportPreview, context: VoteImportContext, file_totals: Mapping[str, Counter[str]]
+    preview: VoteImportPreview, context: VoteImportContext, file_totals: Mapping[str, Counter[str]]
 ) -> list[Poll]:
-    """Return the open polls that the files may fill, and note on ``reading`` those that they name but are not open."""
-    ballot_keys = {key for line in reading.lines for key in line.ballots}
-    reading.barred = [poll for poll in context.polls if not poll.is_open and poll.key in {*ballot_keys, *file_totals}]
-    return [poll for poll in context.open_polls if reading.needs_totals or poll.key in ballot_keys]
+    """Return the open polls that the files may fill, and set ``preview.barred`` to the other polls that they name."""
+    ballot_keys: set[str] = set()
+    for line in preview.lines:
+        ballot_keys.update(line.ballots)
+
+    preview.barred = [poll for poll in context.polls if not poll.is_open and poll.key in {*ballot_keys, *file_totals}]
+    return [poll for poll in context.open_polls if preview.needs_totals or poll.key in ballot_keys]
 
 
 def _find_earlier_imports(
@@ -384,18 +440,20 @@ def _apply_totals(box: BallotBox, answers: VoteImportOptions, file_totals: Mappi
     poll = box.poll
     default_totals = {"": file_totals[poll.key]} if poll.key in file_totals and poll.colleges == ("",) else {}
     for college, counts in answers.totals.get(poll.key, default_totals).items():
-        positive_counts = +Counter({key: votes for key, votes in counts.items() if key in poll.count_labels})
-        if positive_counts:
-            box.counts[college] = positive_counts + Counter(
-                {BALLOT_COUNT_KEY: box.votes[college]} if poll.seats else {}
-            )
+        box_counts = Counter({key: votes for key, votes in counts.items() if key in poll.count_labels and votes > 0})
+        if not box_counts:
+            continue
+
+        if poll.seats is not None and box.votes[college] > 0:
+            box_counts[BALLOT_COUNT_KEY] = box.votes[college]
+        box.counts[college] = box_counts
 
 
 def _keep_earlier_counts(box: BallotBox, replaced: VoteChannel | None, *, is_room_count: bool) -> None:
     """Copy into a box the recorded counts that stay; a count of the room keeps only the votes cast in advance."""
-    kept = ADVANCE_CHANNELS if is_room_count else set(VoteChannel)
+    kept_channels = ADVANCE_CHANNELS if is_room_count else set(VoteChannel)
     box.before = tuple(
-        count for count in box.poll.counted if count.counted_as in kept and count.counted_as is not replaced
+        count for count in box.poll.counted if count.counted_as in kept_channels and count.counted_as is not replaced
     )
 
 
@@ -411,60 +469,66 @@ def _is_count_final(
 
 
 def _count_voters(preview: VoteImportPreview, context: VoteImportContext) -> None:
-    cast = {party_id: by for box in preview.boxes_to_record for party_id, by in box.voters.items()}
-    preview.voter_count = len(set(cast.values()))
-    preview.votes = sum(context.electors[party_id].votes for party_id in cast)
-    preview.overridden_proxy_givers = sorted(
-        party_id for party_id, by in cast.items() if party_id == by and party_id in context.holders
-    )
+    """Set the preview's numbers of voters and votes, and the quorum that the import would give."""
+    caster_by_voter: dict[int, int] = {}
+    for box in preview.boxes_to_record:
+        caster_by_voter.update(box.voters)
+    direct_ids = {party_id for party_id, caster_id in caster_by_voter.items() if party_id == caster_id}
+
+    preview.voter_count = len(set(caster_by_voter.values()))
+    preview.votes = sum(context.electors[party_id].votes for party_id in caster_by_voter)
+    preview.overridden_proxy_givers = sorted(direct_ids & context.holders.keys())
+
     live_meeting = context.live_meeting
-    counts_carried = live_meeting.statutes.quorum_counts_represented
-    more = {party_id for party_id, by in cast.items() if party_id == by or counts_carried}
-    before = live_meeting.advance
+    added_ids = set(caster_by_voter) if live_meeting.statutes.quorum_counts_represented else direct_ids
+    earlier_ids = live_meeting.advance
     if preview.replaces:
-        before = (
-            frozenset(
-                party_id for poll in context.polls if poll not in _get_recorded_polls(preview) for party_id in poll.cast
-            )
-            & before
-        )
-    preview.quorum = replace(live_meeting, advance=before | more).snapshot().quorum
+        earlier_ids = _find_voters_of_other_polls(preview, context) & earlier_ids
+    preview.quorum = replace(live_meeting, advance=earlier_ids | added_ids).snapshot().quorum
 
 
-def _get_recorded_polls(preview: VoteImportPreview) -> list[Poll]:
-    return [box.poll for box in preview.boxes_to_record]
+def _find_voters_of_other_polls(preview: VoteImportPreview, context: VoteImportContext) -> frozenset[int]:
+    """Return the ids of those who already voted in a poll for which the import records nothing."""
+    recorded_polls = [box.poll for box in preview.boxes_to_record]
+    party_ids: set[int] = set()
+    for poll in context.polls:
+        if poll not in recorded_polls:
+            party_ids.update(poll.cast)
+    return frozenset(party_ids)
 
 
 def _check_plausibility(preview: VoteImportPreview, context: VoteImportContext, answers: VoteImportOptions) -> None:
     """Require confirmation for a file that may belong to another meeting, round or group of voters."""
     if answers.is_confirmed:
         return
+
     for file in filter(None, (preview.table, preview.result)):
         if title := context.elsewhere.get(hashlib.sha256(file.content).hexdigest()):
             preview.block_import(
                 VoteImportBlocker.ELSEWHERE, N_("This file was already imported for “{title}”."), title=title
             )
-    last = preview.time_range[1]
+
+    _first, last = preview.time_range
     if last is not None and abs((last.date() - context.live_meeting.meeting.held_on).days) > _MAX_DAYS_FROM_MEETING:
         message = N_("The last vote in the file is dated {date}, far from the date of this meeting.")
         preview.block_import(VoteImportBlocker.ELSEWHERE, message, date=format_long_date(last.date()))
+
     if _may_be_roll(preview, context):
         preview.block_import(
             VoteImportBlocker.ROLL,
             N_("The file does not say that these people voted. They would still be counted as voters."),
         )
+
     for box in preview.boxes_to_record:
         poll = box.poll
         is_room_count = preview.table is None and not box.voters and context.is_in_session and poll.seats is None
-        if (
-            is_room_count
-            and not preview.replaces
-            and any(channel in ADVANCE_CHANNELS for channel in poll.cast.values())
-        ):
+        has_advance_votes = any(channel in ADVANCE_CHANNELS for channel in poll.cast.values())
+        if is_room_count and has_advance_votes and not preview.replaces:
             message = N_(
                 "“{name}” already has votes cast in advance. These totals would be added as votes in the room."
             )
             preview.block_import(VoteImportBlocker.ROOM, message, name=poll.name)
+
         if poll.round > 1:
             message = N_("These votes would be counted in round {number} of “{name}”.")
             preview.block_import(VoteImportBlocker.ROUND, message, number=poll.round, name=poll.name)
@@ -483,32 +547,40 @@ def _may_be_roll(preview: VoteImportPreview, context: VoteImportContext) -> bool
 
 def _check_unresolved_lines(preview: VoteImportPreview, context: VoteImportContext) -> None:
     """Block the import if unresolved lines could change a result, giving unknown voters maximum weight."""
-    waiting = preview.unresolved_lines
-    if not waiting:
+    unresolved = preview.unresolved_lines
+    if not unresolved:
         return
-    counted = {line.party_id for line in preview.lines if line.status is BallotStatus.COUNTED and line.party_id}
-    givers_by_holder = group_givers_by_holder(context, counted)
-    max_votes = max(
-        (
-            elector.votes + sum(context.electors[giver].votes for giver in givers_by_holder.get(party_id, ()))
-            for party_id, elector in context.moment.electors.items()
-            if party_id not in counted
-        ),
-        default=1,
-    )
+
+    max_votes = _compute_max_missing_votes(preview, context)
     is_quorate = (
         preview.quorum is None or preview.quorum.is_reached or not context.live_meeting.statutes.quorum_counts_advance
     )
+
     uncertain = []
     for box in preview.boxes:
-        poll_lines = [line for line in waiting if not line.topic or box.poll.key in line.ballots or not line.ballots]
+        poll_lines = [line for line in unresolved if not line.topic or box.poll.key in line.ballots or not line.ballots]
         votes = sum(line.votes or max_votes for line in poll_lines)
-        if votes and (preview.needs_totals or not (box.is_final and is_quorate) or box.could_outcome_change(votes)):
+        is_decided = not preview.needs_totals and box.is_final and is_quorate
+        if votes and (not is_decided or box.could_outcome_change(votes)):
             uncertain.append(box.poll)
+
     preview.uncertain_polls = uncertain
     if uncertain:
         message = N_("Check the pending lines first. They may change the result of: {names}.")
         preview.block_import(VoteImportBlocker.LINES, message, names=format_list([poll.name for poll in uncertain]))
+
+
+def _compute_max_missing_votes(preview: VoteImportPreview, context: VoteImportContext) -> int:
+    """Return the most votes, proxies included, that an elector without a counted line holds."""
+    counted_ids = {line.party_id for line in preview.lines if line.status is BallotStatus.COUNTED and line.party_id}
+    givers_by_holder = group_givers_by_holder(context, counted_ids)
+
+    weights = []
+    for party_id, elector in context.moment.electors.items():
+        if party_id not in counted_ids:
+            proxy_votes = sum(context.electors[giver].votes for giver in givers_by_holder.get(party_id, ()))
+            weights.append(elector.votes + proxy_votes)
+    return max(weights, default=1)
 
 
 def _check_totals(preview: VoteImportPreview, context: VoteImportContext) -> None:
@@ -516,9 +588,11 @@ def _check_totals(preview: VoteImportPreview, context: VoteImportContext) -> Non
     counted = [box for box in preview.boxes if box.total_counts]
     if not counted and (context.is_meeting_closed or (preview.result is not None and preview.boxes)):
         preview.block_import(VoteImportBlocker.TOTALS, N_("Enter the totals of the vote."))
+
     for box in counted:
         if not box.voters and (preview.table is not None or not context.is_in_session or box.poll.seats is not None):
             preview.block_import(VoteImportBlocker.FILE, N_("Totals do not say who voted. Add the list of voters too."))
+
         for college in dict.fromkeys((*box.poll.colleges, *box.counts)):
             reason = find_totals_mismatch(
                 box.poll,
@@ -527,12 +601,10 @@ def _check_totals(preview: VoteImportPreview, context: VoteImportContext) -> Non
                 is_at_most=not box.voters,
             )
             if reason is not None:
+                message, values = reason
                 name = join_details(box.poll.name, college)
                 preview.block_import(
-                    VoteImportBlocker.TOTALS,
-                    N_("{name}: {reason}"),
-                    name=name,
-                    reason=UserError(reason[0], **reason[1]),
+                    VoteImportBlocker.TOTALS, N_("{name}: {reason}"), name=name, reason=UserError(message, **values)
                 )
 
 

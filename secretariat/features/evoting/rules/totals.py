@@ -17,11 +17,12 @@ from secretariat.features.evoting.rules.ballot_lines import (
     group_givers_by_holder,
     may_cast,
 )
-from secretariat.features.evoting.rules.import_context import Poll, VoteImportContext
+from secretariat.features.evoting.rules.import_context import Poll, VoteImportContext, build_against_key
 from secretariat.features.evoting.rules.value_matching import (
     VoteAnswerParser,
     build_topic_title,
     normalize_phrase,
+    parse_poll_target,
     parse_vote_choice,
 )
 from secretariat.features.meetings.rules.vote_enums import BallotChoice
@@ -43,6 +44,11 @@ from secretariat.features.meetings.voting.rules.resolution_outcome import (
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally, VoteDecision
 from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.table_types import VoteFile, VoteFileQuestion
+
+_TOPIC_HEADERS = split_header_words("résolution, question, motion, scrutin, sujet, titre")
+_ANSWER_HEADERS = split_header_words("réponse, answer, choix, candidat, option")
+_TOTAL_HEADERS = split_header_words("total, voix, votes, suffrages, count")
+_MAX_COUNT_DIGITS = 7
 
 
 @dataclass(slots=True, kw_only=True, eq=False)
@@ -84,12 +90,14 @@ class BallotBox:
                 is_first_absolute=seats.is_first_absolute,
                 tie_break=seats.tie_break,
             )
+
         assert poll.scales is not None
-        college_counts = (*self.counts.items(), *([(college, extra_votes)] if extra_votes else ()))
-        counted = (
-            *self.before,
-            *(GroupTally(college=name, tally=VoteTally.from_json(counts)) for name, counts in college_counts),
-        )
+        counted = list(self.before)
+        for name, counts in self.counts.items():
+            counted.append(GroupTally(college=name, tally=VoteTally.from_json(counts)))
+        if extra_votes:
+            counted.append(GroupTally(college=college, tally=VoteTally.from_json(extra_votes)))
+
         bases = replace(poll.scales.bases, present=sum(count.tally.total for count in counted), represented=0)
         try:
             return decide_resolution(counted, replace(poll.scales, bases=bases))
@@ -100,12 +108,10 @@ class BallotBox:
         """Return whether ``votes`` more votes could change the result, by trying each extreme ballot."""
         current = _get_outcome_key(self.compute_outcome())
         for ballot in _iter_extreme_ballots(self.poll):
-            extra_votes = dict.fromkeys((*ballot, *([BALLOT_COUNT_KEY] if self.poll.seats else ())), votes)
-            if any(
-                _get_outcome_key(self.compute_outcome(extra_votes, college)) != current
-                for college in self.poll.colleges
-            ):
-                return True
+            extra_votes = _count_ballot(self.poll, ballot, votes)
+            for college in self.poll.colleges:
+                if _get_outcome_key(self.compute_outcome(extra_votes, college)) != current:
+                    return True
         return False
 
 
@@ -115,21 +121,23 @@ def build_ballot_box(
     """Build a poll's ballot box from the counted lines of a file, including each voter's proxies."""
     counted = [(line.party_id, line) for line in lines if line.status is BallotStatus.COUNTED and line.party_id]
     givers_by_holder = group_givers_by_holder(context, (party_id for party_id, _line in counted))
+
     ticks: dict[int, list[str]] = {}
     for party_id, line in counted:
         if line.ballots.get(poll.key) or not has_choices:
             ticks.setdefault(party_id, []).extend(line.ballots.get(poll.key, ()))
-    carried = {party_id for party_id, line in counted if line.is_by_proxy}
+
+    by_proxy_ids = {party_id for party_id, line in counted if line.is_by_proxy}
     box = BallotBox(poll=poll)
     for party_id, party_ticks in ticks.items():
         if party_id in poll.recused:
             continue
+
         ballot = build_ballot_keys(poll, party_ticks) if has_choices else ()
         for voter_id in (party_id, *givers_by_holder.get(party_id, ())):
             if may_cast(poll, voter_id, voted, context):
-                add_voter_to_box(
-                    box, voter_id, context.holders[voter_id] if voter_id in carried else party_id, context, ballot
-                )
+                cast_by = context.holders[voter_id] if voter_id in by_proxy_ids else party_id
+                add_voter_to_box(box, voter_id, cast_by, context, ballot)
     return box
 
 
@@ -142,36 +150,37 @@ def add_voter_to_box(
     college = "" if poll.colleges == ("",) else elector.college
     box.voters[party_id] = cast_by
     box.votes[college] += elector.votes
+
     if ballot:
-        box.counts[college].update(dict.fromkeys((*ballot, *([BALLOT_COUNT_KEY] if poll.seats else ())), elector.votes))
+        box.counts[college].update(_count_ballot(poll, ballot, elector.votes))
         if poll.is_for_or_against and not poll.is_secret:
             box.choices[party_id] = CHOICES_BY_COUNT_KEY[ballot[0]]
 
 
-def _iter_extreme_ballots(poll: Poll) -> Iterator[tuple[str, ...]]:
-    for subject in poll.subjects:
-        best = next(iter(poll.get_yes_no_labels(subject)), subject)
-        yield (
-            best,
-            *(
-                list(yes_no)[-1]
-                for other in poll.subjects
-                if other != subject and (yes_no := poll.get_yes_no_labels(other))
-            ),
-        )
+def _count_ballot(poll: Poll, ballot: Sequence[str], votes: int) -> dict[str, int]:
+    """Return what a ballot worth ``votes`` adds to each count. An election also counts its ballots."""
+    counts = dict.fromkeys(ballot, votes)
     if poll.seats is not None:
-        yield tuple(list(yes_no)[-1] for other in poll.subjects if (yes_no := poll.get_yes_no_labels(other)))
+        counts[BALLOT_COUNT_KEY] = votes
+    return counts
+
+
+def _iter_extreme_ballots(poll: Poll) -> Iterator[tuple[str, ...]]:
+    """Yield the ballot that favours each option most and then, in an election, one that favours nobody."""
+    against_keys = {subject: build_against_key(subject) for subject in poll.subjects} if poll.is_by_approval else {}
+    for subject in poll.subjects:
+        yield (subject, *(key for other, key in against_keys.items() if other != subject))
+    if poll.seats is not None:
+        yield tuple(against_keys.values())
 
 
 def _get_outcome_key(outcome: VoteDecision | RoundOutcome | None) -> object:
+    """Return the part of an outcome that says who wins, without the counts."""
+    if outcome is None:
+        return None
     if isinstance(outcome, RoundOutcome):
         return set(outcome.elected), outcome.tie
-    return outcome and (outcome.is_adopted, outcome.awaits_casting)
-
-
-_TOPIC_HEADERS = split_header_words("résolution, question, motion, scrutin, sujet, titre")
-_ANSWER_HEADERS = split_header_words("réponse, answer, choix, candidat, option")
-_TOTAL_HEADERS = split_header_words("total, voix, votes, suffrages, count")
+    return outcome.is_adopted, outcome.awaits_casting
 
 
 class AnswerTotal(NamedTuple):
@@ -186,18 +195,22 @@ class AnswerTotal(NamedTuple):
 def parse_table_totals(file: VoteFile) -> list[AnswerTotal] | None:
     """Parse a table of vote totals with one line per question or answer; None for a table of voters."""
     headers = [normalize_phrase(header) for header in file.headers]
-    topic = next((index for word in _TOPIC_HEADERS for index, header in enumerate(headers) if header == word), None)
+    topic = next((headers.index(word) for word in _TOPIC_HEADERS if word in headers), None)
     if topic is None or not file.rows:
         return None
-    numbers = [index for index in range(len(headers)) if all(_is_count(row.cells[index] or "0") for row in file.rows)]
-    choices = [index for index in numbers if parse_vote_choice(file.headers[index])]
+
+    numbers = [index for index in range(len(headers)) if _is_count_column(file, index)]
     lines = ((build_topic_title(file.headers[topic], row.cells[topic]), row.cells) for row in file.rows)
+
+    # One line per question, with a column for each choice.
+    choices = [index for index in numbers if parse_vote_choice(file.headers[index])]
     if len(choices) > 1 and len({row.cells[topic] for row in file.rows}) == len(file.rows):
-        return [
-            AnswerTotal(title, file.headers[index], int(cells[index] or 0))
-            for title, cells in lines
-            for index in choices
-        ]
+        totals = []
+        for title, cells in lines:
+            totals += [AnswerTotal(title, file.headers[index], int(cells[index] or 0)) for index in choices]
+        return totals
+
+    # One line per answer, with three columns: the question, the answer and its total.
     answer = next((index for index, header in enumerate(headers) if header in _ANSWER_HEADERS), None)
     total = next((index for index in numbers if headers[index] in _TOTAL_HEADERS), None)
     if answer is None or total is None or len(headers) > 3:
@@ -205,8 +218,9 @@ def parse_table_totals(file: VoteFile) -> list[AnswerTotal] | None:
     return [AnswerTotal(title, cells[answer], int(cells[total] or 0)) for title, cells in lines]
 
 
-def _is_count(cell: str) -> bool:
-    return cell.isdecimal() and len(cell) < 8
+def _is_count_column(file: VoteFile, index: int) -> bool:
+    cells = (row.cells[index] or "0" for row in file.rows)
+    return all(cell.isdecimal() and len(cell) <= _MAX_COUNT_DIGITS for cell in cells)
 
 
 def parse_result_totals(
@@ -215,10 +229,12 @@ def parse_result_totals(
     """Parse the totals of a Belenios or Helios result; None if they do not match the questions."""
     if questions and len(questions) != len(results):
         return None
+
     totals: list[AnswerTotal] = []
     for number, result in enumerate(results, start=1):
         question = questions[number - 1] if questions else None
         topic = question.text if question else _("Question {number}", number=number)
+
         if question is None:
             for index, votes in enumerate(result, start=1):
                 shown = _("{question}, answer {rank} ({votes})", question=topic, rank=index, votes=votes)
@@ -239,24 +255,26 @@ def map_totals_to_polls(
     """Group the recognised totals by poll key and answer key, skipping the others."""
     counts: dict[str, Counter[str]] = defaultdict(Counter)
     for total in totals:
-        key, _colon, subject = (topics.resolve_title(total.topic) or "").partition(":")
+        key, subject = parse_poll_target(topics.resolve_title(total.topic) or "")
         if not key:
             continue
+
         poll = context.polls_by_key[key]
-        ticks = (
-            parser.parse_cell(poll, subject, total.answer, label=total.shown) if total.votes and poll.is_open else ()
-        )
-        # Having no opinion on one candidate does not make the ballot blank.
-        counts[key].update(dict.fromkeys(set(ticks or ()) - ({BLANK} if subject else set()), total.votes))
+        ticks: set[str] = set()
+        if total.votes and poll.is_open:
+            ticks = set(parser.parse_cell(poll, subject, total.answer, label=total.shown) or ())
+        if subject:
+            ticks.discard(BLANK)  # Having no opinion on one candidate does not make the ballot blank.
+        counts[key].update(dict.fromkeys(ticks, total.votes))
     return dict(counts)
 
 
 def compute_remaining_votes(poll: Poll, counts: Mapping[str, int], key: str, votes: int) -> int:
     """Compute the count of answer ``key`` if it receives all ``votes`` not given to other answers."""
+    # In a vote by approval, each candidate's yes and no share all the votes.
     subject = next((option for option in poll.subjects if key in poll.get_yes_no_labels(option)), None)
-    rivals = {*(poll.count_labels if subject is None else poll.get_yes_no_labels(subject)), *poll.neutral_choices} - {
-        key
-    }
+    answers = poll.count_labels if subject is None else poll.get_yes_no_labels(subject)
+    rivals = {*answers, *poll.neutral_choices} - {key}
     return max(0, votes - sum(counts.get(rival, 0) for rival in rivals))
 
 
@@ -270,10 +288,9 @@ def find_totals_mismatch(
         except UserError as error:
             return error.message, error.values
         return None
+
     tally = VoteTally.from_json(counts)
     if tally.total > votes or (tally.total < votes and not is_at_most):
-        return N_("The totals add up to {total} votes, but the voters have {votes}."), {
-            "total": tally.total,
-            "votes": votes,
-        }
+        message = N_("The totals add up to {total} votes, but the voters have {votes}.")
+        return message, {"total": tally.total, "votes": votes}
     return None

@@ -6,7 +6,7 @@ import re
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
-from datetime import date, datetime, timedelta, timezone, tzinfo
+from datetime import date, datetime, time, timedelta, timezone, tzinfo
 from functools import lru_cache
 from typing import NamedTuple
 
@@ -16,9 +16,13 @@ from secretariat.features.meetings.voting.rules.imported_ballots import ABSTENTI
 from secretariat.formats.header_detection import split_header_words
 
 _MONTHS = "jan feb mar apr may jun jul aug sep oct nov dec".split()  # noqa: SIM905
-_DATE_PATTERN = re.compile(r"(\d{1,4})[-/.](\d{1,2})[-/.](\d{1,4})|([A-Za-z]{3})[a-z]* (\d{1,2}), (\d{4})")
+_DATE_PATTERN = re.compile(
+    r"(?P<first>\d{1,4})[-/.](?P<second>\d{1,2})[-/.](?P<third>\d{1,4})"
+    r"|(?P<month_name>[A-Za-z]{3})[a-z]* (?P<day>\d{1,2}), (?P<year>\d{4})"
+)
 _TIME_PATTERN = re.compile(
-    r"\D{0,4}(\d{1,2}) ?[:h] ?(\d\d)(?::(\d\d))?[.\d]*\s?([AP]M)?\s?(Z|UTC|GMT)?(?:([-+])(\d{1,2}):?(\d\d)?)?",
+    r"\D{0,4}(?P<hour>\d{1,2}) ?[:h] ?(?P<minute>\d\d)(?::(?P<second>\d\d))?[.\d]*\s?(?P<meridiem>[AP]M)?\s?"
+    r"(?P<utc>Z|UTC|GMT)?(?:(?P<sign>[-+])(?P<offset_hours>\d{1,2}):?(?P<offset_minutes>\d\d)?)?",
     re.IGNORECASE,
 )
 _NOT_FRENCH = re.compile(r"^(\d\d/)?\d/|[AP]M", re.IGNORECASE)  # No leading zero, or a 12-hour clock.
@@ -45,42 +49,55 @@ def parse_vote_timestamps(
         distance = sum(abs((day - held_on).days) for day in days) if may_be_american else held_on not in days
         return timestamps.count(None), any(day > today for day in days), distance
 
-    return min(
-        ([_parse_timestamp(cell, is_american, zone) for cell in cells] for is_american in (False, True)),
-        key=compute_penalty,
-    )
+    day_first = [_parse_timestamp(cell, zone, is_american=False) for cell in cells]
+    month_first = [_parse_timestamp(cell, zone, is_american=True) for cell in cells]
+    return min(day_first, month_first, key=compute_penalty)
 
 
-def _parse_timestamp(cell: str, is_american: bool, zone: tzinfo) -> datetime | None:
-    match = _DATE_PATTERN.match(cell)
-    if match is None:
+def _parse_timestamp(cell: str, zone: tzinfo, *, is_american: bool) -> datetime | None:
+    date_match = _DATE_PATTERN.match(cell)
+    if date_match is None:
         return None
+
     with suppress(ValueError, OverflowError):
-        if match[4]:
-            year = int(match[6])
-            month = _MONTHS.index(match[4].lower()) + 1
-            day = int(match[5])
-        elif len(match[1]) == 4:
-            year, month, day = map(int, match.groups()[:3])
-        else:
-            day, month = (int(match[2]), int(match[1])) if is_american else (int(match[1]), int(match[2]))
-            year = int(match[3]) + (2000 if len(match[3]) < 3 else 0)
-        time_match = _TIME_PATTERN.match(cell, match.end())
+        day = _build_date(date_match, is_american=is_american)
+        time_match = _TIME_PATTERN.match(cell, date_match.end())
         if time_match is None:
-            return datetime(year, month, day, tzinfo=zone)
-        hour = int(time_match[1])
-        if meridiem := time_match[4]:
-            hour %= 12
-            if meridiem.upper() == "PM":
-                hour += 12
-        utc_offset = timedelta(hours=int(time_match[7] or 0), minutes=int(time_match[8] or 0)) * (
-            -1 if time_match[6] == "-" else 1
-        )
-        source_zone = timezone(utc_offset) if time_match[5] or time_match[6] else zone
-        return datetime(
-            year, month, day, hour, int(time_match[2]), int(time_match[3] or 0), tzinfo=source_zone
-        ).astimezone(zone)
+            return datetime.combine(day, time.min, zone)
+        return datetime.combine(day, _build_time(time_match, zone)).astimezone(zone)
     return None
+
+
+def _build_date(match: re.Match[str], *, is_american: bool) -> date:
+    """Build the date that ``_DATE_PATTERN`` matched. Raises ``ValueError`` if there is no such date."""
+    if match["month_name"]:
+        return date(int(match["year"]), _MONTHS.index(match["month_name"].lower()) + 1, int(match["day"]))
+
+    first = int(match["first"])
+    second = int(match["second"])
+    third = int(match["third"])
+    if len(match["first"]) == 4:
+        return date(year=first, month=second, day=third)
+
+    year = third + 2000 if len(match["third"]) < 3 else third
+    if is_american:
+        return date(year, month=first, day=second)
+    return date(year, month=second, day=first)
+
+
+def _build_time(match: re.Match[str], default_zone: tzinfo) -> time:
+    """Build the time that ``_TIME_PATTERN`` matched. Raises ``ValueError`` if there is no such time."""
+    hour = int(match["hour"])
+    if meridiem := match["meridiem"]:
+        hour %= 12
+        if meridiem.upper() == "PM":
+            hour += 12
+
+    zone = default_zone
+    if match["utc"] or match["sign"]:
+        offset = timedelta(hours=int(match["offset_hours"] or 0), minutes=int(match["offset_minutes"] or 0))
+        zone = timezone(-offset if match["sign"] == "-" else offset)
+    return time(hour, int(match["minute"]), int(match["second"] or 0), tzinfo=zone)
 
 
 _CHOICE_SYNONYMS = {
@@ -98,13 +115,18 @@ _TICKED = {
     **dict.fromkeys(("x", "1", "y", "true", "vrai", "a vote", "vote", "voted", "coche", "signe"), True),
     **dict.fromkeys(("0", "n", "n a", "false", "faux", "absent", "absente", "n a pas vote", "not voted"), False),
 }
-_RESOLUTION_NUMBER = re.compile(r"\b(?:resolution|motion|scrutin|vote|r) ?(?:n|no|numero)? ?0*(\d{1,2})\b")
-_QUESTION_NUMBER = re.compile(r"^(?:(?:question|point|q) ?(?:n|no|numero)? ?)?0*(\d{1,2})\b")
+_RESOLUTION_NUMBER = re.compile(r"\b(?:resolution|motion|scrutin|vote|r) ?(?:n|no|numero)? ?0*(?P<number>\d{1,2})\b")
+_QUESTION_NUMBER = re.compile(r"^(?:(?:question|point|q) ?(?:n|no|numero)? ?)?0*(?P<number>\d{1,2})\b")
 _STOP_WORDS = frozenset(
     ("resolution", "question", "vote", "pour", "avec", "dans", "approbation", "approuvez", "vous", "adoption", "voulez")
 )
-_BRACKETED_SUFFIX = re.compile(r"(.*?)\s*\[(.*)\]|(.*?)\s*\((.*)\)")
-_CODE = re.compile(r"(?:A[O0]?|SQ)?0*([0-9]{1,2})")
+_NAME_PREFIXES = frozenset({"m", "mme", "liste"})
+_BRACKETED_SUFFIX = re.compile(r"(?P<outer>.*?)\s*\[(?P<inner>.*)\]")
+_PARENTHESISED_SUFFIX = re.compile(r"(?P<outer>.*?)\s*\((?P<inner>.*)\)")
+_CODE = re.compile(r"(?:A[O0]?|SQ)?0*(?P<rank>[0-9]{1,2})")
+_MIN_TITLE_SCORE = 0.5
+_MAPPED_YES = "0"
+_MAPPED_NO = "1"
 NO_ANSWER_KEY = "-"
 """The meaning of a value that is not an answer."""
 
@@ -147,7 +169,11 @@ def parse_tick(cell: str) -> bool | None:
     """Parse a cell as yes or no, or None if it is neither. A date means yes, an empty cell no."""
     if not cell or starts_with_date(cell):
         return bool(cell)
-    return {FOR: True, AGAINST: False}.get(parse_vote_choice(cell) or "", _TICKED.get(normalize_phrase(cell)))
+
+    choice = parse_vote_choice(cell)
+    if choice in (FOR, AGAINST):
+        return choice == FOR
+    return _TICKED.get(normalize_phrase(cell))
 
 
 def is_answer_code(cell: str) -> bool:
@@ -161,44 +187,57 @@ def match_poll_option(poll: Poll, text: str) -> str | None:
     exact_keys = [key for key, name in poll.subjects.items() if normalize_phrase(name) == normalized]
     if len(exact_keys) == 1:
         return exact_keys[0]
+
     if choice := parse_vote_choice(text):
         choice = BLANK if choice == ABSTENTION and poll.seats is not None else choice
         return choice if choice in poll.subjects or choice in poll.neutral_choices else None
+
     if poll.seats is None or not normalized:
         return None
-    text_words = set(normalized.split())
-    names = {key: set(normalize_phrase(name).split()) for key, name in poll.subjects.items()}
-    firms = {key: set(normalize_phrase(poll.seats.organisations.get(int(key), "")).split()) for key in names}
-    for keys in (
-        [
-            key
-            for key, name in names.items()
-            if name and name <= text_words <= name | firms[key] | {"m", "mme", "liste"}
-        ],
-        [key for key, firm in firms.items() if firm == text_words],
-    ):
-        if len(keys) == 1:
-            return keys[0]
-    return None
+    return _match_candidate(poll.subjects, poll.seats.organisations, set(normalized.split()))
+
+
+def _match_candidate(names: Mapping[str, str], organisations: Mapping[int, str], text_words: set[str]) -> str | None:
+    """Return the key of the only candidate whom some words name or, failing that, whose organisation they name."""
+    by_name = []
+    by_organisation = []
+    for key, name in names.items():
+        name_words = set(normalize_phrase(name).split())
+        organisation_words = set(normalize_phrase(organisations.get(int(key), "")).split())
+        if name_words and name_words <= text_words <= name_words | organisation_words | _NAME_PREFIXES:
+            by_name.append(key)
+        if organisation_words == text_words:
+            by_organisation.append(key)
+
+    if len(by_name) == 1:
+        return by_name[0]
+    return by_organisation[0] if len(by_organisation) == 1 else None
 
 
 def match_poll_title(text: str, polls: Sequence[Poll]) -> PollMatch | None:
     """Match a header or cell to a poll or one of its options, by resolution number and title words."""
-    parts = _BRACKETED_SUFFIX.fullmatch(text)
-    outer, inner = (parts[1] or parts[3] or "", parts[2] or parts[4] or "") if parts else (text, "")
+    bracketed = _BRACKETED_SUFFIX.fullmatch(text)
+    parts = bracketed or _PARENTHESISED_SUFFIX.fullmatch(text)
+    outer = parts["outer"] if parts else text
+    inner = parts["inner"] if parts else ""
+
     poll_match = _match_poll(outer, polls) or _match_poll(text, polls)
-    candidates = [
-        poll
-        for poll in polls
-        if (poll.key == poll_match.value if poll_match else not poll.is_for_or_against and poll.is_open)
-    ]
-    pieces = (inner, text.rpartition(":")[2].strip(), text)
-    for piece in filter(None, pieces):
-        keys = [f"{poll.key}:{key}" for poll in candidates if (key := match_poll_option(poll, piece))]
+    if poll_match:
+        possible_polls = [poll for poll in polls if poll.key == poll_match.value]
+    else:
+        possible_polls = [poll for poll in polls if not poll.is_for_or_against and poll.is_open]
+
+    # An option is named in brackets, after a colon, or by the whole text.
+    _before, _colon, after_colon = text.rpartition(":")
+    for piece in filter(None, (inner, after_colon.strip(), text)):
+        keys = [f"{poll.key}:{key}" for poll in possible_polls if (key := match_poll_option(poll, piece))]
         if len(keys) == 1:
-            return PollMatch(keys[0], poll_match is None or poll_match.is_sure)
-    is_one_of_several = poll_match is not None and bool(parts and parts[2]) and not candidates[0].is_for_or_against
-    return poll_match._replace(is_sure=False) if poll_match and is_one_of_several else poll_match
+            return PollMatch(keys[0], is_sure=poll_match is None or poll_match.is_sure)
+
+    # In an election, the text in square brackets may be a candidate who was not recognised.
+    if poll_match and bracketed and inner and not possible_polls[0].is_for_or_against:
+        return poll_match._replace(is_sure=False)
+    return poll_match
 
 
 def build_topic_title(header: str, cell: str) -> str:
@@ -216,10 +255,13 @@ def _match_poll(text: str, polls: Sequence[Poll]) -> PollMatch | None:
     text_words = set(normalized.split())
     shares = {poll.key: _score_title(poll, text_words) for poll in polls}
     best = max(shares.values(), default=0.0)
-    title_matches = [key for key, share in shares.items() if share == best and share >= 0.5]
+    title_matches = [key for key, share in shares.items() if share == best and share >= _MIN_TITLE_SCORE]
+
     explicit = _RESOLUTION_NUMBER.search(normalized)
-    number_match = explicit or _QUESTION_NUMBER.search(normalized)
-    numbered = next((poll.key for poll in polls if number_match and poll.number == int(number_match[1])), None)
+    numbered = None
+    if number_match := explicit or _QUESTION_NUMBER.search(normalized):
+        numbered = next((poll.key for poll in polls if poll.number == int(number_match["number"])), None)
+
     if numbered and (not title_matches or numbered in title_matches):
         return PollMatch(numbered) if explicit or title_matches else PollMatch(numbered, is_sure=False, is_rank=True)
     if len(title_matches) != 1:
@@ -230,12 +272,14 @@ def _match_poll(text: str, polls: Sequence[Poll]) -> PollMatch | None:
 def _score_title(poll: Poll, text_words: set[str]) -> float:
     """Score the share of a poll's title found in a text; a year, then the length, break ties."""
     words = split_header_words(poll.title)
-    keywords = {word for word in words if len(word) > 3 and word not in _STOP_WORDS and not word.isdecimal()} or set(
-        words
-    )
-    years = any(word in text_words for word in words if word.isdecimal())
-    common = len(keywords & text_words)
-    return common / len(keywords) + years / 10 + common / 1000 if keywords else 0.0
+    significant = {word for word in words if len(word) > 3 and word not in _STOP_WORDS and not word.isdecimal()}
+    keywords = significant or set(words)
+    if not keywords:
+        return 0.0
+
+    common_count = len(keywords & text_words)
+    year_bonus = 0.1 if any(word in text_words for word in words if word.isdecimal()) else 0.0
+    return common_count / len(keywords) + year_bonus + common_count / 1000
 
 
 class PollTarget(NamedTuple):
@@ -253,18 +297,12 @@ def parse_poll_target(text: str) -> PollTarget:
 
 def list_poll_targets(polls: Sequence[Poll], *, is_short: bool = False) -> tuple[tuple[str, str], ...]:
     """List (key, label) for every poll, then every poll option, that a column or title can map to."""
-    poll_targets = [(poll.key, poll.name if is_short else poll.full_name) for poll in polls]
-    return (
-        *poll_targets,
-        *(
-            (
-                f"{poll.key}:{key}",
-                name if poll.seats is not None else f"{poll.name} · {poll.count_labels.get(key, key)}",
-            )
-            for poll in polls
-            for key, name in (poll.subjects | poll.neutral_choices).items()
-        ),
-    )
+    targets = [(poll.key, poll.name if is_short else poll.full_name) for poll in polls]
+    for poll in polls:
+        for key, name in (poll.subjects | poll.neutral_choices).items():
+            label = name if poll.seats is not None else f"{poll.name} · {poll.count_labels.get(key, key)}"
+            targets.append((f"{poll.key}:{key}", label))
+    return tuple(targets)
 
 
 class VoteAnswerParser:
@@ -303,45 +341,61 @@ class VoteAnswerParser:
             if ticked is None:
                 return None
             return (subject,) if ticked else ()
-        options = poll.subjects | poll.neutral_choices
-        is_several = poll.seats is not None and match_poll_option(poll, cell) is None
-        keys = []
+        return self._parse_named_options(poll, cell, label)
+
+    def _parse_named_options(self, poll: Poll, cell: str, label: str) -> tuple[str, ...] | None:
+        """Parse a cell that names a choice or, in an election, one or several candidates."""
         pieces = [cell]
-        if is_several:
+        if poll.seats is not None and match_poll_option(poll, cell) is None:
             pieces = [piece.strip() for piece in re.split(r"[;,|\n]", cell) if piece.strip()]
+
+        options = poll.subjects | poll.neutral_choices
+        scope = "" if poll.is_for_or_against and not label else poll.key
+        about = poll.title if label else ""
+        keys = []
         for piece in pieces:
             key = match_poll_option(poll, piece)
-            scope = "" if poll.is_for_or_against and not label else poll.key
-            about = poll.title if label else ""
-            keys.append(
-                key if key in options else self._look_up_or_prompt(scope, piece, label or piece, options, about)
-            )
-        return None if None in keys else tuple(dict.fromkeys(key for key in keys if key and key != NO_ANSWER_KEY))
+            if key not in options:
+                key = self._look_up_or_prompt(scope, piece, label or piece, options, about)
+            keys.append(key)
+
+        if None in keys:
+            return None
+        return tuple(dict.fromkeys(key for key in keys if key and key != NO_ANSWER_KEY))
 
     def _parse_approval(self, poll: Poll, yes_no: Mapping[str, str], cell: str, label: str) -> tuple[str, ...] | None:
-        keys = list(yes_no)
+        """Parse a cell that says yes or no to one candidate."""
         if parse_vote_choice(cell) in (ABSTENTION, BLANK):
             return (BLANK,)
-        rank = {True: 0, False: 1, None: None}[parse_tick(cell)]
-        if rank is None:
-            ranks = {str(index): word for index, word in enumerate(yes_no.values())}
-            meaning = self._look_up_or_prompt(f"{poll.key}:", cell, label or cell, ranks)
-            if meaning is None or meaning == NO_ANSWER_KEY:
-                return None if meaning is None else ()
-            rank = int(meaning)
-        return (keys[rank],)
+
+        yes_key, no_key = yes_no
+        is_yes = parse_tick(cell)
+        if is_yes is None:
+            # These values name no candidate, so that one mapping serves for all those of the poll.
+            options = {_MAPPED_YES: yes_no[yes_key], _MAPPED_NO: yes_no[no_key]}
+            meaning = self._look_up_or_prompt(f"{poll.key}:", cell, label or cell, options)
+            if meaning is None:
+                return None
+            if meaning == NO_ANSWER_KEY:
+                return ()
+            is_yes = meaning == _MAPPED_YES
+        return (yes_key,) if is_yes else (no_key,)
 
     def _look_up_or_prompt(
         self, scope: str, word: str, label: str, options: Mapping[str, str], about: str = ""
     ) -> str | None:
+        """Return the user's meaning for a word within a ``scope``; if there is none, add a prompt and return None."""
         key = f"word|{scope}|{word}"
         options = {**options, NO_ANSWER_KEY: _("No answer")}
         meaning = self._meanings.get(key)
         if meaning in options:
             self.used[label] = options[meaning or ""]
             return meaning
+
+        # A code such as « AO02 » is proposed as the option of that rank.
         code = _CODE.fullmatch(word)
-        proposal = list(options)[int(code[1]) - 1] if code and 0 < int(code[1]) < len(options) else None
+        rank = int(code["rank"]) if code else 0
+        proposal = list(options)[rank - 1] if 0 < rank < len(options) else None
         text = f"{label} · {about}" if about else label
         self.prompts[key] = MappingPrompt(key=key, text=text, options=tuple(options.items()), proposal=proposal)
         return None

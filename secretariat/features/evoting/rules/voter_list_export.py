@@ -55,19 +55,22 @@ def build_invited_voters(context: VoteImportContext) -> tuple[InvitedVoter, ...]
     givers_by_holder: dict[int, list[int]] = {}
     for giver, holder in holders.items():
         givers_by_holder.setdefault(holder, []).append(giver)
+
     rows = []
     for party_id, elector in context.moment.electors.items():
         givers = sorted(
             (context.electors[giver] for giver in givers_by_holder.get(party_id, ())), key=lambda giver: giver.sort_key
         )
         contact = context.contacts.get(party_id, VoterContact())
-        proxy_holder = context.electors.get(holders.get(party_id, 0))
+        proxy_holder = context.electors.get(holders[party_id]) if party_id in holders else None
+
         if party_id in holders:
             status = VoterStatus.REPRESENTED
         elif contact.email:
             status = VoterStatus.LISTED
         else:
             status = VoterStatus.UNREACHED
+
         rows.append(
             InvitedVoter(
                 id=party_id,
@@ -81,6 +84,7 @@ def build_invited_voters(context: VoteImportContext) -> tuple[InvitedVoter, ...]
                 status=status,
             )
         )
+
     return tuple(sorted(rows, key=lambda row: (not row.givers, context.electors[row.id].sort_key)))
 
 
@@ -96,22 +100,39 @@ def build_voters_table(
     listed = [row for row in rows if row.status is VoterStatus.LISTED]
     if tool is VotingTool.BELENIOS:
         return (), [(row.contact.email, get_voter_login(tool, row), row.weight) for row in listed]
+
     if tool is VotingTool.LIMESURVEY:
         return ("firstname", "lastname", "email", "token", "attribute_1"), [
-            (contact.first_name, contact.last_name or row.name, contact.email, contact.token, row.weight)
-            for row in listed
-            for contact in (row.contact,)
+            _build_limesurvey_row(row) for row in listed
         ]
+
     if tool is VotingTool.BALOTILO:
         return (_("Name"), _("E-mail"), _("Votes")), [(row.name, row.contact.email, row.weight) for row in listed]
+
     if tool is VotingTool.FORM:
         return (), [(email,) for email in dict.fromkeys(row.contact.email for row in listed)]
+
     headers = _("Number"), _("Name"), _("First name"), _("Last name"), _("E-mail"), _("College"), _("Votes")
-    return (*headers, _("Proxies held")), [
-        (row.number, row.name, contact.first_name, contact.last_name, contact.email, row.college, row.weight, givers)
-        for row in listed
-        for contact, givers in [(row.contact, ", ".join(row.givers))]
-    ]
+    return (*headers, _("Proxies held")), [_build_full_row(row) for row in listed]
+
+
+def _build_limesurvey_row(voter: InvitedVoter) -> tuple[str | int, ...]:
+    contact = voter.contact
+    return contact.first_name, contact.last_name or voter.name, contact.email, contact.token, voter.weight
+
+
+def _build_full_row(voter: InvitedVoter) -> tuple[str | int, ...]:
+    contact = voter.contact
+    return (
+        voter.number,
+        voter.name,
+        contact.first_name,
+        contact.last_name,
+        contact.email,
+        voter.college,
+        voter.weight,
+        ", ".join(voter.givers),
+    )
 
 
 @document_language()
@@ -119,12 +140,15 @@ def format_voter_list(tool: VotingTool, rows: Sequence[InvitedVoter]) -> str:
     """Format the voter list for an e-voting tool: delimited rows, or one line of e-mails for a form."""
     headers, lines = build_voters_table(tool, rows)
     if tool is VotingTool.FORM:
-        return ", ".join(str(line[0]) for line in lines)
+        return ", ".join(str(email) for (email,) in lines)
     if tool is not VotingTool.BELENIOS:  # the others may be opened in a spreadsheet
         lines = [tuple(escape_csv_cell(str(cell)) for cell in line) for line in lines]
+
     text = io.StringIO()
     writer = csv.writer(text, delimiter="\t" if tool is VotingTool.TABLE else ",", lineterminator="\n")
-    writer.writerows([*filter(None, [headers]), *lines])
+    if headers:
+        writer.writerow(headers)
+    writer.writerows(lines)
     return text.getvalue()
 
 

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
+from typing import NamedTuple
 
 from PySide6.QtCore import QSize, Qt
 from PySide6.QtGui import QKeyEvent, QResizeEvent
@@ -16,7 +17,7 @@ from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.core.routes import StatutesRoute
-from secretariat.core.tones import OptionalTone, Tone
+from secretariat.core.tones import OptionalTone
 from secretariat.core.untrusted_files import write_untrusted_file
 from secretariat.features.evoting import VOTE_FILE_EXTENSIONS
 from secretariat.features.evoting.commands import ImportOnlineVotes
@@ -69,6 +70,12 @@ IMPORT_TAB = "take"
 _NARROW_WIDTH = 1060
 
 
+class _Footnote(NamedTuple):
+    icon: str
+    text: str
+    tone: OptionalTone = ""
+
+
 class EvotingDialog(ModalDialog):
     """Prepare an online vote or import its files, following changes to the meeting.
 
@@ -85,31 +92,38 @@ class EvotingDialog(ModalDialog):
         self._app = context.opened
         self._meeting_id = meeting_id
         self._import_context: VoteImportContext | None = None
-        self._shows_cards = self._is_recording = False
+        self._shows_cards = False
+        self._is_recording = False
+
         self.tabs = SegmentedControl(
             [(PREPARE_TAB, _("Prepare the vote"), "upload"), (IMPORT_TAB, _("Import the votes"), "download")],
             name=_("Online vote"),
         )
         self.tabs.choose(PREPARE_TAB if prepares else IMPORT_TAB)
         self.head.insertWidget(1, self.tabs)
+
         self.export_view = VoterExportView()
         self.import_view = VoteImportView(current_poll_key)
         self._drop_page = self._build_drop_page()
         self._pages = make_stack(self._drop_page, self.import_view, self.export_view)
         self._pages.setMinimumSize(1, 1)  # Hidden pages must not make the dialog larger than its window.
+
         self.progress = JobProgressBar()
         self.progress.setContentsMargins(26, 8, 26, 8)
         self.body.setContentsMargins(0, 0, 0, 0)
         self.body.setSpacing(0)
-        for part, share in ((divider_line(), 0), (self._pages, 1), (self.progress, 0)):
-            self.body.addWidget(part, share)
+        self.body.addWidget(divider_line(), 0)
+        self.body.addWidget(self._pages, 1)
+        self.body.addWidget(self.progress, 0)
+
         self.flip = button("", icon="vote", on=lambda: self._show_cards(not self._shows_cards))
-        self._sign = ThemedIcon("info")
+        self._footnote_icon = ThemedIcon("info")
         self.footnote_label = label("", "small", wrap=True)
         self.statutes_link = button(_("Your statutes…"), "link", on=lambda: context.go_to(StatutesRoute()))
         self.footer.takeAt(0)
-        self.footer.addLayout(row(self.flip, self._sign, (self.footnote_label, 1), self.statutes_link), 1)
+        self.footer.addLayout(row(self.flip, self._footnote_icon, (self.footnote_label, 1), self.statutes_link), 1)
         self.main = self.add_form_buttons("", on=self._on_main_clicked)
+
         self.tabs.chosen.connect(lambda _key: self._refresh())
         self.import_view.changed.connect(self._refresh)
         self.import_view.file_requested.connect(self.choose_file)
@@ -118,6 +132,7 @@ class EvotingDialog(ModalDialog):
         FileDropFilter(
             self, self.read_files, lambda: self._app.store.can_write(Permission.SECRETARIAT), extensions=("",)
         )
+
         self._live = LiveQuery(self, context)
         self._refresh()
         act(
@@ -134,6 +149,7 @@ class EvotingDialog(ModalDialog):
         self.empty = EmptyState("upload", "", actions=(self.choose, self.see), tone="info")
         self.error_strip = ResultStrip()
         self._imports_layout = column(spacing=6)
+
         zone = Panel("soft")
         zone.add(None, self.empty, None)
         page = Panel("surface", margins=(26, 14))
@@ -158,24 +174,19 @@ class EvotingDialog(ModalDialog):
         self._import_context = import_context
         self.set_subtitle(import_context.live_meeting.meeting.title)
         self.export_view.show_context(import_context)
-        clear_layout(self._imports_layout)
-        for summary in import_context.imports:
-            save_button = button(
-                _("Save the file…"), "link", compact=True, on=partial(self._save_imported_file, summary)
-            )
-            self._imports_layout.addWidget(
-                wrap_layout(
-                    row(
-                        ThemedIcon("check", "ok"),
-                        ElidedLabel(format_earlier_import(summary, import_context)),
-                        save_button,
-                    )
-                )
-            )
-        show_added_widgets(self._imports_layout)
+        self._show_earlier_imports(import_context)
         self.import_view.show_context(import_context)
         if is_first:
             self._take_focus()
+
+    def _show_earlier_imports(self, import_context: VoteImportContext) -> None:
+        clear_layout(self._imports_layout)
+        for summary in import_context.imports:
+            save = partial(self._save_imported_file, summary)
+            save_button = button(_("Save the file…"), "link", compact=True, on=save)
+            text = format_earlier_import(summary, import_context)
+            self._imports_layout.addWidget(wrap_layout(row(ThemedIcon("check", "ok"), ElidedLabel(text), save_button)))
+        show_added_widgets(self._imports_layout)
 
     def _refresh(self) -> None:
         import_context = self._import_context
@@ -187,22 +198,41 @@ class EvotingDialog(ModalDialog):
             self._pages.setCurrentWidget(self.import_view)
         else:
             self._pages.setCurrentWidget(self._drop_page)
+
         is_narrow = self.width() < theme.current().px(_NARROW_WIDTH)
-        self.head.setContentsMargins(*((20, 8, 14, 6) if is_narrow else (26, 16, 20, 12)))
-        self.form_footer.box.setContentsMargins(*((20, 8, 20, 8) if is_narrow else (26, 14, 26, 16)))
+        self._arrange(prepares=prepares, is_narrow=is_narrow)
+
+        polls = import_context.polls if import_context is not None else ()
+        is_over = bool(polls) and all(poll.blocked_reason == VOTE_OVER_REASON for poll in polls)
+        can_import = import_context is not None and not is_over and self._app.store.can_write(Permission.SECRETARIAT)
+        self._refresh_drop_page(is_over=is_over, can_import=can_import)
+
+        self.main.setText(_("Save the file") if prepares else evoting_text.format_import_button_label(preview))
+        set_icon(self.main, "download" if prepares else "check")
+        self.main.setEnabled(import_context is not None if prepares else can_import and preview is not None)
+        self._show_footnote(*self._build_footnote(prepares, is_narrow=is_narrow))
+        self.statutes_link.setVisible(self._is_refused_by_statutes())
+
+    def _arrange(self, *, prepares: bool, is_narrow: bool) -> None:
+        """Fit the dialog to its width. A narrow one has a button that switches between the list and the cards."""
+        if is_narrow:
+            self.head.setContentsMargins(20, 8, 14, 6)
+            self.form_footer.box.setContentsMargins(20, 8, 20, 8)
+        else:
+            self.head.setContentsMargins(26, 16, 20, 12)
+            self.form_footer.box.setContentsMargins(26, 14, 26, 16)
         for view in (self.export_view, self.import_view):
             view.arrange(is_narrow=is_narrow, shows_cards=self._shows_cards or not is_narrow)
-        self.flip.setVisible(is_narrow and (prepares or preview is not None))
+
+        self.flip.setVisible(is_narrow and (prepares or self.import_view.preview is not None))
         if self._shows_cards:
             self.flip.setText(_("Back to the list"))
         elif prepares:
             self.flip.setText(_("Steps to follow"))
         else:
             self.flip.setText(_("Result"))
-        is_over = import_context is not None and {poll.blocked_reason for poll in import_context.polls} == {
-            VOTE_OVER_REASON
-        }
-        can_import = import_context is not None and not is_over and self._app.store.can_write(Permission.SECRETARIAT)
+
+    def _refresh_drop_page(self, *, is_over: bool, can_import: bool) -> None:
         if is_over:
             self.empty.set_texts(_("These votes are over"), _("No more files can be imported."))
         else:
@@ -213,52 +243,50 @@ class EvotingDialog(ModalDialog):
         self.choose.setVisible(not is_over)
         self.choose.setEnabled(can_import)
         self.see.setVisible(is_over)
-        self.main.setText(_("Save the file") if prepares else evoting_text.format_import_button_label(preview))
-        set_icon(self.main, "download" if prepares else "check")
-        self.main.setEnabled(import_context is not None if prepares else can_import and preview is not None)
-        self._show_footnote(*self._build_footnote(prepares, is_narrow=is_narrow))
-        self.statutes_link.setVisible(self._is_refused_by_statutes())
 
     def _is_refused_by_statutes(self) -> bool:
         import_context = self._import_context
         return import_context is not None and not get_allowed_advance_channels(import_context.live_meeting.statutes)
 
-    def _show_footnote(self, sign: str, text: str, tone: OptionalTone = "") -> None:
+    def _show_footnote(self, icon: str, text: str, tone: OptionalTone = "") -> None:
         set_prop(self.footnote_label, tone=tone)
-        self._sign.set_picture(sign, tone or "text2")
-        self._sign.setVisible(bool(text))
+        self._footnote_icon.set_picture(icon, tone or "text2")
+        self._footnote_icon.setVisible(bool(text))
         self.footnote_label.setText(text)
 
-    def _build_footnote(self, prepares: bool, *, is_narrow: bool) -> tuple[str, str] | tuple[str, str, Tone]:
+    def _build_footnote(self, prepares: bool, *, is_narrow: bool) -> _Footnote:
         import_context = self._import_context
         preview = self.import_view.preview
         if (prepares or preview is None) and self._is_refused_by_statutes():
             assert import_context is not None
             refusal = get_channel_refusal(import_context.live_meeting.statutes, self.import_view.answers.counted_as)
-            return "alert", _(refusal), "warn"
+            return _Footnote("alert", _(refusal), "warn")
         if prepares:
-            return "lock", _("This file contains e-mail addresses. Delete it after the vote.")
+            return _Footnote("lock", _("This file contains e-mail addresses. Delete it after the vote."))
         if import_context is None or preview is None:
-            return "info", ""
+            return _Footnote("info", "")
+
         secret = [box for box in preview.boxes_to_record or preview.boxes if box.poll.is_secret]
         if any(len(set(box.voters.values())) == 1 for box in secret):
-            return "alert", _("This file has only one voter. The totals would reveal their choice in a secret ballot.")
+            text = _("This file has only one voter. The totals would reveal their choice in a secret ballot.")
+            return _Footnote("alert", text)
         if secret:
-            return "lock", _("The ballot is secret. Only the totals and the list of voters are kept.")
+            return _Footnote("lock", _("The ballot is secret. Only the totals and the list of voters are kept."))
+
         if is_narrow and preview.quorum is not None and preview.quorum.threshold is not None:
             quorum = _("quorum reached") if preview.quorum.is_reached else _("quorum not reached")
-            return "info", f"{format_vote_count(preview.votes)} · {quorum}"
-        if import_context.is_meeting_closed:
-            return "info", _(
+            text = f"{format_vote_count(preview.votes)} · {quorum}"
+        elif import_context.is_meeting_closed:
+            text = _(
                 "The meeting is closed. These results will be declared as soon as they are saved (Ctrl+Z to undo)."
             )
-        if import_context.is_past and not import_context.is_in_session:
-            return "info", _(
-                "Results are declared during the meeting. If it is not run live, mark the meeting as held first."
-            )
-        if may_store_original_file(preview, import_context):
-            return "info", _("The file will be attached to the meeting.")
-        return "info", _("The list of voters will be attached to the meeting.")
+        elif import_context.is_past and not import_context.is_in_session:
+            text = _("Results are declared during the meeting. If it is not run live, mark the meeting as held first.")
+        elif may_store_original_file(preview, import_context):
+            text = _("The file will be attached to the meeting.")
+        else:
+            text = _("The list of voters will be attached to the meeting.")
+        return _Footnote("info", text)
 
     def _show_cards(self, is_shown: bool) -> None:
         self._shows_cards = is_shown
@@ -269,8 +297,10 @@ class EvotingDialog(ModalDialog):
             self.export_view.tools[self.export_view.tool].setFocus()
         elif self.import_view.preview is not None:
             self.import_view.take_focus()
+        elif self.choose.isHidden():
+            self.see.setFocus()
         else:
-            (self.see if self.choose.isHidden() else self.choose).setFocus()
+            self.choose.setFocus()
 
     def _show_error(self, error: UserError | str) -> None:
         if self.import_view.preview is None:
@@ -286,7 +316,8 @@ class EvotingDialog(ModalDialog):
         """Ask for a vote file and read it."""
         kinds = [(_("Vote files"), " ".join(f"*{extension}" for extension in VOTE_FILE_EXTENSIONS))]
         path = self._context.ask_open(self, _("Import the votes"), kinds)
-        self.read_files([path] if path is not None else ())
+        if path is not None:
+            self.read_files([path])
 
     def read_files(self, paths: Sequence[Path]) -> None:
         """Parse vote files in the background, then show the import preview."""
@@ -317,16 +348,22 @@ class EvotingDialog(ModalDialog):
         tool = self.export_view.tool
         import_context = self._import_context
         assert import_context is not None
-        plain = (
-            (_("Text file"), "*.txt") if tool in (VotingTool.BELENIOS, VotingTool.FORM) else (_("CSV file"), "*.csv")
-        )
-        kinds = get_spreadsheet_file_types() if tool is VotingTool.TABLE else (plain,)
-        name = _("voters {reference}", reference=import_context.live_meeting.meeting.reference) + kinds[0][1][1:]
+
+        kinds: Sequence[tuple[str, str]]
+        if tool is VotingTool.TABLE:
+            kinds = get_spreadsheet_file_types()
+        elif tool in (VotingTool.BELENIOS, VotingTool.FORM):
+            kinds = ((_("Text file"), "*.txt"),)
+        else:
+            kinds = ((_("CSV file"), "*.csv"),)
+        _description, pattern = kinds[0]
+        name = _("voters {reference}", reference=import_context.live_meeting.meeting.reference) + pattern.lstrip("*")
+
         if target := self._context.ask_save(self, _("Save the file"), name, kinds):
             write_file(
                 self._context,
                 target,
-                lambda _p: self._app.service(EvotingService).write_voters(self._meeting_id, tool, target),
+                lambda _progress: self._app.service(EvotingService).write_voters(self._meeting_id, tool, target),
                 title=_("Save the file"),
                 format_message=lambda _count: self._show_saved_message(target),
                 owner=self,
@@ -369,8 +406,8 @@ class EvotingDialog(ModalDialog):
             self._is_recording = True
             act(
                 self._context,
-                lambda _p: self._app.service(EvotingService).import_online_votes(command),
-                on_done=lambda _reading: self.accept(),
+                lambda _progress: self._app.service(EvotingService).import_online_votes(command),
+                on_done=lambda _preview: self.accept(),
                 on_refused=self._show_error,
                 owner=self,
             ).ended.connect(self._on_import_ended)
@@ -385,7 +422,8 @@ class EvotingDialog(ModalDialog):
     def reject(self) -> None:
         """Close the dialog, asking first if voter assignments or entered totals would be lost."""
         answers = self.import_view.answers
-        if (len(answers.people) > 1 or answers.totals) and not self._context.ask(
+        has_manual_work = len(answers.people) > 1 or bool(answers.totals)
+        if has_manual_work and not self._context.ask(
             self,
             _("Close without recording these votes?"),
             _("Your choices for this file will be lost."),

@@ -21,10 +21,11 @@ from secretariat.features.evoting.rules.ballot_lines import (
 from secretariat.features.evoting.rules.column_detection import build_column_key
 from secretariat.features.evoting.rules.import_context import VoteImportContext
 from secretariat.features.evoting.rules.import_preview import (
+    TIE_KEY_PREFIX,
+    VoteFileKind,
     VoteImportBlocker,
     VoteImportOptions,
     VoteImportPreview,
-    build_tie_key,
     classify_vote_file,
     is_result_mapping_key,
     preview_vote_import,
@@ -65,7 +66,7 @@ class VoteImportView(EvotingSplitView):
     def __init__(self, current_poll_key: str) -> None:
         super().__init__()
         self.files: tuple[VoteFile, ...] = ()
-        self.answers = VoteImportOptions(in_hand=current_poll_key)
+        self.answers = VoteImportOptions(current_poll_key=current_poll_key)
         self.import_context: VoteImportContext | None = None
         self.preview: VoteImportPreview | None = None
         self._shows_unread = False
@@ -170,11 +171,11 @@ class VoteImportView(EvotingSplitView):
             *(file for file in self.files if classify_vote_file(file, context) not in kinds and not has_votes),
             *files,
         )
-        if "people" in kinds or has_votes:
+        if VoteFileKind.VOTERS in kinds or has_votes:
             meanings = {key: meaning for key, meaning in self.answers.meanings.items() if not key.startswith("column")}
             self.answers = replace(self.answers, people={}, meanings=meanings, is_confirmed=False, replaces=False)
             self._shows_unread = False
-        if "totals" in kinds:
+        if VoteFileKind.TOTALS in kinds:
             meanings = {
                 key: meaning for key, meaning in self.answers.meanings.items() if not is_result_mapping_key(key)
             }
@@ -381,7 +382,7 @@ class VoteImportView(EvotingSplitView):
 
 def _format_prompts_heading(preview: VoteImportPreview, files: Sequence[VoteFile]) -> str:
     first = preview.prompts[0].key
-    if first.startswith(build_tie_key(None)):
+    if first.startswith(TIE_KEY_PREFIX):
         return _("How should the tie be broken?")
     if preview.result is not None and preview.result.results and not any(file.questions for file in files):
         if first.startswith("topic"):
