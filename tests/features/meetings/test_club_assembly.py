@@ -131,22 +131,26 @@ def test_guardian_signs_the_proxy_form_of_a_child(app: Application, families: Fa
     assert "Sophie Martin, responsable légal de Hugo Chevalier" in text
 
 
-def test_guardian_is_named_on_the_papers_and_holds_no_proxy(app: Application, families: Families) -> None:
+def test_guardian_is_named_on_the_attendance_sheet_and_holds_no_proxy(app: Application, families: Families) -> None:
     meeting_id = plan_assembly(app, date(2027, 6, 1))
     for party_id in (families.hugo, families.monique):
         app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting_id, party_id=party_id))
     app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=meeting_id, chaired_by="Monique Barbier"))
+
     snapshot = app.live_meeting.snapshot(meeting_id)
     assert (snapshot.votes, dict(snapshot.all_represented)) == (2, {})
     details = {row.name: row.detail for row in app.minutes.attendance_sheet(meeting_id).rows}
     assert details["Hugo Chevalier"] == REPRESENTED
+
     minutes = read_rendered_minutes(app, meeting_id)
     assert "un mineur représenté par son responsable légal" in minutes
     assert "Hugo" not in minutes
 
 
 @pytest.mark.parametrize("accepts", [True, False])
-def test_ticking_a_parent_offers_the_children(app: Application, families: Families, accepts: bool) -> None:
+def test_marking_a_parent_present_offers_to_mark_the_children(
+    app: Application, families: Families, accepts: bool
+) -> None:
     meeting_id = plan_assembly(app)
     command = RecordPresence(meeting_id=meeting_id, party_id=families.mother, presence=AttendanceStatus.PRESENT)
     with answering(lambda _question: accepts):
@@ -169,9 +173,11 @@ def test_household_rate_gives_both_spouses_a_vote(app: Application) -> None:
     app.members.group_into_household(couple)
     lines = {"voters": {"who": (True,), "day": ("meeting",)}}
     app.statutes.record_answer(AnswerQuestion(question="voters", effective_on=date(2020, 1, 1), lines=lines))
+
     meeting_id = plan_assembly(app, date(2027, 8, 20))
     unpaid = load_entries(app, meeting_id).values()
     assert [(entry.votes, "2026-2027" in format_reasons(entry.reasons)) for entry in unpaid] == [(0, True), (0, True)]
+
     app.dues.mark_paid(couple[:1], PaymentMethod.CHEQUE, app.today)
     assert [entry.votes for entry in load_entries(app, meeting_id).values()] == [1, 1]
 
@@ -200,7 +206,7 @@ def test_agenda_years_follow_the_season(start_month: int, held_on: date, labels:
     assert list(compute_agenda_years(FinancialYears.from_month(start_month), held_on).values()) == labels
 
 
-def test_questions_follow_the_kind_of_members() -> None:
+def test_statute_questions_depend_on_the_kind_of_members() -> None:
     lines = {kind: {line.key for line in list_questions(kind)["voters"].lines} for kind in MemberKind}
     assert lines[MemberKind.BOTH] - lines[MemberKind.PERSONS] == {"legal_persons"}
     assert lines[MemberKind.BOTH] - lines[MemberKind.ORGANISATIONS] == {"minors"}
@@ -221,12 +227,13 @@ def test_checking_in_a_parent_offers_the_children(app: Application, families: Fa
     assert (families.hugo in app.live_meeting.snapshot(meeting_id).present) is accepts
 
 
-def test_the_closing_list_does_not_repeat_the_guardian_note(app: Application, families: Families) -> None:
+def test_attendee_list_of_the_minutes_does_not_repeat_the_guardian_note(app: Application, families: Families) -> None:
     meeting_id = plan_assembly(app, app.today)
     app.meetings.set_attendees_listed(meeting_id, True)
     app.meetings.record_presence(
         RecordPresence(meeting_id=meeting_id, party_id=families.hugo, presence=AttendanceStatus.PRESENT)
     )
+
     app.minutes.begin_minutes(meeting_id)
     app.minute_book.print_minutes(meeting_id, file := io.BytesIO())
     text = " ".join(extract_pdf_text(file.getvalue()).split())
@@ -234,7 +241,7 @@ def test_the_closing_list_does_not_repeat_the_guardian_note(app: Application, fa
     assert text.count("responsable légal") == 1
 
 
-def test_nobody_is_said_to_convene_under_silent_statutes(app: Application, families: Families) -> None:
+def test_assembly_has_no_default_convener_when_the_statutes_are_silent(app: Application, families: Families) -> None:
     app.committees.name_officers(NameOfficers(officers=((MandateFunction.PRESIDENT, families.monique),)))
     assert app.meetings.detail(plan_assembly(app)).convened_by == ""
 
@@ -248,8 +255,10 @@ def test_copy_to_the_second_parent_has_no_proxy_form_and_convenes_nobody(app: Ap
     letters = app.meetings.convocation_letters(meeting_id)
     letters = letters.with_body(f"Votez sur https://vote.example/jeton\n\n{letters.body}")
     channels = {families.hugo: (Channel.EMAIL,)}
+
     mailing_id = queue_mailing(app, letters, channels, enclosures=("convocation", "date"), sender=SENDER, held_s=0)
     original, copy = send_emails(app)
+
     assert "jeton" in original.text
     assert "jeton" not in copy.text + copy.page
     assert (copy.address, [file.media_type for file in copy.files]) == ("papa@example.org", ["text/calendar"])

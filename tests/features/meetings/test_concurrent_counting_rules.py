@@ -1,4 +1,4 @@
-"""Two people count one vote, each in a window: no number is lost."""
+"""Test merging the counts of one vote that two users type in separate windows."""
 
 from __future__ import annotations
 
@@ -12,22 +12,22 @@ from secretariat.features.meetings.voting.rules.result_snapshots import GroupTal
 pytestmark = pytest.mark.quick
 
 
-def counts(*, way: VoteChannel = VoteChannel.ALL, **votes: int) -> tuple[GroupTally, ...]:
+def build_counts(*, way: VoteChannel = VoteChannel.ALL, **votes: int) -> tuple[GroupTally, ...]:
     return (GroupTally(tally=VoteTally(**votes), counted_as=way),)
 
 
-def test_only_the_number_that_was_typed_is_written() -> None:
-    typed = counts(for_count=45)
-    now = counts(for_count=30, against_count=5)
-    assert merge_edited_counts(counts(for_count=30), typed, now) == counts(for_count=45, against_count=5)
+def test_merge_changes_only_the_count_that_was_edited() -> None:
+    typed = build_counts(for_count=45)
+    stored = build_counts(for_count=30, against_count=5)
+    assert merge_edited_counts(build_counts(for_count=30), typed, stored) == build_counts(for_count=45, against_count=5)
 
 
-def test_a_number_that_was_taken_back_is_gone() -> None:
-    before = counts(for_count=30, against_count=5)
-    assert merge_edited_counts(before, counts(for_count=30), before) == counts(for_count=30)
+def test_merge_removes_a_count_that_was_cleared() -> None:
+    before = build_counts(for_count=30, against_count=5)
+    assert merge_edited_counts(before, build_counts(for_count=30), before) == build_counts(for_count=30)
 
 
-def test_counts_told_apart_take_the_place_of_those_together() -> None:
-    typed = counts(way=VoteChannel.ROOM, for_count=9)
-    assert merge_edited_counts(counts(for_count=30), typed, counts(for_count=30)) == typed
-    assert merge_edited_counts((), typed, counts(for_count=30)) == typed
+def test_counts_by_channel_replace_the_overall_counts() -> None:
+    typed = build_counts(way=VoteChannel.ROOM, for_count=9)
+    assert merge_edited_counts(build_counts(for_count=30), typed, build_counts(for_count=30)) == typed
+    assert merge_edited_counts((), typed, build_counts(for_count=30)) == typed

@@ -1,4 +1,4 @@
-"""Convening by every channel: folders ready to send, envelopes, receipts, documents joined, corrected convocations."""
+"""Test convening by e-mail, post and hand: envelopes, receipts, enclosures and corrected convocations."""
 
 from __future__ import annotations
 
@@ -40,16 +40,21 @@ def _french() -> None:
     set_language("fr")
 
 
-def by_hand(app: Application, sample: MeetingSample) -> dict[int, Channel]:
+def channels_with_hand_delivery(app: Application, sample: MeetingSample) -> dict[int, Channel]:
     return {**load_default_channels(app, sample.meeting_id), sample.members["Doyenne"]: Channel.HAND}
 
 
-def test_each_goes_by_his_channel_and_the_register_proves_it(app: Application, tmp_path: Path) -> None:
+def test_each_convocation_is_recorded_with_its_channel_address_and_digest(app: Application, tmp_path: Path) -> None:
     sample = prepare(app)
     (file,) = issue(
-        app, sample.meeting_id, tmp_path / "a.pdf", channels=by_hand(app, sample), enclosures=["convocation"]
+        app,
+        sample.meeting_id,
+        tmp_path / "a.pdf",
+        channels=channels_with_hand_delivery(app, sample),
+        enclosures=["convocation"],
     )
-    assert "Abeille" not in text_of(file)  # he gets an e-mail
+    assert "Abeille" not in text_of(file)  # Abeille gets an e-mail.
+
     rows = {row.party_id: row for row in list_convocations(app, sample.meeting_id)}
     handed = rows[sample.members["Doyenne"]]
     assert (handed.channel, handed.address) == (Channel.HAND, "")
@@ -57,9 +62,9 @@ def test_each_goes_by_his_channel_and_the_register_proves_it(app: Application, t
     assert len({row.digest for row in rows.values()}) == len(rows)
 
 
-def test_those_who_are_handed_their_convocation_sign_for_it(app: Application, tmp_path: Path) -> None:
+def test_hand_delivered_convocations_come_with_a_receipt_to_sign(app: Application, tmp_path: Path) -> None:
     sample = prepare(app)
-    (file,) = issue(app, sample.meeting_id, tmp_path / "a.pdf", channels=by_hand(app, sample))
+    (file,) = issue(app, sample.meeting_id, tmp_path / "a.pdf", channels=channels_with_hand_delivery(app, sample))
     with pypdfium2.PdfDocument(file) as document:
         receipts = document[len(document) - 1].get_textpage().get_text_bounded()
     assert "Doyenne" in receipts
@@ -76,35 +81,37 @@ def test_letters_to_the_same_organisation_share_one_envelope(app: Application, t
     assert "Enveloppe 1 : lettre 2 sur 2" in text_of(file)
 
 
-def test_documents_follow_each_envelope(app: Application, tmp_path: Path) -> None:
+def test_enclosed_documents_are_printed_once_for_each_envelope(app: Application, tmp_path: Path) -> None:
     sample = prepare(app)
     app.meetings.save_document(
         SaveDocument(meeting_id=sample.meeting_id, title="Comptes 2026", content=pdf(3), file_name="comptes.pdf")
     )
-    (plain,), (joined,) = both(app, sample, tmp_path)
-    reached = len(load_default_channels(app, sample.meeting_id))
-    added = page_count(joined) - page_count(plain)
-    assert added == 3 * reached
+    (plain,), (with_enclosures,) = issue_without_then_with_enclosures(app, sample, tmp_path)
+    recipient_count = len(load_default_channels(app, sample.meeting_id))
+    added = page_count(with_enclosures) - page_count(plain)
+    assert added == 3 * recipient_count
 
 
-def both(app: Application, sample: MeetingSample, folder: Path) -> tuple[tuple[Path, ...], tuple[Path, ...]]:
+def issue_without_then_with_enclosures(
+    app: Application, sample: MeetingSample, folder: Path
+) -> tuple[tuple[Path, ...], tuple[Path, ...]]:
     """Issue the convocations without, then with enclosures, and return both sets of files."""
     keys = [enclosure.key for enclosure in app.meetings.convocation_letters(sample.meeting_id).enclosures]
     plain = issue(app, sample.meeting_id, folder / "a.pdf")
     return plain, issue(app, sample.meeting_id, folder / "b.pdf", enclosures=keys)
 
 
-def test_pages_of_a_document_are_stored_once_however_many_letters_they_follow(app: Application, tmp_path: Path) -> None:
+def test_enclosed_document_is_stored_once_in_the_pdf_for_all_letters(app: Application, tmp_path: Path) -> None:
     sample = prepare(app)
-    heavy = _heavy()
+    heavy = _build_heavy_pdf()
     app.meetings.save_document(
         SaveDocument(meeting_id=sample.meeting_id, title="Comptes", content=heavy, file_name="c.pdf")
     )
-    (plain,), (joined,) = both(app, sample, tmp_path)
-    assert joined.stat().st_size < plain.stat().st_size + 2 * len(heavy)
+    (plain,), (with_enclosures,) = issue_without_then_with_enclosures(app, sample, tmp_path)
+    assert with_enclosures.stat().st_size < plain.stat().st_size + 2 * len(heavy)
 
 
-def _heavy() -> bytes:
+def _build_heavy_pdf() -> bytes:
     """Build a PDF of one page with an incompressible image."""
     with pypdfium2.PdfDocument.new() as document:
         page = document.new_page(595, 842)
@@ -121,25 +128,27 @@ def _heavy() -> bytes:
     return file.getvalue()
 
 
-def test_a_document_that_is_no_readable_pdf_is_named(app: Application, tmp_path: Path) -> None:
+def test_unreadable_enclosure_is_refused_by_its_title(app: Application, tmp_path: Path) -> None:
     sample = prepare(app)
     app.meetings.save_document(
         SaveDocument(meeting_id=sample.meeting_id, title="Budget", content=b"%PDF-1.4 broken", file_name="b.pdf")
     )
     with pytest.raises(UnreadablePdfError, match="Budget"):
-        both(app, sample, tmp_path)
+        issue_without_then_with_enclosures(app, sample, tmp_path)
     assert [path.name for path in tmp_path.glob("*.pdf")] == ["a.pdf"]
 
 
-def test_a_document_that_once_took_too_long_is_read_again(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_enclosure_is_read_again_after_a_failure_of_the_sandbox(monkeypatch: pytest.MonkeyPatch) -> None:
     file = BytesIO()
     with pypdfium2.PdfDocument.new() as document:
         document.new_page(123, 456).close()
         document.save(file)
+
     with monkeypatch.context() as busy:
         busy.setattr(enclosures, "transform_in_sandbox", Mock(side_effect=WorkerDiedError))
         with pytest.raises(UnreadablePdfError):
             enclosures.sanitize_enclosure("Budget", file.getvalue())
+
     assert enclosures.count_pdf_pages(enclosures.sanitize_enclosure("Budget", file.getvalue())) == 1
 
 
@@ -149,10 +158,11 @@ def test_a_bounced_convocation_is_sent_again_as_a_corrected_one(app: Application
     mark_convocations_sent(app, sample.meeting_id)
     first = next(row for row in list_convocations(app, sample.meeting_id) if row.party_id == sample.members["Abeille"])
     app.outbox.record_return(first.id, "Boîte pleine")
+
     convoke(app, sample.meeting_id, file := tmp_path / "b.pdf", party_ids=[first.party_id], is_erratum=True)
     assert "Convocation rectificative, qui annule et remplace la précédente" in text_of(file)
-    mine = [row for row in list_convocations(app, sample.meeting_id) if row.party_id == first.party_id]
-    assert {(row.is_erratum, row.channel, row.return_reason) for row in mine} == {
+    member_rows = [row for row in list_convocations(app, sample.meeting_id) if row.party_id == first.party_id]
+    assert {(row.is_erratum, row.channel, row.return_reason) for row in member_rows} == {
         (True, Channel.PAPER, ""),
         (False, Channel.EMAIL, "Boîte pleine"),
     }
@@ -175,6 +185,7 @@ def test_the_convocation_quotes_the_rules_where_they_apply(app: Application, tmp
                 effective_on=date(2020, 1, 1),
             )
         )
+
     (file,) = issue(app, sample.meeting_id, tmp_path / "a.pdf")
     pdf_text = text_of(file)
     assert "(art. 12 des statuts)" in pdf_text
@@ -196,13 +207,14 @@ def test_a_mixed_assembly_announces_its_two_parts_and_both_majorities(app: Appli
     )
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Statuts", part=AssemblyPart.EXTRAORDINARY))
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Comptes"))
+
     (file,) = issue(app, meeting, tmp_path / "a.pdf")
     pdf_text = text_of(file)
     assert pdf_text.index("Partie ordinaire") < pdf_text.index("1. Comptes") < pdf_text.index("Partie extraordinaire")
     assert "partie extraordinaire, il faut deux tiers au moins des suffrages exprimés" in pdf_text
 
 
-def test_the_letters_of_a_draft_keep_one_page_with_all_the_rules(app: Application) -> None:
+def test_convocation_has_notices_on_quorum_majority_voting_rights_and_proxies(app: Application) -> None:
     draft = app.meetings.convocation_draft(prepare(app).meeting_id)
     notices = ConvocationBuilder(draft, ConvocationOptions()).shared_content.notices
     assert [notice.split(".")[0] for notice in notices] == [

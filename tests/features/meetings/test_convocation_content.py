@@ -1,4 +1,4 @@
-"""What members read in a convocation: pouvoirs, the video link, articles, their own title."""
+"""Test the content of a convocation: proxies, the video link, articles of the statutes and the salutation."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def _french() -> None:
     set_language("fr")
 
 
-def assembled(app: Application, kind: MeetingKind, **changes: object) -> int:
+def create_assembly(app: Application, kind: MeetingKind, **changes: object) -> int:
     prepare(app)
     values = {"kind": kind, "held_on": date(2027, 6, 24), "starts": time(18, 30), **changes}
     meeting = app.meetings.save_meeting(SaveMeeting(**values))  # type: ignore[arg-type]
@@ -46,7 +46,7 @@ def forbid_proxies(app: Application, kind: MeetingKind) -> None:
         )
 
 
-def printed(app: Application, meeting: int, name: str = "Abeille Data") -> bytes:
+def print_convocation(app: Application, meeting: int, name: str = "Abeille Data") -> bytes:
     draft = app.meetings.convocation_draft(meeting)
     letters = ConvocationBuilder(draft, ConvocationOptions())
     file = io.BytesIO()
@@ -56,45 +56,47 @@ def printed(app: Application, meeting: int, name: str = "Abeille Data") -> bytes
     return file.getvalue()
 
 
-def test_where_pouvoirs_are_forbidden_the_letter_says_so_and_speaks_of_them_nowhere_else(app: Application) -> None:
-    """« 12 », typed where the article is asked for, is printed « art. 12 »."""
-    meeting = assembled(app, MeetingKind.EXTRAORDINARY, room="Salle", city="Clermont-Ferrand")
+def test_letter_mentions_forbidden_proxies_only_to_say_that_they_are_forbidden(app: Application) -> None:
+    meeting = create_assembly(app, MeetingKind.EXTRAORDINARY, room="Salle", city="Clermont-Ferrand")
     forbid_proxies(app, MeetingKind.EXTRAORDINARY)
-    first, second = (flat(page) for page in texts(printed(app, meeting)))
+    first, second = (flat(page) for page in texts(print_convocation(app, meeting)))
+
+    # The article was entered as « 12 », and is printed as « art. 12 ».
     forbidden = "Les pouvoirs ne sont pas admis (art. 12)."
     assert forbidden in first
     assert forbidden in second
     assert "(art. 12 des statuts)" in first
     assert "je serai absent(e)" in second
+
     for word in ("pouvoir", "représenté", "mandataire"):
         rest = f"{first} {second}".replace(forbidden, "").replace("Pouvoir.", "").casefold()
         assert word not in rest
 
 
-def test_the_video_link_is_whole_on_its_line_and_opens_with_a_click(app: Application) -> None:
-    """In the message too, which has no next page."""
-    meeting = assembled(app, MeetingKind.ORDINARY, video_link=LINK)
-    data = printed(app, meeting)
+def test_video_link_is_unbroken_and_clickable_in_the_pdf_and_unbroken_in_the_email(app: Application) -> None:
+    meeting = create_assembly(app, MeetingKind.ORDINARY, video_link=LINK)
+    data = print_convocation(app, meeting)
+
     with pypdfium2.PdfDocument(data) as document:
         assert LINK in document[1].get_textpage().get_text_bounded().splitlines()
     (click,) = pypdf.PdfReader(io.BytesIO(data)).pages[1]["/Annots"]
     assert click["/A"]["/URI"] == LINK
     assert LINK in [element.text for element in read_tagged_elements(data) if element.kind == "Link"]
+
     letters = app.meetings.convocation_letters(meeting)
     assert LINK in render_letter_text(letters.build_letter(letters.addressees[0], by_email=True)).splitlines()
 
 
-def test_pouvoirs_come_back_by_the_day_of_the_statutes_when_none_is_typed(app: Application) -> None:
-    """Nothing is missing, and the paper names the day that the desk keeps to."""
-    meeting = assembled(app, MeetingKind.ORDINARY, room="Salle")
+def test_proxy_deadline_comes_from_the_statutes_when_none_is_entered(app: Application) -> None:
+    meeting = create_assembly(app, MeetingKind.ORDINARY, room="Salle")
     assert not app.meetings.detail(meeting).gaps
-    text = flat(" ".join(texts(printed(app, meeting))))
+    text = flat(" ".join(texts(print_convocation(app, meeting))))
     assert text.count("au plus tard le 22 juin 2027") == 3
     assert "avant ." not in text
 
 
-def test_a_woman_who_is_the_member_herself_is_a_chere_adherente(app: Application) -> None:
-    meeting = assembled(app, MeetingKind.ORDINARY, room="Salle")
+def test_female_member_is_greeted_in_the_feminine(app: Application) -> None:
+    meeting = create_assembly(app, MeetingKind.ORDINARY, room="Salle")
     app.members.add_member(
         AddMember(
             kind=PartyKind.PERSON,
@@ -106,6 +108,7 @@ def test_a_woman_who_is_the_member_herself_is_a_chere_adherente(app: Application
             joined_on=date(2027, 1, 1),
         )
     )
+
     draft = app.meetings.convocation_draft(meeting)
     letters = ConvocationBuilder(draft, ConvocationOptions())
     salutations = {row.name: flat(letters.build_letter(row).salutation) for row in draft.recipients}
@@ -117,13 +120,14 @@ def test_a_woman_who_is_the_member_herself_is_a_chere_adherente(app: Application
     ("due_on", "ending"),
     [(None, " au plus tard le 17 juin 2027."), (date(2027, 6, 20), " au plus tard le 20 juin 2027.")],
 )
-def test_the_letter_says_how_to_stand_and_to_read_the_accounts(
+def test_letter_explains_how_to_be_a_candidate_and_consult_the_accounts(
     app: Application, due_on: date | None, ending: str
 ) -> None:
-    meeting = assembled(app, MeetingKind.MIXED, room="Salle", candidacies_due_on=due_on)
-    assert "adressez-vous" not in " ".join(texts(printed(app, meeting)))
+    meeting = create_assembly(app, MeetingKind.MIXED, room="Salle", candidacies_due_on=due_on)
+    assert "adressez-vous" not in " ".join(texts(print_convocation(app, meeting)))
+
     for title in ("Approbation des comptes", "Élection du conseil"):
         app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title=title))
-    letter, reply = map(flat, texts(printed(app, meeting)))
+    letter, reply = map(flat, texts(print_convocation(app, meeting)))
     assert "Pour consulter les comptes, adressez-vous à l’association." in letter
     assert f"Pour présenter votre candidature, adressez-vous à l’association{ending}" in reply

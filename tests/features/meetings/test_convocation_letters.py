@@ -1,4 +1,4 @@
-"""The convocation as the desk gets it: who reads it, what each of them is sent, and what goes along."""
+"""Test the convocation as a mailing: its recipients, the letter for each of them, and the enclosures."""
 
 from __future__ import annotations
 
@@ -26,12 +26,12 @@ from tests.helpers.services.convocations import text_of
 from tests.helpers.services.meetings_sample import build_assembly, mark_convocations_sent, prepare
 
 
-def reader(letters: Correspondence, name: str) -> Addressee:
+def find_addressee(letters: Correspondence, name: str) -> Addressee:
     return next(addressee for addressee in letters.addressees if addressee.name.startswith(name))
 
 
-def aside(letters: Correspondence) -> dict[str, str]:
-    """Who is set aside, and why."""
+def exclusion_reasons(letters: Correspondence) -> dict[str, str]:
+    """Return the reason for each excluded addressee, by name."""
     return {
         addressee.name: format_reasons((addressee.exclusion_reason,))
         for addressee in letters.addressees
@@ -40,7 +40,7 @@ def aside(letters: Correspondence) -> dict[str, str]:
 
 
 def letter_text(letter: Letter) -> str:
-    """All the words of a letter, with plain spaces."""
+    """Return the whole text of a letter, with ordinary spaces."""
     fragments = [letter.subject]
     for part in letter.parts:
         if isinstance(part, LetterParagraphs):
@@ -52,43 +52,47 @@ def letter_text(letter: Letter) -> str:
     return "\n".join(fragments).replace("\u00a0", " ").replace("\u202f", " ")
 
 
-def test_who_is_not_written_to_stands_aside_with_the_reason(app: Application, tmp_path: Path) -> None:
+def test_excluded_addressees_are_listed_with_the_reason(app: Application, tmp_path: Path) -> None:
     sample = prepare(app)
     app.members.change_state(
         ChangeState(party_id=sample.members["Doyenne"], state=State.RESIGNED, since=date(2027, 6, 16))
     )
-    assert aside(app.meetings.convocation_letters(sample.meeting_id)) == {
+    assert exclusion_reasons(app.meetings.convocation_letters(sample.meeting_id)) == {
         "Bocage Logiciel": "candidat",
         "Doyenne": "quitte l’association le 16/06/2027",
         "Société Perdue": "L’adresse n’a pas de ville\u00a0: ajoutez-la.",
     }
+
     issue(app, sample.meeting_id, tmp_path / "a.pdf")
-    assert "pas encore envoyée" in aside(app.meetings.convocation_letters(sample.meeting_id))["Abeille Data"]
+    assert (
+        "pas encore envoyée" in exclusion_reasons(app.meetings.convocation_letters(sample.meeting_id))["Abeille Data"]
+    )
+
     mark_convocations_sent(app, sample.meeting_id)
     letters = app.meetings.convocation_letters(sample.meeting_id)
-    assert aside(letters)["Abeille Data"] == "convoqué le 01/06/2027"
+    assert exclusion_reasons(letters)["Abeille Data"] == "convoqué le 01/06/2027"
     may_be_included = {
         addressee.name for addressee in letters.addressees if addressee.exclusion_reason and addressee.may_be_included
     }
     assert may_be_included == {"Abeille Data", "Atelier Brume", "L’Amie du numérique", "Tramontane", "Bocage Logiciel"}
 
 
-def test_a_corrected_convocation_is_for_those_who_have_the_first_one(app: Application, tmp_path: Path) -> None:
+def test_corrected_convocation_goes_to_those_who_have_the_first_one(app: Application, tmp_path: Path) -> None:
     sample = prepare(app)
     issue(app, sample.meeting_id, tmp_path / "a.pdf")
     letters = app.meetings.convocation_letters(sample.meeting_id, is_erratum=True)
-    assert "Abeille Data" not in aside(letters)
-    abeille = reader(letters, "Abeille")
+    assert "Abeille Data" not in exclusion_reasons(letters)
+    abeille = find_addressee(letters, "Abeille")
     assert letters.build_letter(abeille, by_email=True).subject.startswith("Rectificatif")
     assert "rectificative" in letters.build_letter(abeille, by_email=False).subtitle
 
 
-def test_an_e_mail_says_all_that_the_letter_says_and_nothing_of_pages(app: Application) -> None:
-    """AG-6."""
+def test_email_has_the_content_of_the_letter_without_references_to_pages(app: Application) -> None:
     sample = prepare(app)
     letters = app.meetings.convocation_letters(sample.meeting_id)
-    abeille = reader(letters, "Abeille")
+    abeille = find_addressee(letters, "Abeille")
     mail, printed = (letter_text(letters.build_letter(abeille, by_email=by_email)) for by_email in (True, False))
+
     for phrase in (
         "jeudi 17 juin 2027 à 18 h 30",
         "Amphi Cassin",
@@ -100,14 +104,15 @@ def test_an_e_mail_says_all_that_the_letter_says_and_nothing_of_pages(app: Appli
     ):
         assert phrase in mail
         assert phrase in printed
+
     assert "https://visio.example.org/ag2027" in mail
     assert "dans la convocation jointe" in mail
     assert "lien ci-après" in printed
     assert "page" not in mail
 
 
-def test_nobody_reads_a_gap_a_wrong_article_or_a_passage_of_others(app: Application) -> None:
-    """A woman, a man, a company without a contact, with and without a vote; a first call, a second one, a board."""
+def test_every_variant_of_the_convocation_passes_proofreading(app: Application) -> None:
+    """Cover each kind of addressee, for a first meeting, a second meeting and a board meeting."""
     sample = prepare(app)
     second = app.meetings.save_meeting(build_assembly(rank=2, candidacy_text="Les candidatures sont reçues au siège."))
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=second, title="Rapport moral"))
@@ -120,18 +125,19 @@ def test_nobody_reads_a_gap_a_wrong_article_or_a_passage_of_others(app: Applicat
 
 def test_an_e_mail_is_signed_by_the_association(app: Application) -> None:
     letters = app.meetings.convocation_letters(prepare(app).meeting_id)
-    text = render_letter_text(letters.build_letter(reader(letters, "Abeille"), by_email=True))
+    text = render_letter_text(letters.build_letter(find_addressee(letters, "Abeille"), by_email=True))
     assert "Hélène Fournier\nLa présidente\n" in text
     assert "Arvenne Numérique\n" in text
     assert "secretariat@arvenne.example.org" in text
 
 
-def test_each_e_mail_brings_the_letter_of_its_reader_the_documents_and_the_date(app: Application) -> None:
+def test_each_email_attaches_the_personal_convocation_the_documents_and_a_calendar_file(app: Application) -> None:
     sample = prepare(app)
     app.meetings.save_document(
         SaveDocument(meeting_id=sample.meeting_id, title="Comptes 2026", content=pdf(3), file_name="comptes.pdf")
     )
     app.meetings.save_document(SaveDocument(meeting_id=sample.meeting_id, title="Rapport moral"))
+
     letters = app.meetings.convocation_letters(sample.meeting_id)
     assert [enclosure.label for enclosure in letters.enclosures] == [
         "Convocation et pouvoir",
@@ -139,17 +145,19 @@ def test_each_e_mail_brings_the_letter_of_its_reader_the_documents_and_the_date(
         "Date pour votre agenda",
         "Carte d’adhérent 2027",
     ]
+
     keys = [enclosure.key for enclosure in letters.enclosures[:-1]]
     for name, other in (("Abeille", "Tramontane"), ("Tramontane", "Abeille")):
-        own, accounts, entry = letters.build_attachments(reader(letters, name), keys)
-        text = text_of(BytesIO(own.content))
-        assert name in own.name
+        convocation, accounts, calendar_file = letters.build_attachments(find_addressee(letters, name), keys)
+        text = text_of(BytesIO(convocation.content))
+        assert name in convocation.name
         assert name in text
         assert other not in text
         assert accounts.name == "comptes.pdf"
-        (event,) = Calendar.from_ical(entry.content).walk("VEVENT")
+        (event,) = Calendar.from_ical(calendar_file.content).walk("VEVENT")
         assert str(event["url"]) == "https://visio.example.org/ag2027"
-    assert letters.build_attachments(reader(letters, "Abeille"), ()) == ()
+
+    assert letters.build_attachments(find_addressee(letters, "Abeille"), ()) == ()
 
 
 def test_letters_are_printed_in_the_order_of_the_envelopes_with_the_documents_behind(app: Application) -> None:
@@ -160,14 +168,15 @@ def test_letters_are_printed_in_the_order_of_the_envelopes_with_the_documents_be
     letters = app.meetings.convocation_letters(meeting)
     chosen = letters.addressees[::-1]
     plain = BytesIO()
-    joined = BytesIO()
+    with_enclosures = BytesIO()
+
     letters.write_pages(plain, chosen, ())
-    letters.write_pages(joined, chosen, [enclosure.key for enclosure in letters.enclosures])
+    letters.write_pages(with_enclosures, chosen, [enclosure.key for enclosure in letters.enclosures])
     assert text_of(plain).index("Enveloppe 1 : lettre 1 sur 2") < text_of(plain).index("Enveloppe 1 : lettre 2 sur 2")
-    assert page_count(joined) == page_count(plain) + 1
+    assert page_count(with_enclosures) == page_count(plain) + 1
 
 
-def test_those_who_vote_and_those_who_do_not_read_two_versions(app: Application) -> None:
+def test_voters_and_non_voters_get_different_variants(app: Application) -> None:
     letters = app.meetings.convocation_letters(prepare(app).meeting_id)
     versions = {
         addressee.name: letters.format_variant_name(addressee)
@@ -178,9 +187,10 @@ def test_those_who_vote_and_those_who_do_not_read_two_versions(app: Application)
     assert versions["Atelier Brume"] == "Sans droit de vote"
 
 
-def test_the_desk_says_whether_the_statutes_are_kept(app: Application, clock: FixedClock) -> None:
+def test_status_warns_once_the_notice_period_is_missed(app: Application, clock: FixedClock) -> None:
     sample = prepare(app)
     assert app.meetings.convocation_letters(sample.meeting_id).format_status(()) == ("Dans les délais", "ok")
+
     clock.instant = clock.instant.replace(day=3)
     assert app.meetings.convocation_letters(sample.meeting_id).format_status(()) == (
         "Délai d’envoi dépassé de 2 jours",
@@ -188,15 +198,23 @@ def test_the_desk_says_whether_the_statutes_are_kept(app: Application, clock: Fi
     )
 
 
-def test_a_text_that_hides_the_day_or_a_meeting_without_a_place_does_not_leave(app: Application) -> None:
+def test_edited_body_must_keep_the_day_and_is_used_in_the_email_and_the_pdf(app: Application) -> None:
     sample = prepare(app)
     letters = app.meetings.convocation_letters(sample.meeting_id)
-    assert letters.obstacle == ""
     with pytest.raises(InvalidTemplateError, match="jour de la réunion"):
         letters.with_body(letters.body.replace("{{ day }}", ""))
+
     changed = letters.with_body(letters.body.replace("Vous êtes", "Voici : vous êtes"))
-    assert "Voici" in letter_text(changed.build_letter(reader(changed, "Abeille"), by_email=True))
-    assert "Voici" in text_of(BytesIO(changed.build_enclosures(reader(changed, "Abeille"), ["convocation"])[0].content))
+    assert "Voici" in letter_text(changed.build_letter(find_addressee(changed, "Abeille"), by_email=True))
+    assert "Voici" in text_of(
+        BytesIO(changed.build_enclosures(find_addressee(changed, "Abeille"), ["convocation"])[0].content)
+    )
+
+
+def test_meeting_without_a_place_cannot_be_convened(app: Application) -> None:
+    sample = prepare(app)
+    assert app.meetings.convocation_letters(sample.meeting_id).obstacle == ""
+
     app.meetings.save_meeting(
         build_assembly(meeting_id=sample.meeting_id, room="", street="", city="", video_link="", proxies_due_on=None)
     )

@@ -1,4 +1,4 @@
-"""Convocations: who receives what, on which page, and what the register keeps."""
+"""Test convocations: their recipients, their text and template, and the record of their sending."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ from tests.helpers.tables import dump_tables
 pytestmark = pytest.mark.both_databases
 
 
-def everybody(app: Application, sample: MeetingSample) -> list[int]:
+def list_recipient_ids(app: Application, sample: MeetingSample) -> list[int]:
     return [row.id for row in app.meetings.convocation_draft(sample.meeting_id).recipients]
 
 
@@ -69,7 +69,7 @@ def test_every_member_is_a_recipient_and_candidates_only_when_asked(app: Applica
     assert (candidate.name, candidate.may_vote) == ("Bocage Logiciel", False)
 
 
-def test_who_joins_after_the_roll_is_drawn_up_is_neither_convened_nor_counted(app: Application) -> None:
+def test_member_admitted_after_the_roll_is_frozen_is_neither_convened_nor_counted(app: Application) -> None:
     sample = prepare(app)
     app.meetings.freeze_roll(sample.meeting_id)
     with app.store.write("Admitted") as unit:
@@ -80,16 +80,17 @@ def test_who_joins_after_the_roll_is_drawn_up_is_neither_convened_nor_counted(ap
 
 
 @pytest.mark.parametrize("reference_day", ["meeting", "convocation"])
-def test_who_leaves_before_the_assembly_is_in_none_of_its_lists(app: Application, reference_day: str) -> None:
+def test_member_who_leaves_before_the_assembly_is_in_none_of_its_lists(app: Application, reference_day: str) -> None:
     sample = prepare(app)
     app.association.set_statute(
         SetStatute(
             meeting_kind=MeetingKind.ORDINARY, name="reference_day", value=reference_day, effective_on=date(2020, 1, 1)
         )
     )
-    expected = set(everybody(app, sample)) - {sample.members["Abeille"]}
+    expected = set(list_recipient_ids(app, sample)) - {sample.members["Abeille"]}
     leave = ChangeState(party_id=sample.members["Abeille"], state=State.RESIGNED, since=date(2027, 6, 16))
     app.members.change_state(leave)
+
     draft = app.meetings.convocation_draft(sample.meeting_id)
     assert {row.id for row in draft.recipients} == expected
     assert {entry.party_id for entry in app.meetings.roll(sample.meeting_id).entries} == expected
@@ -109,7 +110,7 @@ def test_a_member_without_a_usable_address_is_listed_with_the_reason(app: Applic
     assert [name for name, row in rows.items() if row.address_problem] == ["Société Perdue"]
 
 
-def test_an_e_mail_member_without_e_mail_is_written_to_on_paper(app: Application) -> None:
+def test_member_without_an_email_address_is_convened_on_paper(app: Application) -> None:
     sample = prepare(app)
     party = add_company(app, "Sans Courriel", ("Madame", "Anne", "Petit"), email="")
     rows = {row.id: row for row in app.meetings.convocation_draft(sample.meeting_id).recipients}
@@ -117,7 +118,7 @@ def test_an_e_mail_member_without_e_mail_is_written_to_on_paper(app: Application
     assert rows[sample.members["Abeille"]].channel is Channel.EMAIL
 
 
-def test_the_contact_for_convocations_and_the_postal_address_come_first(app: Application) -> None:
+def test_letter_prefers_the_convocation_contact_and_the_postal_address(app: Application) -> None:
     sample = prepare(app)
     party = app.members.add_member(
         AddMember(
@@ -139,6 +140,7 @@ def test_the_contact_for_convocations_and_the_postal_address_come_first(app: App
             addresses=(NewAddress(kind=AddressKind.POSTAL, street="BP 12", postcode="63170", city="Aubière"),),
         )
     )
+
     row = next(row for row in app.meetings.convocation_draft(sample.meeting_id).recipients if row.id == party)
     assert row.last_name == "Courrier"
     assert row.address_lines == ("Deux Adresses", "Madame Ève COURRIER", "BP 12", "63170 AUBIERE")
@@ -160,6 +162,7 @@ def test_a_natural_person_receives_the_letter_by_name(app: Application) -> None:
             joined_on=date(2020, 1, 1),
         )
     )
+
     draft = app.meetings.convocation_draft(sample.meeting_id)
     row = next(row for row in draft.recipients if row.id == party)
     assert row.address_lines[0] == "Madame Inès CARLIER"
@@ -167,11 +170,12 @@ def test_a_natural_person_receives_the_letter_by_name(app: Application) -> None:
     assert "représentant" not in letter.giver
 
 
-def test_the_letter_says_all_that_is_mandatory(app: Application, tmp_path: Path) -> None:
+def test_letter_contains_all_mandatory_information(app: Application, tmp_path: Path) -> None:
     sample = prepare(app)
     app.meetings.save_agenda_item(
         SaveAgendaItem(meeting_id=sample.meeting_id, title="Résolution longue", details="É’ " * 60 + "fin du texte")
     )
+
     (file,) = issue(app, sample, tmp_path / "convocations.pdf")
     text = text_of(file)
     for phrase in (
@@ -198,11 +202,12 @@ def test_the_letter_says_all_that_is_mandatory(app: Application, tmp_path: Path)
         "sans droit de vote : cotisation 2027 impayée",
     ):
         assert phrase in text, phrase
+
     for name in ("Abeille Data", "Atelier Brume", "Doyenne", "L’Amie du numérique", "Société Perdue", "Tramontane"):
         assert name in text
 
 
-def test_the_pouvoir_carries_a_code_that_verifies(app: Application) -> None:
+def test_proxy_form_carries_a_code_with_a_valid_signature(app: Application) -> None:
     sample = prepare(app)
     draft = app.meetings.convocation_draft(sample.meeting_id)
     letters = ConvocationBuilder(draft, ConvocationOptions())
@@ -214,7 +219,7 @@ def test_the_pouvoir_carries_a_code_that_verifies(app: Application) -> None:
     assert rows["L’Amie du numérique"].proxy_token == ""
 
 
-def test_making_the_letters_fills_the_register(app: Application, tmp_path: Path) -> None:
+def test_preparing_the_letters_records_one_convocation_for_each_member(app: Application, tmp_path: Path) -> None:
     sample = prepare(app)
     issue(app, sample, tmp_path / "convocations.pdf")
     assert app.meetings.detail(sample.meeting_id).issued_count == 6
@@ -235,7 +240,7 @@ def test_each_letter_is_kept_with_its_digest(app: Application, tmp_path: Path) -
         assert row.name in text_of(BytesIO(letter.content))
 
 
-def test_undoing_an_issue_withdraws_it_without_erasing(app: Application, tmp_path: Path) -> None:
+def test_undoing_convocations_marks_them_withdrawn_instead_of_deleting_them(app: Application, tmp_path: Path) -> None:
     sample = prepare(app)
     issue(app, sample, tmp_path / "a.pdf")
     app.undo()
@@ -244,7 +249,7 @@ def test_undoing_an_issue_withdraws_it_without_erasing(app: Application, tmp_pat
     assert all(row.state is MessageState.WITHDRAWN for row in list_convocations(app, sample.meeting_id))
 
 
-def test_withdrawing_a_second_issue_leaves_the_meeting_convened(app: Application, tmp_path: Path) -> None:
+def test_undoing_a_second_batch_of_convocations_leaves_the_meeting_convened(app: Application, tmp_path: Path) -> None:
     sample = prepare(app)
     issue(app, sample, tmp_path / "a.pdf")
     mark_convocations_sent(app, sample.meeting_id)
@@ -254,24 +259,28 @@ def test_withdrawing_a_second_issue_leaves_the_meeting_convened(app: Application
     assert (detail.state, detail.issued_count) == (MeetingState.CONVENED, 6)
 
 
-@pytest.mark.parametrize("left", [0, 1])
-def test_a_meeting_whose_convocations_are_given_up_is_not_convened(app: Application, left: int) -> None:
+@pytest.mark.parametrize("sent_count", [0, 1])
+def test_meeting_is_not_convened_when_its_mailing_is_cancelled(app: Application, sent_count: int) -> None:
     sample = prepare(app)
-    text = app.meetings.convocation_letters(sample.meeting_id, with_candidates=False)
-    chosen = {row.id: (Channel.EMAIL,) for row in text.draft.recipients if row.email}
-    mailing = queue_mailing(app, text, chosen, enclosures=(), sender="bureau@asso.example", held_s=0)
-    under_way = [app.outbox.claim_next_email("bureau@asso.example") for _index in range(left)]
+    letters = app.meetings.convocation_letters(sample.meeting_id, with_candidates=False)
+    chosen = {row.id: (Channel.EMAIL,) for row in letters.draft.recipients if row.email}
+    mailing = queue_mailing(app, letters, chosen, enclosures=(), sender="bureau@asso.example", held_s=0)
+    under_way = [app.outbox.claim_next_email("bureau@asso.example") for _index in range(sent_count)]
+
     app.outbox.cancel_remaining(mailing)
-    for due in under_way:
-        assert due is not None
-        app.outbox.record_outcome(due.number, MessageState.ACCEPTED, "250 ok")
+    for claimed in under_way:
+        assert claimed is not None
+        app.outbox.record_outcome(claimed.number, MessageState.ACCEPTED, "250 ok")
+
     assert app.meetings.detail(sample.meeting_id).state is MeetingState.DRAFT
-    assert app.meetings.recipient_count(sample.meeting_id) == 6 - left
+    assert app.meetings.recipient_count(sample.meeting_id) == 6 - sent_count
     with pytest.raises(NothingToSendError):
         app.outbox.cancel_remaining(mailing)
 
 
-def test_what_changed_meanwhile_is_refused_and_leaves_no_file(app: Application, tmp_path: Path) -> None:
+def test_convocation_is_refused_without_a_file_if_the_meeting_changed_meanwhile(
+    app: Application, tmp_path: Path
+) -> None:
     sample = prepare(app)
     text = app.meetings.convocation_letters(sample.meeting_id)
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=sample.meeting_id, title="Point ajouté"))
@@ -294,12 +303,13 @@ def test_an_incomplete_convocation_is_refused_with_what_is_missing(app: Applicat
     assert len(app.meetings.detail(sample.meeting_id).gaps) == 1
 
 
-def test_stopping_leaves_neither_a_file_nor_an_entry(app: Application, tmp_path: Path) -> None:
+def test_cancelled_printing_leaves_no_file_and_no_record(app: Application, tmp_path: Path) -> None:
     sample = prepare(app)
     progress = Progress()
     progress.cancel()
     before = dump_tables(app.store)
     text = app.meetings.convocation_letters(sample.meeting_id)
+
     with pytest.raises(OperationCancelledError):
         queue_mailing(
             app,
@@ -313,7 +323,7 @@ def test_stopping_leaves_neither_a_file_nor_an_entry(app: Application, tmp_path:
     assert not list(tmp_path.glob("*.pdf"))
 
 
-def test_a_folder_that_does_not_exist_is_refused_before_anything(app: Application, tmp_path: Path) -> None:
+def test_printing_to_a_missing_folder_records_no_convocation(app: Application, tmp_path: Path) -> None:
     sample = prepare(app)
     with pytest.raises(PdfWriteError):
         issue(app, sample, tmp_path / "nulle part" / "a.pdf")
@@ -329,7 +339,7 @@ def test_a_returned_letter_is_recorded(app: Application, tmp_path: Path) -> None
     assert list_convocations(app, sample.meeting_id)[0].return_reason == "n’habite pas à l’adresse"
 
 
-def test_who_sits_in_the_board_is_convened_to_it(app: Application) -> None:
+def test_board_meeting_convenes_the_board_members(app: Application) -> None:
     sample = prepare(app)
     body = app.committees.save_committee(SaveCommittee(name="CA", kind=CommitteeKind.BOARD))
     person = next(
@@ -343,12 +353,14 @@ def test_who_sits_in_the_board_is_convened_to_it(app: Application) -> None:
             starts_on=date(2025, 6, 1),
         )
     )
+
     meeting = app.meetings.save_meeting(build_assembly(kind=MeetingKind.BOARD, proxies_due_on=None))
     draft = app.meetings.convocation_draft(meeting)
     (row,) = draft.recipients
     assert app.meetings.recipient_count(meeting) == 1
     assert row.name == "Claire Aubert"
     assert row.address_lines[0] == "Abeille Data"
+
     letters = ConvocationBuilder(draft, ConvocationOptions())
     assert letters.build_letter(row).proxy_token == ""
     assert letters.shared_content.title == "Convocation à la réunion du conseil d’administration"
@@ -364,8 +376,7 @@ def test_a_changed_template_is_printed(app: Application) -> None:
     assert "<b>jeudi 17 juin 2027" in letter.opening[0]
 
 
-def test_a_letter_says_what_is_known_of_its_reader(app: Application) -> None:
-    """Each fact of a member is a merge field by its one declaration."""
+def test_template_can_use_a_member_field(app: Application) -> None:
     sample = prepare(app)
     template_text = "Ville : {{ member_city }}.\n\n[ordre du jour]"
     body = app.association.template("convocation").replace("[ordre du jour]", template_text)
@@ -390,20 +401,21 @@ def test_a_template_elides_before_a_name(app: Application) -> None:
 
 
 @pytest.mark.parametrize(
-    ("gone", "named"),
+    ("removed_field", "named"),
     [
         ("{{ day }}", "jour de la réunion"),
         ("{{ hour }}", "heure de la réunion"),
         ("{{ place }}", "lieu"),
     ],
 )
-def test_a_convocation_that_does_not_say_when_or_where_is_neither_kept_nor_made(
-    app: Application, tmp_path: Path, gone: str, named: str
+def test_template_without_the_day_hour_or_place_is_refused(
+    app: Application, tmp_path: Path, removed_field: str, named: str
 ) -> None:
     sample = prepare(app)
-    text = app.association.template("convocation").replace(gone, "")
+    text = app.association.template("convocation").replace(removed_field, "")
     with pytest.raises(InvalidTemplateError, match=f": {named}."):
         check_template(CONVOCATION, text, build_sample_convocation_values())
+
     app.association.set_template(SetTemplate(name="convocation", body=text))
     with pytest.raises(InvalidTemplateError, match=f": {named}."):
         issue(app, sample, tmp_path / "lettres.pdf")
@@ -411,7 +423,7 @@ def test_a_convocation_that_does_not_say_when_or_where_is_neither_kept_nor_made(
     assert not (tmp_path / "lettres.pdf").exists()
 
 
-def test_a_meeting_held_by_video_only_is_convened_to_its_link(app: Application) -> None:
+def test_video_only_meeting_needs_its_link_in_the_convocation(app: Application) -> None:
     prepare(app)
     meeting = app.meetings.save_meeting(build_assembly(room="", street="", postcode="", city=""))
     draft = app.meetings.convocation_draft(meeting)
@@ -419,9 +431,10 @@ def test_a_meeting_held_by_video_only_is_convened_to_its_link(app: Application) 
     assert "visioconférence" in " ".join(
         ConvocationBuilder(draft, ConvocationOptions()).build_letter(draft.recipients[0]).opening
     )
-    silent = "Venez le {{ day }} à {{ hour }} !\n[ordre du jour]\n[encadré]\n[fin de l’encadré]"
+
+    template_without_link = "Venez le {{ day }} à {{ hour }} !\n[ordre du jour]\n[encadré]\n[fin de l’encadré]"
     with pytest.raises(InvalidTemplateError, match="lien"):
-        ConvocationBuilder(draft, ConvocationOptions(), {**draft.templates, "convocation": silent})
+        ConvocationBuilder(draft, ConvocationOptions(), {**draft.templates, "convocation": template_without_link})
 
 
 @pytest.mark.parametrize(
@@ -434,14 +447,14 @@ def test_a_meeting_held_by_video_only_is_convened_to_its_link(app: Application) 
         ("[ordre du jour]\n[encadré]", 2, "fin de l’encadré"),
     ],
 )
-def test_a_wrong_template_is_said_in_one_sentence_with_its_line(text: str, line: int, word: str) -> None:
+def test_invalid_template_is_refused_with_its_line_number(text: str, line: int, word: str) -> None:
     with pytest.raises(InvalidTemplateError) as refused:
         check_template(CONVOCATION, text, {"salutation": "Madame,", "has_quorum": True})
     assert refused.value.values["line"] == line
     assert word in str(refused.value)
 
 
-def test_marks_are_recognised_without_accents_or_case_and_names_cannot_inject_marks() -> None:
+def test_section_markers_ignore_accents_and_case_and_names_cannot_inject_markup() -> None:
     template_type = CONVOCATION
     text = "{{ member }}\n[ORDRE DU JOUR]\n[encadre]\n[fin de l'encadré]\n**Fin.**"
     check_template(template_type, text, {"member": "x"})
@@ -450,13 +463,14 @@ def test_marks_are_recognised_without_accents_or_case_and_names_cannot_inject_ma
     assert template.render_part("closing", {}) == ("<b>Fin.</b>",)
 
 
-def test_a_convocation_announces_as_there_only_the_documents_that_are(app: Application, tmp_path: Path) -> None:
+def test_convocation_separates_available_documents_from_those_to_come(app: Application, tmp_path: Path) -> None:
     sample = prepare(app)
     (file := tmp_path / "comptes.pdf").write_bytes(b"%PDF-1.4")
     app.meetings.save_document(
         SaveDocument(meeting_id=sample.meeting_id, title="Comptes", content=file.read_bytes(), file_name=file.name)
     )
     app.meetings.save_document(SaveDocument(meeting_id=sample.meeting_id, title="Rapport moral"))
+
     draft = app.meetings.convocation_draft(sample.meeting_id)
     row = next(row for row in draft.recipients if row.id == sample.members["Abeille"])
     for joins_files, expected in ((True, "Documents joints ou consultables"), (False, "Documents consultables")):

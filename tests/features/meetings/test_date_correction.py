@@ -1,4 +1,4 @@
-"""Correct the date of a meeting whose minutes were finished."""
+"""Test correcting the date of a meeting that was held."""
 
 from datetime import date, timedelta
 
@@ -27,7 +27,7 @@ from tests.helpers.services.voting_sample import set_rule
 pytestmark = pytest.mark.gate
 
 
-def test_everything_that_is_dated_follows_a_corrected_date(app: Application) -> None:
+def test_corrected_date_updates_references_roll_mandates_votes_and_documents(app: Application) -> None:
     meeting_id = type_up_assembly(app).id
     app.decisions.save_decision(SaveDecision(meeting_id=meeting_id, text="Repeindre la salle"))
     app.minute_book.finish(meeting_id)
@@ -66,7 +66,7 @@ def test_a_date_in_the_future_or_before_the_convocation_is_refused(app: Applicat
         correct_date(app, meeting_id, date(2026, 1, 31))
 
 
-def test_an_undone_date_lets_the_correction_be_discarded(app: Application) -> None:
+def test_correction_can_be_discarded_after_its_date_change_is_undone(app: Application) -> None:
     meeting_id = type_up_assembly(app).id
     app.minute_book.finish(meeting_id)
     app.minute_book.correct(meeting_id)

@@ -1,4 +1,4 @@
-"""Decisions: a reference of their own for ever, and a task when there is something to do."""
+"""Test the references of decisions, and the tasks that decisions create."""
 
 from __future__ import annotations
 
@@ -59,21 +59,25 @@ def test_only_a_decision_with_a_person_or_a_date_has_a_task(app: Application) ->
     assert [(task.text, task.assignee, task.meeting_id) for task in app.notes.tasks()] == [
         ("Renvoyer la charte", "Léa", meeting)
     ]
+
     assert_undoable(app, lambda: app.decisions.remove(decision))
     assert app.notes.tasks() == ()
 
 
-def test_a_corrected_decision_keeps_what_was_changed_in_its_task(app: Application) -> None:
+def test_correcting_a_decision_keeps_the_changes_made_to_its_task(app: Application) -> None:
     meeting = board(app, date(2027, 5, 11))
     due_on = date(2027, 5, 20)
     decision = decide(app, meeting, "Charte", due_on)
     (task,) = app.notes.tasks()
+
     app.notes.save_task(SaveTask(id=task.id, version=task.version, text=task.text, due_on=date(2027, 9, 1)))
     assert app.decisions.decisions()[0].due_on == due_on
+
     decide(app, meeting, "Charte signée", due_on, decision_id=decision)
     assert [(row.text, row.due_on, row.meeting_id) for row in app.notes.tasks()] == [
         ("Charte signée", date(2027, 9, 1), meeting)
     ]
+
     app.notes.remove_task(task.id)
     decide(app, meeting, "Charte datée", due_on, decision_id=decision)
     assert app.notes.tasks() == ()
@@ -89,7 +93,7 @@ def test_a_decision_changed_elsewhere_is_not_overwritten(app: Application) -> No
     assert app.decisions.decisions()[0].text == "Renvoyer la charte signée"
 
 
-def test_a_decision_says_something() -> None:
+def test_decision_without_text_is_invalid() -> None:
     with pytest.raises(ValidationError):
         SaveDecision(meeting_id=1, text="  ")
 
@@ -107,6 +111,7 @@ def test_erasing_the_person_in_charge_erases_their_name_from_the_task(app: Appli
         person_id = unit.add(person).id
     decide(app, board(app, date(2027, 5, 11)), "Charte", person_id=person_id)
     assert [task.assignee for task in app.notes.tasks()] == ["Léa Vasseneix"]
+
     app.privacy.anonymise([person_id])
     (task,) = app.notes.tasks()
     assert "Vasseneix" not in task.assignee

@@ -1,4 +1,4 @@
-"""A meeting or an election creates its committee when there is none of its kind."""
+"""Test that a meeting or an election creates its committee when there is none of its kind."""
 
 import pytest
 
@@ -15,7 +15,7 @@ from tests.helpers.club import create_club
 @pytest.mark.parametrize(
     ("kind", "name"), [(MeetingKind.COMMISSION, "Commission"), (MeetingKind.BOARD, "Conseil d’administration")]
 )
-def test_a_name_taken_by_another_kind_is_refused_until_it_is_changed(
+def test_meeting_is_refused_while_another_kind_of_committee_has_its_default_name(
     app: Application, kind: MeetingKind, name: str
 ) -> None:
     create_club(app)
@@ -23,6 +23,7 @@ def test_a_name_taken_by_another_kind_is_refused_until_it_is_changed(
     command = SaveMeeting(kind=kind, held_on=app.today, starts=None)
     with pytest.raises(CommitteeNameTakenError, match=name):
         app.meetings.save_meeting(command)
+
     app.committees.save_committee(SaveCommittee(name="Jeunes", kind=CommitteeKind.CLUB, body_id=body_id, version=1))
     app.meetings.save_meeting(command)
     assert {name, "Jeunes"} <= {row.name for row in app.committees.committees()}
