@@ -1,4 +1,4 @@
-"""How an election ends: seats that are declined, candidates who withdraw, seats left vacant, the end of the sitting."""
+"""Test how an election ends: declined seats, withdrawn candidates, vacant seats and the closing of the meeting."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ def hold_round(board: VotingSample, clock: FixedClock, election: int, votes: dic
     clock.instant += timedelta(minutes=5)
 
 
-def sitting_people(board: VotingSample, election: int) -> set[str]:
+def people_in_office(board: VotingSample, election: int) -> set[str]:
     body = board.app.voting.election(election).body_id
     return {mandate.person for mandate in board.app.committees.mandates(body, HELD_ON) if mandate.is_sitting}
 
@@ -63,43 +63,47 @@ def test_a_seat_that_was_declined_is_offered_in_the_next_round(app: Application,
     election = add_election(board)
     hugo, léa, noé = stand(board, election, "Hugo", "Léa", "Noé")
     hold_round(board, clock, election, {hugo: 12, léa: 7, noé: 6})
+
     assert_undoable(app, lambda: app.voting.withdraw_candidate(hugo))
     row = app.voting.election(election)
     assert (row.vacant, row.needs_next) == (2, True)
     with app.store.read() as unit:
         names, seats, most = load_ballot_choices(unit.session, unit.get(Election, election))
     assert (names, seats, most) == (("Léa Guérin", "Noé Prigent"), 2, 2)
+
     hold_round(board, clock, election, {léa: 17, noé: 16})
     row = app.voting.election(election)
     assert row.round_rows[1].figures is not None
     assert (row.round_rows[1].figures.seats, row.vacant, row.needs_next) == (2, 0, False)
+
     app.voting.close_election(election)
-    assert sitting_people(board, election) == {"Léa Guérin", "Noé Prigent"}
+    assert people_in_office(board, election) == {"Léa Guérin", "Noé Prigent"}
 
 
-def test_a_seat_declined_after_the_election_filled_them_all_calls_for_another_round(
-    app: Application, clock: FixedClock
-) -> None:
+def test_seat_declined_after_all_seats_were_filled_needs_another_round(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     election = add_election(board)
     hugo, léa, noé = stand(board, election, "Hugo", "Léa", "Noé")
     hold_round(board, clock, election, {hugo: 12, léa: 10, noé: 8})
     assert not app.voting.election(election).needs_next
+
     app.voting.withdraw_candidate(hugo)
     row = app.voting.election(election)
     assert (row.vacant, row.needs_next) == (1, True)
+
     hold_round(board, clock, election, {noé: 9})
     app.voting.close_election(election)
-    assert sitting_people(board, election) == {"Léa Guérin", "Noé Prigent"}
+    assert people_in_office(board, election) == {"Léa Guérin", "Noé Prigent"}
 
 
-def test_the_minutes_tell_that_a_seat_was_declined(app: Application, clock: FixedClock) -> None:
+def test_minutes_report_a_declined_seat(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     election = add_election(board, rounds=1)
     hugo, léa, noé = stand(board, election, "Hugo", "Léa", "Noé")
     hold_round(board, clock, election, {hugo: 12, léa: 10, noé: 8})
     app.voting.withdraw_candidate(hugo)
     app.voting.close_election(election)
+
     text = minutes_text(board)
     assert "Candidats :" not in text  # The table names them all.
     assert "| M. Hugo Delmas | 12 | élu |\n| Mme Léa Guérin | 10 | élue |\n| M. Noé Prigent | 8 | non élu |" in text
@@ -107,7 +111,9 @@ def test_the_minutes_tell_that_a_seat_was_declined(app: Application, clock: Fixe
     assert "Guérin est **élue**. Un poste reste vacant." in text
 
 
-def test_the_minutes_tell_a_declined_seat_after_the_round_that_it_follows(app: Application, clock: FixedClock) -> None:
+def test_minutes_report_a_declined_seat_between_the_rounds_where_it_happened(
+    app: Application, clock: FixedClock
+) -> None:
     board = board_in_session(app, clock)
     election = add_election(board, rounds=3)
     hugo, léa, noé = stand(board, election, "Hugo", "Léa", "Noé")
@@ -116,6 +122,7 @@ def test_the_minutes_tell_a_declined_seat_after_the_round_that_it_follows(app: A
     app.voting.withdraw_candidate(léa)
     app.voting.withdraw_candidate(hugo)
     hold_round(board, clock, election, {noé: 9})
+
     text = minutes_text(board)
     second = text.index("**Deuxième tour**")
     third = text.index("**Troisième tour**")
@@ -132,16 +139,18 @@ def test_the_minutes_say_that_candidates_withdrew_before_the_next_round(app: App
     hold_round(board, clock, election, {hugo: 12, léa: 7, noé: 6})
     app.voting.withdraw_candidate(léa)
     hold_round(board, clock, election, {noé: 9})
+
     text = minutes_text(board)
     assert text.index("**Premier tour**") < text.index("Mme Léa Guérin retire sa candidature.")
     assert text.index("Mme Léa Guérin retire sa candidature.") < text.index("**Deuxième tour**")
 
 
-def test_everybody_elected_may_decline(app: Application, clock: FixedClock) -> None:
+def test_seat_stays_vacant_when_the_only_winner_declines(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     election = add_election(board, seats=1, rounds=1)
     (hugo,) = stand(board, election, "Hugo")
     hold_round(board, clock, election, {hugo: 12})
+
     app.voting.withdraw_candidate(hugo)
     assert app.voting.close_election(election) == ()
     assert "M. Hugo Delmas, élu, renonce à son poste.\n\nUn poste reste vacant." in minutes_text(board)
@@ -153,31 +162,35 @@ def test_an_election_ends_when_nobody_stands_for_the_seats_left(app: Application
     election = add_election(board)
     hugo, léa, noé = stand(board, election, "Hugo", "Léa", "Noé")
     hold_round(board, clock, election, {hugo: 12, léa: 7, noé: 6})
+
     app.voting.withdraw_candidate(léa)
     app.voting.withdraw_candidate(noé)
     row = app.voting.election(election)
     assert (row.vacant, row.needs_next) == (1, False)
     with pytest.raises(VoteStateError):
         app.voting.open_round(election)
+
     assert_undoable(app, lambda: app.voting.close_election(election))
-    assert sitting_people(board, election) == {"Hugo Delmas"}
+    assert people_in_office(board, election) == {"Hugo Delmas"}
     text = minutes_text(board)
     assert "Mme Léa Guérin et M. Noé Prigent retirent leur candidature." in text
     assert "M. Hugo Delmas est **élu**. Un poste reste vacant." in text
 
 
-def test_a_further_round_is_given_up_only_when_the_seats_are_left_vacant_on_purpose(
+def test_election_needing_another_round_closes_only_if_seats_are_explicitly_left_vacant(
     app: Application, clock: FixedClock
 ) -> None:
     board = board_in_session(app, clock)
     election = add_election(board)
     hugo, léa = stand(board, election, "Hugo", "Léa")
     hold_round(board, clock, election, {hugo: 12, léa: 7})
+
     with pytest.raises(VoteStateError):
         app.voting.close_election(election)
+
     assert_undoable(app, lambda: app.voting.close_election(election, leaves_vacant=True))
     assert not app.voting.election(election).needs_next
-    assert sitting_people(board, election) == {"Hugo Delmas"}
+    assert people_in_office(board, election) == {"Hugo Delmas"}
     assert "M. Hugo Delmas est **élu**. Un poste reste vacant." in minutes_text(board)
 
 
@@ -190,19 +203,20 @@ def test_an_election_that_elected_nobody_ends_with_all_its_seats_vacant(app: App
     assert "Personne n’est élu. 2 postes restent vacants." in minutes_text(board)
 
 
-def test_leaving_seats_vacant_does_not_replace_the_vote(app: Application, clock: FixedClock) -> None:
+def test_seats_cannot_be_left_vacant_before_a_round_is_counted(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     election = add_election(board)
     stand(board, election, "Hugo")
     with pytest.raises(VoteStateError):
         app.voting.close_election(election, leaves_vacant=True)
+
     app.voting.open_round(election)
     with pytest.raises(VoteStateError):
         app.voting.close_election(election, leaves_vacant=True)
 
 
-def reopened(app: Application, election: int) -> None:
-    """As a file has it in which the sitting closed before its election was ended."""
+def reopen_election(app: Application, election: int) -> None:
+    """Recreate a file in which the meeting was closed before its election was."""
     with app.store.write("Before") as unit:
         unit.get(Election, election).is_closed = False
         for candidate in unit.session.scalars(select(Candidate).where(Candidate.mandate_id.is_not(None))):
@@ -212,7 +226,7 @@ def reopened(app: Application, election: int) -> None:
             unit.delete(mandate)
 
 
-def seal(app: Application, meeting: int) -> None:
+def finish_minutes(app: Application, meeting: int) -> None:
     body = generate_minutes(app, meeting)
     app.meetings.save_minutes(
         SaveMinutes(meeting_id=meeting, body=body, chaired_by="Alix Renard", secretary="Léa Guérin")
@@ -220,51 +234,52 @@ def seal(app: Application, meeting: int) -> None:
     app.minute_book.finish(meeting)
 
 
-def test_closing_the_sitting_ends_the_election_that_was_voted(app: Application, clock: FixedClock) -> None:
+def test_closing_the_meeting_closes_only_the_elections_that_were_voted(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     voted = add_election(board, seats=1)
     waiting = add_election(board, app.voting.election(voted).body_id)
     (hugo,) = stand(board, voted, "Hugo")
     stand(board, waiting, "Noé")
     hold_round(board, clock, voted, {hugo: 17})
+
     assert_undoable(app, lambda: app.live_meeting.close_meeting(board.meeting))
     assert app.voting.election(voted).is_closed
-    assert sitting_people(board, voted) == {"Hugo Delmas"}
+    assert people_in_office(board, voted) == {"Hugo Delmas"}
     assert not app.voting.election(waiting).is_closed
+
     app.undo()
     assert not app.voting.election(voted).is_closed
-    assert sitting_people(board, voted) == set()
+    assert people_in_office(board, voted) == set()
 
 
-def test_closing_the_sitting_leaves_the_seats_of_a_round_that_was_not_held_vacant(
-    app: Application, clock: FixedClock
-) -> None:
+def test_closing_the_meeting_before_a_needed_round_leaves_its_seats_vacant(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     election = add_election(board)
     hugo, léa = stand(board, election, "Hugo", "Léa")
     hold_round(board, clock, election, {hugo: 12, léa: 5})
+
     assert_undoable(app, lambda: app.live_meeting.close_meeting(board.meeting))
-    assert sitting_people(board, election) == {"Hugo Delmas"}
+    assert people_in_office(board, election) == {"Hugo Delmas"}
     assert "M. Hugo Delmas est **élu**. Un poste reste vacant." in minutes_text(board)
 
 
-def test_the_sitting_does_not_close_while_somebody_elected_cannot_take_the_seat(
-    app: Application, clock: FixedClock
-) -> None:
+def test_meeting_cannot_close_while_a_winner_has_a_conflicting_mandate(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     election = add_election(board, seats=1)
     (hugo,) = stand(board, election, "Hugo")
     body = app.voting.election(election).body_id
     app.committees.save_mandate(SaveMandate(body_id=body, person_id=board.people["Hugo"], starts_on=HELD_ON))
     hold_round(board, clock, election, {hugo: 17})
+
     with pytest.raises(SeatNotAllowedError):
         app.live_meeting.close_meeting(board.meeting)
     assert app.live_meeting.detail(board.meeting).closed_at is None
+
     app.voting.withdraw_candidate(hugo)
     app.live_meeting.close_meeting(board.meeting)
 
 
-def test_an_election_is_still_ended_after_the_sitting_and_the_minutes_ask_for_it(
+def test_election_left_open_is_flagged_by_the_minutes_and_can_be_closed_after_the_meeting(
     app: Application, clock: FixedClock
 ) -> None:
     board = board_in_session(app, clock)
@@ -272,16 +287,17 @@ def test_an_election_is_still_ended_after_the_sitting_and_the_minutes_ask_for_it
     hugo, léa = stand(board, election, "Hugo", "Léa")
     hold_round(board, clock, election, {hugo: 12, léa: 10})
     app.live_meeting.close_meeting(board.meeting)
-    reopened(app, election)
-    asked = ("the declaration of the winners of “{title}”", {"title": "Bureau"})
-    assert asked in app.minutes.missing_content(board.meeting)
+    reopen_election(app, election)
+    missing_result = ("the declaration of the winners of “{title}”", {"title": "Bureau"})
+    assert missing_result in app.minutes.missing_content(board.meeting)
+
     assert_undoable(app, lambda: app.voting.withdraw_candidate(léa))
     assert_undoable(app, lambda: app.voting.close_election(election))
-    assert sitting_people(board, election) == {"Hugo Delmas"}
-    assert asked not in app.minutes.missing_content(board.meeting)
+    assert people_in_office(board, election) == {"Hugo Delmas"}
+    assert missing_result not in app.minutes.missing_content(board.meeting)
 
 
-def test_after_an_election_the_minutes_ask_for_the_end_of_mandates_and_what_the_prefecture_will(
+def test_minutes_ask_for_the_end_of_mandates_and_the_details_of_those_elected(
     app: Application, clock: FixedClock
 ) -> None:
     board = board_in_session(app, clock)
@@ -290,35 +306,39 @@ def test_after_an_election_the_minutes_ask_for_the_end_of_mandates_and_what_the_
     hold_round(board, clock, election, {hugo: 12, léa: 10})
     app.live_meeting.close_meeting(board.meeting)
 
-    def asked() -> set[str]:
+    def unmet_checks() -> set[str]:
         return {check.reason[0] for check in app.minutes.checks(board.meeting) if not check.is_met}
 
-    assert {"the end date of the mandates", "profession, address and nationality of those elected"} <= asked()
+    assert {"the end date of the mandates", "profession, address and nationality of those elected"} <= unmet_checks()
     with pytest.raises(UserError):
         app.minutes.set_mandate_end(election, HELD_ON)
+
     ends_on = HELD_ON.replace(year=2030)
     assert_undoable(app, lambda: app.minutes.set_mandate_end(election, ends_on))
-    assert "the end date of the mandates" not in asked()
+    assert "the end date of the mandates" not in unmet_checks()
     assert "17 juin 2030" in minutes_text(board)
     body = app.voting.election(election).body_id
     assert {mandate.planned_end_on for mandate in app.committees.mandates(body, HELD_ON)} == {ends_on}
 
 
-def test_an_election_that_was_not_voted_is_not_asked_for(app: Application, clock: FixedClock) -> None:
+def test_minutes_do_not_ask_for_the_result_of_an_election_that_was_not_voted(
+    app: Application, clock: FixedClock
+) -> None:
     board = board_in_session(app, clock)
     stand(board, add_election(board), "Hugo")
     app.live_meeting.close_meeting(board.meeting)
     assert not any("election" in message for message, _values in app.minutes.missing_content(board.meeting))
 
 
-def test_sealed_minutes_keep_their_election_as_it_is(app: Application, clock: FixedClock) -> None:
+def test_election_cannot_change_once_the_minutes_are_finished(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     election = add_election(board, seats=1)
     (hugo,) = stand(board, election, "Hugo")
     hold_round(board, clock, election, {hugo: 17})
     app.live_meeting.close_meeting(board.meeting)
-    reopened(app, election)
-    seal(app, board.meeting)
+    reopen_election(app, election)
+    finish_minutes(app, board.meeting)
+
     with pytest.raises(MinutesLockedError):
         app.voting.close_election(election)
     with pytest.raises(MinutesLockedError):
@@ -326,7 +346,7 @@ def test_sealed_minutes_keep_their_election_as_it_is(app: Application, clock: Fi
     assert app.minute_book.verify() is None
 
 
-def test_no_round_is_opened_after_the_sitting(app: Application, clock: FixedClock) -> None:
+def test_round_cannot_be_opened_after_the_meeting_is_closed(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     election = add_election(board)
     stand(board, election, "Hugo")
@@ -342,28 +362,35 @@ def test_a_round_is_closed_although_its_voters_left_while_the_tellers_counted(
     election = add_election(board)
     (hugo,) = stand(board, election, "Hugo")
     round_ = app.voting.open_round(election)
+
     for party_id in list(board.people.values())[5:17]:
         clock.instant += timedelta(minutes=1)
         app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=party_id))
+
     count(board, round_, {hugo: 17})
     assert len(app.voting.round_voters(round_)) == app.voting.close_round(round_).votes_present == 17
     assert "pas pris part" not in minutes_text(board)
 
 
-def test_a_latecomer_does_not_stand_in_for_an_elector_who_left(app: Application, clock: FixedClock) -> None:
+def test_round_keeps_the_voters_of_its_opening_despite_arrivals_and_departures(
+    app: Application, clock: FixedClock
+) -> None:
     board = board_in_session(app, clock)
     people = list(board.people.values())
     app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=people[16]))
     clock.instant += timedelta(minutes=1)
+
     election = add_election(board)
     (hugo,) = stand(board, election, "Hugo")
     round_ = app.voting.open_round(election)
     count(board, round_, {hugo: 16}, ballots=16)
+
     clock.instant += timedelta(minutes=1)
     app.live_meeting.check_in(MeetingCheckIn(meeting_id=board.meeting, party_id=people[16]))
     for party_id in people[5:8]:
         clock.instant += timedelta(minutes=1)
         app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=party_id))
+
     assert app.voting.close_round(round_).votes_present == 16
     assert "pas pris part" not in minutes_text(board)
 
@@ -376,7 +403,7 @@ def test_a_latecomer_does_not_stand_in_for_an_elector_who_left(app: Application,
         (date(2027, 1, 1), HELD_ON + timedelta(days=9), ""),
     ],
 )
-def test_a_mandate_in_the_way_of_a_seat_is_told_from_the_candidacy_on(
+def test_conflicting_mandate_gives_a_warning_at_candidacy_and_an_error_at_closing(
     app: Application, clock: FixedClock, since: date, until: date | None, advice: str
 ) -> None:
     board = board_in_session(app, clock)
@@ -385,30 +412,32 @@ def test_a_mandate_in_the_way_of_a_seat_is_told_from_the_candidacy_on(
     person = board.people["Hugo"]
     app.committees.save_mandate(SaveMandate(body_id=body, person_id=person, starts_on=since, planned_end_on=until))
     (hugo,) = stand(board, election, "Hugo")
-    warned = format_reasons(app.voting.election(election).candidates[0].warnings)
+    warning = format_reasons(app.voting.election(election).candidates[0].warnings)
+
     hold_round(board, clock, election, {hugo: 17})
     if advice:
-        assert advice in warned
+        assert advice in warning
         with pytest.raises(SeatNotAllowedError, match=advice):
             app.voting.close_election(election)
     else:
-        assert "mandat" not in warned
+        assert "mandat" not in warning
         assert app.voting.close_election(election)
 
 
-def test_no_other_round_is_called_for_once_a_seat_is_left_vacant(app: Application, clock: FixedClock) -> None:
+def test_texts_announce_no_further_round_once_a_seat_is_left_vacant(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     election = add_election(board)
     hugo, léa, noé = stand(board, election, "Hugo", "Léa", "Noé")
     hold_round(board, clock, election, {hugo: 12, léa: 7, noé: 6})
     app.voting.close_election(election, leaves_vacant=True)
+
     row = app.voting.election(election)
     for text in (minutes_text(board), " ".join(format_round_explanation(row.round_rows[-1], row))):
         assert "1 sur 2." in text
         assert "un autre tour" not in text
 
 
-def test_no_undoing_leaves_a_vote_open_in_a_sitting_that_is_closed(app: Application, clock: FixedClock) -> None:
+def test_undo_cannot_reopen_a_vote_in_a_closed_meeting(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     vote = app.voting.save_resolution(SaveResolution(meeting_id=board.meeting, title="Motion", text="Merci."))
     app.voting.open_vote(vote)
@@ -417,6 +446,7 @@ def test_no_undoing_leaves_a_vote_open_in_a_sitting_that_is_closed(app: Applicat
     proclaimed = app.history()[0].id
     clock.instant += timedelta(minutes=5)
     app.live_meeting.close_meeting(board.meeting)
+
     with pytest.raises(UserError, match="séance est levée"):
         app.undo(proclaimed)
     app.undo()
@@ -424,13 +454,14 @@ def test_no_undoing_leaves_a_vote_open_in_a_sitting_that_is_closed(app: Applicat
 
 
 @pytest.mark.parametrize("votes", [12, 3], ids=["elected", "nobody elected"])
-def test_no_undoing_leaves_a_round_open_in_a_closed_sitting(app: Application, clock: FixedClock, votes: int) -> None:
+def test_undo_cannot_reopen_a_round_in_a_closed_meeting(app: Application, clock: FixedClock, votes: int) -> None:
     board = board_in_session(app, clock)
     election = add_election(board)
     hugo, léa = stand(board, election, "Hugo", "Léa")
     hold_round(board, clock, election, {hugo: votes, léa: votes})
     counted = app.history()[0].id
     app.live_meeting.close_meeting(board.meeting)
+
     with pytest.raises(UserError):
         app.undo(counted)
     app.undo()
@@ -446,6 +477,7 @@ def test_offices_and_acceptance_are_added_to_a_live_count_but_not_more_winners(
     hold_round(board, clock, election, {hugo: 17})
     app.voting.close_election(election)
     assert "accepte" not in minutes_text(board)
+
     winner = StatedCandidate(person=board.people["Hugo"], offices=(MandateFunction.TREASURER,))
     command = TypeUpElection(
         meeting_id=board.meeting,
@@ -456,6 +488,7 @@ def test_offices_and_acceptance_are_added_to_a_live_count_but_not_more_winners(
     )
     app.minutes.type_up_election(command)
     assert "accepte son mandat. Les fonctions sont attribuées à M. Hugo Delmas comme trésorier." in minutes_text(board)
+
     with pytest.raises(UserError):
         app.minutes.type_up_election(replace(command, candidates=(winner, StatedCandidate(person="Zoé Neuve"))))
 
@@ -468,15 +501,19 @@ def test_a_wrong_name_is_corrected_after_a_live_count(app: Application, clock: F
     hold_round(board, clock, election, {hugo: 12, léa: 5})
     app.voting.close_election(election)
     app.live_meeting.close_meeting(board.meeting)
-    right = StatedCandidate(person=board.people["Léa"] if is_candidate else "Zoé Neuve")
+
+    corrected_winner = StatedCandidate(person=board.people["Léa"] if is_candidate else "Zoé Neuve")
     app.minutes.type_up_election(
-        TypeUpElection(meeting_id=board.meeting, body_id=CommitteeKind.BOARD, election_id=election, candidates=(right,))
+        TypeUpElection(
+            meeting_id=board.meeting, body_id=CommitteeKind.BOARD, election_id=election, candidates=(corrected_winner,)
+        )
     )
+
     row = app.voting.election(election)
     scores = {candidate.name.split()[0]: row.round_rows[0].votes[candidate.id] for candidate in row.candidates}
     assert scores == ({"Léa": 12, "Hugo": 5} if is_candidate else {"Zoé": 12, "Léa": 5})
-    seated = {mandate.person.split()[0] for mandate in app.committees.mandates(row.body_id)}
-    assert seated & {"Hugo", "Léa", "Zoé"} == {"Léa" if is_candidate else "Zoé"}
+    in_office = {mandate.person.split()[0] for mandate in app.committees.mandates(row.body_id)}
+    assert in_office & {"Hugo", "Léa", "Zoé"} == {"Léa" if is_candidate else "Zoé"}
 
 
 @pytest.mark.parametrize("days_late", [-5, 5])
@@ -494,6 +531,7 @@ def test_the_minutes_of_a_live_count_name_who_is_not_re_elected(
         planned_end_on=HELD_ON - timedelta(days=days_late),
     )
     app.committees.save_mandate(seat)
+
     hugo, léa = stand(board, election, "Hugo", "Léa")
     hold_round(board, clock, election, {hugo: 12, léa: 10})
     app.voting.close_election(election)

@@ -1,4 +1,4 @@
-"""The board often meets on the day of the assembly that renews it: the former one before, the new one afterwards."""
+"""Test which board meets on the day it is renewed: the former one before the assembly, the new one after it."""
 
 from __future__ import annotations
 
@@ -19,18 +19,19 @@ from secretariat.features.members.rules.members import PartyKind
 from tests.helpers.services.board_sample import NAMES, at, prepare_board
 
 DAY = date(2027, 6, 17)  # the board meets at 15:00
-NEW = "Rose Vidal"
+NEWCOMER = "Rose Vidal"
 
 
-def plan(app: Application, kind: MeetingKind, hour: int) -> int:
+def plan_meeting(app: Application, kind: MeetingKind, hour: int) -> int:
     return app.meetings.save_meeting(SaveMeeting(kind=kind, held_on=DAY, starts=time(hour), room="Siège"))
 
 
-def renewed(app: Application, leaver: str = "Hugo") -> int:
-    """On that day Basile begins another mandate, and Rose takes the seat of another; the id of the board's meeting."""
+def renew_board(app: Application, leaver: str = "Hugo") -> int:
+    """Renew Basile's mandate, give the seat of ``leaver`` to Rose, and return the id of the board meeting."""
     meeting, people = prepare_board(app)
     with app.store.write("People") as unit:
-        rose = unit.add(Party(kind=PartyKind.PERSON, name=NEW, sort_key="vidal rose", folded_name=NEW)).id
+        rose = unit.add(Party(kind=PartyKind.PERSON, name=NEWCOMER, sort_key="vidal rose", folded_name=NEWCOMER)).id
+
     former = {mandate.person_id: mandate for mandate in app.committees.mandates()}
     for leaving, entering in ((people["Basile"], people["Basile"]), (people[leaver], rose)):
         mandate = former[leaving]
@@ -47,46 +48,49 @@ def renewed(app: Application, leaver: str = "Hugo") -> int:
     return meeting
 
 
-@pytest.mark.parametrize(("assemblies", "is_new"), [((), True), ((10,), True), ((18,), False), ((10, 18), True)])
-def test_one_board_meets_on_that_day_not_both(
-    app: Application, clock: FixedClock, assemblies: tuple[int, ...], is_new: bool
+@pytest.mark.parametrize(("assembly_hours", "is_new"), [((), True), ((10,), True), ((18,), False), ((10, 18), True)])
+def test_roll_on_election_day_holds_either_the_former_or_the_new_board(
+    app: Application, clock: FixedClock, assembly_hours: tuple[int, ...], is_new: bool
 ) -> None:
-    meeting = renewed(app)
+    meeting = renew_board(app)
     clock.instant = at(15, 0)
-    for hour in assemblies:
-        plan(app, MeetingKind.ORDINARY, hour)
+    for hour in assembly_hours:
+        plan_meeting(app, MeetingKind.ORDINARY, hour)
+
     roll = app.meetings.roll(meeting)
-    expected = {*NAMES, NEW} - {"Hugo Delmas" if is_new else NEW}
+    expected = {*NAMES, NEWCOMER} - {"Hugo Delmas" if is_new else NEWCOMER}
     assert sorted(entry.name for entry in roll.entries) == sorted(expected)
     assert app.meetings.recipient_count(meeting) == len(expected)
+
+    # The first check-in freezes the roll.
     app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=roll.entries[0].party_id))
-    assert {entry.name for entry in app.meetings.roll(meeting).entries} == expected  # as they are kept from now on
+    assert {entry.name for entry in app.meetings.roll(meeting).entries} == expected
 
 
-def test_the_seats_are_not_counted_twice_on_that_day(app: Application) -> None:
-    renewed(app)
+def test_seats_are_not_counted_twice_on_election_day(app: Application) -> None:
+    renew_board(app)
     (board,) = app.committees.committee_details(DAY)
     assert len(board.seats) == board.body.sitting_count == board.body.seats
     assert CommitteeWarningKind.ABOVE_SEATS not in {warning.kind for warning in board.warnings}
 
 
-def test_who_leaves_with_nobody_in_his_place_sits_until_the_evening(app: Application) -> None:
+def test_member_who_leaves_without_a_successor_is_on_the_roll_of_that_day(app: Application) -> None:
     meeting, _people = prepare_board(app)
     app.committees.end_mandate(EndMandate(mandate_id=app.committees.mandates()[-1].id, ended_on=DAY))
     assert len(app.meetings.roll(meeting).entries) == len(NAMES)
 
 
-def test_blank_pouvoirs_of_the_new_board_go_to_the_new_president(app: Application) -> None:
-    meeting = renewed(app, "Alix")
-    (rose,) = (entry.party_id for entry in app.meetings.roll(meeting).entries if entry.name == NEW)
+def test_blank_proxies_of_the_new_board_go_to_the_new_president(app: Application) -> None:
+    meeting = renew_board(app, "Alix")
+    (rose,) = (entry.party_id for entry in app.meetings.roll(meeting).entries if entry.name == NEWCOMER)
     assert app.live_meeting.detail(meeting).president_id == rose
 
 
 @pytest.mark.parametrize(("hour", "count"), [(14, 1), (16, 2)])
-def test_who_is_elected_to_the_bureau_sits_once_the_board_has_met(app: Application, hour: int, count: int) -> None:
+def test_new_bureau_member_is_on_the_roll_only_after_the_board_meeting(app: Application, hour: int, count: int) -> None:
     _meeting, people = prepare_board(app)
-    plan(app, MeetingKind.ORDINARY, 10)
+    plan_meeting(app, MeetingKind.ORDINARY, 10)
     bureau = app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU))
     for name, day in (("Alix", date(2026, 6, 1)), ("Hugo", DAY)):
         app.committees.save_mandate(SaveMandate(body_id=bureau, person_id=people[name], starts_on=day))
-    assert len(app.meetings.roll(plan(app, MeetingKind.BUREAU, hour)).entries) == count
+    assert len(app.meetings.roll(plan_meeting(app, MeetingKind.BUREAU, hour)).entries) == count

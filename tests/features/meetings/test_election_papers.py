@@ -62,7 +62,7 @@ def test_seven_elected_people_are_listed_apart_from_those_who_leave(club, is_for
         assert ": • Camille Morel à la trésorerie • Paul Hueta • " in read_pdf(pdf)
 
 
-def test_six_elected_people_keep_their_sentence(club):
+def test_six_elected_people_are_named_in_one_sentence(club):
     renew_board(club, 6)
     assert club.statement().endswith("Paul Huetc et Paul Huetd. M. Bruno Caron quitte ses fonctions.")
 
@@ -81,7 +81,7 @@ def test_a_signatory_without_civility_is_named_without_the_office(club):
     assert "(présidence)" not in signature
 
 
-def test_each_page_of_the_list_says_who_left(club, tmp_path):
+def test_list_of_officers_repeats_the_outgoing_heading_on_its_second_page(club, tmp_path):
     people = add_people(club, 20)
     club.app.committees.name_officers(NameOfficers(officers=tuple((Office.MEMBER, person) for person in people)))
     club.elect((Office.PRESIDENT, club.alice), leaving_ids=frozenset(people))
@@ -91,7 +91,7 @@ def test_each_page_of_the_list_says_who_left(club, tmp_path):
     assert "Dirigeants sortants" in flat(second).partition("HUET")[0]
 
 
-def test_a_reelected_board_member_has_the_title_of_his_peers(club, tmp_path):
+def test_reelected_and_new_board_members_have_the_same_title(club, tmp_path):
     club.app.committees.name_officers(NameOfficers(officers=((Office.MEMBER, club.bruno),)))
     candidates = (StatedCandidate(person=club.bruno, is_reelected=True), StatedCandidate(person=club.etienne))
     club.elect(body_id=CommitteeKind.BOARD, candidates=candidates)

@@ -1,4 +1,4 @@
-"""Who is elected (AG-27): rounds, null ballots, ties and lists."""
+"""Test the rules that decide who is elected: rounds, spoilt ballots, ties and lists."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ def apply_drawn_ranks(contenders: Iterable[Contender], order: Sequence[int]) -> 
     )
 
 
-def count(votes: dict[int, int], ballots: int = 100, blanks: int = 4, nulls: int = 2) -> RoundCount:
+def build_count(votes: dict[int, int], ballots: int = 100, blanks: int = 4, nulls: int = 2) -> RoundCount:
     return RoundCount(ballot_count=ballots, blank_count=blanks, null_count=nulls, votes=votes)
 
 
@@ -57,7 +57,7 @@ def elect(votes: dict[int, int], contenders: tuple[Contender, ...] = ALL, **chan
         "tie_break": TieBreak.OLDEST,
         **changes,
     }
-    return compute_round_outcome(contenders, count(votes), **values)  # type: ignore[arg-type]
+    return compute_round_outcome(contenders, build_count(votes), **values)  # type: ignore[arg-type]
 
 
 def test_the_first_round_asks_for_more_than_half_of_the_votes_cast() -> None:
@@ -73,13 +73,14 @@ def test_the_second_round_elects_those_with_the_most_votes() -> None:
     assert first.needs_next
     assert first.vacant == 1
     assert first.staying == (2, 3, 4)
+
     second = elect({2: 20, 3: 31, 4: 5}, (BRUNO, CHLOE, DENIS), seats=1, number=2)
     assert second.elected == (3,)
     assert not second.needs_next
     assert not second.is_absolute
 
 
-def test_one_round_or_silent_statutes_elect_at_once() -> None:
+def test_relative_majority_elects_in_a_single_round_or_without_an_absolute_majority_rule() -> None:
     assert elect({1: 3, 2: 2}, rounds=1).elected == (1, 2)
     assert elect({1: 3, 2: 2}, is_first_absolute=False).elected == (1, 2)
 
@@ -97,24 +98,24 @@ def test_fewer_candidates_than_seats_leave_seats_vacant() -> None:
     assert not outcome.needs_next
 
 
-def test_more_majorities_than_seats_elect_the_first_ones() -> None:
+def test_candidates_with_most_votes_win_when_more_have_a_majority_than_there_are_seats() -> None:
     assert elect({1: 60, 2: 70, 3: 80, 4: 90}).elected == (4, 3)
 
 
 @pytest.mark.parametrize(("tie_break", "expected"), [(TieBreak.OLDEST, (3, 1)), (TieBreak.LONGEST_MEMBER, (3, 2))])
-def test_a_tie_for_the_last_seat_is_broken_by_the_days(tie_break: TieBreak, expected: tuple[int, int]) -> None:
+def test_tie_for_the_last_seat_is_broken_by_age_or_seniority(tie_break: TieBreak, expected: tuple[int, int]) -> None:
     outcome = elect({1: 50, 2: 50, 3: 60}, tie_break=tie_break)
     assert outcome.elected == expected
     assert outcome.by_tie_break == expected[1:]
 
 
-def test_a_tie_that_takes_no_seat_away_needs_no_breaking() -> None:
+def test_tie_needs_no_breaking_when_all_tied_candidates_get_a_seat() -> None:
     outcome = elect({1: 50, 2: 50}, tie_break=TieBreak.LOT)
     assert set(outcome.elected) == {1, 2}
     assert outcome.tie is None
 
 
-def test_a_lot_waits_until_it_is_drawn() -> None:
+def test_tie_broken_by_lot_stays_open_until_the_lot_is_drawn() -> None:
     votes = {1: 50, 2: 50, 3: 60}
     waiting = elect(votes, tie_break=TieBreak.LOT)
     assert waiting.tie == ElectionTie(contender_ids=(1, 2), seats=1)
@@ -123,9 +124,10 @@ def test_a_lot_waits_until_it_is_drawn() -> None:
     assert elect(votes, apply_drawn_ranks(ALL, (2, 1)), tie_break=TieBreak.LOT).elected == (3, 2)
 
 
-def test_days_that_are_missing_or_the_same_leave_it_to_the_lot() -> None:
+def test_tie_needs_a_lot_when_birth_dates_are_missing_or_equal() -> None:
     unknown = Contender(id=9, name="Zoé")
     assert elect({1: 50, 9: 50, 3: 60}, (ANNE, CHLOE, unknown)).tie == ElectionTie(contender_ids=(1, 9), seats=1)
+
     twin = Contender(id=8, name="Annie", born_on=ANNE.born_on)
     older = Contender(id=7, name="Gaston", born_on=date(1940, 1, 1))
     outcome = elect({1: 50, 8: 50, 7: 50}, (ANNE, twin, older))
@@ -140,9 +142,11 @@ def test_the_list_elected_takes_the_seats_in_the_order_of_its_names() -> None:
     won = elect({11: 50, 21: 40}, lists, kind=ElectionKind.LIST, seats=2)
     assert won.elected == (11, 12)
     assert not won.needs_next
-    again = elect({11: 45, 21: 45}, lists, kind=ElectionKind.LIST, seats=2)
-    assert again.elected == ()
-    assert again.needs_next
+
+    tied = elect({11: 45, 21: 45}, lists, kind=ElectionKind.LIST, seats=2)
+    assert tied.elected == ()
+    assert tied.needs_next
+
     short = elect({11: 20, 21: 60}, lists, kind=ElectionKind.LIST, seats=3)
     assert (short.elected, short.vacant, short.needs_next) == ((21, 22), 1, False)
 
@@ -150,27 +154,27 @@ def test_the_list_elected_takes_the_seats_in_the_order_of_its_names() -> None:
 @pytest.mark.parametrize(
     ("wrong", "why"),
     [
-        (count({1: -1}), "negative"),
-        (count({}, ballots=121), "but those present have"),
-        (count({}, ballots=5), "blank and spoilt"),
-        (count({1: 95}), "A candidate has more"),
-        (count({1: 90, 2: 90, 3: 9}), "votes in all"),
+        (build_count({1: -1}), "negative"),
+        (build_count({}, ballots=121), "but those present have"),
+        (build_count({}, ballots=5), "blank and spoilt"),
+        (build_count({1: 95}), "A candidate has more"),
+        (build_count({1: 90, 2: 90, 3: 9}), "votes in all"),
     ],
 )
-def test_figures_that_cannot_be_true_are_refused(wrong: RoundCount, why: str) -> None:
+def test_inconsistent_round_counts_are_refused(wrong: RoundCount, why: str) -> None:
     with pytest.raises(InconsistentCountsError) as raised:
         check_round_count(wrong, ElectionKind.SEVERAL, 2, votes_present=120)
     assert why in raised.value.message
 
 
-days = st.one_of(st.none(), st.dates(min_value=date(1930, 1, 1), max_value=date(2005, 1, 1)))
-fields = st.lists(
+optional_dates = st.one_of(st.none(), st.dates(min_value=date(1930, 1, 1), max_value=date(2005, 1, 1)))
+contender_lists = st.lists(
     st.builds(
         Contender,
         id=st.integers(1, 30),
         name=st.just("X"),
-        born_on=days,
-        joined_on=days,
+        born_on=optional_dates,
+        joined_on=optional_dates,
         list_name=st.sampled_from(("Nord", "Sud")),
         position=st.integers(1, 9),
         drawn_rank=st.none(),
@@ -181,7 +185,12 @@ fields = st.lists(
 
 
 @given(
-    fields, st.data(), st.sampled_from(ElectionKind), st.integers(1, 5), st.sampled_from(TieBreak), st.integers(1, 2)
+    contender_lists,
+    st.data(),
+    st.sampled_from(ElectionKind),
+    st.integers(1, 5),
+    st.sampled_from(TieBreak),
+    st.integers(1, 2),
 )
 def test_nobody_is_elected_twice_and_never_more_than_seats(
     contenders: list[Contender], data: st.DataObject, kind: ElectionKind, seats: int, tie_break: TieBreak, number: int
@@ -189,19 +198,27 @@ def test_nobody_is_elected_twice_and_never_more_than_seats(
     votes = {contender.id: data.draw(st.integers(0, 8)) for contender in contenders}
     figures = RoundCount(ballot_count=12, blank_count=0, null_count=0, votes=votes)
 
-    def run(field: list[Contender]) -> RoundOutcome:
+    def compute_outcome(entrants: list[Contender]) -> RoundOutcome:
         return compute_round_outcome(
-            field, figures, kind=kind, seats=seats, number=number, rounds=2, is_first_absolute=True, tie_break=tie_break
+            entrants,
+            figures,
+            kind=kind,
+            seats=seats,
+            number=number,
+            rounds=2,
+            is_first_absolute=True,
+            tie_break=tie_break,
         )
 
-    outcome = run(contenders)
+    outcome = compute_outcome(contenders)
     assert len(outcome.elected) == len(set(outcome.elected)) <= seats
     assert not set(outcome.elected) & set(outcome.staying)
     assert outcome.vacant == seats - len(outcome.elected)
-    assert set(run(contenders[::-1]).elected) == set(outcome.elected)
+    assert set(compute_outcome(contenders[::-1]).elected) == set(outcome.elected)
+
     if outcome.tie is not None:
         ordered = list(apply_drawn_ranks(contenders, outcome.tie.contender_ids))
-        settled = run(ordered)
+        settled = compute_outcome(ordered)
         assert settled.tie is None
         assert set(outcome.elected) <= set(settled.elected) or kind is ElectionKind.LIST
     assert get_max_names_per_ballot(kind, seats) >= 1

@@ -37,7 +37,8 @@ def assembly(app: Application) -> PaperAssembly:
 
 
 @pytest.fixture
-def old(request: pytest.FixtureRequest, tmp_path: Path, clock: FixedClock) -> Iterator[Application]:
+def old_app(request: pytest.FixtureRequest, tmp_path: Path, clock: FixedClock) -> Iterator[Application]:
+    """Open the compressed file of an earlier version that the test names as its parameter."""
     file = tmp_path / "old.secretariat"
     file.write_bytes(lzma.decompress((Path(__file__).parent / request.param).read_bytes()))
     app = Application(Store.open(file, clock=clock, workstation="old"))
@@ -89,7 +90,9 @@ def test_a_figure_changed_in_the_text_prevents_finishing(
         assembly.app.minute_book.finish(assembly.id)
 
 
-def test_renaming_changes_no_copy(app: Application, assembly: PaperAssembly) -> None:
+def test_renaming_the_association_and_people_changes_no_copy_of_finished_minutes(
+    app: Application, assembly: PaperAssembly
+) -> None:
     detail = app.association.detail()
     app.association.update_association(
         UpdateAssociation(version=detail.version, territory=detail.territory, name=detail.name, street="2 rue Vieille")
@@ -171,7 +174,7 @@ def test_one_resolution_is_cut_out_of_minutes_of_an_earlier_version(old: Applica
 
 
 @pytest.mark.parametrize("old", ["minutes-1.0.0.secretariat.xz"], indirect=True)
-def test_a_fact_unknown_to_an_old_seal_does_not_survive_a_discarded_correction(old: Application) -> None:
+def test_correction_cannot_be_discarded_after_adding_a_fact_that_an_old_seal_does_not_cover(old: Application) -> None:
     old.minute_book.correct(2)
     with old.store.write("Report") as unit:
         unit.add(Postponement(meeting_id=2, planned_on=date(2025, 1, 6)))
@@ -185,7 +188,7 @@ def test_a_fact_unknown_to_an_old_seal_does_not_survive_a_discarded_correction(o
 
 
 @pytest.mark.parametrize("old", ["minutes-1.0.0.secretariat.xz"], indirect=True)
-def test_corrected_minutes_of_an_earlier_version_keep_the_name_of_the_day(old: Application) -> None:
+def test_corrected_minutes_of_an_earlier_version_keep_the_former_name_of_the_association(old: Application) -> None:
     rename_association_and_people(old)
 
     old.minute_book.correct(2)
@@ -194,7 +197,7 @@ def test_corrected_minutes_of_an_earlier_version_keep_the_name_of_the_day(old: A
     assert "Les Autres" not in read_word_copy(old, 2)
 
 
-def test_an_extract_that_holds_the_whole_text_is_announced(app: Application, assembly: PaperAssembly) -> None:
+def test_filing_pack_warns_when_the_extract_holds_the_whole_text(app: Application, assembly: PaperAssembly) -> None:
     app.minutes.save_text(assembly.id, None, "Quinze présents votent le budget.")
     app.minute_book.finish(assembly.id)
 

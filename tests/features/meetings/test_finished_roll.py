@@ -1,4 +1,4 @@
-"""Keep the figures of finished minutes when members and mandates change afterwards."""
+"""Test that finished minutes keep their figures when members and mandates change afterwards."""
 
 from dataclasses import dataclass
 from datetime import date, timedelta
@@ -53,6 +53,7 @@ def type_up(app: Application, kind: MeetingKind = MeetingKind.ORDINARY) -> HeldM
     create_club(app)
     people = [add_person(app, f"Anne {letter}ubert", joined_on=JOINED_ON) for letter in "ABCD"]
     meeting_id = app.meetings.save_meeting(SaveMeeting(kind=kind, held_on=app.today - timedelta(days=11), starts=None))
+
     if kind is MeetingKind.BOARD:
         body_id = app.meetings.detail(meeting_id).body_id
         with app.store.write("Record changed") as unit:
@@ -60,6 +61,7 @@ def type_up(app: Application, kind: MeetingKind = MeetingKind.ORDINARY) -> HeldM
                 unit.add(
                     Mandate(body_id=body_id, person_id=party_id, function=MandateFunction.MEMBER, starts_on=JOINED_ON)
                 )
+
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title="Questions diverses", ballot=Ballot.NONE))
     present = RecordPresence(meeting_id=meeting_id, presence=AttendanceStatus.PRESENT, party_id=people[0])
     app.meetings.record_presences(people[:3], present)
@@ -73,10 +75,12 @@ def test_only_a_deliberate_update_changes_the_roll_of_finished_minutes(app: Appl
     meeting = type_up(app, kind)
     text = meeting.text()
     app.minute_book.finish(meeting.id)
+
     meeting.postpone_joining(2)
     assert meeting.count_voters() == 4
     with pytest.raises(UserError, match="Corriger"):
         app.meetings.update_roll(meeting.id)
+
     app.minute_book.correct(meeting.id)
     assert meeting.text() == text
 
@@ -90,7 +94,7 @@ def test_only_a_deliberate_update_changes_the_roll_of_finished_minutes(app: Appl
 
 
 @pytest.mark.parametrize("kind", [MeetingKind.ORDINARY, MeetingKind.BOARD])
-def test_minutes_finished_without_a_roll_get_one_at_opening(
+def test_minutes_finished_without_a_roll_get_one_when_the_file_is_opened(
     app: Application, kind: MeetingKind, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     meeting = type_up(app, kind)
@@ -98,12 +102,14 @@ def test_minutes_finished_without_a_roll_get_one_at_opening(
     with monkeypatch.context() as patch:
         patch.setattr(minute_book, "freeze_final_roll", lambda *_arguments: None, raising=False)
         app.minute_book.finish(meeting.id)
+
     meeting.postpone_joining(2)
     open_association(app.store.target, Settings(), clock=app.store.clock).close_without_backup()
     app.undo()  # The last action of the user can still be undone.
     meeting.postpone_joining(3)
     assert meeting.count_voters() == 4
     assert app.minute_book.verify() is None
+
     app.minute_book.correct(meeting.id)
     assert meeting.text() == text
 

@@ -1,4 +1,4 @@
-"""Votes between versions and by majority judgment, in files made by version 1.0.0, become text."""
+"""Test that the upgrade of a 1.0.0 file turns votes between versions and by majority judgment into text."""
 
 from __future__ import annotations
 

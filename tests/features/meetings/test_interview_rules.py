@@ -1,10 +1,11 @@
-"""The sentences of the interview, the passages that fill them, and what real statutes make of a count."""
+"""Test the statutes interview: its sentences, the passages that fill them, and the rules of real statutes."""
 
 from __future__ import annotations
 
 from dataclasses import replace
 from datetime import date
 from fractions import Fraction
+from typing import Any
 
 import pytest
 from hypothesis import given
@@ -60,16 +61,18 @@ def rules_of(text: str, kind: MeetingKind = AGO) -> Statutes:
     )
 
 
-def voters(count: int) -> list[Voter]:
+def build_voters(count: int) -> list[Voter]:
     return [
-        Voter(membership_id=at, party_id=at, number="", name="", sort_key="", category="", is_voting_category=True)
-        for at in range(count)
+        Voter(
+            membership_id=index, party_id=index, number="", name="", sort_key="", category="", is_voting_category=True
+        )
+        for index in range(count)
     ]
 
 
-def needed(rules: Statutes, count: int) -> int | None:
+def compute_threshold(rules: Statutes, count: int) -> int | None:
     return compute_quorum_figures(
-        build_electoral_roll(voters(count), reference_on=DAY, requires_up_to_date=False), rules
+        build_electoral_roll(build_voters(count), reference_on=DAY, requires_up_to_date=False), rules
     ).threshold
 
 
@@ -78,26 +81,37 @@ def test_there_are_twenty_questions_and_no_rule_is_asked_twice() -> None:
     assert len(INTERVIEW_RULE_KEYS) == sum(len(line.names) for question in QUESTIONS for line in question.lines)
 
 
+def _fill_line(line: Any, key: str, value: Any) -> dict[str, Any]:
+    """Fill one blank with ``value`` and the others with their defaults, leaving out the lower bounds."""
+    filled = {name: blank.default for name, blank in line.blanks.items()}
+    if "floor" in filled:
+        filled["floor"] = (None,)
+    if key == "most":
+        filled["least"] = (None,)
+    filled[key] = value
+    return filled
+
+
+def test_options_of_each_blank_have_distinct_labels() -> None:
+    for question in QUESTIONS:
+        for line in question.lines:
+            for key, blank in line.blanks.items():
+                labels = {blank.format_value(option) for option in blank.options}
+                assert len(labels) == len(blank.options), (line.key, key)
+
+
 def test_every_choice_of_every_blank_reads_back_as_it_was_chosen() -> None:
     for question in QUESTIONS:
         for line in question.lines:
             for key, blank in line.blanks.items():
-                assert len({blank.format_value(option) for option in blank.options}) == len(blank.options), (
-                    line.key,
-                    key,
-                )
                 for value in dict.fromkeys((*blank.options[:9], *blank.options[-4:])):
-                    filled = {name: other_blank.default for name, other_blank in line.blanks.items()} | {key: value}
-                    if "floor" in filled:
-                        filled |= {"floor": (None,), key: value}
-                    if key == "most":
-                        filled["least"] = (None,)
+                    filled = _fill_line(line, key, value)
                     command = AnswerQuestion(question=question.key, effective_on=SINCE, lines={line.key: filled})
                     read = build_answer(question, list(command.iter_rule_commands()), DAY, command.board_values())
                     assert format_sentence(line, read.lines[line.key]) == format_sentence(line, filled)
 
 
-def test_a_rule_a_silence_and_no_answer_are_three_things() -> None:
+def test_stated_rule_silent_statutes_and_unanswered_question_are_distinguished() -> None:
     quorum = QUESTIONS_BY_KEY["quorum"]
     stated, silent = (list(parse_answers(text)[5].iter_rule_commands()) for text in (TEXTS["S-01"], TEXTS["S-05"]))
     read = [build_answer(quorum, rows, DAY, {}) for rows in (stated, silent, [])]
@@ -109,7 +123,7 @@ def test_a_rule_a_silence_and_no_answer_are_three_things() -> None:
     ]
 
 
-def test_a_later_silence_ends_an_earlier_rule() -> None:
+def test_later_answer_that_the_statutes_are_silent_ends_an_earlier_rule() -> None:
     rows = [
         *parse_answers(TEXTS["S-02"])[9].iter_rule_commands(),
         *parse_answers("", date(2026, 1, 1))[9].iter_rule_commands(),
@@ -117,15 +131,15 @@ def test_a_later_silence_ends_an_earlier_rule() -> None:
     assert [resolve_statutes(rows, AGO, day).max_proxies for day in (date(2025, 12, 31), DAY)] == [5, None]
 
 
-def test_an_extraordinary_assembly_borrows_a_quorum_and_never_the_bounds_of_another() -> None:
+def test_extraordinary_assembly_uses_the_ordinary_quorum_bounds_only_without_its_own_quorum() -> None:
     ordinary = "quorum | 1 | le dixième au moins\nquorum.bounds | 1 | 10 ; 100"
-    assert needed(rules_of(ordinary, AGE), 20) == 10
-    assert needed(rules_of(f"{ordinary}\nextraordinary_quorum | 2 | le quart au moins", AGE), 20) == 5
+    assert compute_threshold(rules_of(ordinary, AGE), 20) == 10
+    assert compute_threshold(rules_of(f"{ordinary}\nextraordinary_quorum | 2 | le quart au moins", AGE), 20) == 5
 
 
-def test_a_meeting_convened_before_silence_was_told_apart_keeps_what_it_announced() -> None:
-    kept = Statutes.from_json({"max_proxies": 2, "majority": "1/2", "articles": {}})
-    assert (kept.max_proxies, kept.specifies("majority"), kept.specifies("quorum_floor")) == (2, True, False)
+def test_rules_stored_in_the_earlier_format_count_as_stated() -> None:
+    stored = Statutes.from_json({"max_proxies": 2, "majority": "1/2", "articles": {}})
+    assert (stored.max_proxies, stored.specifies("majority"), stored.specifies("quorum_floor")) == (2, True, False)
 
 
 @pytest.mark.parametrize(
@@ -145,41 +159,48 @@ def test_a_meeting_convened_before_silence_was_told_apart_keeps_what_it_announce
         ("S-11", AGE, 90, 30, False),
     ],
 )
-def test_the_quorums_of_real_statutes(
+def test_real_statutes_give_the_expected_quorum(
     text: str, kind: MeetingKind, members: int, expected: int, with_proxies: bool
 ) -> None:
     rules = rules_of(text, kind)
-    assert (needed(rules, members), rules.quorum_counts_represented) == (expected, with_proxies)
+    assert (compute_threshold(rules, members), rules.quorum_counts_represented) == (expected, with_proxies)
 
 
-def test_the_quorums_of_a_dissolution_and_of_second_assemblies() -> None:
-    assert needed(rules_of("S-02", AGE).for_dissolution(), 500) == 251
-    assert needed(rules_of("S-02", AGE).for_second_meeting().for_dissolution(), 500) is None
-    assert needed(rules_of("S-03", AGE).for_second_meeting(), 60) == 10
-    assert needed(rules_of("S-03").for_second_meeting(), 60) is None
-    assert needed(rules_of("S-11", AGE).for_second_meeting(), 90) is None
-    assert needed(rules_of("S-04", AGE).for_second_meeting(), 10) == 7, "silence: the same quorum"
+def test_real_statutes_give_the_quorum_of_a_dissolution_and_of_a_second_meeting() -> None:
+    assert compute_threshold(rules_of("S-02", AGE).for_dissolution(), 500) == 251
+    assert compute_threshold(rules_of("S-02", AGE).for_second_meeting().for_dissolution(), 500) is None
+    assert compute_threshold(rules_of("S-03", AGE).for_second_meeting(), 60) == 10
+    assert compute_threshold(rules_of("S-03").for_second_meeting(), 60) is None
+    assert compute_threshold(rules_of("S-11", AGE).for_second_meeting(), 90) is None
+    assert compute_threshold(rules_of("S-04", AGE).for_second_meeting(), 10) == 7, "silence: the same quorum"
 
 
-def test_the_majorities_of_real_statutes() -> None:
-    of_present = build_majority_rule(rules_of("S-06", AGE))
-    assert (
-        decide_by_majority(VoteTally(for_count=7), of_present, MajorityBaseTotals(present=12, represented=8)).needed
-        == 7
-    )
+def test_majority_of_those_present_ignores_represented_members() -> None:
+    rule = build_majority_rule(rules_of("S-06", AGE))
+    outcome = decide_by_majority(VoteTally(for_count=7), rule, MajorityBaseTotals(present=12, represented=8))
+    assert outcome.compute_threshold == 7
+
+
+@pytest.mark.parametrize(
+    ("tally", "is_adopted"),
+    [
+        (VoteTally(for_count=6, against_count=4, abstention_count=10), True),
+        (VoteTally(for_count=6, against_count=5, abstention_count=9), False),
+        (VoteTally(for_count=4, abstention_count=16), False),
+    ],
+)
+def test_decision_by_consent_needs_enough_support_and_little_opposition(tally: VoteTally, is_adopted: bool) -> None:
     consent = build_majority_rule(rules_of("S-08"))
-    assert decide_by_majority(
-        VoteTally(for_count=6, against_count=4, abstention_count=10), consent, MajorityBaseTotals()
-    ).is_adopted
-    assert not decide_by_majority(
-        VoteTally(for_count=6, against_count=5, abstention_count=9), consent, MajorityBaseTotals()
-    ).is_adopted
-    assert not decide_by_majority(VoteTally(for_count=4, abstention_count=16), consent, MajorityBaseTotals()).is_adopted
-    grave = rules_of("S-03", AGE)
-    assert (grave.for_statute_amendment().majority, grave.for_dissolution().majority) == (
-        Fraction(2, 3),
-        Fraction(3, 4),
-    )
+    assert decide_by_majority(tally, consent, MajorityBaseTotals()).is_adopted is is_adopted
+
+
+def test_amendment_and_dissolution_have_their_own_majorities() -> None:
+    rules = rules_of("S-03", AGE)
+    assert rules.for_statute_amendment().majority == Fraction(2, 3)
+    assert rules.for_dissolution().majority == Fraction(3, 4)
+
+
+def test_secret_ballot_threshold_follows_the_statutes() -> None:
     assert rules_of("S-06").compute_secret_ballot_threshold(12) == 3
 
 
@@ -190,7 +211,7 @@ def test_a_bounded_quorum_stays_between_its_bounds(share: int, base: int, floor:
     assert threshold == share or not floor <= share <= floor + more
 
 
-def test_months_are_those_of_the_calendar() -> None:
+def test_delays_in_months_use_calendar_months() -> None:
     rules = rules_of("notice | 9 | 1 mois ; en jours calendaires")
     last = [
         compute_convocation_deadline(day, rules, Territory.METROPOLE, DAY).raw_on for day in (DAY, date(2027, 3, 31))
@@ -201,8 +222,8 @@ def test_months_are_those_of_the_calendar() -> None:
     ) == date(2027, 5, 16)
 
 
-def test_legal_persons_and_those_who_stayed_away_may_have_no_vote() -> None:
-    first, second, third = voters(3)
+def test_organisations_and_members_who_did_not_attend_can_be_denied_a_vote() -> None:
+    first, second, third = build_voters(3)
     roll = build_electoral_roll(
         (replace(first, is_organisation=True), second, third),
         reference_on=DAY,
@@ -224,6 +245,7 @@ def test_each_question_finds_its_passage_and_reads_it() -> None:
     passages = {
         question.key: passage for question in QUESTIONS if (passage := find_statutes_passage(question, sentences))
     }
+
     read = {}
     for key, excerpt in passages.items():
         blanks = QUESTIONS_BY_KEY[key].main.blanks
@@ -231,6 +253,7 @@ def test_each_question_finds_its_passage_and_reads_it() -> None:
             excerpt.article,
             " ; ".join(blanks[name].format_value(value) for name, value in excerpt.blanks.items()),
         )
+
     assert {key: (article, " ".join(words.split())) for key, (article, words) in read.items()} == {
         "convener": ("11", "le ou la secrétaire"),
         "notice": ("11", "15 jours ; en jours francs"),
@@ -249,6 +272,7 @@ def test_each_question_finds_its_passage_and_reads_it() -> None:
         "board_meeting": ("10", "la moitié au moins"),
         "vacancy": ("9", "est pourvu par le conseil"),
     }, "the casting vote of the board is not taken for that of the assembly"
+
     quorum = passages["quorum"]
     assert quorum.page == 2
     assert [quorum.text[start:end] for start, end in quorum.marks] == [
@@ -269,7 +293,7 @@ def test_each_question_finds_its_passage_and_reads_it() -> None:
         ("extraordinary_quorum", "le quart au moins ; membres ; présents en personne"),
     ],
 )
-def test_statutes_in_plain_words_are_read_and_no_former_word_is_added_to_them(key: str, expected: str) -> None:
+def test_statutes_in_plain_words_fill_the_blanks_without_keeping_former_values(key: str, expected: str) -> None:
     text = (
         "Article 8 - Assemblée générale ordinaire\nLe conseil d’administration convoque l’assemblée. La convocation"
         " part quinze jours avant l’assemblée. Un dixième des membres doit prendre part au vote ou être représenté."
@@ -280,11 +304,15 @@ def test_statutes_in_plain_words_are_read_and_no_former_word_is_added_to_them(ke
     line = QUESTIONS_BY_KEY[key].main
     passage = find_statutes_passage(QUESTIONS_BY_KEY[key], split_statutes_sentences([text]))
     assert passage is not None
-    filled = passage.fill_blanks(line, get_default_values(line) | ({"mode": ("clear",)} if key == "notice" else {}))
+
+    values = get_default_values(line)
+    if key == "notice":
+        values = values | {"mode": ("clear",)}
+    filled = passage.fill_blanks(line, values)
     assert " ; ".join(words for words, name in line.iter_pieces(filled) if name).split() == expected.split()
 
 
-HANDS = "Les délibérations sont prises à main levée, excepté l’élection des membres du conseil."
+SHOW_OF_HANDS = "Les délibérations sont prises à main levée, excepté l’élection des membres du conseil."
 YES = "est autorisé"
 NO = "n’est pas autorisé"
 
@@ -306,9 +334,13 @@ NO = "n’est pas autorisé"
         ("advance", "On peut voter en ligne. Le vote par correspondance est interdit.", {"online": YES, "postal": NO}),
         ("holder", "Le vote par procuration est admis, le vote par correspondance est interdit.", {}),
         ("holder", "Le vote par procuration n’est pas admis.", {"holder": "personne (pouvoirs interdits)"}),
-        ("secret", HANDS, {"who": "de l’assemblée elle-même", "how": "au scrutin secret"}),
-        ("secret", f"{HANDS} Un membre peut demander le secret.", {"who": "d’un membre", "how": "au scrutin secret"}),
-        ("secret", f"{HANDS} Le président peut demander le secret.", {"how": "au scrutin secret"}),
+        ("secret", SHOW_OF_HANDS, {"who": "de l’assemblée elle-même", "how": "au scrutin secret"}),
+        (
+            "secret",
+            f"{SHOW_OF_HANDS} Un membre peut demander le secret.",
+            {"who": "d’un membre", "how": "au scrutin secret"},
+        ),
+        ("secret", f"{SHOW_OF_HANDS} Le président peut demander le secret.", {"how": "au scrutin secret"}),
         (
             "secret",
             "On vote à main levée, excepté si le quart des présents s’y oppose.",
@@ -335,7 +367,7 @@ NO = "n’est pas autorisé"
         ("majority", "Les décisions sont prises à la majorité qualifiée.", {}),
     ],
 )
-def test_usual_turns_of_statutes_are_read_and_nothing_more(key: str, text: str, expected: dict[str, str]) -> None:
+def test_common_wordings_fill_only_the_blanks_that_they_state(key: str, text: str, expected: dict[str, str]) -> None:
     question = QUESTIONS_BY_KEY[key]
     passage = find_statutes_passage(question, split_statutes_sentences([f"Article 8 - Votes\n{text}"]))
     assert passage is not None
@@ -358,12 +390,12 @@ def test_days_are_not_called_clear_unless_the_statutes_do() -> None:
 
 
 @given(st.lists(st.text(max_size=200) | st.sampled_from(PAGES[0].splitlines()), max_size=3))
-def test_any_text_gives_marks_inside_its_passages(pages: list[str]) -> None:
+def test_highlights_stay_inside_the_passage_for_any_text(pages: list[str]) -> None:
     passage = find_statutes_passage(QUESTIONS_BY_KEY["voters"], split_statutes_sentences(pages))
     assert passage is None or all(0 <= start < end <= len(passage.text) for start, end in passage.marks)
 
 
-def test_the_majority_of_decisions_is_not_read_where_people_are_elected() -> None:
+def test_majority_of_decisions_is_not_read_from_sentences_about_elections() -> None:
     text = "Article 8\nChaque candidat est approuvé à la majorité simple.\nLe président est élu à la majorité."
     assert find_statutes_passage(QUESTIONS_BY_KEY["majority"], split_statutes_sentences([text])) is None
     for rule in (
@@ -377,7 +409,7 @@ def test_the_majority_of_decisions_is_not_read_where_people_are_elected() -> Non
         assert (passage.article, passage.blanks) == ("16", {"share": (None, True)})
 
 
-def test_the_term_of_the_board_is_read_further_in_its_article_and_is_nobody_elses() -> None:
+def test_board_term_is_read_later_in_the_article_and_not_confused_with_other_durations() -> None:
     text = (
         "Article 8\nLe conseil compte de 3 à 25 membres. Le conseil choisit un bureau, élu pour deux ans. "
         "Les administrateurs sont adhérents depuis trois ans. Les administrateurs sont élus pour un an."
@@ -395,10 +427,11 @@ def test_the_term_of_the_board_is_read_further_in_its_article_and_is_nobody_else
         "Elle se réunit si la majorité des membres le demande.",
     ],
 )
-def test_who_may_demand_an_assembly_is_not_read_as_its_majority(demand: str) -> None:
+def test_share_that_may_demand_an_assembly_is_not_read_as_its_majority(demand: str) -> None:
     text = f"Article 12 - Assemblée extraordinaire\n{demand}"
     question = QUESTIONS_BY_KEY["change"]
     assert find_statutes_passage(question, split_statutes_sentences([text])) is None
+
     text += " Les statuts sont modifiés sur proposition du conseil à la majorité des trois quarts."
     passage = find_statutes_passage(question, split_statutes_sentences([text]))
     assert passage is not None

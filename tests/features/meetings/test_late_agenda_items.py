@@ -1,4 +1,4 @@
-"""What joins the agenda after the convocations, and the corrected convocation that announces it in time (AG-10)."""
+"""Test items added to the agenda after the convocations, and the corrected convocation that announces them."""
 
 from __future__ import annotations
 
@@ -32,18 +32,20 @@ LATE_ITEM_TEXT = "a été ajouté à l’ordre du jour après l’envoi des conv
 LAST_DAY = date(2027, 6, 1)
 
 
-def send(app: Application, sample: MeetingSample, folder: Path, *, corrected: bool, but: tuple[str, ...] = ()) -> None:
-    left_out = {sample.members[name] for name in but}
+def send_convocations(
+    app: Application, sample: MeetingSample, folder: Path, *, corrected: bool, excluding: tuple[str, ...] = ()
+) -> None:
+    left_out = {sample.members[name] for name in excluding}
     wanted = {row.id for row in app.meetings.convocation_draft(sample.meeting_id).recipients} - left_out
     convoke(app, sample.meeting_id, folder / f"{corrected}.pdf", party_ids=wanted, is_erratum=corrected)
     mark_convocations_sent(app, sample.meeting_id)
 
 
 def convened_with_a_late_item(app: Application, clock: FixedClock, folder: Path, on: date) -> tuple[MeetingSample, int]:
-    """Everybody is convened on a day; an hour later a resolution is added with its item."""
+    """Convene everybody on the given day, then add an item and its resolution an hour later."""
     clock.instant += on - clock.instant.date()
     sample = prepare(app)
-    send(app, sample, folder, corrected=False)
+    send_convocations(app, sample, folder, corrected=False)
     clock.instant += timedelta(hours=1)
     item = app.meetings.save_agenda_item(
         SaveAgendaItem(meeting_id=sample.meeting_id, title="Achat d’un local", ballot=Ballot.OPEN)
@@ -53,13 +55,13 @@ def convened_with_a_late_item(app: Application, clock: FixedClock, folder: Path,
     return sample, resolution
 
 
-def flags(app: Application, sample: MeetingSample, resolution: int) -> tuple[bool, bool]:
-    """Whether the last item, and the resolution, are said to be late."""
+def late_flags(app: Application, sample: MeetingSample, resolution: int) -> tuple[bool, bool]:
+    """Return whether the last agenda item, and the resolution, are marked as late."""
     (row,) = [row for row in app.voting.resolutions(sample.meeting_id) if row.id == resolution]
     return app.meetings.detail(sample.meeting_id).agenda[-1].is_late, row.is_late
 
 
-def hold(app: Application, clock: FixedClock, sample: MeetingSample) -> None:
+def open_meeting_on_its_day(app: Application, clock: FixedClock, sample: MeetingSample) -> None:
     clock.instant += HELD_ON - clock.instant.date() + timedelta(hours=5)
     for name in ("Abeille", "Tramontane", "Perdue"):
         app.live_meeting.check_in(MeetingCheckIn(meeting_id=sample.meeting_id, party_id=sample.members[name]))
@@ -70,25 +72,29 @@ def test_a_corrected_convocation_sent_to_everybody_in_time_puts_the_item_on_the_
     app: Application, clock: FixedClock, tmp_path: Path
 ) -> None:
     sample, resolution = convened_with_a_late_item(app, clock, tmp_path, date(2027, 5, 28))
-    assert flags(app, sample, resolution) == (True, True)
+    assert late_flags(app, sample, resolution) == (True, True)
+
     clock.instant += LAST_DAY - clock.instant.date()
-    send(app, sample, tmp_path, corrected=True)
-    assert flags(app, sample, resolution) == (False, False)
+    send_convocations(app, sample, tmp_path, corrected=True)
+    assert late_flags(app, sample, resolution) == (False, False)
     assert app.meetings.detail(sample.meeting_id).agenda[-1].announced_on == LAST_DAY
-    hold(app, clock, sample)
+
+    open_meeting_on_its_day(app, clock, sample)
     app.voting.open_vote(resolution)
     assert LATE_ITEM_TEXT not in generate_minutes(app, sample.meeting_id)
 
 
-def test_a_corrected_convocation_sent_too_late_leaves_the_flag_and_is_told_with_its_dates(
+def test_item_announced_after_the_deadline_stays_late_and_the_minutes_give_the_dates(
     app: Application, clock: FixedClock, tmp_path: Path
 ) -> None:
     sample, resolution = convened_with_a_late_item(app, clock, tmp_path, date(2027, 5, 28))
+
     clock.instant += timedelta(days=5)
     assert app.meetings.convocation_draft(sample.meeting_id).meeting.sending.is_late
-    send(app, sample, tmp_path, corrected=True)
-    assert flags(app, sample, resolution) == (True, True)
-    hold(app, clock, sample)
+    send_convocations(app, sample, tmp_path, corrected=True)
+    assert late_flags(app, sample, resolution) == (True, True)
+
+    open_meeting_on_its_day(app, clock, sample)
     with pytest.raises(NotOnAgendaError):
         app.voting.open_vote(resolution)
     assert (
@@ -98,49 +104,56 @@ def test_a_corrected_convocation_sent_too_late_leaves_the_flag_and_is_told_with_
     )
 
 
-def test_who_joins_after_the_last_day_is_convened_without_making_anything_late(
+def test_convening_a_new_member_after_the_deadline_makes_nothing_late(
     app: Application, clock: FixedClock, tmp_path: Path
 ) -> None:
     sample, resolution = convened_with_a_late_item(app, clock, tmp_path, date(2027, 5, 28))
-    send(app, sample, tmp_path, corrected=True)
+    send_convocations(app, sample, tmp_path, corrected=True)
+
     clock.instant += timedelta(days=6)
     joined_on = clock.instant.date()
     app.members.add_member(AddMember(name="Verger Numérique", category_id=COMPANIES, joined_on=joined_on))
     assert app.meetings.detail(sample.meeting_id).unconvened == ("Verger Numérique",)
-    send(app, sample, tmp_path, corrected=False, but=tuple(sample.members))
+
+    send_convocations(app, sample, tmp_path, corrected=False, excluding=tuple(sample.members))
     detail = app.meetings.detail(sample.meeting_id)
     assert (detail.unconvened, detail.last_sent_on) == ((), date(2027, 5, 28))
-    assert flags(app, sample, resolution) == (False, False)
+    assert late_flags(app, sample, resolution) == (False, False)
 
 
-def test_who_was_not_sent_the_correction_was_not_told(app: Application, clock: FixedClock, tmp_path: Path) -> None:
+def test_item_stays_late_until_every_member_is_sent_the_correction(
+    app: Application, clock: FixedClock, tmp_path: Path
+) -> None:
     sample, resolution = convened_with_a_late_item(app, clock, tmp_path, date(2027, 5, 28))
-    send(app, sample, tmp_path, corrected=True, but=("Tramontane",))
-    assert flags(app, sample, resolution) == (True, True)
+    send_convocations(app, sample, tmp_path, corrected=True, excluding=("Tramontane",))
+    assert late_flags(app, sample, resolution) == (True, True)
+
     clock.instant += timedelta(hours=1)
-    send(app, sample, tmp_path, corrected=True, but=("Abeille",))
-    assert flags(app, sample, resolution) == (False, False)
+    send_convocations(app, sample, tmp_path, corrected=True, excluding=("Abeille",))
+    assert late_flags(app, sample, resolution) == (False, False)
 
 
-def test_withdrawing_the_correction_brings_the_flag_back(app: Application, clock: FixedClock, tmp_path: Path) -> None:
+def test_item_is_late_again_when_sending_the_correction_is_undone(
+    app: Application, clock: FixedClock, tmp_path: Path
+) -> None:
     sample, resolution = convened_with_a_late_item(app, clock, tmp_path, date(2027, 5, 28))
-    send(app, sample, tmp_path, corrected=True)
-    assert flags(app, sample, resolution) == (False, False)
+    send_convocations(app, sample, tmp_path, corrected=True)
+    assert late_flags(app, sample, resolution) == (False, False)
     app.undo()  # it was not sent after all
-    assert flags(app, sample, resolution) == (True, True)
+    assert late_flags(app, sample, resolution) == (True, True)
 
 
 def test_a_second_item_needs_a_correction_of_its_own(app: Application, clock: FixedClock, tmp_path: Path) -> None:
     sample, resolution = convened_with_a_late_item(app, clock, tmp_path, date(2027, 5, 28))
-    send(app, sample, tmp_path, corrected=True)
+    send_convocations(app, sample, tmp_path, corrected=True)
     clock.instant += timedelta(hours=1)
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=sample.meeting_id, title="Oublié"))
     agenda = app.meetings.detail(sample.meeting_id).agenda
     assert [item.is_late for item in agenda] == [False, False, False, False, True]
-    assert flags(app, sample, resolution) == (True, False)
+    assert late_flags(app, sample, resolution) == (True, False)
 
 
-def test_a_board_that_was_never_convened_in_writing_was_sent_no_agenda(app: Application, clock: FixedClock) -> None:
+def test_no_item_is_late_for_a_board_that_was_not_convened_in_writing(app: Application, clock: FixedClock) -> None:
     meeting, people = prepare_board(app)
     check_in_all_and_open(app, clock, meeting, people)
     item = app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Budget", ballot=Ballot.OPEN))
@@ -148,12 +161,13 @@ def test_a_board_that_was_never_convened_in_writing_was_sent_no_agenda(app: Appl
     add_resolution(app, meeting, "Calendrier")
     assert not any(row.is_late for row in app.voting.resolutions(meeting))
     assert not any(row.is_late for row in app.meetings.detail(meeting).agenda)
+
     clock.instant = at(17, 0)
     app.live_meeting.close_meeting(meeting)
     assert "après l’envoi" not in generate_minutes(app, meeting)
 
 
-def test_a_board_convened_in_writing_is_told_what_was_added(app: Application, clock: FixedClock) -> None:
+def test_minutes_report_a_resolution_added_after_the_board_was_convened(app: Application, clock: FixedClock) -> None:
     meeting, people = prepare_board(app)
     app.meetings.convene(meeting)
     check_in_all_and_open(app, clock, meeting, people)

@@ -35,7 +35,7 @@ def assembly(app: Application) -> PaperAssembly:
 
 
 @contextmanager
-def calling_a_typo(word: str) -> Iterator[list[ActionQuestion]]:
+def answering_typo_for(word: str) -> Iterator[list[ActionQuestion]]:
     """Answer that it was a typo to the questions that contain a word, and yield the list of all those asked."""
     questions = []
 
@@ -54,7 +54,9 @@ def write_notes(app: Application) -> int:
     return meeting_id
 
 
-def test_later_versions_give_the_name_and_seat_of_the_day(app: Application, assembly: PaperAssembly) -> None:
+def test_later_versions_keep_the_name_and_address_of_the_first_version(
+    app: Application, assembly: PaperAssembly
+) -> None:
     app.minute_book.finish(assembly.id)
     set_identity(app, "Les Autres", "1 rue Neuve")
 
@@ -72,14 +74,14 @@ def test_later_versions_give_the_name_and_seat_of_the_day(app: Application, asse
 
 
 @pytest.mark.parametrize("is_fixed_first", [True, False])
-def test_a_typo_in_the_name_is_told_from_a_move(
+def test_new_version_takes_a_corrected_typo_in_the_name_but_not_a_new_address(
     app: Application, assembly: PaperAssembly, is_fixed_first: bool
 ) -> None:
     app.minute_book.finish(assembly.id)
     if is_fixed_first:
         set_identity(app, "Les Anciennes", "1 rue Neuve")
 
-    with calling_a_typo("Anciennes") as questions:
+    with answering_typo_for("Anciennes") as questions:
         app.minute_book.correct(assembly.id)
         set_identity(app, "Les Anciennes", "1 rue Neuve")
         app.minute_book.finish(assembly.id)
@@ -90,12 +92,14 @@ def test_a_typo_in_the_name_is_told_from_a_move(
         assert "Neuve" not in text
 
 
-def test_the_pack_tells_of_a_changed_address_until_it_is_corrected(app: Application, assembly: PaperAssembly) -> None:
+def test_filing_pack_warns_of_a_changed_address_until_the_minutes_are_corrected(
+    app: Application, assembly: PaperAssembly
+) -> None:
     app.minute_book.finish(assembly.id)
     set_identity(app, "Les Anciens", "22 rue Vieille")
     assert "22 rue Vieille" in " ".join(app.minute_book.build_filing_pack(assembly.id).missing)
 
-    with calling_a_typo("22"):
+    with answering_typo_for("22"):
         app.minute_book.correct(assembly.id)
     app.minute_book.finish(assembly.id)
 
@@ -114,7 +118,7 @@ def test_corrected_notes_keep_the_name_unless_it_was_a_typo(app: Application) ->
     app.short_minutes.finish(meeting_id)
     assert "Les Anciens" in read_pack(app, meeting_id)[1]
 
-    with calling_a_typo("Autres"):
+    with answering_typo_for("Autres"):
         app.short_minutes.finish(meeting_id)
     assert "Les Autres" in read_pack(app, meeting_id)[1]
     assert app.minute_book.verify() is None
