@@ -10,7 +10,7 @@ from secretariat.cli.command_context import CommandContext, add_command, add_com
 from secretariat.cli.console import echo, echo_json, echo_json_rows, echo_table
 from secretariat.core.errors import NotFoundError
 from secretariat.core.i18n import N_, _
-from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.locale_formatting import format_short_date, join_details
 from secretariat.core.text_normalization import name_key
 from secretariat.features.members.cli import find_member_id
 from secretariat.features.tasks.rules.tasks import EDITABLE_NOTE_KINDS, TaskTerm
@@ -25,6 +25,7 @@ def add_commands(commands: Subparsers) -> None:
     list_parser.add_argument("--member", default="", metavar="NUMBER")
     list_parser.add_argument("--objective", default="", metavar="TITLE")
     list_parser.add_argument("--term", choices=[*map(str, TaskTerm)])
+
     tasks = list_parser.add_subparsers(dest="action")
     add_parser = add_command(
         tasks, "add", add_task, _("add a task (a date in its text becomes its due date)"), has_json=True
@@ -35,33 +36,33 @@ def add_commands(commands: Subparsers) -> None:
     add_parser.add_argument("--for", dest="assignee", metavar="NAME", help=_("the assignee (empty for everybody)"))
     add_parser.add_argument("--objective", default="", metavar="TITLE")
     add_parser.add_argument("--term", choices=[*map(str, TaskTerm)])
-    for name, run, help_text in (
-        ("done", finish_task, _("mark a task as done")),
-        ("remove", remove_task, _("remove a task")),
-    ):
-        add_command(tasks, name, run, help_text, has_json=True).add_argument("id", type=parse_positive_int, metavar="N")
+
+    done_parser = add_command(tasks, "done", finish_task, _("mark a task as done"), has_json=True)
+    done_parser.add_argument("id", type=parse_positive_int, metavar="N")
+    remove_parser = add_command(tasks, "remove", remove_task, _("remove a task"), has_json=True)
+    remove_parser.add_argument("id", type=parse_positive_int, metavar="N")
 
     notes = add_command_group(commands, "notes", _("manage a member’s notes and files"))
     note_parser = add_command(
         notes, "add", add_note, _("add a note and create the tasks that it mentions"), has_json=True
     )
-    keep_parser = add_command(
-        notes, "keep", attach_member_files, _("attach files or e-mails to a member’s record"), has_json=True
-    )
-    for parser in (note_parser, keep_parser):
-        parser.add_argument("member", metavar="NUMBER")
+    note_parser.add_argument("member", metavar="NUMBER")
     note_parser.add_argument("text", metavar="TEXT")
     note_parser.add_argument("--kind", choices=[*map(str, EDITABLE_NOTE_KINDS)], default="note")
     note_parser.add_argument("--no-task", action="store_true", help=_("do not create a task"))
+
+    keep_parser = add_command(
+        notes, "keep", attach_member_files, _("attach files or e-mails to a member’s record"), has_json=True
+    )
+    keep_parser.add_argument("member", metavar="NUMBER")
     keep_parser.add_argument("files", nargs="+", type=Path, metavar="FILE")
 
 
 def list_tasks(context: CommandContext, arguments: Namespace) -> None:
     """Print tasks, earliest first; by default the current user's open ones."""
     app = context.app
-    all_tasks = app.notes.tasks(
-        find_member_id(app, arguments.member) if arguments.member else None, done=arguments.done
-    )
+    party_id = find_member_id(app, arguments.member) if arguments.member else None
+    all_tasks = app.notes.tasks(party_id, done=arguments.done)
     rows = [
         row
         for row in all_tasks
@@ -69,18 +70,17 @@ def list_tasks(context: CommandContext, arguments: Namespace) -> None:
         and name_key(arguments.objective) in name_key(row.objective)
         and arguments.term in (None, row.term)
     ]
+
     if arguments.json:
         echo_json_rows(rows, "id text member=party due_on assignee author done_at objective term state progress")
     elif not rows:
         echo(_("No task."))
     else:
-        echo_table(
-            (_("No."), _("By when"), _("Task"), _("Member"), _("For whom"), _("Objective")),
-            [
-                (row.id, row.due_on and format_short_date(row.due_on), row.text, row.party, row.assignee, row.objective)
-                for row in rows
-            ],
-        )
+        lines = []
+        for row in rows:
+            due_text = format_short_date(row.due_on) if row.due_on else ""
+            lines.append((row.id, due_text, row.text, row.party, row.assignee, row.objective))
+        echo_table((_("No."), _("By when"), _("Task"), _("Member"), _("For whom"), _("Objective")), lines)
 
 
 def add_task(context: CommandContext, arguments: Namespace) -> None:
@@ -95,6 +95,7 @@ def add_task(context: CommandContext, arguments: Namespace) -> None:
     if arguments.due:
         text = arguments.text
         due_on = parse_date(arguments.due, DateTense.COMING, today)
+
     task_id = app.notes.save_task(
         SaveTask(
             party_id=find_member_id(app, arguments.member) if arguments.member else None,
@@ -105,20 +106,21 @@ def add_task(context: CommandContext, arguments: Namespace) -> None:
             term=arguments.term,
         )
     )
+
     if arguments.json:
         echo_json({"id": task_id, "text": text, "due_on": due_on})
     else:
-        echo(_("Task {number} recorded", number=task_id) + (f" · {format_short_date(due_on)}" if due_on else ""))
+        echo(join_details(_("Task {number} recorded", number=task_id), format_short_date(due_on) if due_on else ""))
 
 
 def finish_task(context: CommandContext, arguments: Namespace) -> None:
-    """Mark an open task as done."""
+    """Mark an open task as done. Raises ``NotFoundError`` if no open task has this number."""
     context.app.notes.finish_task(_require_open_task(context, arguments.id))
     _echo_result(context, arguments, {"id": arguments.id})
 
 
 def remove_task(context: CommandContext, arguments: Namespace) -> None:
-    """Delete an open task."""
+    """Delete an open task. Raises ``NotFoundError`` if no open task has this number."""
     context.app.notes.remove_task(_require_open_task(context, arguments.id))
     _echo_result(context, arguments, {"id": arguments.id})
 
@@ -136,6 +138,7 @@ def add_note(context: CommandContext, arguments: Namespace) -> None:
     )
     tasks = tuple(SaveTask(text=task.text, due_on=task.due_on, assignee=app.store.actor) for task in detected_tasks)
     note_id = app.notes.add_note(AddNote(party_id=party_id, text=arguments.text, kind=arguments.kind, tasks=tasks))
+
     _echo_result(context, arguments, {"id": note_id, "tasks": detected_tasks})
     if not arguments.json:
         for task in detected_tasks:
@@ -158,4 +161,5 @@ def _echo_result(context: CommandContext, arguments: Namespace, content: dict[st
     if arguments.json:
         echo_json(content)
     else:
-        echo(context.app.history(limit=1)[0].label)
+        last_action = context.app.history(limit=1)[0]
+        echo(last_action.label)

@@ -35,6 +35,7 @@ class SaveTask:
             check.parse_choice("term", TaskTerm)
         if self.state is not None:
             check.parse_choice("state", TaskState)
+
         check.require("text", N_("Enter the task."))
         if len(self.text) > MAX_TASK_LENGTH:
             check.add_error(

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date, timedelta
 from itertools import cycle
-from typing import Any
+from typing import Any, NamedTuple
 
 from secretariat.application import Application
 from secretariat.core.text_normalization import sort_name
@@ -16,36 +16,67 @@ from secretariat.features.tasks.commands import AddNote, EditObjective, SaveTask
 from secretariat.features.tasks.rules.tasks import NoteKind, TaskState, TaskTerm
 from secretariat.hookspecs.demo import DEMO_STEPS
 
-_SHORT, _MEDIUM, _LONG = TaskTerm
-_TO_DO, _RUNNING, _DONE, _DROPPED = TaskState
-# Each task: (text, term, days from today to its deadline, state, progress note).
-_PLAN = (
-    (
+
+class _DemoTask(NamedTuple):
+    text: str
+    term: TaskTerm
+    days_to_deadline: int
+    state: TaskState
+    progress: str = ""
+
+
+class _DemoObjective(NamedTuple):
+    title: str
+    details: str
+    tasks: tuple[_DemoTask, ...]
+
+
+_SHORT = TaskTerm.SHORT
+_MEDIUM = TaskTerm.MEDIUM
+_LONG = TaskTerm.LONG
+_RUNNING = TaskState.IN_PROGRESS
+
+_OBJECTIVES = (
+    _DemoObjective(
         "Faire travailler les adhérents ensemble",
         "Plus d’affaires et de projets communs entre les entreprises.",
         (
-            ("Annuaire des compétences", _SHORT, -60, _DONE, "En ligne, mis à jour chaque trimestre."),
-            ("Animation de la filière", _MEDIUM, 200, _RUNNING, "Clubs et rencontres tenus au rythme prévu."),
-            ("Salon du numérique", _MEDIUM, 180, _RUNNING, "La prochaine édition se prépare avec les exposants."),
-            ("Réponses groupées aux marchés publics", _MEDIUM, 150, _RUNNING, "Deux groupements formés."),
-            ("Lieu partagé pour les petites entreprises", _LONG, 800, _TO_DO, ""),
+            _DemoTask(
+                "Annuaire des compétences", _SHORT, -60, TaskState.DONE, "En ligne, mis à jour chaque trimestre."
+            ),
+            _DemoTask("Animation de la filière", _MEDIUM, 200, _RUNNING, "Clubs et rencontres tenus au rythme prévu."),
+            _DemoTask(
+                "Salon du numérique", _MEDIUM, 180, _RUNNING, "La prochaine édition se prépare avec les exposants."
+            ),
+            _DemoTask("Réponses groupées aux marchés publics", _MEDIUM, 150, _RUNNING, "Deux groupements formés."),
+            _DemoTask("Lieu partagé pour les petites entreprises", _LONG, 800, TaskState.TO_DO),
         ),
     ),
-    (
+    _DemoObjective(
         "Aider les entreprises à grandir et à recruter",
         "",
         (
-            ("Forum des stages avec les écoles", _SHORT, 45, _RUNNING, "Salle réservée, six écoles ont répondu."),
-            ("Mission à l’étranger", _SHORT, -90, _DROPPED, "Trois inscrits seulement ; à revoir l’an prochain."),
-            ("Accompagnement des entreprises", _MEDIUM, 200, _RUNNING, "Rendez-vous individuels chaque semaine."),
+            _DemoTask(
+                "Forum des stages avec les écoles", _SHORT, 45, _RUNNING, "Salle réservée, six écoles ont répondu."
+            ),
+            _DemoTask(
+                "Mission à l’étranger",
+                _SHORT,
+                -90,
+                TaskState.DROPPED,
+                "Trois inscrits seulement ; à revoir l’an prochain.",
+            ),
+            _DemoTask(
+                "Accompagnement des entreprises", _MEDIUM, 200, _RUNNING, "Rendez-vous individuels chaque semaine."
+            ),
         ),
     ),
-    (
+    _DemoObjective(
         "Rendre la filière plus sobre",
         "Mesurer, puis réduire l’empreinte des services et du matériel.",
         (
-            ("Guide du réemploi du matériel", _SHORT, 20, _RUNNING, "Rédigé ; la relecture reste à faire."),
-            ("Numérique responsable", _LONG, 700, _RUNNING, "Premiers diagnostics réalisés."),
+            _DemoTask("Guide du réemploi du matériel", _SHORT, 20, _RUNNING, "Rédigé ; la relecture reste à faire."),
+            _DemoTask("Numérique responsable", _LONG, 700, _RUNNING, "Premiers diagnostics réalisés."),
         ),
     ),
 )
@@ -56,9 +87,11 @@ def create_demo_notes(services: Application, people: Sequence[Any], today: date)
     active = {row.party_id for row in services.members.current_memberships() if row.state is State.ACTIVE}
     callers = (person for person in people if person.organisation_id in active)
     caller = min(callers, key=lambda person: sort_name(person.organisation))
+
     notes = services.notes
     party_id = caller.organisation_id
     notes.pin_note(notes.add_note(AddNote(party_id=party_id, text="Appeler le matin : l’accueil ferme à midi.")))
+
     task = SaveTask(text=f"Envoyer le plan des stands à {caller.name}", due_on=today + timedelta(days=2))
     notes.add_note(
         AddNote(
@@ -69,6 +102,7 @@ def create_demo_notes(services: Application, people: Sequence[Any], today: date)
             text="Veut un stand de 9 m². Lui envoyer le plan des stands après-demain.",
         )
     )
+
     notes.save_task(SaveTask(text="Racheter des timbres", due_on=today + timedelta(days=9)))
 
 
@@ -77,21 +111,24 @@ def create_demo_objectives(services: Application, people: Sequence[Any], today: 
     notes = services.notes
     assignees = cycle(people)
     existing_ids = {task.text: task.id for task in notes.tasks()}
-    for title, details, tasks in _PLAN:
-        for text, term, days, state, progress in tasks:
+
+    for objective in _OBJECTIVES:
+        for task in objective.tasks:
             notes.save_task(
                 SaveTask(
-                    id=existing_ids.get(text),
-                    text=text,
-                    due_on=today + timedelta(days=days),
+                    id=existing_ids.get(task.text),
+                    text=task.text,
+                    due_on=today + timedelta(days=task.days_to_deadline),
                     assignee=next(assignees).name,
-                    objective=title,
-                    term=term,
-                    state=state,
-                    progress=progress,
+                    objective=objective.title,
+                    term=task.term,
+                    state=task.state,
+                    progress=task.progress,
                 )
             )
-        notes.edit_objective(EditObjective(id=notes.objectives()[-1].id, title=title, details=details))
+        # Saving the first task created the objective, with only its title.
+        objective_id = notes.objectives()[-1].id
+        notes.edit_objective(EditObjective(id=objective_id, title=objective.title, details=objective.details))
 
 
 @DEMO_STEPS.implement(FEATURE, order=86)

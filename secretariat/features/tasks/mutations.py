@@ -26,7 +26,7 @@ class ArchivedPartyError(UserError):
 def load_writable_party(unit: WriteUnit, party_id: int) -> Party:
     """Load a party to add to, or the party that it was merged into.
 
-    Raises ``ArchivedPartyError`` if it is archived, and a not-found error if it does not exist.
+    Raises ``ArchivedPartyError`` if it is archived, and ``NotFoundError`` if it does not exist.
     """
     party = unit.get(Party, resolve_merged_party_id(unit.session, party_id))
     if party.is_archived:
@@ -56,6 +56,7 @@ def flag_tasks_of_deceased(unit: WriteUnit, person_id: int) -> None:
     prefix = _("To reconsider after the death:")
     firms = select(Contact.organisation_id).filter_by(person_id=person_id)
     open_tasks = select(Task).where(Task.done_at.is_(None), (Task.party_id == person_id) | Task.party_id.in_(firms))
+
     for task in unit.session.scalars(open_tasks).all():
         concerns_person = task.party_id == person_id or is_named_in(name, task.text)
         if concerns_person and not task.text.startswith(prefix) and task.id not in unit.find_changed_rows(Task, "text"):
@@ -74,14 +75,17 @@ def flag_tasks_on_death(unit: WriteUnit) -> None:
 
 def build_notes_notices(unit: WriteUnit) -> Iterator[str]:
     """Yield a notice counting the notes, tasks and files deleted along with a party."""
-    notes, tasks, files = (len(unit.find_deleted_rows(kind)) for kind in (Note, Task, PartyFile))
-    if (notes or tasks or files) and unit.find_deleted_rows(Party):
-        count_texts = (
-            notes and ngettext("{count} note", "{count} notes", notes),
-            tasks and ngettext("{count} task", "{count} tasks", tasks),
-            files and ngettext("{count} file", "{count} files", files),
-        )
-        yield _(
-            "Deleted with the record: {things}.",
-            things=format_list([count_text for count_text in count_texts if count_text]),
-        )
+    note_count = len(unit.find_deleted_rows(Note))
+    task_count = len(unit.find_deleted_rows(Task))
+    file_count = len(unit.find_deleted_rows(PartyFile))
+
+    count_texts = []
+    if note_count:
+        count_texts.append(ngettext("{count} note", "{count} notes", note_count))
+    if task_count:
+        count_texts.append(ngettext("{count} task", "{count} tasks", task_count))
+    if file_count:
+        count_texts.append(ngettext("{count} file", "{count} files", file_count))
+
+    if count_texts and unit.find_deleted_rows(Party):
+        yield _("Deleted with the record: {things}.", things=format_list(count_texts))

@@ -60,7 +60,10 @@ def load_colleagues(session: Session) -> tuple[str, ...]:
         select(journal_entry.c.actor).order_by(journal_entry.c.id.desc()).limit(_RECENT_JOURNAL_ENTRIES).subquery()
     )
     names = session.scalars(union(select(recent_actors.c.actor), select(Task.assignee).where(Task.done_at.is_(None))))
+
+    # A name that is spelt in several ways is offered once.
     spellings = NamesakeGroups[str]()
-    for name in filter(None, names):
-        spellings[name].append(name)
-    return tuple(sorted(map(max, spellings), key=normalize))
+    for name in names:
+        if name:
+            spellings[name].append(name)
+    return tuple(sorted((max(group) for group in spellings), key=normalize))

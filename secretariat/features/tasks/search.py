@@ -38,11 +38,12 @@ def iter_note_entries(session: Session, _now: datetime, _today: date) -> Iterato
     """Yield a search entry for each note and task."""
     zone = ZoneInfo(load_time_zone(session))
     notes_query = select(Note.id, Note.party_id, Party.name, Note.kind, Note.at, Note.author, Note.subject, Note.text)
-    for id_, party_id, name, kind, at, author, subject, text in session.execute(
-        notes_query.join(Party, Party.id == Note.party_id)
-    ):
+    notes_query = notes_query.join(Party, Party.id == Note.party_id)
+    for id_, party_id, name, kind, at, author, subject, text in session.execute(notes_query):
         route = MemberJournalRoute(party_id, note_id=id_)
         yield build_note_entry(route, name, _(kind.label), f"{subject}\n{text}", at.astimezone(zone).date(), author)
+
+    # Planned tasks that are not about a member are listed with the objectives.
     tasks = select(Task.party_id, Party.name, Task.text, Task.progress, Task.due_on, Task.done_at).outerjoin(Party)
     tasks = tasks.where(Task.party_id.is_not(None) | ~IS_PLANNED)
     for owner_id, name, text, progress, due_on, done_at in session.execute(tasks):
@@ -61,6 +62,7 @@ def iter_objective_entries(session: Session, _now: datetime, _today: date) -> It
     """Yield a search entry for each objective, and for each planned task that is not about a member."""
     for title, details in session.execute(select(Objective.title, Objective.details)):
         yield build_work_entry(AllTasksRoute(), title, _("Objective"), text=details)
+
     planned = select(Task.text, Task.progress, Objective.title).outerjoin(Objective).order_by(Task.id.desc())
     for text, progress, objective in session.execute(planned.where(Task.party_id.is_(None), IS_PLANNED)):
         yield build_work_entry(AllTasksRoute(), text, _("Task"), objective or "", progress)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from hashlib import sha256
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import select
 
@@ -41,6 +41,12 @@ class FileAlreadyAttachedError(UserError):
     """Raised when the party already has a file with the same content."""
 
 
+class _ReadFile(NamedTuple):
+    name: str
+    content: bytes
+    email: ParsedEmail | None
+
+
 class PartyFileActions(BaseService):
     """Attach, read and remove the files of parties."""
 
@@ -62,31 +68,35 @@ class PartyFileActions(BaseService):
             )
         for path in paths:
             check_attachment_file_size(path)
+
         files_by_digest = {}
         for path in paths:
             content = read_attachment_file(path, progress)
             is_email = path.suffix.casefold() == ".eml"
             email = read_email(content, longest=MAX_NOTE_LENGTH, progress=progress) if is_email else None
-            files_by_digest[sha256(content).hexdigest()] = path.name, content, email
+            files_by_digest[sha256(content).hexdigest()] = _ReadFile(path.name, content, email)
+
         with self._store.write() as unit:
             party = load_writable_party(unit, party_id)
             existing_digests = set(unit.session.scalars(select(PartyFile.digest).where(PartyFile.party_id == party.id)))
-            new = [file for digest, file in files_by_digest.items() if digest not in existing_digests]
-            if paths and not new:
+            new_files = [file for digest, file in files_by_digest.items() if digest not in existing_digests]
+            if paths and not new_files:
                 raise FileAlreadyAttachedError(
                     N_("“{file}” is already attached to the record of {name}."), file=paths[0].name, name=party.name
                 )
+
             ids = []
-            for name, content, email in new:
+            for name, content, email in new_files:
                 note_id = None if email is None else self._add_email_note(unit, party, email)
                 ids.append(_add_party_file(unit, party, note_id, name, content))
                 if email:
-                    for attachment in email.files:
-                        _add_party_file(unit, party, note_id, *attachment)
-            if len(new) == 1:
-                unit.label(N_("“{file}” attached to the record of {name}"), file=new[0][0], name=party.name)
+                    for attachment_name, attachment_content in email.files:
+                        _add_party_file(unit, party, note_id, attachment_name, attachment_content)
+
+            if len(new_files) == 1:
+                unit.label(N_("“{file}” attached to the record of {name}"), file=new_files[0].name, name=party.name)
             else:
-                unit.label(N_("{count} files attached to the record of {name}"), count=len(new), name=party.name)
+                unit.label(N_("{count} files attached to the record of {name}"), count=len(new_files), name=party.name)
             return ids
 
     def _add_email_note(self, unit: WriteUnit, party: Party, email: ParsedEmail) -> int:
@@ -99,9 +109,11 @@ class PartyFileActions(BaseService):
         person_id = next(
             (contact.person_id for contact in party_contacts if address and contact.email.casefold() == address), None
         )
+
         sender = f"{email.sender} <{email.address}>" if email.sender else email.address
         text = email.text if person_id else "\n\n".join((_("Written by {sender}", sender=sender), email.text))
         sent_at = min(email.at, unit.now) if email.at and email.at.year >= _FIRST_YEAR else unit.now
+
         return unit.add(
             Note(
                 party_id=party.id,
@@ -120,7 +132,10 @@ class PartyFileActions(BaseService):
             return load_attachment_content(unit.session, unit.get(PartyFile, file_id).digest)
 
     def remove_file(self, file_id: int) -> None:
-        """Detach a file from its party; the content stays in the database for undo."""
+        """Detach a file from its party; the content stays in the database for undo.
+
+        Raises ``NotFoundError`` if the file is gone.
+        """
         with self._store.write() as unit:
             file = unit.get(PartyFile, file_id)
             unit.label(N_("“{file}” removed from the record"), file=file.name)
@@ -128,7 +143,6 @@ class PartyFileActions(BaseService):
 
 
 def _add_party_file(unit: WriteUnit, party: Party, note_id: int | None, name: str, content: bytes) -> int:
-
     digest = store_attachment(unit.session, content, file_name=name, media_type=guess_media_type(name))
     return unit.add(
         PartyFile(party_id=party.id, note_id=note_id, digest=digest, name=name, added_at=unit.now, author=unit.actor)
@@ -152,8 +166,9 @@ class NotesService(PartyFileActions):
             party = load_writable_party(unit, command.party_id)
             label = N_("Note and task saved for {name}") if command.tasks else N_("Note saved for {name}")
             unit.label(label, name=party.name)
+
             if command.person_id is not None:
-                unit.get(Party, command.person_id)
+                unit.get(Party, command.person_id)  # raises if the person is gone
             note = unit.save(Note, None, command, party_id=party.id, at=unit.now, author=unit.actor)
             for task in command.tasks:
                 unit.save(Task, None, task, party_id=party.id, note_id=note.id, author=unit.actor)
@@ -166,7 +181,10 @@ class NotesService(PartyFileActions):
             unit.label(N_("Note of {name} changed"), name=unit.get(Party, note.party_id).name)
 
     def pin_note(self, note_id: int, *, pinned: bool = True) -> None:
-        """Pin or unpin a note on its party's record, unpinning any other note."""
+        """Pin or unpin a note on its party's record, unpinning any other note.
+
+        Raises ``NotFoundError`` if the note is gone.
+        """
         with self._store.write() as unit:
             note = unit.get(Note, note_id)
             label = N_("Note of {name} pinned") if pinned else N_("Note of {name} unpinned")
@@ -176,10 +194,14 @@ class NotesService(PartyFileActions):
             note.is_pinned = pinned
 
     def remove_note(self, note_id: int) -> None:
-        """Delete a note and its e-mail files; tasks created from the note are kept."""
+        """Delete a note and its e-mail files; tasks created from the note are kept.
+
+        Raises ``NotFoundError`` if the note is gone.
+        """
         with self._store.write() as unit:
             note = unit.get(Note, note_id)
             unit.label(N_("Note of {name} removed"), name=unit.get(Party, note.party_id).name)
+
             for task in unit.session.scalars(select(Task).where(Task.note_id == note_id)).all():
                 task.note_id = None
             for file in unit.session.scalars(select(PartyFile).where(PartyFile.note_id == note_id)).all():
@@ -195,6 +217,7 @@ class NotesService(PartyFileActions):
         with self._store.write() as unit:
             name = find_colleague(command.assignee, queries.load_colleagues(unit.session)) or command.assignee
             unit.label(N_("Task recorded") if name in ("", unit.actor) else N_("Task recorded for {name}"), name=name)
+
             if command.id is None:
                 party_id = None if command.party_id is None else load_writable_party(unit, command.party_id).id
                 old_progress = ""
@@ -204,6 +227,7 @@ class NotesService(PartyFileActions):
                 party_id = old.party_id
                 old_progress = old.progress
                 author = old.author
+
             objective = _find_objective(unit, command.objective)
             if objective is None and command.objective:
                 objective = unit.add(Objective(title=command.objective))
@@ -211,6 +235,7 @@ class NotesService(PartyFileActions):
             task = unit.save(
                 Task, command.id, command, assignee=name, party_id=party_id, author=author, objective_id=objective_id
             )
+
             if task.progress != old_progress:
                 task.progress_on = self._today(unit)
             if command.state not in (None, task.state):
@@ -220,7 +245,10 @@ class NotesService(PartyFileActions):
             return task.id
 
     def finish_task(self, task_id: int, *, done: bool = True) -> None:
-        """Mark a task as done, or reopen it. A task already done keeps its completion time."""
+        """Mark a task as done, or reopen it. A task already done keeps its completion time.
+
+        Raises ``NotFoundError`` if the task is gone.
+        """
         with self._store.write() as unit:
             task = unit.get(Task, task_id)
             unit.label(N_("Done: {task}") if done else N_("To do again: {task}"), task=task.text)
@@ -243,7 +271,7 @@ class NotesService(PartyFileActions):
             unit.save(Objective, command.id, command)
 
     def remove_objective(self, objective_id: int) -> None:
-        """Delete an objective; its tasks are kept."""
+        """Delete an objective; its tasks are kept. Raises ``NotFoundError`` if it is gone."""
         with self._store.write() as unit:
             objective = unit.get(Objective, objective_id)
             unit.label(N_("Objective “{title}” removed"), title=objective.title)

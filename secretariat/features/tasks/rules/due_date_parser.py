@@ -7,6 +7,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date, timedelta
+from typing import NamedTuple
 
 from secretariat.core.date_parsing import DateTense, InvalidDateError, add_months, parse_date
 from secretariat.core.working_days import is_working_day
@@ -60,6 +61,17 @@ _NO_FRACTION = r"(?!(?:1/[234]|2/3|3/[45]|4/5) (?:des?|du|d'|journee|tarif)\b(?!
 _NUMERIC_DATE = r"\d\d?(?:[/.-]\d\d?[/.-](?:20)?\d\d|/\d\d?|\.\d\d)"
 
 
+_DAYS_SEARCHED = 93  # three months, which hold every day number
+_FRIDAY = 4
+
+_DateParser = Callable[[re.Match[str], date], date | None]
+
+
+class _Candidate(NamedTuple):
+    match: re.Match[str]
+    parse: _DateParser
+
+
 @dataclass(frozen=True, slots=True)
 class DueDateMatch:
     """Hold a date and the span of the text that expresses it."""
@@ -74,16 +86,22 @@ def find_due_date(plain: str, today: date) -> DueDateMatch | None:
 
     Ignores dates that do not exist, are past, contradict the stated weekday or describe something else.
     """
-    candidates = [(match, parse) for pattern, parse in _DATE_PARSERS for match in pattern.finditer(plain)]
+    candidates: list[_Candidate] = []
+    for pattern, parse in _DATE_PARSERS:
+        candidates += [_Candidate(match, parse) for match in pattern.finditer(plain)]
+    # Of the matches that start at the same place, the longest comes first and hides the others.
+    candidates.sort(key=lambda candidate: (candidate.match.start(), -candidate.match.end()))
+
     end = 0
-    for match, parse in sorted(candidates, key=lambda pair: (pair[0].start(), -pair[0].end())):
+    for match, parse in candidates:
         overlaps = match.start() < end
         end = max(end, match.end())
-        if overlaps or _describes_something_else(plain[: match.start()], match[0]):
+        if overlaps or _describes_something_else(plain[: match.start()], match.group()):
             continue
         with suppress(InvalidDateError):
-            if (day := parse(match, today)) is not None and day >= today:
-                return DueDateMatch(day, *match.span())
+            day = parse(match, today)
+            if day is not None and day >= today:
+                return DueDateMatch(day, match.start(), match.end())
     return None
 
 
@@ -93,39 +111,51 @@ def _describes_something_else(before: str, date_text: str) -> bool:
 
 def _parse_bare_digits(match: re.Match[str], today: date) -> date | None:
     """Parse digits without « le » or a weekday; return None for numbers like « 1/2 » or « 3.10 »."""
-    is_number = re.fullmatch(r"\d/\d|\d\.\d\d|24/7", match[1]) or _NUMBER_PREFIX.search(match.string[: match.start(1)])
+    before = match.string[: match.start("date")]
+    is_number = re.fullmatch(r"\d/\d|\d\.\d\d|24/7", match["date"]) or _NUMBER_PREFIX.search(before)
     return None if is_number else _parse_explicit_date(match, today)
 
 
 def _parse_explicit_date(match: re.Match[str], today: date) -> date:
-    return parse_date(match[1], DateTense.COMING, today)
+    return parse_date(match["date"], DateTense.COMING, today)
 
 
 def _parse_weekday(match: re.Match[str], today: date) -> date | None:
     """Return the next such weekday (never today), or None for « dernier » and « passé »."""
-    qualifier = match[2] or ""
+    weekday = match["weekday"]
+    qualifier = match["qualifier"] or ""
     if qualifier in (" dernier", " passe"):
         return None
     if "semaine" in qualifier:
-        return parse_date(match[1], DateTense.COMING, _compute_next_monday(match, today))
-    return parse_date(f"{match[1]} prochain", DateTense.COMING, today)
+        return parse_date(weekday, DateTense.COMING, _compute_next_monday(match, today))
+    return parse_date(f"{weekday} prochain", DateTense.COMING, today)
 
 
 def _parse_day_of_month(match: re.Match[str], today: date) -> date | None:
     """Return the next date matching « le 12 » or « jeudi 12 », or None if the weekday is wrong."""
-    days = (today + timedelta(days=ahead) for ahead in range(93))
-    day = next((candidate for candidate in days if candidate.day == int(match[2])), None)
-    return day if day is None or not match[1] or parse_date(match[1], DateTense.COMING, day) == day else None
+    days = (today + timedelta(days=ahead) for ahead in range(_DAYS_SEARCHED))
+    day = next((candidate for candidate in days if candidate.day == int(match["day"])), None)
+    if day is None or not match["weekday"]:
+        return day
+
+    has_right_weekday = parse_date(match["weekday"], DateTense.COMING, day) == day
+    return day if has_right_weekday else None
 
 
 def _parse_delay(match: re.Match[str], today: date) -> date:
-    count = _NUMBER_WORDS.get(match[1]) or int(match[1])
-    unit = match[2]
+    count_text = match["count"]
+    count = _NUMBER_WORDS.get(count_text) or int(count_text)
+    unit = match["unit"]
+
     if unit.startswith(("jour", "day")):
-        return today + timedelta(days=_IDIOMATIC_DAY_COUNTS.get(match[1], count))
+        return today + timedelta(days=_IDIOMATIC_DAY_COUNTS.get(count_text, count))
     if unit.startswith(("semaine", "week")):
         return today + timedelta(weeks=count)
-    return add_months(today, count if unit.startswith("mo") else 12 * count)
+    return add_months(today, count if unit.startswith(("mois", "month")) else 12 * count)
+
+
+def _compute_end_of_week(_match: re.Match[str], today: date) -> date:
+    return today + timedelta(days=(_FRIDAY - today.weekday()) % 7)
 
 
 def _compute_next_monday(_match: re.Match[str], today: date) -> date:
@@ -133,12 +163,17 @@ def _compute_next_monday(_match: re.Match[str], today: date) -> date:
 
 
 def _parse_part_of_month(match: re.Match[str], today: date) -> date:
-    first = parse_date(f"1 {match[2]} {today.year}", DateTense.COMING, today)
+    first = parse_date(f"1 {match['month']} {today.year}", DateTense.COMING, today)
     if first.month < today.month:
         first = add_months(first, 12)
-    last = add_months(first, 1) - timedelta(days=1)
-    day = {"fin": last, "mi": first.replace(day=15)}.get(match[1], first)
-    return max(today, _shift_to_working_day(day, -1 if match[1] == "fin" else 1))
+
+    if match["part"] == "fin":
+        day = _shift_to_working_day(add_months(first, 1) - timedelta(days=1), -1)
+    elif match["part"] == "mi":
+        day = _shift_to_working_day(first.replace(day=15), 1)
+    else:
+        day = _shift_to_working_day(first, 1)
+    return max(today, day)
 
 
 def _compute_start_of_next_month(_match: re.Match[str], today: date) -> date:
@@ -156,23 +191,29 @@ def _shift_to_working_day(day: date, step: int) -> date:
     return day
 
 
-_DATE_PATTERNS: tuple[tuple[str, Callable[[re.Match[str], date], date | None]], ...] = (
-    (r"(aujourd'hui|demain|today|tomorrow)", _parse_explicit_date),
+_DATE_PATTERNS: tuple[tuple[str, _DateParser], ...] = (
+    (r"(?P<date>aujourd'hui|demain|today|tomorrow)", _parse_explicit_date),
     (r"apres[- ]demain", lambda _match, today: today + timedelta(days=2)),
     (r"(?:ce matin|ce soir|cet apres[- ]midi|tout a l'heure)", lambda _match, today: today),
-    (rf"(?:le )?((?:{_WEEKDAY} )?\d\d?(?:er)? {_MONTH}(?: 20\d\d)?)", _parse_explicit_date),
+    (rf"(?:le )?(?P<date>(?:{_WEEKDAY} )?\d\d?(?:er)? {_MONTH}(?: 20\d\d)?)", _parse_explicit_date),
     (
-        rf"(?:le |(?={_WEEKDAY})){_NO_FRACTION}((?:{_WEEKDAY} )?{_NUMERIC_DATE}){_NO_NUMBER_SUFFIX}",
+        rf"(?:le |(?={_WEEKDAY})){_NO_FRACTION}(?P<date>(?:{_WEEKDAY} )?{_NUMERIC_DATE}){_NO_NUMBER_SUFFIX}",
         _parse_explicit_date,
     ),
-    (rf"({_NUMERIC_DATE}){_NO_NUMBER_SUFFIX}", _parse_bare_digits),
-    (rf"(?:(?:le )?({_WEEKDAY}) |le {_NO_NUMBER})(\d\d?)(?:er)?{_NO_NUMBER_SUFFIX}", _parse_day_of_month),
-    (rf"(?:ce |next )?({_WEEKDAY})( prochain| dernier| passe| de la semaine prochaine)?", _parse_weekday),
-    (rf"(?:dans|ds|sous|d'ici|in) (\d\d?|{'|'.join(_NUMBER_WORDS)}) ({_UNIT})", _parse_delay),
+    (rf"(?P<date>{_NUMERIC_DATE}){_NO_NUMBER_SUFFIX}", _parse_bare_digits),
+    (
+        rf"(?:(?:le )?(?P<weekday>{_WEEKDAY}) |le {_NO_NUMBER})(?P<day>\d\d?)(?:er)?{_NO_NUMBER_SUFFIX}",
+        _parse_day_of_month,
+    ),
+    (
+        rf"(?:ce |next )?(?P<weekday>{_WEEKDAY})(?P<qualifier> prochain| dernier| passe| de la semaine prochaine)?",
+        _parse_weekday,
+    ),
+    (rf"(?:dans|ds|sous|d'ici|in) (?P<count>\d\d?|{'|'.join(_NUMBER_WORDS)}) (?P<unit>{_UNIT})", _parse_delay),
     (r"(?:(?:en )?debut de |la )?semaine prochaine|next week", _compute_next_monday),
-    (r"(?:en |la )?fin de (?:la )?semaine", lambda _match, today: today + timedelta(days=(4 - today.weekday()) % 7)),
+    (r"(?:en |la )?fin de (?:la )?semaine", _compute_end_of_week),
     (r"le mois prochain", _compute_start_of_next_month),
     (r"(?:en |a la |la )?fin d[eu] mois", _compute_end_of_month),
-    (rf"(?:a la |la )?(en|debut|courant|mi|fin)[- ]({_MONTH})", _parse_part_of_month),
+    (rf"(?:a la |la )?(?P<part>en|debut|courant|mi|fin)[- ](?P<month>{_MONTH})", _parse_part_of_month),
 )
 _DATE_PARSERS = tuple((re.compile(rf"\b{_BEFORE}(?:{pattern})\b{_AFTER}"), parse) for pattern, parse in _DATE_PATTERNS)

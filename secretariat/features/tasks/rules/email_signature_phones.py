@@ -20,14 +20,14 @@ _FAX = re.compile(r"\b(?:fax|télécopie)\b\W*$", re.IGNORECASE)
 def extract_signature_phones(text: str, territory: Territory) -> tuple[str, ...]:
     """Return the phone numbers (E.164) at the end of a message, ignoring quoted text and faxes."""
     unquoted = _QUOTED.split(text, maxsplit=1)[0]
+    lines = [" ".join(line.split()) for line in unquoted.splitlines() if line.strip()]
+
     phones = []
-    for line in [" ".join(raw_line.split()) for raw_line in unquoted.splitlines() if raw_line.strip()][
-        -_SIGNATURE_LINES:
-    ]:
+    for line in lines[-_SIGNATURE_LINES:]:
         for number in _NUMBER.finditer(line):
             if not _FAX.search(line[: number.start()]):
                 with suppress(InvalidIdentifierError):
-                    phones.append(check_phone(number[0].replace("(0)", ""), territory))
+                    phones.append(check_phone(number.group().replace("(0)", ""), territory))
     return tuple(dict.fromkeys(phones))
 
 

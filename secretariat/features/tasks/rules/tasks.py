@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
+from typing import NamedTuple
 
 from secretariat.core.i18n import N_, TextChoices, _
 from secretariat.core.locale_formatting import (
@@ -31,13 +32,19 @@ class NoteKind(TextChoices):
 
 EDITABLE_NOTE_KINDS = (NoteKind.CALL, NoteKind.NOTE, NoteKind.APPOINTMENT)
 """Kinds that the user types; an e-mail cannot be edited."""
-NOTE_KIND_STYLES: dict[NoteKind, tuple[str, Tone]] = {
-    NoteKind.CALL: ("phone", "warn"),
-    NoteKind.NOTE: ("note", "neutral"),
-    NoteKind.APPOINTMENT: ("calendar", "info"),
-    NoteKind.EMAIL: ("mail", "accent"),
+
+
+class NoteKindStyle(NamedTuple):
+    icon: str
+    tone: Tone
+
+
+NOTE_KIND_STYLES = {
+    NoteKind.CALL: NoteKindStyle("phone", "warn"),
+    NoteKind.NOTE: NoteKindStyle("note", "neutral"),
+    NoteKind.APPOINTMENT: NoteKindStyle("calendar", "info"),
+    NoteKind.EMAIL: NoteKindStyle("mail", "accent"),
 }
-"""Icon name and colour tone of each kind."""
 
 
 class TaskState(TextChoices):
@@ -63,10 +70,12 @@ class ParsedTask:
 
 def find_colleague(typed: str, colleagues: Sequence[str]) -> str:
     """Return the only colleague with this full name or first name, or an empty string."""
-    full_matches = [name for name in colleagues if typed and is_same_name(typed, name)]
-    matches = full_matches or [
-        name for name in colleagues if typed and name_key(name.partition(" ")[0]) == name_key(typed)
-    ]
+    if not typed:
+        return ""
+
+    matches = [name for name in colleagues if is_same_name(typed, name)]
+    if not matches:
+        matches = [name for name in colleagues if name_key(name.partition(" ")[0]) == name_key(typed)]
     return matches[0] if len(matches) == 1 else ""
 
 
@@ -87,6 +96,9 @@ def format_task_due_date(day: date | None, today: date) -> str:
     """
     if day is None:
         return ""
-    ahead = (day - today).days
+
+    days_ahead = (day - today).days
     relative_names = {-1: _("yesterday"), 0: _("today"), 1: _("tomorrow")}
-    return relative_names.get(ahead) or (format_weekday(day) if 0 < ahead < 7 else format_short_day_month(day, today))
+    if days_ahead in relative_names:
+        return relative_names[days_ahead]
+    return format_weekday(day) if 0 < days_ahead < 7 else format_short_day_month(day, today)

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from itertools import accumulate, dropwhile
-from typing import Any
+from itertools import accumulate, dropwhile, zip_longest
+from typing import Any, NamedTuple
 
 from PySide6.QtCore import QRect, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QKeySequence, QResizeEvent, QTextCursor
@@ -56,6 +56,15 @@ _MAX_LINES = 4
 _ICON_MARGIN = 24
 _MARGIN = 2
 _MIN_WIDTH_FOR_TIME = 570
+_VERTICAL_PADDING = 18
+_NOBODY = 0  # in place of the id of a contact person
+_NAME_SCAN_LENGTH = 60  # characters at the start of a note in which a contact's name is looked for
+_TITLES = ("m", "mme", "monsieur", "madame")
+
+
+class _TaskLine(NamedTuple):
+    widget: QWidget
+    label: QLabel
 
 
 class NoteTextEdit(QPlainTextEdit):
@@ -70,6 +79,7 @@ class NoteTextEdit(QPlainTextEdit):
         self.setAcceptDrops(False)  # dropped files are attached to the record instead
         self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.document().setDocumentMargin(_MARGIN)
+
         self._icon = ThemedIcon("phone", parent=self)
         self._key_cap = KeyCap("Ctrl+J", parent=self)
         self.textChanged.connect(self._adjust_height)
@@ -94,26 +104,27 @@ class NoteTextEdit(QPlainTextEdit):
 
     def _adjust_height(self) -> None:
         look = theme.current()
-        lines = min(self.line_count, _MAX_LINES) * self.fontMetrics().lineSpacing()
-        self.setFixedHeight(max(lines + 18, look.px(44 if self._is_large else 32)))
+        text_height = min(self.line_count, _MAX_LINES) * self.fontMetrics().lineSpacing()
+        self.setFixedHeight(max(text_height + _VERTICAL_PADDING, look.px(44 if self._is_large else 32)))
         self._key_cap.setVisible(not self._is_large and self.document().isEmpty())
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Adjust the height, and align the icon and shortcut hint with the first line."""
         super().resizeEvent(event)
         self._adjust_height()
+
         size = self._key_cap.sizeHint()
-        first = min(self.height(), self.fontMetrics().lineSpacing() + 18)
+        first_line_height = min(self.height(), self.fontMetrics().lineSpacing() + _VERTICAL_PADDING)
         self._key_cap.resize(size)
-        self._key_cap.move(self.width() - size.width() - 8, (first - size.height()) // 2)
-        self._icon.move(10, (first - self._icon.height()) // 2)
+        self._key_cap.move(self.width() - size.width() - 8, (first_line_height - size.height()) // 2)
+        self._icon.move(10, (first_line_height - self._icon.height()) // 2)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Submit on Ctrl+Enter or Ctrl+S, and ignore Enter in an empty note."""
         is_enter = event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter)
         if is_submit_key(event) or (event.matches(QKeySequence.StandardKey.Save) and not event.isAutoRepeat()):
             self.submitted.emit()
-        # ignore a second press of the Enter key that led here
+        # Ignore a second press of the Enter key that led here.
         elif not (is_enter and self.document().isEmpty()):
             super().keyPressEvent(event)
 
@@ -137,11 +148,12 @@ class NoteComposer(Panel):
         self.is_writable = False  # whether anything may be added to the record
         self._just_saved = False  # suppresses the empty-note error if the shortcut is pressed twice
         self._contacts: Sequence[ContactRow] = ()
-        self._chosen_person_id: int | None = None  # set by hand or from the caller's number; 0 for nobody
+        self._chosen_person_id: int | None = None  # set by hand or from the caller's number; may be ``_NOBODY``
         self._dismissed_tasks: set[int] = set()  # positions among the tasks found in the text
-        self._previewed_tasks: list[tuple[int, ParsedTask]] = []
+        self._previewed_tasks: dict[int, ParsedTask] = {}  # by position among the tasks found in the text
+
         self.kinds = SegmentedControl(
-            [(kind, _(kind.label), NOTE_KIND_STYLES[kind][0]) for kind in EDITABLE_NOTE_KINDS], name=_("Kind")
+            [(kind, _(kind.label), NOTE_KIND_STYLES[kind].icon) for kind in EDITABLE_NOTE_KINDS], name=_("Kind")
         )
         self.person = with_accessible_name(ComboField(), _("Contact person"), max_width=260)
         self.text = with_accessible_name(NoteTextEdit(), _("Note a call, a task…"))
@@ -150,23 +162,26 @@ class NoteComposer(Panel):
         self._time_label = label("", "small")
         self._with_label = label(_("with"), "muted")
         self.tasks = [self._build_task_line(index) for index in range(MAX_TASKS_PER_NOTE)]
-        self._feedback = wrap_layout(column(*(line for line, _label in self.tasks), self.problem, spacing=0))
+
+        self._feedback = wrap_layout(column(*(line.widget for line in self.tasks), self.problem, spacing=0))
         self._send = wrap_layout(row(self.save_button, KeyCap("Ctrl+Enter")))
         self._head = row(self.kinds, self._with_label, (self.person, 100), None, self._time_label)
         self._foot = row()
         self._top = wrap_layout(self._head)
         self._bottom = wrap_layout(self._foot)
         self.add(self._top, self.text, self._bottom)
+
         self.text.submitted.connect(self.submit)
         self.text.textChanged.connect(self._on_text_changed)
         self.kinds.chosen.connect(self._on_changed)
         self.person.activated.connect(self._choose_person)
         self.set_large(False)
 
-    def _build_task_line(self, index: int) -> tuple[QWidget, QLabel]:
+    def _build_task_line(self, index: int) -> _TaskLine:
         task_label = label("", "small", tone="ok", wrap=True)
         cross = icon_button("x", _("Do not create a task"), on=lambda: self._dismiss_task(index), compact=True)
-        return wrap_layout(row(ThemedIcon("check", "ok", 14), (task_label, 1), cross, spacing=6)), task_label
+        widget = wrap_layout(row(ThemedIcon("check", "ok", 14), (task_label, 1), cross, spacing=6))
+        return _TaskLine(widget, task_label)
 
     def set_large(self, is_large: bool) -> None:
         """Switch between the card, with all controls, and the compact layout.
@@ -175,13 +190,15 @@ class NoteComposer(Panel):
         """
         self._is_large = is_large
         set_prop(self, panel="card" if is_large else "surface")
-        set_layout_spacing(self.content, *((14, 12) if is_large else (16, 12)), spacing=8)
+        set_layout_spacing(self.content, 14 if is_large else 16, 12, spacing=8)
+
         if is_large:
             self._foot.addWidget(self._feedback, 1)
             self._foot.addWidget(self._send, 0, Qt.AlignmentFlag.AlignTop)
         else:
             self.content.insertWidget(0, self._feedback)
             self._head.addWidget(self._send)
+
         for part in (self.kinds, self._bottom):
             part.setVisible(is_large)
         self._send.show()
@@ -195,6 +212,7 @@ class NoteComposer(Panel):
         self.text.setPlaceholderText(disabled_reason or _("Note a call, a task…"))
         self.is_writable = party_id is not None and not disabled_reason
         self.setEnabled(self.is_writable)
+
         if party_id != self.party_id:
             self.party_id = party_id
             self._contacts = ()
@@ -211,6 +229,7 @@ class NoteComposer(Panel):
             draft = drafts.get(self._get_draft_key(absorbed_id))
             if draft is None or (absorbed_id == self.party_id and self.sending.job is not None):
                 continue
+
             if survivor_draft := drafts.get(self._get_draft_key(kept_id)):
                 draft = survivor_draft | {"text": f"{survivor_draft['text']}\n{draft['text']}"}
             draft["person_id"] = survivors.get(draft.get("person_id", 0), draft.get("person_id"))
@@ -223,12 +242,9 @@ class NoteComposer(Panel):
         """Warn of an unsaved note when switching to another party, and offer to resume it."""
         previous_id = self.party_id
         context = self._context
-        if (
-            previous_id is not None
-            and previous_id != party_id
-            and self.sending.job is None
-            and self.text.toPlainText().strip()
-        ):
+        is_switching = previous_id != party_id
+        has_unsent_text = self.sending.job is None and bool(self.text.toPlainText().strip())
+        if previous_id is not None and is_switching and has_unsent_text:
             context.notify(
                 _("Your note for {name} is not saved yet. It is kept as a draft.", name=self._name),
                 action=_("Resume"),
@@ -238,7 +254,7 @@ class NoteComposer(Panel):
     def set_contacts(self, contacts: Sequence[ContactRow]) -> None:
         """Set the contacts offered as the person spoken to."""
         self._contacts = contacts
-        self.person.set_options([(0, _("whom?")), *((contact.person_id, contact.name) for contact in contacts)])
+        self.person.set_options([(_NOBODY, _("whom?")), *((contact.person_id, contact.name) for contact in contacts)])
         self._update_preview()
 
     def set_caller(self, person_id: int | None) -> None:
@@ -256,25 +272,28 @@ class NoteComposer(Panel):
         """Save the note with the previewed tasks."""
         if self.party_id is None:
             return
+
         app = self._context.opened
         party_id = self.party_id
         typed = self.text.toPlainText()
         tasks = (
             SaveTask(text=task.text, due_on=task.due_on, assignee=app.store.actor)
-            for _rank, task in self._previewed_tasks
+            for task in self._previewed_tasks.values()
         )
+
         try:
             command = AddNote(
                 party_id=party_id,
                 text=typed,
                 kind=NoteKind(self.kinds.current()),
                 tasks=tuple(tasks),
-                person_id=self.person.value() or (None if self._contacts else self._chosen_person_id or None),
+                person_id=self._get_person_id(),
             )
         except UserError as error:
             if self.sending.job is None and not self._just_saved:
                 self._show_error(error)
             return
+
         drafts = self._context.drafts
         name = self._get_draft_key(party_id)
         self.sending.forget_draft = lambda: drafts.discard(name)
@@ -287,6 +306,13 @@ class NoteComposer(Panel):
             on_refused=self._show_error,
             owner=self,
         )
+
+    def _get_person_id(self) -> int | None:
+        """Return the person spoken to: the one in the list or, while the list has no contacts, the chosen one."""
+        person_id: int | None = self.person.value()
+        if not person_id and not self._contacts:
+            person_id = self._chosen_person_id
+        return None if person_id == _NOBODY else person_id
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Show the time only when the composer is enlarged and wide enough."""
@@ -312,7 +338,8 @@ class NoteComposer(Panel):
                 self.take_focus()
 
     def _show_error(self, error: UserError) -> None:
-        self.problem.setText(str(next(iter(error.errors.values())) if isinstance(error, ValidationError) else error))
+        shown_error = next(iter(error.errors.values())) if isinstance(error, ValidationError) else error
+        self.problem.setText(str(shown_error))
         self.take_focus()
         self._update_preview()
 
@@ -341,13 +368,16 @@ class NoteComposer(Panel):
         self._on_changed()
 
     def _dismiss_task(self, index: int) -> None:
-        self._dismissed_tasks |= {rank for rank, _task in self._previewed_tasks[index : index + 1]}
+        positions = list(self._previewed_tasks)
+        if index < len(positions):
+            self._dismissed_tasks.add(positions[index])
         self.take_focus()
         self._on_changed()
 
     def _on_changed(self, *_args: object) -> None:
         if self._is_filling:
             return
+
         drafts = self._context.drafts
         name = self._get_draft_key(self.party_id)
         text = self.text.toPlainText()
@@ -363,6 +393,7 @@ class NoteComposer(Panel):
             )
         else:
             drafts.discard(name)
+
         self._just_saved = False
         self.problem.clear()
         self._update_preview()
@@ -372,25 +403,32 @@ class NoteComposer(Panel):
         text = self.text.toPlainText()
         context = self._context
         person = self._guess_contact(text)
-        self.person.set_value(person.person_id if person else 0)
-        parsed_tasks = extract_tasks(text[:TASK_SCAN_LENGTH], context.today(), person.name if person else self._name)
-        self._previewed_tasks = [
-            (rank, task) for rank, task in enumerate(parsed_tasks) if rank not in self._dismissed_tasks
-        ][:MAX_TASKS_PER_NOTE]
-        for index, (line, task_label) in enumerate(self.tasks):
-            line.setVisible(index < len(self._previewed_tasks))
-            if index < len(self._previewed_tasks):
-                task_label.setText(format_task_preview(self._previewed_tasks[index][1], context.today()))
-            else:
-                task_label.setText("")
+        self.person.set_value(person.person_id if person else _NOBODY)
+        self._preview_tasks(text, person.name if person else self._name)
+
         self.problem.setVisible(bool(self.problem.text()))
         self._feedback.setVisible(self._is_large or bool(self._previewed_tasks or self.problem.text()))
         self._top.setVisible(self._is_large or bool(text))
         for part in (self._with_label, self.person):
             part.setVisible(bool(self._contacts))
-        self._time_label.setText(
-            locale_formatting.format_time(context.to_local_time(context.opened.clock.now()).time()) if text else ""
-        )
+
+        time_text = ""
+        if text:
+            time_text = locale_formatting.format_time(context.to_local_time(context.opened.clock.now()).time())
+        self._time_label.setText(time_text)
+
+    def _preview_tasks(self, text: str, contact_name: str) -> None:
+        """Show the first tasks of the text that the user has not dismissed."""
+        today = self._context.today()
+        self._previewed_tasks = {}
+        for position, task in enumerate(extract_tasks(text[:TASK_SCAN_LENGTH], today, contact_name)):
+            if position not in self._dismissed_tasks and len(self._previewed_tasks) < MAX_TASKS_PER_NOTE:
+                self._previewed_tasks[position] = task
+
+        previews = [format_task_preview(task, today) for task in self._previewed_tasks.values()]
+        for line, preview in zip_longest(self.tasks, previews):
+            line.widget.setVisible(preview is not None)
+            line.label.setText(preview or "")
 
     def _guess_contact(self, text: str) -> ContactRow | None:
         """Return the chosen contact, else the one whose name starts the note, or None.
@@ -399,14 +437,17 @@ class NoteComposer(Panel):
         """
         if self._chosen_person_id is not None:
             return next((contact for contact in self._contacts if contact.person_id == self._chosen_person_id), None)
-        first_words = split_words(text[:60])
-        without_title = dropwhile(("m", "mme", "monsieur", "madame").__contains__, first_words)
-        prefixes = {*accumulate(first_words), *accumulate(without_title)}  # the « M » of « M’Bappé » is not a title
+
+        first_words = split_words(text[:_NAME_SCAN_LENGTH])
+        without_title = dropwhile(lambda word: word in _TITLES, first_words)
+        # Join the words one by one, with and without a title: the « M » of « M’Bappé » is not one.
+        prefixes = {*accumulate(first_words), *accumulate(without_title)}
         matches = [
             contact
             for contact in self._contacts
             if prefixes & {name_key(contact.first_name), name_key(contact.last_name)}
         ]
+
         if not matches and self.kinds.current() != NoteKind.NOTE:
             matches = list(self._contacts)
         return matches[0] if len(matches) == 1 else None

@@ -25,6 +25,7 @@ def open_member_note_dialog(page: Page, detail: MemberDetail, note: PartyNoteRow
     app = page.context.opened
     text = QPlainTextEdit()
     form = FormWidget()
+
     if note is None:
         form.add("notes", _("Notes"), text, value=detail.notes)
         dialog = FormDialog(
@@ -38,10 +39,10 @@ def open_member_note_dialog(page: Page, detail: MemberDetail, note: PartyNoteRow
             send=app.members.edit_member,
             draft_name=f"notes:{detail.id}",
         )
-        dialog.begin()
     else:
         people = {None: NOTHING} | {contact.person_id: contact.name for contact in detail.contacts}
-        people |= {note.person_id: note.person} if note.person_id else {}
+        if note.person_id:
+            people[note.person_id] = note.person
         form.add("text", _("Summary of the exchange"), text, value=note.text, required=True)
         form.add_choice("kind", _("Kind"), note.kind, [(kind, _(kind.label)) for kind in EDITABLE_NOTE_KINDS], span=5)
         form.add_choice("person_id", _("Contact person"), note.person_id, [*people.items()], span=7)
@@ -56,7 +57,8 @@ def open_member_note_dialog(page: Page, detail: MemberDetail, note: PartyNoteRow
             send=app.notes.edit_note,
             draft_name=f"note:{note.id}",
         )
-        dialog.begin()
+
+    dialog.begin()
     text.setFocus()
     text.moveCursor(QTextCursor.MoveOperation.End)
     return dialog
