@@ -45,6 +45,7 @@ class BallotStatus(enum.IntEnum):
 
 
 UNRESOLVED_BALLOT_STATUSES = (BallotStatus.UNKNOWN, BallotStatus.WEIGHT, BallotStatus.UNCLEAR)
+TOPIC_KEY_PREFIX = "topic|"  # of the keys under which the user’s mappings of question titles are stored
 SET_ASIDE = 0
 """Pseudo party id that excludes a line from the count."""
 
@@ -115,7 +116,7 @@ class PollTitleResolver:
         polls = self._context.open_polls
         if len(texts) == len(polls):
             for text, poll in zip(texts, polls, strict=True):
-                self._meanings.setdefault(f"topic|{text}", poll.key)
+                self._meanings.setdefault(f"{TOPIC_KEY_PREFIX}{text}", poll.key)
 
     def resolve_title(self, text: str) -> str | None:
         """Return the key of the poll that a title refers to; empty if it is ignored, None if unknown."""
@@ -124,7 +125,7 @@ class PollTitleResolver:
         return self._cache[text]
 
     def _match_title(self, text: str) -> str | None:
-        key = f"topic|{text}"
+        key = f"{TOPIC_KEY_PREFIX}{text}"
         meaning = self._meanings.get(key)
         if meaning is not None and meaning in self._options:
             self.used[text] = self._options[meaning]

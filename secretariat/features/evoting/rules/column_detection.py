@@ -49,6 +49,7 @@ class VoteColumnRole(TextChoices):
 
 IDENTITY_ROLES = (VoteColumnRole.NUMBER, VoteColumnRole.EMAIL, VoteColumnRole.NAME)
 COLUMN_ROLE_VALUES = frozenset(role.value for role in VoteColumnRole)
+COLUMN_KEY_PREFIX = "column|"
 _SAMPLE_ROWS = 300
 # A column about a poll whose cells are not known answers may still hold votes, if they are few and short.
 _MAX_DISTINCT_ANSWERS = 6
@@ -119,7 +120,7 @@ class VoteColumnMapping:
 
 def build_column_key(index: int) -> str:
     """Build the key under which the user's mapping of a column is stored."""
-    return f"column|{index}"
+    return f"{COLUMN_KEY_PREFIX}{index}"
 
 
 def build_column_options(polls: Sequence[Poll], *, is_short: bool = False) -> tuple[tuple[str, str], ...]:

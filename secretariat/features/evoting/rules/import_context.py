@@ -106,6 +106,11 @@ def build_against_key(subject: str) -> str:
     return f"-{subject}"
 
 
+def is_against_key(key: str) -> bool:
+    """Return whether a count key is that of the votes against a candidate."""
+    return key.startswith("-")
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ElectionRoundSetup:
     """Hold the rules and contenders of an election round; ``organisations`` is by contender id."""

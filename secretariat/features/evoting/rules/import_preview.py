@@ -16,6 +16,7 @@ from secretariat.features.association.rules import Statutes
 from secretariat.features.evoting.rules.anonymous_ballots import count_anonymous_ballots, has_anonymous_ballots
 from secretariat.features.evoting.rules.ballot_lines import (
     SET_ASIDE,
+    TOPIC_KEY_PREFIX,
     UNRESOLVED_BALLOT_STATUSES,
     BallotLine,
     BallotStatus,
@@ -41,7 +42,12 @@ from secretariat.features.evoting.rules.totals import (
     parse_result_totals,
     parse_table_totals,
 )
-from secretariat.features.evoting.rules.value_matching import MappingPrompt, VoteAnswerParser
+from secretariat.features.evoting.rules.value_matching import (
+    TICK_KEY_PREFIX,
+    WORD_KEY_PREFIX,
+    MappingPrompt,
+    VoteAnswerParser,
+)
 from secretariat.features.meetings.rules.presence import QuorumCount
 from secretariat.features.meetings.rules.vote_enums import ADVANCE_CHANNELS, VoteChannel
 from secretariat.features.meetings.voting.rules.election_winners import RoundOutcome
@@ -327,7 +333,7 @@ def may_store_original_file(preview: VoteImportPreview, context: VoteImportConte
 
 def is_result_mapping_key(key: str) -> bool:
     """Return whether a mapping key concerns questions and answers rather than the voter list."""
-    return key.startswith(("topic|", "word|")) and not key.startswith("word|tick|")
+    return key.startswith((TOPIC_KEY_PREFIX, WORD_KEY_PREFIX)) and not key.startswith(TICK_KEY_PREFIX)
 
 
 def build_tie_key(poll: Poll) -> str:

@@ -127,6 +127,10 @@ _CODE = re.compile(r"(?:A[O0]?|SQ)?0*(?P<rank>[0-9]{1,2})")
 _MIN_TITLE_SCORE = 0.5
 _MAPPED_YES = "0"
 _MAPPED_NO = "1"
+_TICK_SCOPE = "tick"
+# The user's mappings of answers are stored under keys that start thus.
+WORD_KEY_PREFIX = "word|"
+TICK_KEY_PREFIX = f"{WORD_KEY_PREFIX}{_TICK_SCOPE}|"
 NO_ANSWER_KEY = "-"
 """The meaning of a value that is not an answer."""
 
@@ -330,7 +334,7 @@ class VoteAnswerParser:
         ticked = parse_tick(cell)
         if ticked is not None:
             return ticked
-        meaning = self._look_up_or_prompt("tick", cell, cell, {FOR: _("Yes"), AGAINST: _("No")})
+        meaning = self._look_up_or_prompt(_TICK_SCOPE, cell, cell, {FOR: _("Yes"), AGAINST: _("No")})
         return None if meaning is None else meaning == FOR
 
     def _parse_uncached(self, poll: Poll, subject: str, cell: str, label: str) -> tuple[str, ...] | None:
@@ -385,7 +389,7 @@ class VoteAnswerParser:
         self, scope: str, word: str, label: str, options: Mapping[str, str], about: str = ""
     ) -> str | None:
         """Return the user's meaning for a word within a ``scope``; if there is none, add a prompt and return None."""
-        key = f"word|{scope}|{word}"
+        key = f"{WORD_KEY_PREFIX}{scope}|{word}"
         options = {**options, NO_ANSWER_KEY: _("No answer")}
         meaning = self._meanings.get(key)
         if meaning in options:

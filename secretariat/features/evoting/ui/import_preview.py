@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
-from itertools import takewhile
+from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
 from PySide6.QtCore import Signal
@@ -20,9 +20,11 @@ from secretariat.features.evoting.rules.ballot_lines import (
     BallotStatus,
     format_ballot_status,
 )
-from secretariat.features.evoting.rules.import_context import Poll, VoteImportContext
+from secretariat.features.evoting.rules.column_detection import COLUMN_KEY_PREFIX
+from secretariat.features.evoting.rules.import_context import Poll, VoteImportContext, build_against_key, is_against_key
 from secretariat.features.evoting.rules.import_preview import VoteImportBlocker, VoteImportOptions, VoteImportPreview
 from secretariat.features.evoting.rules.totals import BallotBox
+from secretariat.features.meetings.rules.presence import Elector
 from secretariat.features.meetings.rules.vote_enums import VoteChannel
 from secretariat.features.meetings.text.meeting_phrases import format_vote_count
 from secretariat.features.meetings.ui.shared.vote_text import (
@@ -58,25 +60,57 @@ from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.notice_bar import ResultStrip
 
-FILTERS = {
-    "all": (N_("All lines of votes"), frozenset(BallotStatus)),
-    "counted": (N_("Counted"), frozenset({BallotStatus.COUNTED})),
-    "waiting": (N_("To be checked"), frozenset(UNRESOLVED_BALLOT_STATUSES)),
-    "twice": (N_("Answered twice"), frozenset({BallotStatus.REPLACED})),
-    "no_right": (N_("Without the right to vote"), frozenset({BallotStatus.NO_RIGHT})),
-    "aside": (N_("Not counted"), frozenset({BallotStatus.ASIDE})),
+_MAX_NAMES = 3
+_MAX_MAPPINGS_SHOWN = 8
+_CONFIRMATION_QUESTIONS = {
+    VoteImportBlocker.ELSEWHERE: N_("Is this file from another meeting?"),
+    VoteImportBlocker.ROUND: N_("Is this file from an earlier round?"),
+    VoteImportBlocker.ROOM: N_("Does this file hold the votes of those present?"),
+    VoteImportBlocker.ROLL: N_("Is this file only a list of members?"),
 }
+
+
+class BallotLineFilter(NamedTuple):
+    title: str
+    statuses: frozenset[BallotStatus]
+
+
+FILTERS = {
+    "all": BallotLineFilter(N_("All lines of votes"), frozenset(BallotStatus)),
+    "counted": BallotLineFilter(N_("Counted"), frozenset({BallotStatus.COUNTED})),
+    "waiting": BallotLineFilter(N_("To be checked"), frozenset(UNRESOLVED_BALLOT_STATUSES)),
+    "twice": BallotLineFilter(N_("Answered twice"), frozenset({BallotStatus.REPLACED})),
+    "no_right": BallotLineFilter(N_("Without the right to vote"), frozenset({BallotStatus.NO_RIGHT})),
+    "aside": BallotLineFilter(N_("Not counted"), frozenset({BallotStatus.ASIDE})),
+}
+
+
+class BallotCellStyle(NamedTuple):
+    text: str
+    icon: str
+    tone: ForegroundColour
+
+
+class BallotLinePrompt(NamedTuple):
+    """Hold the question about a line. ``verb`` labels the confirm button, if there is one."""
+
+    text: str
+    detail: str
+    verb: str = ""
 
 
 def build_line_headings(preview: VoteImportPreview) -> dict[int, str]:
     """Map each line id of a vote file to its status group's heading, including the group's size."""
-    cache: dict[str, str] = {}
+    title_by_group: dict[str, str] = {}
     titles = {}
     for line in preview.lines:
-        kind = f"{line.status}{line.reasons}"
-        titles[line.id] = cache[kind] = cache.get(kind) or _format_heading(line, preview)
+        group = f"{line.status}{line.reasons}"  # Reasons hold dicts, so they cannot be keys themselves.
+        if group not in title_by_group:
+            title_by_group[group] = _format_heading(line, preview)
+        titles[line.id] = title_by_group[group]
+
     counts = Counter(titles.values())
-    return {id_: f"{title} · {counts[title]}" for id_, title in titles.items()}
+    return {line_id: f"{title} · {counts[title]}" for line_id, title in titles.items()}
 
 
 def _format_heading(line: BallotLine, preview: VoteImportPreview) -> str:
@@ -102,36 +136,43 @@ def format_vote_time(line: BallotLine, cell: str, *, with_day: bool) -> str:
 
 def strip_common_prefix(headers: Sequence[str]) -> list[str]:
     """Replace the leading words common to all headers with an ellipsis: « …rapport moral ? »."""
-    split = [header.split() for header in headers]
-    shared = sum(1 for _words in takewhile(lambda words: len(set(words)) == 1, zip(*split, strict=False)))
-    if shared < 1 or any(len(tokens) <= shared for tokens in split):
+    words_by_header = [header.split() for header in headers]
+    shared_count = 0
+    for words in zip(*words_by_header, strict=False):
+        if len(set(words)) > 1:
+            break
+        shared_count += 1
+
+    if not shared_count or any(len(words) <= shared_count for words in words_by_header):
         return list(headers)
-    return ["…" + " ".join(tokens[shared:]) for tokens in split]
+    return ["…" + " ".join(words[shared_count:]) for words in words_by_header]
 
 
-def format_answer_cell(
-    line: BallotLine, column_index: int, import_context: VoteImportContext
-) -> tuple[str, str, ForegroundColour]:
-    """Return the (text, icon, tone) of a parsed answer; a secret answer is masked."""
+def format_answer_cell(line: BallotLine, column_index: int, import_context: VoteImportContext) -> BallotCellStyle:
+    """Return how to show a parsed answer; a secret answer is masked."""
+    cell = line.cells[column_index]
     ticks = line.ticks.get(column_index)
     poll = import_context.polls_by_key.get(line.poll_keys.get(column_index, ""))
     if ticks is None:
-        return line.cells[column_index], "alert", "warn"
-    if poll is None or not line.cells[column_index]:
-        return line.cells[column_index], "", "text2"
+        return BallotCellStyle(cell, "alert", "warn")
+    if poll is None or not cell:
+        return BallotCellStyle(cell, "", "text2")
     if poll.is_secret:
-        return _("Secret"), "lock", "text2"
-    text = ", ".join(poll.count_labels[key].rpartition(" · ")[2] for key in ticks) or line.cells[column_index]
-    is_against = ticks == (AGAINST,) or any(key.startswith("-") for key in ticks)
-    if is_against:
-        sign = "x"
-    elif ticks == (FOR,) or set(ticks) - poll.neutral_choices.keys():
-        sign = "check"
-    else:
-        sign = "minus"
-    if line.status not in (BallotStatus.COUNTED, *UNRESOLVED_BALLOT_STATUSES) or sign == "minus":
-        return text, sign, "text2"
-    return text, sign, "bad" if is_against else "text"
+        return BallotCellStyle(_("Secret"), "lock", "text2")
+
+    text = ", ".join(_get_short_answer_label(poll, key) for key in ticks) or cell
+    may_count = line.status in (BallotStatus.COUNTED, *UNRESOLVED_BALLOT_STATUSES)
+    if ticks == (AGAINST,) or any(is_against_key(key) for key in ticks):
+        return BallotCellStyle(text, "x", "bad" if may_count else "text2")
+    if ticks == (FOR,) or set(ticks) - poll.neutral_choices.keys():
+        return BallotCellStyle(text, "check", "text" if may_count else "text2")
+    return BallotCellStyle(text, "minus", "text2")
+
+
+def _get_short_answer_label(poll: Poll, key: str) -> str:
+    """Return an answer's label, without the candidate's name that precedes a yes or a no."""
+    _name, _separator, answer = poll.count_labels[key].rpartition(" · ")
+    return answer
 
 
 def format_file_summary(file: VoteFile, preview: VoteImportPreview) -> str:
@@ -146,47 +187,52 @@ def format_file_summary(file: VoteFile, preview: VoteImportPreview) -> str:
 
 def build_line_prompt(
     line: BallotLine, preview: VoteImportPreview, import_context: VoteImportContext
-) -> tuple[str, str, str]:
-    """Return the (question, detail, confirm button label) for a line that is not counted."""
+) -> BallotLinePrompt:
+    """Build the question about a line that is not counted."""
     voter_label = line.who or _("Line {number}", number=line.id)
     if line.status is BallotStatus.UNKNOWN and line.likely_party_id is not None:
-        elector = import_context.electors[line.likely_party_id]
-        name = elector.name
-        if elector.representative and elector.representative != name:
-            name = _("{person}, of {member}", person=elector.representative, member=name)
-        has_voted = any(other.party_id == line.likely_party_id for other in preview.lines)
-        if has_voted:
-            hint = _("The name is similar, but this voter is already on another line.")
-        else:
-            hint = _("The name is similar and this voter has not voted yet.")
-        return (
-            _("Are {who} and {name} the same person?", who=voter_label, name=name),
-            f"{hint} {format_unresolved_impact(preview)}",
-            _("Yes, the same person"),
-        )
+        return _build_likely_voter_prompt(voter_label, import_context.electors[line.likely_party_id], preview)
     if line.status is BallotStatus.UNKNOWN:
-        return (
-            _("{who} is not on the roll, or matches several voters.", who=voter_label),
-            format_unresolved_impact(preview),
-            "",
-        )
+        text = _("{who} is not on the roll, or matches several voters.", who=voter_label)
+        return BallotLinePrompt(text, format_unresolved_impact(preview))
+
     name = format_voter_name(line, import_context)
     if line.status is BallotStatus.WEIGHT:
+        votes = format_vote_count(line.votes)
         text = _(
             "The votes of {name} differ: {written} in the file, {votes} on the roll.",
             name=name,
             written=line.written_votes,
-            votes=format_vote_count(line.votes),
+            votes=votes,
         )
-        return text, format_unresolved_impact(preview), _("Count {votes}", votes=format_vote_count(line.votes))
+        return BallotLinePrompt(text, format_unresolved_impact(preview), _("Count {votes}", votes=votes))
+
     if line.status is BallotStatus.REPLACED:
-        return _("{name} answered more than once.", name=name), _("The last answer counts."), _("Count this answer")
-    return name if line.party_id else voter_label, _format_heading(line, preview), ""
+        text = _("{name} answered more than once.", name=name)
+        return BallotLinePrompt(text, _("The last answer counts."), _("Count this answer"))
+    return BallotLinePrompt(name if line.party_id else voter_label, _format_heading(line, preview))
+
+
+def _build_likely_voter_prompt(voter_label: str, elector: Elector, preview: VoteImportPreview) -> BallotLinePrompt:
+    name = elector.name
+    if elector.representative and elector.representative != name:
+        name = _("{person}, of {member}", person=elector.representative, member=name)
+
+    if any(line.party_id == elector.party_id for line in preview.lines):
+        hint = _("The name is similar, but this voter is already on another line.")
+    else:
+        hint = _("The name is similar and this voter has not voted yet.")
+
+    return BallotLinePrompt(
+        _("Are {who} and {name} the same person?", who=voter_label, name=name),
+        f"{hint} {format_unresolved_impact(preview)}",
+        _("Yes, the same person"),
+    )
 
 
 def format_poll_names(polls: Sequence[Poll]) -> str:
     """Join the names of the first three polls, with an ellipsis if there are more."""
-    return format_list(_truncate([poll.name for poll in polls], 3))
+    return format_list(_truncate([poll.name for poll in polls], _MAX_NAMES))
 
 
 def _truncate(texts: list[str], limit: int) -> list[str]:
@@ -202,6 +248,7 @@ def format_unresolved_impact(preview: VoteImportPreview) -> str:
         return ngettext("This line changes no result.", "These {count} lines change no result.", count)
     if not any(box.is_final for box in preview.boxes if box.poll in preview.uncertain_polls):
         return _("Voting is not over. Each line may change the result.")
+
     names = format_poll_names(preview.uncertain_polls)
     return ngettext(
         "This line may change the result of: {names}.",
@@ -228,9 +275,6 @@ def format_import_button_label(preview: VoteImportPreview | None) -> str:
     return _("Record the totals") if has_totals else _("Record who voted")
 
 
-_MAX_NAMES = 3
-
-
 def build_poll_title_label(poll: Poll) -> ElidedLabel:
     return ElidedLabel(poll.title if poll.number is None else f"{poll.number}  {poll.title}", "medium")
 
@@ -253,6 +297,7 @@ class ResultCard(CardPanel):
         """Show each poll's provisional result, or why it is hidden or not imported."""
         self.turnout.setText(format_turnout(preview.voter_count, preview.votes) if preview.voter_count else "")
         clear_layout(self._polls)
+
         boxes = [box for box in preview.boxes if box.total_counts]
         is_quorate = preview.quorum is None or preview.quorum.is_reached
         for index, box in enumerate(filter(may_show_result, boxes)):
@@ -260,6 +305,7 @@ class ResultCard(CardPanel):
                 self._polls.addWidget(divider_line())
             is_held_back = box.poll in preview.uncertain_polls
             self._polls.addWidget(_build_poll_result(box, is_held_back=is_held_back, is_quorate=is_quorate))
+
         hidden = [box.poll.name for box in boxes if not may_show_result(box)]
         if hidden or not boxes:
             message = (
@@ -268,6 +314,7 @@ class ResultCard(CardPanel):
             if 0 < len(hidden) < len(boxes):
                 message = _("{name}: {reason}", name=format_list(hidden), reason=message)
             self._polls.addWidget(label(message, "small", wrap=True))
+
         for poll in preview.barred:
             message = _("{name} is not imported: {reason}.", name=poll.name, reason=_(poll.blocked_reason))
             self._polls.addWidget(label(message, "small", tone="warn", wrap=True))
@@ -279,6 +326,7 @@ def _build_poll_result(box: BallotBox, *, is_held_back: bool, is_quorate: bool) 
     box = replace(box, is_final=box.is_final and is_quorate)
     pill = Pill(small=True)
     outcome = box.compute_outcome()
+
     parts: list[LayoutItem] = []
     if is_held_back or outcome is None:
         parts.append(label(_("The result will appear once all lines are checked."), "small", tone="warn", wrap=True))
@@ -287,7 +335,11 @@ def _build_poll_result(box: BallotBox, *, is_held_back: bool, is_quorate: bool) 
     else:
         parts += _build_resolution_result(box, outcome)
         if box.is_final and box.poll.is_for_or_against and not outcome.awaits_casting:
-            pill.set_state(*((_("Adopted"), "ok", "done") if outcome.is_adopted else (_("Rejected"), "bad", "none")))
+            if outcome.is_adopted:
+                pill.set_state(_("Adopted"), "ok", "done")
+            else:
+                pill.set_state(_("Rejected"), "bad", "none")
+
     if not awaits_room and not is_quorate:
         pill.set_state(_("Without the quorum"), "warn", "act")
     if awaits_room and not is_held_back:
@@ -303,6 +355,7 @@ def _build_resolution_result(box: BallotBox, outcome: VoteDecision) -> list[Layo
         BarPart(value=tally.against_count, token="bad_fill"),
         BarPart(value=tally.total - tally.expressed, token="border_strong"),
     ]
+
     needed = outcome.needed if box.is_final else 0
     bar = StackBar(parts, total=max(tally.total, needed), mark=needed or None, thickness=8, sentence=counts)
     required = ngettext("{count} required", "{count} required", needed) if needed else ""
@@ -311,15 +364,19 @@ def _build_resolution_result(box: BallotBox, outcome: VoteDecision) -> list[Layo
 
 def _build_election_result(box: BallotBox, outcome: RoundOutcome) -> list[LayoutItem]:
     counts = box.total_counts
-    lines = []
-    for key, name in sorted(box.poll.subjects.items(), key=lambda option: -counts[option[0]]):
+    names = box.poll.subjects
+    lines: list[LayoutItem] = []
+    for key in sorted(names, key=lambda key: -counts[key]):
         votes = format_vote_count(counts[key])
         if box.poll.is_by_approval:
-            votes = _("{yes} yes, {no} no", yes=counts[key], no=counts[f"-{key}"])
+            votes = _("{yes} yes, {no} no", yes=counts[key], no=counts[build_against_key(key)])
         pill = Pill(_("Has a seat") if box.is_final and int(key) in outcome.elected else "", "ok", "done", small=True)
-        lines.append(row(ElidedLabel(name, "small"), pill, label(votes, "small")))
-    others = [f"{word} {counts[key]}" for key, word in box.poll.neutral_choices.items() if counts[key]]
-    return [*lines, *([label(" · ".join(others), "small")] if others else [])]
+        lines.append(row(ElidedLabel(names[key], "small"), pill, label(votes, "small")))
+
+    neutral_counts = [f"{word} {counts[key]}" for key, word in box.poll.neutral_choices.items() if counts[key]]
+    if neutral_counts:
+        lines.append(label(" · ".join(neutral_counts), "small"))
+    return lines
 
 
 class EvotingQuorumCard(CardPanel):
@@ -345,9 +402,15 @@ class EvotingQuorumCard(CardPanel):
         statutes = import_context.live_meeting.statutes
         assert quorum is not None
         has_quorum = quorum.threshold is not None
-        state = (_("Reached"), "ok", "done") if quorum.is_reached else (_("Not reached"), "warn", "act")
-        self.pill.set_state(*(state if has_quorum else ("",)))
+
+        if not has_quorum:
+            self.pill.set_state("")
+        elif quorum.is_reached:
+            self.pill.set_state(_("Reached"), "ok", "done")
+        else:
+            self.pill.set_state(_("Not reached"), "warn", "act")
         self.article.setText(statutes.articles.get("quorum", ""))
+
         message = _(
             "{counted} of {base}, {needed} required.", counted=quorum.counted, base=quorum.base, needed=quorum.threshold
         )
@@ -357,18 +420,17 @@ class EvotingQuorumCard(CardPanel):
         parts = build_quorum_segments(quorum)
         self.bar.set_parts(parts, total=max(quorum.base, 1), mark=quorum.threshold, sentence=message)
         self.bar.setVisible(has_quorum)
+
         names = [import_context.electors[party_id].name for party_id in preview.overridden_proxy_givers]
-        count = len(names)
-        names = _truncate(names, _MAX_NAMES)
         self.cancelled_proxies_label.setText(
             ngettext(
                 "{count} proxy is cancelled because {names} voted.",
                 "{count} proxies are cancelled because {names} voted.",
-                count,
-                names=", ".join(names),
+                len(names),
+                names=", ".join(_truncate(names, _MAX_NAMES)),
             )
         )
-        self.cancelled_proxies_label.setVisible(bool(count))
+        self.cancelled_proxies_label.setVisible(bool(names))
 
 
 class MinutesCard(CardPanel):
@@ -392,28 +454,23 @@ class MinutesCard(CardPanel):
         self.setVisible(bool(preview.voter_count))
 
 
-_MAX_MAPPINGS_SHOWN = 8
-_CONFIRMATION_QUESTIONS = {
-    VoteImportBlocker.ELSEWHERE: N_("Is this file from another meeting?"),
-    VoteImportBlocker.ROUND: N_("Is this file from an earlier round?"),
-    VoteImportBlocker.ROOM: N_("Does this file hold the votes of those present?"),
-    VoteImportBlocker.ROLL: N_("Is this file only a list of members?"),
-}
-
-
 def format_earlier_import(summary: VoteImportSummary, import_context: VoteImportContext) -> str:
     """Describe an earlier vote import, e.g. « Déjà relevé le 16 novembre : 69 votes »."""
     day = format_day_month(summary.taken_at.astimezone(ZoneInfo(import_context.live_meeting.meeting.time_zone)))
-    what = ngettext("{count} vote cast online", "{count} votes cast online", summary.voter_count)
-    what = what if summary.voter_count else _("totals without names")
+    if summary.voter_count:
+        what = ngettext("{count} vote cast online", "{count} votes cast online", summary.voter_count)
+    else:
+        what = _("totals without names")
     return _("Already imported on {day}: {what}", day=day, what=what)
 
 
 def _format_replacement_note(preview: VoteImportPreview, import_context: VoteImportContext) -> str:
     """State that the file replaces an earlier import, except for the polls that it does not cover."""
-    untouched_keys = {key for summary in preview.earlier for key in summary.polls} - {
-        box.poll.key for box in preview.replacing_boxes
-    }
+    untouched_keys: set[str] = set()
+    for summary in preview.earlier:
+        untouched_keys |= summary.polls
+    untouched_keys -= {box.poll.key for box in preview.replacing_boxes}
+
     if untouched_polls := [poll for poll in import_context.polls if poll.key in untouched_keys]:
         return _(
             "This file replaces the earlier import, except for: {names}.", names=format_poll_names(untouched_polls)
@@ -447,6 +504,7 @@ class VoteImportBanner(ResultStrip):
         """Show the most important warning or note about a vote import."""
         obstacle = translate_reason(preview.obstacle) if preview.obstacle else ""
         warnings = " ".join(preview.table.warnings) if preview.table is not None else ""
+
         if preview.blocker in _CONFIRMATION_QUESTIONS:
             self._show_message(
                 "warn",
@@ -478,12 +536,7 @@ class VoteImportBanner(ResultStrip):
         elif warnings:
             self._show_message("warn", warnings)
         elif preview.translated:
-            mappings = [f"{word} = {meaning}" for word, meaning in preview.translated.items()]
-            pairs = " · ".join(_truncate(mappings, _MAX_MAPPINGS_SHOWN))
-            columns = {
-                key: column_meaning for key, column_meaning in preview.meanings.items() if key.startswith("column")
-            }
-            self._show_message("neutral", pairs, "", _("Change"), forgets=True, meanings=columns)
+            self._show_mappings(preview)
         elif preview.needs_totals and preview.table is not None:
             detail = _("Enter the totals, or add the result file.")
             self._show_message("info", _("This list has the voters, but not their votes"), detail)
@@ -491,8 +544,16 @@ class VoteImportBanner(ResultStrip):
             self._show_message("info", _("Without a list of voters, these totals count as the votes of those present."))
         else:
             self._show_message("info", "")
+
         is_all_known = bool(preview.earlier) and not preview.replaces and preview.blocker is VoteImportBlocker.FILE
         self.has_question = bool(self._button_options) and (preview.blocker in _CONFIRMATION_QUESTIONS or is_all_known)
+
+    def _show_mappings(self, preview: VoteImportPreview) -> None:
+        """Show how unknown values were read, with a button that forgets all mappings but those of the columns."""
+        mappings = [f"{word} = {meaning}" for word, meaning in preview.translated.items()]
+        text = " · ".join(_truncate(mappings, _MAX_MAPPINGS_SHOWN))
+        columns = {key: meaning for key, meaning in preview.meanings.items() if key.startswith(COLUMN_KEY_PREFIX)}
+        self._show_message("neutral", text, verb=_("Change"), forgets=True, meanings=columns)
 
     def _show_message(self, tone: Tone, text: str, detail: str = "", verb: str = "", **options: object) -> None:
         self._button_options = options

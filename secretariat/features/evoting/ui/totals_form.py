@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from functools import partial
+from typing import NamedTuple
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeyEvent
@@ -40,6 +41,12 @@ PollCollegeKey = tuple[str, str]
 """A (poll key, college) pair."""
 
 
+class _FieldKey(NamedTuple):
+    poll_key: str
+    college: str
+    answer: str
+
+
 class _Field(VoteCountField):
     def keyPressEvent(self, event: QKeyEvent) -> None:
         if is_submit_key(event):
@@ -61,11 +68,12 @@ class VoteTotalsCard(CardPanel):
     def __init__(self) -> None:
         super().__init__(margins=(16, 12), spacing=8)
         self.turnout = label("", "small")
-        self.fields: dict[tuple[str, str, str], VoteCountField] = {}
-        self._states: dict[PollCollegeKey, QLabel] = {}
+        self.fields: dict[_FieldKey, VoteCountField] = {}
+        self._status_labels: dict[PollCollegeKey, QLabel] = {}
         self._boxes: dict[str, BallotBox] = {}
         self._votes: dict[PollCollegeKey, int] = {}
         self._shape: object = None
+
         self._polls = column(spacing=8)
         self._hint = wrap_layout(
             row(KeyCap("R"), (label(_("This key fills the box with the remaining votes"), "small"), 1))
@@ -78,6 +86,7 @@ class VoteTotalsCard(CardPanel):
         """Show each poll's totals. Totals from a file may be hidden; those of ``edited_polls`` never are."""
         self.turnout.setText(format_turnout(preview.voter_count, preview.votes) if preview.voter_count else "")
         self._boxes = {box.poll.key: box for box in preview.boxes}
+
         shape = [
             (box.poll.key, box.poll.title, box.poll.colleges, _get_field_keys(box, edited_polls))
             for box in preview.boxes
@@ -85,7 +94,8 @@ class VoteTotalsCard(CardPanel):
         if shape != self._shape:
             self._shape = shape
             self._build(edited_polls)
-        for (key, college), state in self._states.items():
+
+        for (key, college), state in self._status_labels.items():
             box = self._boxes[key]
             counts = box.counts.get(college, Counter())
             votes = count_expected_votes(box, college, import_context)
@@ -96,12 +106,13 @@ class VoteTotalsCard(CardPanel):
             text, tone = _format_totals_status(box, college, votes)
             state.setText(text)
             set_prop(state, tone=tone)
+
         self._hint.setVisible(bool(self.fields))
 
     def take_focus(self) -> None:
         """Focus the first empty field of the first totals that do not add up."""
-        wrong = next((key for key, state in self._states.items() if state.property("tone") != "ok"), None)
-        fields = [field for key, field in self.fields.items() if wrong in (None, key[:2])]
+        wrong = next((key for key, state in self._status_labels.items() if state.property("tone") != "ok"), None)
+        fields = [field for key, field in self.fields.items() if wrong in (None, (key.poll_key, key.college))]
         if fields:
             self._focus_field(next((field for field in fields if not field.text()), fields[0]))
 
@@ -112,7 +123,7 @@ class VoteTotalsCard(CardPanel):
     def _build(self, edited_polls: frozenset[str]) -> None:
         clear_layout(self._polls)
         self.fields = {}
-        self._states = {}
+        self._status_labels = {}
         for index, box in enumerate(self._boxes.values()):
             if index:
                 self._polls.addWidget(divider_line())
@@ -127,19 +138,22 @@ class VoteTotalsCard(CardPanel):
         set_layout_spacing(grid, spacing=2)
         grid.setHorizontalSpacing(8)
         column_count = 3 if poll.is_for_or_against else 2
+
         for index, key in enumerate(keys):
-            field = self.fields[poll.key, college, key] = _Field(
-                ", ".join(filter(None, (poll.name, college, poll.count_labels[key])))
-            )
+            field = _Field(", ".join(filter(None, (poll.name, college, poll.count_labels[key]))))
             field.textEdited.connect(partial(self._emit_totals, poll.key))
             field.moved.connect(self._move_focus)
-            grid.addWidget(
-                ElidedLabel(poll.count_labels[key], "small"), index // column_count * 2, index % column_count
-            )
-            grid.addWidget(field, index // column_count * 2 + 1, index % column_count)
+            self.fields[_FieldKey(poll.key, college, key)] = field
+
+            # Each answer takes two rows of the grid: its label, then its field.
+            row_index, column_index = divmod(index, column_count)
+            grid.addWidget(ElidedLabel(poll.count_labels[key], "small"), 2 * row_index, column_index)
+            grid.addWidget(field, 2 * row_index + 1, column_index)
+
         for index in range(column_count):
             grid.setColumnStretch(index, 1)
-        state = self._states[poll.key, college] = label("", "small")
+        state = label("", "small")
+        self._status_labels[poll.key, college] = state
         college_labels = [label(college, "caption")] if college else []
         return wrap_layout(column(row(build_poll_title_label(poll), state), *college_labels, grid, spacing=4))
 
@@ -153,9 +167,9 @@ class VoteTotalsCard(CardPanel):
     def _emit_totals(self, key: str, _text: str = "") -> None:
         self.totals_edited.emit(key, self._read_counts(key))
 
-    def _move_focus(self, field: VoteCountField, by: int) -> None:
+    def _move_focus(self, field: VoteCountField, step: int) -> None:
         order = list(self.fields.values())
-        index = order.index(field) + by
+        index = order.index(field) + step
         if index >= len(order):
             self.ended.emit()
         elif index >= 0:
@@ -167,6 +181,7 @@ class VoteTotalsCard(CardPanel):
         if event.key() != Qt.Key.Key_R or focused_key is None:
             super().keyPressEvent(event)
             return
+
         key, college, name = focused_key
         rest = compute_remaining_votes(
             self._boxes[key].poll, self._read_counts(key)[college], name, self._votes[key, college]
@@ -176,7 +191,10 @@ class VoteTotalsCard(CardPanel):
 
 
 def _get_field_keys(box: BallotBox, edited_polls: frozenset[str]) -> tuple[str, ...]:
-    """Return the answers that get a field; blank and null only if secret, an election, or in the file."""
+    """Return the keys of the answers that get a field; none while totals from a file must stay hidden.
+
+    Blank and null get one only in a secret ballot or an election, or if they are already counted.
+    """
     if box.total_counts and box.poll.key not in edited_polls and not may_show_result(box):
         return ()
     has_all = box.poll.is_secret or box.poll.seats is not None
@@ -191,6 +209,7 @@ def _format_totals_status(box: BallotBox, college: str, votes: int) -> tuple[str
         if not counts:
             return text, ""
         return text, "bad" if find_totals_mismatch(box.poll, counts, votes) else "ok"
+
     rest = votes - VoteTally.from_json(counts).total
     if rest < 0:
         return ngettext("{count} vote too many", "{count} votes too many", -rest), "bad"

@@ -8,6 +8,7 @@ from secretariat.ui.widgets.basic_controls import divider_line, row
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 
 _CARDS_WIDTH = 332
+_UNLIMITED_WIDTH = 16_777_215  # Qt's QWIDGETSIZE_MAX
 
 
 class EvotingSplitView(QWidget):
@@ -26,10 +27,17 @@ class EvotingSplitView(QWidget):
     def arrange(self, *, is_narrow: bool, shows_cards: bool) -> None:
         """Show both panels side by side or, in a narrow window, only one of them."""
         self.is_narrow = is_narrow
-        self.work.content.setContentsMargins(*((20, 6, 20, 6) if is_narrow else (26, 12, 16, 12)))
-        self.work.content.setSpacing(6 if is_narrow else 10)
-        self.scroller.setMinimumWidth(0 if is_narrow else _CARDS_WIDTH)
-        self.scroller.setMaximumWidth(16_777_215 if is_narrow else _CARDS_WIDTH)
+        if is_narrow:
+            self.work.content.setContentsMargins(20, 6, 20, 6)
+            self.work.content.setSpacing(6)
+            self.scroller.setMinimumWidth(0)
+            self.scroller.setMaximumWidth(_UNLIMITED_WIDTH)
+        else:
+            self.work.content.setContentsMargins(26, 12, 16, 12)
+            self.work.content.setSpacing(10)
+            self.scroller.setMinimumWidth(_CARDS_WIDTH)
+            self.scroller.setMaximumWidth(_CARDS_WIDTH)
+
         self.scroller.setVisible(shows_cards)
         self._edge.setVisible(shows_cards and not is_narrow)
         self.work.setHidden(shows_cards and is_narrow)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 
@@ -13,12 +13,13 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.core.roles import Permission
 from secretariat.features.evoting.rules.ballot_lines import (
     SET_ASIDE,
+    TOPIC_KEY_PREFIX,
     UNRESOLVED_BALLOT_STATUSES,
     BallotLine,
     BallotStatus,
     find_same_voter_line_ids,
 )
-from secretariat.features.evoting.rules.column_detection import build_column_key
+from secretariat.features.evoting.rules.column_detection import COLUMN_KEY_PREFIX, build_column_key
 from secretariat.features.evoting.rules.import_context import VoteImportContext
 from secretariat.features.evoting.rules.import_preview import (
     TIE_KEY_PREFIX,
@@ -30,6 +31,7 @@ from secretariat.features.evoting.rules.import_preview import (
     is_result_mapping_key,
     preview_vote_import,
 )
+from secretariat.features.evoting.rules.value_matching import WORD_KEY_PREFIX
 from secretariat.features.evoting.ui import import_preview as evoting_text
 from secretariat.features.evoting.ui.import_preview import EvotingQuorumCard, MinutesCard, ResultCard, VoteImportBanner
 from secretariat.features.evoting.ui.mapping import BallotLinesTable, MappingPromptBar, VoterPromptBar
@@ -70,6 +72,12 @@ class VoteImportView(EvotingSplitView):
         self.import_context: VoteImportContext | None = None
         self.preview: VoteImportPreview | None = None
         self._shows_unread = False
+
+        self._build_work_area()
+        self._build_cards()
+        self._connect()
+
+    def _build_work_area(self) -> None:
         self.name = ElidedLabel("", "strong")
         self.about = ElidedLabel("", "small")
         self.channel = with_accessible_name(
@@ -82,9 +90,11 @@ class VoteImportView(EvotingSplitView):
         self.other = button(
             _("Change file"), icon="upload", compact=True, on=self.file_requested.emit, needs=Permission.SECRETARIAT
         )
+
         self.chips = ChipBar(wraps=True)
-        for key, (title, _statuses) in evoting_text.FILTERS.items():
-            self.chips.add_state(key, _(title))
+        for key, line_filter in evoting_text.FILTERS.items():
+            self.chips.add_state(key, _(line_filter.title))
+
         self.note = VoteImportBanner()
         self.lines = BallotLinesTable()
         self.bar = VoterPromptBar()
@@ -92,6 +102,7 @@ class VoteImportView(EvotingSplitView):
         self._no_names = make_centred_panel(
             EmptyState("lock", _("This file has only totals, without names"), has_help=False)
         )
+
         self.head = row(
             IconTile("table", "ok"),
             (column(self.name, self.about, spacing=0), 1),
@@ -103,20 +114,23 @@ class VoteImportView(EvotingSplitView):
         )
         self.work.add(wrap_layout(self.head), self.chips, self.note, (self.lines, 1), (self._no_names, 1))
         self.work.add(self.prompt_bar, self.bar)
+
+    def _build_cards(self) -> None:
         self.totals = VoteTotalsCard()
         self.result = ResultCard()
         self.quorum = EvotingQuorumCard()
         self.minutes = MinutesCard()
+
         self._result_file_card = CardPanel(
             _("Result file"), link=_("Choose…"), on_link=self.file_requested.emit, spacing=4
         )
         self._result_file_label = label("", "small", wrap=True)
         self._result_file_card.add(self._result_file_label)
         self.voter_list_note = ResultStrip()
+
         self.cards.add(
             self.voter_list_note, self._result_file_card, self.totals, self.result, self.quorum, self.minutes, None
         )
-        self._connect()
 
     def _connect(self) -> None:
         table = self.lines.table
@@ -124,21 +138,23 @@ class VoteImportView(EvotingSplitView):
         self.filter.activated.connect(lambda _index: self.chips.choose(self.filter.value()))
         self.chips.chosen.connect(self._apply_filter)
         self.note.options_chosen.connect(lambda options: self.update_options(**options))
+
         self.lines.column_mapped.connect(lambda index, meaning: self._add_mappings({build_column_key(index): meaning}))
         self.prompt_bar.answered.connect(self._add_mappings)
         for answered in (self.note.options_chosen, self.prompt_bar.answered):
             answered.connect(lambda _options: self.take_focus())
+
         table.current_changed.connect(lambda _line: self._update_line_prompt())
-        table.activated_row.connect(
-            lambda line: self._confirm_line() if line.status in UNRESOLVED_BALLOT_STATUSES else None
-        )
+        table.activated_row.connect(self._on_line_activated)
         table.remove_requested.connect(lambda _lines: self._assign_voter(SET_ASIDE))
         table.voter_search_requested.connect(self._open_voter_picker)
+
         self.bar.agreed.connect(self._confirm_line)
         self.bar.voter_chosen.connect(self._assign_voter)
         self.bar.set_aside.connect(partial(self._assign_voter, SET_ASIDE))
         self.bar.all_set_aside.connect(self._set_all_aside)
         self.bar.picker_closed.connect(table.setFocus)
+
         self.totals.totals_edited.connect(
             lambda key, counts: self.update_options(totals={**self.answers.totals, key: counts})
         )
@@ -165,14 +181,18 @@ class VoteImportView(EvotingSplitView):
             self.files = (*self.files, *files)
             self.update_options()
             return
+
         kinds = {classify_vote_file(file, context) for file in files}
         has_votes = self.preview is not None and not self.preview.needs_totals
-        self.files = (
-            *(file for file in self.files if classify_vote_file(file, context) not in kinds and not has_votes),
-            *files,
+        kept_files = (
+            [] if has_votes else [file for file in self.files if classify_vote_file(file, context) not in kinds]
         )
+        self.files = (*kept_files, *files)
+
         if VoteFileKind.VOTERS in kinds or has_votes:
-            meanings = {key: meaning for key, meaning in self.answers.meanings.items() if not key.startswith("column")}
+            meanings = {
+                key: meaning for key, meaning in self.answers.meanings.items() if not key.startswith(COLUMN_KEY_PREFIX)
+            }
             self.answers = replace(self.answers, people={}, meanings=meanings, is_confirmed=False, replaces=False)
             self._shows_unread = False
         if VoteFileKind.TOTALS in kinds:
@@ -180,6 +200,7 @@ class VoteImportView(EvotingSplitView):
                 key: meaning for key, meaning in self.answers.meanings.items() if not is_result_mapping_key(key)
             }
             self.answers = replace(self.answers, totals={}, meanings=meanings)
+
         self.update_options()
 
     def update_options(self, **changes: object) -> None:
@@ -194,14 +215,17 @@ class VoteImportView(EvotingSplitView):
         file = preview.table or preview.result or self.files[-1]
         self.name.setText(file.name)
         self.about.setText(evoting_text.format_file_summary(file, preview))
+
         self.lines.setVisible(preview.table is not None)
         self._no_names.setVisible(preview.table is None)
         self._show_lines(preview, import_context)
         self.note.show_preview(preview, import_context, self.answers)
+
         self.prompt_bar.setVisible(bool(preview.prompts))
         if preview.prompts:
             self.prompt_bar.show_prompts(preview.prompts, _format_prompts_heading(preview, self.files))
         self._update_line_prompt()
+
         for card in (self.totals, self._result_file_card):
             card.setVisible(preview.needs_totals)
         if preview.needs_totals:
@@ -209,6 +233,7 @@ class VoteImportView(EvotingSplitView):
             self._result_file_label.setText(
                 preview.result.name if preview.result else _("Drop the file here to fill in the totals.")
             )
+
         has_totals = preview.blocker is None and any(box.total_counts for box in preview.boxes)
         self.result.setVisible(has_totals or bool(preview.barred) or not preview.needs_totals)
         self.result.show_preview(preview)
@@ -217,17 +242,18 @@ class VoteImportView(EvotingSplitView):
 
     def _show_lines(self, preview: VoteImportPreview, import_context: VoteImportContext) -> None:
         unread = [index for index, meaning in enumerate(preview.columns.meanings) if not meaning]
-        mapped_keys = {*self.answers.meanings, *(ask.key for ask in preview.prompts)}
+        mapped_keys = {*self.answers.meanings, *(prompt.key for prompt in preview.prompts)}
         shows_all = self._shows_unread or preview.blocker is VoteImportBlocker.COLUMNS
         visible_unread = [index for index in unread if shows_all or build_column_key(index) in mapped_keys]
         count = len(unread) - len(visible_unread)
         text = ngettext("{count} ignored column", "{count} ignored columns", count)
         self.unread.setText(_("Hide the ignored columns") if self._shows_unread else text)
         self.unread.setVisible(bool(count) or self._shows_unread)
+
         status_counts = Counter(line.status for line in preview.lines)
         counts = {
-            key: sum(status_counts[status] for status in statuses)
-            for key, (_title, statuses) in evoting_text.FILTERS.items()
+            key: sum(status_counts[status] for status in line_filter.statuses)
+            for key, line_filter in evoting_text.FILTERS.items()
         }
         self.chips.set_counts(counts)
         for key, lines in counts.items():
@@ -235,6 +261,7 @@ class VoteImportView(EvotingSplitView):
         self.filter.set_options([(key, self.chips.chip(key).accessibleName()) for key in counts if counts[key]])
         if not counts[self.chips.current()]:
             self.chips.choose("all")
+
         self._update_filter_visibility()
         if preview.table is not None:
             self.lines.show_preview(preview, import_context, visible_unread)
@@ -242,7 +269,7 @@ class VoteImportView(EvotingSplitView):
     def arrange(self, *, is_narrow: bool, shows_cards: bool) -> None:
         """Lay out the two panes, then show or hide the filters to match."""
         super().arrange(is_narrow=is_narrow, shows_cards=shows_cards)
-        if hasattr(self, "chips"):
+        if hasattr(self, "chips"):  # The base class calls this before the widgets exist.
             self._update_filter_visibility()
 
     def _update_filter_visibility(self) -> None:
@@ -255,7 +282,7 @@ class VoteImportView(EvotingSplitView):
 
     def _apply_filter(self, key: str) -> None:
         self.filter.set_value(key)
-        statuses = evoting_text.FILTERS[key][1]
+        statuses = evoting_text.FILTERS[key].statuses
         self.lines.model.set_filter("standing", None if key == "all" else lambda line: line.status in statuses)
 
     def _toggle_unread(self) -> None:
@@ -270,15 +297,14 @@ class VoteImportView(EvotingSplitView):
         preview = self.preview
         if preview is None:
             return
-        is_typing = (
-            preview.needs_totals
-            and not preview.unresolved_lines
-            and (
-                preview.blocker is VoteImportBlocker.TOTALS
-                or (preview.blocker is None and not any(box.total_counts for box in preview.boxes))
-            )
+
+        has_no_totals = preview.blocker is None and not any(box.total_counts for box in preview.boxes)
+        lacks_totals = preview.blocker is VoteImportBlocker.TOTALS or has_no_totals
+        must_type_totals = (
+            preview.needs_totals and lacks_totals and not preview.unresolved_lines and bool(self.totals.fields)
         )
-        self.cards_requested.emit(is_typing and bool(self.totals.fields))
+        self.cards_requested.emit(must_type_totals)
+
         if preview.blocker is VoteImportBlocker.COLUMNS and self.lines.combos:
             self.lines.combos[0].setFocus()
         elif preview.prompts:
@@ -291,7 +317,7 @@ class VoteImportView(EvotingSplitView):
                 self.chips.choose("all")
                 self.lines.table.select_id(first.id)
             self.lines.table.setFocus()
-        elif is_typing and self.totals.fields:
+        elif must_type_totals:
             self.totals.take_focus()
         elif preview.table is not None:
             self.lines.table.setFocus()  # Not the button: one Enter too many must not record the votes.
@@ -307,18 +333,14 @@ class VoteImportView(EvotingSplitView):
     def _update_line_prompt(self) -> None:
         line = self._get_current_line()
         preview = self.preview
-        if (
-            line is None
-            or preview is None
-            or self.import_context is None
-            or preview.prompts
-            or preview.blocker is VoteImportBlocker.COLUMNS
-        ):
+        is_mapping = preview is not None and (bool(preview.prompts) or preview.blocker is VoteImportBlocker.COLUMNS)
+        if line is None or preview is None or self.import_context is None or is_mapping:
             self.bar.hide()
             return
+
         text, detail, verb = evoting_text.build_line_prompt(line, preview, self.import_context)
-        is_set_aside = self.answers.people.get(line.id) == SET_ASIDE
-        verb = _("Stop ignoring") if is_set_aside else verb
+        if self.answers.people.get(line.id) == SET_ASIDE:
+            verb = _("Stop ignoring")
         self.bar.show_prompt(
             text,
             detail,
@@ -332,15 +354,18 @@ class VoteImportView(EvotingSplitView):
         if self._get_current_line() is not None and self.preview is not None and not self.preview.prompts:
             self.bar.open_voter_picker()
 
-    def _confirm_line(self) -> None:
-        """Apply the suggested action to the selected line.
+    def _on_line_activated(self, line: BallotLine) -> None:
+        """Confirm only an unresolved line, so that an extra press of Enter changes nothing."""
+        if line.status in UNRESOLVED_BALLOT_STATUSES:
+            self._confirm_line()
 
-        Enter triggers this only on unresolved lines, so an extra press changes nothing.
-        """
+    def _confirm_line(self) -> None:
+        """Apply the suggested action to the selected line."""
         line = self._get_current_line()
         preview = self.preview
         if line is None or preview is None:
             return
+
         if preview.prompts:
             self.prompt_bar.take_focus()
         elif self.answers.people.get(line.id) == SET_ASIDE:
@@ -348,15 +373,11 @@ class VoteImportView(EvotingSplitView):
                 people={line_id: party_id for line_id, party_id in self.answers.people.items() if line_id != line.id}
             )
         elif line.status is BallotStatus.REPLACED:
-            voter_line_ids = (
-                other.id for other in preview.lines if (other.party_id, other.topic) == (line.party_id, line.topic)
-            )
-            self.update_options(
-                people={
-                    **self.answers.people,
-                    **{line_id: SET_ASIDE for line_id in voter_line_ids if line_id != line.id},
-                }
-            )
+            # This answer counts once the voter's other answers are set aside.
+            voter_lines = [
+                other for other in preview.lines if (other.party_id, other.topic) == (line.party_id, line.topic)
+            ]
+            self._assign_lines((other.id for other in voter_lines if other.id != line.id), SET_ASIDE)
         elif line.status in UNRESOLVED_BALLOT_STATUSES and (party_id := line.party_id or line.likely_party_id):
             self._assign_voter(party_id)
         elif line.status is BallotStatus.UNKNOWN:
@@ -367,27 +388,28 @@ class VoteImportView(EvotingSplitView):
         preview = self.preview
         if line is not None and preview is not None:
             was_waiting = line.status in UNRESOLVED_BALLOT_STATUSES
-            same = find_same_voter_line_ids(preview.lines, line) if was_waiting else [line.id]
-            self.update_options(people={**self.answers.people, **dict.fromkeys(same, party_id)})
+            line_ids = find_same_voter_line_ids(preview.lines, line) if was_waiting else [line.id]
+            self._assign_lines(line_ids, party_id)
             if was_waiting:
                 self.take_focus()
 
     def _set_all_aside(self) -> None:
         if self.preview is not None:
-            self.update_options(
-                people={**self.answers.people, **{line.id: SET_ASIDE for line in self.preview.unresolved_lines}}
-            )
+            self._assign_lines((line.id for line in self.preview.unresolved_lines), SET_ASIDE)
             self.take_focus()
+
+    def _assign_lines(self, line_ids: Iterable[int], party_id: int) -> None:
+        self.update_options(people={**self.answers.people, **dict.fromkeys(line_ids, party_id)})
 
 
 def _format_prompts_heading(preview: VoteImportPreview, files: Sequence[VoteFile]) -> str:
-    first = preview.prompts[0].key
-    if first.startswith(TIE_KEY_PREFIX):
+    key = preview.prompts[0].key
+    if key.startswith(TIE_KEY_PREFIX):
         return _("How should the tie be broken?")
     if preview.result is not None and preview.result.results and not any(file.questions for file in files):
-        if first.startswith("topic"):
+        if key.startswith(TOPIC_KEY_PREFIX):
             return _("Choose which vote each question is about, or add the file election.json.")
         return _(
             "The answers have no names in this file. Check them on the voting site, or add the file election.json."
         )
-    return _("What do these answers mean?") if first.startswith("word") else _("Which vote is this file for?")
+    return _("What do these answers mean?") if key.startswith(WORD_KEY_PREFIX) else _("Which vote is this file for?")

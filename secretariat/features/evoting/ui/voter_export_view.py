@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from functools import partial
+from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
 from PySide6.QtCore import QSize, Qt
@@ -35,14 +36,26 @@ from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 
+
+class _ToolHelp(NamedTuple):
+    description: str
+    export_help: str  # how to give the voters to the tool
+    import_help: str  # which files to bring back from it
+
+
+class _VoterFilter(NamedTuple):
+    title: str
+    accepts: Callable[[InvitedVoter], bool]
+
+
 _BY_EMAIL = N_("Each voter is recognised by the e-mail address.")
 _TOOL_HELP = {
-    VotingTool.BELENIOS: (
+    VotingTool.BELENIOS: _ToolHelp(
         N_("secret and verifiable"),
         N_("Paste the list into the voters’ page. It gives each person’s number of votes."),
         N_("Import the list of voters, the result file and election.json."),
     ),
-    VotingTool.BALOTILO: (
+    VotingTool.BALOTILO: _ToolHelp(
         N_("secret, by e-mail"),
         N_(
             "The file has each name, e-mail and number of votes. After importing it into Balotilo, check each "
@@ -50,28 +63,27 @@ _TOOL_HELP = {
         ),
         N_("Import the list of voters, then enter the totals."),
     ),
-    VotingTool.LIMESURVEY: (
+    VotingTool.LIMESURVEY: _ToolHelp(
         N_("survey with access codes"),
         N_("Add one participant attribute for the number of votes, then import the file."),
         N_("Export the responses with their access codes, which identify the voters."),
     ),
-    VotingTool.FORM: (
+    VotingTool.FORM: _ToolHelp(
         N_("Google or Microsoft"),
         N_("Paste the addresses as Bcc in your invitation. The form must collect e-mail addresses."),
         _BY_EMAIL,
     ),
-    VotingTool.TABLE: (
+    VotingTool.TABLE: _ToolHelp(
         N_("Excel table"),
         N_("The file has every column. Use those that the site asks for."),
         _BY_EMAIL,
     ),
 }
-"""By tool: its description, how to give it the voters, and which files it returns."""
-_FILTERS: dict[str, tuple[str, Callable[[InvitedVoter], bool]]] = {
-    "listed": (N_("In the voters’ file"), lambda voter: voter.status is VoterStatus.LISTED),
-    "holders": (N_("With proxies"), lambda voter: bool(voter.givers)),
-    "represented": (N_("Represented voters"), lambda voter: voter.status is VoterStatus.REPRESENTED),
-    "unreached": (N_("Without e-mail"), lambda voter: voter.status is VoterStatus.UNREACHED),
+_FILTERS = {
+    "listed": _VoterFilter(N_("In the voters’ file"), lambda voter: voter.status is VoterStatus.LISTED),
+    "holders": _VoterFilter(N_("With proxies"), lambda voter: bool(voter.givers)),
+    "represented": _VoterFilter(N_("Represented voters"), lambda voter: voter.status is VoterStatus.REPRESENTED),
+    "unreached": _VoterFilter(N_("Without e-mail"), lambda voter: voter.status is VoterStatus.UNREACHED),
 }
 
 
@@ -97,23 +109,33 @@ class VoterExportView(EvotingSplitView):
         self.tool = VotingTool.BELENIOS
         self._import_context: VoteImportContext | None = None
         self._rows: tuple[InvitedVoter, ...] = ()
+
+        self._build_voter_list()
+        self._build_cards()
+        self.tools[self.tool].setChecked(True)
+
+    def _build_voter_list(self) -> None:
         self._group = QButtonGroup(self)
         self.tools = {tool: self._build_tool_button(tool) for tool in VotingTool}
         self.chips = ChipBar()
         self.count = ElidedLabel("", "small")
         self.count.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
-        for key, (title, _test) in _FILTERS.items():
-            self.chips.add_state(key, _(title))
+        for key, voter_filter in _FILTERS.items():
+            self.chips.add_state(key, _(voter_filter.title))
+
         self.model = RowTableModel(self._build_columns())
         self.table = RowTableView(self.model, row_height=32, name=_("Electors"))
         self.table.setSelectionMode(QAbstractItemView.SelectionMode.SingleSelection)
-        self.chips.chosen.connect(lambda key: self.model.set_filter("place", _FILTERS[key][1]))
+        self.chips.chosen.connect(lambda key: self.model.set_filter("place", _FILTERS[key].accepts))
         self.chips.choose("listed")
+
         self.unreached = ResultStrip()
         self.see = button(_("See them"), "link", compact=True, on=partial(self.chips.choose, "unreached"))
         self.unreached.add_action(self.see)
         tools = row(*((tool_button, 1) for tool_button in self.tools.values()))
         self.work.add(tools, row(self.chips, (self.count, 1)), (wrap_in_card(self.table), 1), self.unreached)
+
+    def _build_cards(self) -> None:
         self.title = label("", "sub")
         self._step_labels = [label("", "small", wrap=True) for _step in range(3)]
         self.copy_voters = button("", icon="people", compact=True, on=self._copy_voters)
@@ -125,24 +147,27 @@ class VoterExportView(EvotingSplitView):
             self._build_step(1, _("Paste the questions"), self.copy_questions),
             self._build_step(2, _("Import the results")),
         )
+
         self.proxies = label("", "small", wrap=True)
-        self._proxies = CardPanel(_("Proxies counted"), margins=(16, 12), spacing=6)
-        self._proxies.add(self.proxies)
-        self.cards.add(steps, self._proxies, None)
-        self.tools[self.tool].setChecked(True)
+        self._proxies_card = CardPanel(_("Proxies counted"), margins=(16, 12), spacing=6)
+        self._proxies_card.add(self.proxies)
+        self.cards.add(steps, self._proxies_card, None)
 
     def _build_tool_button(self, tool: VotingTool) -> QPushButton:
         card = _ToolCard()
         card.setCheckable(True)
         card.setAccessibleName(_(tool.label))
-        texts = ElidedLabel(_(tool.label), "strong"), ElidedLabel(_(_TOOL_HELP[tool][0]), "small")
+        card.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
+
+        name = ElidedLabel(_(tool.label), "strong")
+        description = ElidedLabel(_(_TOOL_HELP[tool].description), "small")
         tick = ThemedIcon("check", "accent_text", parent=card)
         tick.hide()
-        for widget in (*texts, tick):
+        for widget in (name, description, tick):
             widget.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
-        card.setLayout(column(row((texts[0], 1), tick, 4, spacing=0), texts[1], spacing=0, margins=(12, 8, 6, 8)))
+        card.setLayout(column(row((name, 1), tick, 4, spacing=0), description, spacing=0, margins=(12, 8, 6, 8)))
+
         card.toggled.connect(tick.setVisible)
-        card.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
         card.toggled.connect(partial(self._on_tool_toggled, tool))
         self._group.addButton(card)
         return card
@@ -184,11 +209,13 @@ class VoterExportView(EvotingSplitView):
         self._import_context = import_context
         self._rows = build_invited_voters(import_context)
         self.model.replace(self._rows)
-        counts = {key: sum(map(test, self._rows)) for key, (_title, test) in _FILTERS.items()}
+
+        counts = {key: sum(map(voter_filter.accepts, self._rows)) for key, voter_filter in _FILTERS.items()}
         self.chips.set_counts(counts)
         votes = format_vote_count(sum(voter.weight for voter in self._rows if voter.status is VoterStatus.LISTED))
         people = ngettext("{count} elector", "{count} electors", counts["listed"])
         self.count.setText(_("{people}, {votes}", people=people, votes=votes))
+
         count = counts["unreached"]
         message = ngettext("{count} voter has no e-mail address", "{count} voters have no e-mail address", count)
         may_give = import_context.live_meeting.statutes.proxies_allowed
@@ -197,7 +224,8 @@ class VoterExportView(EvotingSplitView):
         else:
             detail = _("A voter without an e-mail address can vote at the meeting.")
         self.unreached.set_result("warn", message if count else "", detail)
-        self._proxies.setVisible(may_give)
+
+        self._proxies_card.setVisible(may_give)
         self.proxies.setText(_format_proxies_note(import_context, counts["represented"]))
         self._update_instructions()
 
@@ -211,24 +239,30 @@ class VoterExportView(EvotingSplitView):
         polls = self._import_context.open_polls if self._import_context is not None else ()
         is_named = self.tool not in (VotingTool.FORM, VotingTool.TABLE)
         self.title.setText(_("In {tool}", tool=_(self.tool.label)) if is_named else _("On your voting site"))
-        _about, export_help, import_help = _TOOL_HELP[self.tool]
+
         questions_help = _("Do not change the titles or answers. They identify the votes on import.")
-        if self.tool is VotingTool.FORM and any(poll.is_secret for poll in polls):
+        if not polls:
+            questions_help = _("This meeting has no resolution or election left to vote on.")
+        elif self.tool is VotingTool.FORM and any(poll.is_secret for poll in polls):
             questions_help += " " + _("A form’s owner sees how each person voted, so it is not a secret ballot.")
-        questions_help = questions_help if polls else _("This meeting has no resolution or election left to vote on.")
+
+        tool_help = _TOOL_HELP[self.tool]
         texts = (
-            _(export_help),
+            _(tool_help.export_help),
             " ".join((questions_help, *_describe_excluded_polls(self._import_context))),
-            _(import_help),
+            _(tool_help.import_help),
         )
         for step_label, text in zip(self._step_labels, texts, strict=True):
             step_label.setText(text)
-        count = len(build_voters_table(self.tool, self._rows)[1])
-        self.copy_voters.setText(ngettext("Copy the line", "Copy the {count} lines", count))
+
+        _headers, lines = build_voters_table(self.tool, self._rows)
+        self.copy_voters.setText(ngettext("Copy the line", "Copy the {count} lines", len(lines)))
+        set_icon(self.copy_voters, "people")
+        self.copy_voters.setVisible(bool(lines))
+
         self.copy_questions.setText(ngettext("Copy the question", "Copy the {count} questions", len(polls)))
-        for copy_button, icon, has_some in ((self.copy_voters, "people", count), (self.copy_questions, "list", polls)):
-            set_icon(copy_button, icon)
-            copy_button.setVisible(bool(has_some))
+        set_icon(self.copy_questions, "list")
+        self.copy_questions.setVisible(bool(polls))
 
     def _copy_voters(self) -> None:
         self._copy(self.copy_voters, format_voter_list(self.tool, self._rows))
@@ -263,24 +297,23 @@ def _describe_excluded_polls(import_context: VoteImportContext | None) -> Iterat
 
 
 def _format_proxies_note(import_context: VoteImportContext, count: int) -> str:
-    message = ngettext("{count} proxy is included in the votes.", "{count} proxies are included in the votes.", count)
-    message = message if count else _("No proxy is included in the votes.")
-    due_at = import_context.live_meeting.proxies_due_at
+    if count:
+        text = ngettext("{count} proxy is included in the votes.", "{count} proxies are included in the votes.", count)
+    else:
+        text = _("No proxy is included in the votes.")
+    return f"{text} {_format_proxy_deadline(import_context)}"
+
+
+def _format_proxy_deadline(import_context: VoteImportContext) -> str:
+    live_meeting = import_context.live_meeting
+    due_at = live_meeting.proxies_due_at
     if due_at is None:
-        return message + " " + _("If you receive another proxy, update the voters on the voting site.")
-    at = due_at.astimezone(ZoneInfo(import_context.live_meeting.meeting.time_zone))
-    when = format_date_and_time(at.date(), at.time())
-    if due_at < import_context.live_meeting.now:
-        return (
-            message
-            + " "
-            + _("The proxy deadline ({when}) has passed. A new proxy will not change the file.", when=when)
-        )
-    return (
-        message
-        + " "
-        + _(
-            "Proxies are accepted until {when}. If you receive another, update the voters on the voting site.",
-            when=when,
-        )
+        return _("If you receive another proxy, update the voters on the voting site.")
+
+    local_due_at = due_at.astimezone(ZoneInfo(live_meeting.meeting.time_zone))
+    when = format_date_and_time(local_due_at.date(), local_due_at.time())
+    if due_at < live_meeting.now:
+        return _("The proxy deadline ({when}) has passed. A new proxy will not change the file.", when=when)
+    return _(
+        "Proxies are accepted until {when}. If you receive another, update the voters on the voting site.", when=when
     )
