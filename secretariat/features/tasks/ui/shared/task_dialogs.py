@@ -71,6 +71,7 @@ def _add_plan_fields(form: FormWidget, objectives: Sequence[ObjectiveRow], task:
         progress_date = _("Written on {date}", date=format_short_date(task.progress_on))
     else:
         progress_date = ""
+
     fields = (
         form.add(
             "objective", _("Objective"), _ObjectiveField(objectives), help=_("Choose an objective or type a new one.")
@@ -99,6 +100,13 @@ def _add_plan_fields(form: FormWidget, objectives: Sequence[ObjectiveRow], task:
     return show_fields
 
 
+def _get_task_party(task: TaskRow | None, party: tuple[int, str] | None) -> tuple[int | None, str]:
+    """Return the id and the name of the party that an existing task, or else the new one, is about."""
+    if task is not None:
+        return task.party_id, task.party
+    return party or (None, "")
+
+
 def open_task_dialog(
     page: Page,
     colleagues: Sequence[str],
@@ -117,7 +125,7 @@ def open_task_dialog(
     app = context.opened
     today = context.today()
     day = DateEdit(DateTense.COMING, today=lambda: today)
-    party_id, name = (task.party_id, task.party) if task else party or (None, "")
+    party_id, name = _get_task_party(task, party)
     colleagues = tuple(filter(None, dict.fromkeys((app.store.actor, *colleagues))))
 
     def parse_task(values: dict[str, Any]) -> ParsedTask:
@@ -149,18 +157,17 @@ def open_task_dialog(
             progress=values["progress"],
         )
 
-    form.add(
-        "text",
-        _("Task to do"),
-        text_edit := QLineEdit(),
-        required=True,
-        check=preview_task,
-        missing=_("Enter the task."),
-    )
+    def update_preview(_key: str) -> None:
+        if form.value("text"):
+            form.validate("text")
+
+    text_edit = QLineEdit()
+    form.add("text", _("Task to do"), text_edit, required=True, check=preview_task, missing=_("Enter the task."))
     form.add("due_on", _("By when"), day, 5)
     form.add("assignee", _("For whom"), build_colleague_picker(colleagues), 7, check=check_assignee)
     show_plan_fields = _add_plan_fields(form, objectives, task)
-    form.changed.connect(lambda _key: form.value("text") and form.validate("text"))
+    form.changed.connect(update_preview)
+
     dialog = FormDialog(
         page,
         form,
@@ -173,20 +180,27 @@ def open_task_dialog(
         draft_name=f"task:{task.id}" if task else f"task:new:{party_id or ''}",
     )
     if task is not None:
+        _add_delete_button(page, dialog, lambda: app.notes.remove_task(task.id))
 
-        def remove() -> None:
-            act(context, lambda _progress: app.notes.remove_task(task.id), on_done=dialog.finish, owner=dialog)
-
-        dialog.footer.insertWidget(0, button(_("Delete"), "danger", icon="trash", on=remove))
     dialog.begin(asdict(task) if task else {"text": text, "assignee": app.store.actor, "state": TaskState.TO_DO})
-    if any(map(form.value, ("objective", "term", "progress"))) or form.value("state") != TaskState.TO_DO:
+    has_plan = any(form.value(key) for key in ("objective", "term", "progress"))
+    if has_plan or form.value("state") != TaskState.TO_DO:
         show_plan_fields()
     form.focus("text")
-    if text:  # deselect prefilled text (a caller's number), or the first key would erase it
-        QTimer.singleShot(0, text_edit, lambda: text_edit.end(False))
     if text:
+        # Deselect the prefilled text (a caller's number), or the first key would erase it.
+        QTimer.singleShot(0, text_edit, lambda: text_edit.end(False))
         form.validate("text")
     return dialog
+
+
+def _add_delete_button(page: Page, dialog: FormDialog, delete: Callable[[], object]) -> None:
+    """Add the button that runs ``delete`` as a user action, then closes the dialog."""
+
+    def remove() -> None:
+        act(page.context, lambda _progress: delete(), on_done=dialog.finish, owner=dialog)
+
+    dialog.footer.insertWidget(0, button(_("Delete"), "danger", icon="trash", on=remove))
 
 
 def open_objective_dialog(page: Page, objective: ObjectiveRow) -> FormDialog:
@@ -195,6 +209,7 @@ def open_objective_dialog(page: Page, objective: ObjectiveRow) -> FormDialog:
     form = FormWidget()
     form.add_text("title", _("Objective"), objective.title, required=True)
     form.add_paragraphs("details", _("In a few lines"), objective.details)
+
     dialog = FormDialog(
         page,
         form,
@@ -205,10 +220,6 @@ def open_objective_dialog(page: Page, objective: ObjectiveRow) -> FormDialog:
         size=QSize(600, 400),
         draft_name=f"objective:{objective.id}",
     )
-
-    def remove() -> None:
-        act(page.context, lambda _progress: notes.remove_objective(objective.id), on_done=dialog.finish, owner=dialog)
-
-    dialog.footer.insertWidget(0, button(_("Delete"), "danger", icon="trash", on=remove))
+    _add_delete_button(page, dialog, lambda: notes.remove_objective(objective.id))
     dialog.begin()
     return dialog

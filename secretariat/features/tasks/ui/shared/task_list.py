@@ -44,6 +44,8 @@ if TYPE_CHECKING:
     from secretariat.application import Application
 
 _LONGEST_NAME = 28
+_SHOWN_IN_LIST = 3
+_SHOWN_IN_GROUP = 10
 
 
 @needs(Permission.COMMON)
@@ -101,10 +103,12 @@ class TaskLine(QWidget):
         self.party = button("", "link", compact=True, on=self._open_party, tip=_("Open the record"))
         self.meeting = button(_("Meeting"), "link", compact=True, on=self._open_meeting, tip=_("Show the meeting"))
         self.progress = ElidedLabel("", role="small")
+
         main_row = row(self.box, (self.text_button, 1), self.party, self.meeting, self.when, spacing=2)
         self.setLayout(column(main_row, row(30, (self.progress, 1), spacing=0), spacing=0))
         self.box.setFixedWidth(24)
         restrict(Permission.COMMON, self.box)
+
         self.text_button.clicked.connect(lambda _checked=False: call_unless_busy(self.text_button, self.edit))
         self.when.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
         self.when.setMinimumWidth(76 if names_party else 0)
@@ -114,6 +118,7 @@ class TaskLine(QWidget):
         context = self._page.context
         self.task = task
         today = context.today()
+
         self.box.setChecked(is_done)
         self.box.setAccessibleName(_("Done: {task}", task=task.text))
         is_for_colleague = task.assignee and not task.is_assigned_to(context.opened.store.actor)
@@ -122,13 +127,15 @@ class TaskLine(QWidget):
             _(task.state.label) if task.state in (TaskState.IN_PROGRESS, TaskState.DROPPED) else "",
         )
         self.text_button.set_texts(task.text, join_details(*captions))
+
         self.progress.setText(" ".join(task.progress.split()))
         self.progress.setVisible(bool(task.progress))
         self.party.setText(task.party if len(task.party) <= _LONGEST_NAME else f"{task.party[:_LONGEST_NAME]}…")
         self.party.setVisible(self._names_party and bool(task.party))
         self.meeting.setVisible(task.meeting_id is not None)
         self.when.setText(format_task_due_date(task.due_on, today))
-        set_prop(self.when, tone="bad" if not is_done and task.due_on and task.due_on < today else "")
+        is_overdue = not is_done and task.due_on is not None and task.due_on < today
+        set_prop(self.when, tone="bad" if is_overdue else "")
 
     @needs(Permission.COMMON)
     def edit(self) -> None:
@@ -182,21 +189,25 @@ class TaskList(QWidget):
         for reopened_id in {task.id for task in tasks} - {task.id for task in self._open_tasks}:
             self._ticked.pop(reopened_id, None)
         self._open_tasks = tuple(tasks)
+
         remaining = [task for task in tasks if task.id not in self._ticked]
-        first = remaining if self._is_expanded else remaining[: self._most]
-        visible_tasks = [*first, *self._ticked.values()]
+        shown = remaining if self._is_expanded else remaining[: self._most]
+        visible_tasks = [*shown, *self._ticked.values()]
         if self._ticked:
             visible_tasks.sort(key=lambda task: (task.due_on or date.max, task.id))
+
         for task in visible_tasks[len(self._lines) :]:
             line = TaskLine(self._page, task, names_party=self._names_party)
             line.box.clicked.connect(lambda is_done, line=line: self._set_task_done(line.task, is_done))
             self._lines.append(line)
             self._box.addWidget(line)
+
         for line, task in zip(self._lines, visible_tasks, strict=False):
             line.set_task(task, is_done=task.id in self._ticked or task.done_at is not None)
         for index, line in enumerate(self._lines):
             line.setVisible(index < len(visible_tasks))
-        hidden_count = len(remaining) - len(first)
+
+        hidden_count = len(remaining) - len(shown)
         self.more.setText(ngettext("{count} more task", "{count} more tasks", hidden_count))
         self.more.setVisible(hidden_count > 0)
 
@@ -205,8 +216,9 @@ class TaskList(QWidget):
         index = len(self.lines()) if first is None else first
         self._is_expanded = True
         self.set_tasks(self._open_tasks)
-        for line in self.lines()[index : index + 1]:
-            line.text_button.setFocus()
+        lines = self.lines()
+        if index < len(lines):
+            lines[index].text_button.setFocus()
 
     def reset(self, *, is_expanded: bool = False) -> None:
         """Forget the ticked tasks and collapse or expand the list, before showing other tasks."""
@@ -227,17 +239,22 @@ class TaskList(QWidget):
         elif task in self._open_tasks:
             self._ticked.pop(task.id, None)
 
+        is_saved = False
+
+        def on_saved(_result: None) -> None:
+            nonlocal is_saved
+            is_saved = True
+
         def revert_if_failed() -> None:
-            if not recorded and isValid(self):
+            if not is_saved and isValid(self):
                 self._ticked.pop(task.id, None)
                 self.set_tasks(self._open_tasks)
 
-        recorded: list[None] = []
         job = act(
             context,
             lambda _progress: context.opened.notes.finish_task(task.id, done=is_done),
             owner=self,
-            on_done=recorded.append,
+            on_done=on_saved,
         )
         job.ended.connect(revert_if_failed)
 
@@ -245,13 +262,10 @@ class TaskList(QWidget):
 def edit_focused_task(focused: QWidget | None) -> bool:
     """Open the dialog of the focused task (F2); return False if no task has the focus."""
     line = focused.parentWidget() if focused is not None else None
-    if isinstance(line, TaskLine):
-        line.edit()
-    return isinstance(line, TaskLine)
-
-
-_SHOWN_IN_LIST = 3
-_SHOWN_IN_GROUP = 10
+    if not isinstance(line, TaskLine):
+        return False
+    line.edit()
+    return True
 
 
 @dataclass(frozen=True, slots=True)
@@ -273,6 +287,7 @@ class TaskGroupView(QWidget):
         self.count = Pill("", "accent", small=True)
         self.edit = icon_button("edit", _("Edit the objective"), on=self._edit_objective)
         self.list = TaskList(page, most=_SHOWN_IN_GROUP, names_party=True)
+
         self.setLayout(
             column(
                 row((self.title, 1), self.count, self.edit), self.details, self.list, spacing=2, margins=(0, 8, 0, 0)
@@ -307,10 +322,12 @@ class TasksCard(Panel):
         self._task_count = 0
         self._page = page
         self._group_views: dict[tuple[str, int | None], TaskGroupView] = {}
+
         self.title = label(_("To do"), "sub")
         self.count = Pill("", "accent", small=True)
         self.empty = EmptyState("check", "", tone="ok", has_help=False)
         self.empty.hide()
+
         scopes = [("mine", _("Mine")), ("all", _("Everybody’s")), ("done", _("Closed tasks"))]
         self.scope = with_accessible_name(ComboField(scopes), _("Tasks to show"), width=150)
         groupings = [("", _("By due date")), ("objective", _("By objective")), ("term", _("By term"))]
@@ -323,12 +340,14 @@ class TasksCard(Panel):
             on=lambda: open_task_editor(page),
             needs=Permission.COMMON,
         )
+
         self.list = TaskList(page, most=_SHOWN_IN_LIST, names_party=True)
         self._groups_layout = column(spacing=0)
         self._task_area = wrap_layout(column(self.list, self._groups_layout, spacing=0, margins=(16, 6)))
         head = row(self.title, self.count, None, self.grouping, self.scope, self.new, margins=(16, 8, 12, 8))
         self.add(head, divider_line(), self._task_area, reminders, self.empty, None)
         self.grouping.hide()
+
         self._scope_key = "mine"  # read by the worker thread, which must not touch widgets
         self._live = LiveQuery(self, page.context, self._load, self._show)
         self.scope.currentIndexChanged.connect(self._on_view_changed)
@@ -370,10 +389,12 @@ class TasksCard(Panel):
         can_group = not is_mine and (bool(objectives) or any(task.term for task in tasks))
         groups = _group_tasks(tasks, objectives, self.grouping.value()) if can_group else []
         self.grouping.setVisible(can_group)
+
         self.list.set_tasks(() if groups else tasks)
         self.list.setVisible(not groups and bool(self.list.lines()))
         self._show_groups(groups)
         self._task_area.setVisible(bool(groups or self.list.lines()))
+
         self._task_count = len(tasks)
         self._update_summary()
 
@@ -390,6 +411,7 @@ class TasksCard(Panel):
             count += self._reminder_count or 0
             self.title.setText(_("To do"))
             self.empty.set_texts(_("Nothing to do for now"), _("Your next tasks will appear here."))
+
         self._reminders.setHidden(self._scope_key == "done")
         self.count.set_state(str(count) if count else "", "accent")
         self.empty.setVisible(not count and self._reminder_count is not None)
@@ -401,6 +423,7 @@ class TasksCard(Panel):
                 self._group_views[key] = TaskGroupView(self._page)
             self._groups_layout.insertWidget(position, self._group_views[key])
             self._group_views[key].show_group(group)
+
         for key, view in self._group_views.items():
             view.setVisible(key in groups_by_key)
 
