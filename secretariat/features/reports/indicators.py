@@ -11,21 +11,25 @@ from secretariat.core.registry import get_features
 from secretariat.features.reports.hookspecs import REPORT_FIGURES
 from secretariat.features.reports.rules import FigureUnit, Indicator, ReportCard
 
-_MEMBERS = N_("Members")
-_JOBS = N_("Jobs represented")
-_CAME = N_("Participations")
-_MEMBER = N_(
+_MEMBERS_LABEL = N_("Members")
+_JOBS_LABEL = N_("Jobs represented")
+_PARTICIPATIONS_LABEL = N_("Participations")
+_MEMBER_DEFINITION = N_(
     "Member: admitted, and neither departed nor suspended at the end of the period, whether or not their dues are paid."
 )
-_ENROLLED = N_("Member: enrolled for the season, whether or not their dues are paid, even if they have left since.")
-_JOB = N_("Jobs represented: the total of the members' latest known headcounts at the end of the period.")
-_PARTICIPATION = N_("Participation: one person present or connected at one event. Cancelled events are not counted.")
-_COLLECTED = N_("Dues collected: the amount of the year’s dues paid by the end of the period.")
-_SITTING = N_("Meetings held by the board and committees, with or without a quorum.")
+_ENROLLED_DEFINITION = N_(
+    "Member: enrolled for the season, whether or not their dues are paid, even if they have left since."
+)
+_JOBS_DEFINITION = N_("Jobs represented: the total of the members' latest known headcounts at the end of the period.")
+_PARTICIPATION_DEFINITION = N_(
+    "Participation: one person present or connected at one event. Cancelled events are not counted."
+)
+_COLLECTED_DEFINITION = N_("Dues collected: the amount of the year’s dues paid by the end of the period.")
+_MEETINGS_DEFINITION = N_("Meetings held by the board and committees, with or without a quorum.")
 
 _INDICATORS = {
-    "members": Indicator(ReportCard.HEAD, _MEMBERS, _MEMBER),
-    "jobs": Indicator(ReportCard.HEAD, _JOBS, _JOB, caption=N_("jobs")),
+    "members": Indicator(ReportCard.HEAD, _MEMBERS_LABEL, _MEMBER_DEFINITION),
+    "jobs": Indicator(ReportCard.HEAD, _JOBS_LABEL, _JOBS_DEFINITION, caption=N_("jobs")),
     "events": Indicator(
         ReportCard.HEAD,
         N_("Events held"),
@@ -35,7 +39,9 @@ _INDICATORS = {
         ),
         caption=N_("events"),
     ),
-    "participations": Indicator(ReportCard.HEAD, _CAME, _PARTICIPATION, caption=N_("participations")),
+    "participations": Indicator(
+        ReportCard.HEAD, _PARTICIPATIONS_LABEL, _PARTICIPATION_DEFINITION, caption=N_("participations")
+    ),
     "came": Indicator(
         ReportCard.HEAD,
         N_("Members who came"),
@@ -43,18 +49,20 @@ _INDICATORS = {
         FigureUnit.RATE,
         caption=N_("members who came"),
     ),
-    "kind": Indicator(ReportCard.KINDS, _CAME, _PARTICIPATION),
+    "kind": Indicator(ReportCard.KINDS, _PARTICIPATIONS_LABEL, _PARTICIPATION_DEFINITION),
     "area": Indicator(
         ReportCard.AREAS,
-        _CAME,
+        _PARTICIPATIONS_LABEL,
         N_("Participations are counted at the member’s address. Guests are people who were not members on the day."),
     ),
     "firm": Indicator(
-        ReportCard.FIRMS, _CAME, N_("Participations by a company’s staff are counted while it is a member.")
+        ReportCard.FIRMS,
+        _PARTICIPATIONS_LABEL,
+        N_("Participations by a company’s staff are counted while it is a member."),
     ),
     "comers": Indicator(
         ReportCard.COMERS,
-        _MEMBERS,
+        _MEMBERS_LABEL,
         N_("Members at the end of the period, grouped by their number of participations."),
     ),
     "first_members": Indicator(
@@ -66,7 +74,7 @@ _INDICATORS = {
         N_("Members who did not renew"),
         N_("Members of the previous season who are not enrolled for this one."),
     ),
-    "enrolled": Indicator(ReportCard.MEMBERS, N_("Members enrolled for the season"), _ENROLLED),
+    "enrolled": Indicator(ReportCard.MEMBERS, N_("Members enrolled for the season"), _ENROLLED_DEFINITION),
     "left": Indicator(
         ReportCard.MEMBERS,
         N_("Members who left"),
@@ -97,30 +105,30 @@ _INDICATORS = {
         N_("Number of areas in the association’s territory with at least one member."),
     ),
     "year": Indicator(
-        ReportCard.YEARS, _MEMBERS, N_("Number of members at the end of each year, according to your records.")
+        ReportCard.YEARS, _MEMBERS_LABEL, N_("Number of members at the end of each year, according to your records.")
     ),
-    "place": Indicator(ReportCard.PLACES, _MEMBERS, _MEMBER),
-    "job": Indicator(ReportCard.JOBS, _JOBS, _JOB),
-    "size": Indicator(ReportCard.SIZES, _MEMBERS, N_("A member’s size is its number of employees.")),
-    "category": Indicator(ReportCard.CATEGORIES, _MEMBERS, _MEMBER),
+    "place": Indicator(ReportCard.PLACES, _MEMBERS_LABEL, _MEMBER_DEFINITION),
+    "job": Indicator(ReportCard.JOBS, _JOBS_LABEL, _JOBS_DEFINITION),
+    "size": Indicator(ReportCard.SIZES, _MEMBERS_LABEL, N_("A member’s size is its number of employees.")),
+    "category": Indicator(ReportCard.CATEGORIES, _MEMBERS_LABEL, _MEMBER_DEFINITION),
     "activity": Indicator(
         ReportCard.ACTIVITIES,
-        _MEMBERS,
+        _MEMBERS_LABEL,
         N_("A member is counted in each of their activities, except those stopped before the end of the period."),
     ),
-    "age": Indicator(ReportCard.AGES, _MEMBERS, N_("Ages are those of the first day of the season.")),
+    "age": Indicator(ReportCard.AGES, _MEMBERS_LABEL, N_("Ages are those of the first day of the season.")),
     "sex": Indicator(
-        ReportCard.SEXES, _MEMBERS, N_("The sex is read from a field named “Sexe”, or else from the title.")
+        ReportCard.SEXES, _MEMBERS_LABEL, N_("The sex is read from a field named “Sexe”, or else from the title.")
     ),
     "town": Indicator(
-        ReportCard.TOWNS, _MEMBERS, N_("The town is that of the member’s address, or else of the guardian’s.")
+        ReportCard.TOWNS, _MEMBERS_LABEL, N_("The town is that of the member’s address, or else of the guardian’s.")
     ),
     "domain": Indicator(
         ReportCard.DOMAINS,
-        _MEMBERS,
+        _MEMBERS_LABEL,
         N_("A member is counted in each of its fields, so the total may exceed the number of members."),
     ),
-    "month": Indicator(ReportCard.MONTHS, _CAME, _PARTICIPATION),
+    "month": Indicator(ReportCard.MONTHS, _PARTICIPATIONS_LABEL, _PARTICIPATION_DEFINITION),
     "people": Indicator(
         ReportCard.AUDIENCE,
         N_("Different people"),
@@ -153,8 +161,8 @@ _INDICATORS = {
             "not counted."
         ),
     ),
-    "sitting": Indicator(ReportCard.MEETINGS, N_("Committee meetings held"), _SITTING),
-    "sittings": Indicator(ReportCard.BODIES, N_("Committee meetings held"), _SITTING),
+    "sitting": Indicator(ReportCard.MEETINGS, N_("Committee meetings held"), _MEETINGS_DEFINITION),
+    "sittings": Indicator(ReportCard.BODIES, N_("Committee meetings held"), _MEETINGS_DEFINITION),
     "board": Indicator(
         ReportCard.BODIES,
         N_("Board attendance"),
@@ -172,7 +180,7 @@ _INDICATORS = {
         N_("The year’s dues requested by the end of the period, after discounts. Cancelled dues are excluded."),
         FigureUnit.MONEY,
     ),
-    "collected": Indicator(ReportCard.MONEY, N_("Dues collected"), _COLLECTED, FigureUnit.MONEY),
+    "collected": Indicator(ReportCard.MONEY, N_("Dues collected"), _COLLECTED_DEFINITION, FigureUnit.MONEY),
     "collection": Indicator(
         ReportCard.MONEY,
         N_("Collection rate"),
@@ -180,13 +188,13 @@ _INDICATORS = {
         FigureUnit.RATE,
         FigureUnit.MONEY,
     ),
-    "due": Indicator(ReportCard.DUES, N_("Dues collected"), _COLLECTED, FigureUnit.MONEY),
+    "due": Indicator(ReportCard.DUES, N_("Dues collected"), _COLLECTED_DEFINITION, FigureUnit.MONEY),
 }
 """Indicators by key. The key of a figure in a family has a suffix, as in ``kind:webinar``."""
 
 ENROLMENT_DEFINITIONS = {
-    "members": _ENROLLED,
-    "category": _ENROLLED,
+    "members": _ENROLLED_DEFINITION,
+    "category": _ENROLLED_DEFINITION,
     "came": N_("Share of the season’s members who attended at least one event."),
     "comers": N_("The season’s members, grouped by their number of participations."),
     "first_members": N_("Number of members in the previous season."),
@@ -199,7 +207,20 @@ ENROLMENT_DEFINITIONS = {
 """Definitions, by indicator key, that replace the usual ones in a report that counts enrolments."""
 
 _CLUSTER_KEYS = frozenset(
-    "jobs jobs_known job size domain areas area place organisations helped trainings presence".split()  # noqa: SIM905
+    {
+        "jobs",
+        "jobs_known",
+        "job",
+        "size",
+        "domain",
+        "areas",
+        "area",
+        "place",
+        "organisations",
+        "helped",
+        "trainings",
+        "presence",
+    }
 )
 """Indicators on companies, the territory and registrations, which mean nothing to an association of persons."""
 
@@ -213,8 +234,10 @@ def list_indicators(features: Collection[str], member_kind: MemberKind = MemberK
     }
     for contribution in REPORT_FIGURES.enabled(features):
         indicators |= contribution.indicators
+
     cards = list(ReportCard)
-    return dict(sorted(indicators.items(), key=lambda item: (cards.index(item[1].card), item[1].order)))
+    keys = sorted(indicators, key=lambda key: (cards.index(indicators[key].card), indicators[key].order))
+    return {key: indicators[key] for key in keys}
 
 
 @cache

@@ -26,7 +26,7 @@ class ReportVersion(Record):
     __tablename__ = "report"
     __extra__ = (UniqueConstraint("year", "number"),)
 
-    year: Mapped[int]
+    year: Mapped[int]  # the season's starting year, like ``compared_year``
     number: Mapped[int]
     names_firms: Mapped[bool] = mapped_column(default=False)
     counts_managers: Mapped[bool] = mapped_column(default=False)

@@ -1,4 +1,7 @@
-"""Create and freeze the versions of an annual report, inside a unit of work."""
+"""Create and freeze the versions of an annual report, inside a unit of work.
+
+Every ``year`` is the starting year of the season that the report covers.
+"""
 
 from __future__ import annotations
 
@@ -21,20 +24,22 @@ class ReportFrozenError(UserError):
 
 
 def get_or_create_report_version(unit: WriteUnit, year: int) -> ReportVersion:
-    """Return the latest report version of a year that has begun, creating a draft if needed.
+    """Return the latest report version of a season, creating a draft if needed.
 
-    Takes a lock, so that workstations do this one at a time.
+    Takes a lock, so that workstations do this one at a time. Raises ``UserError`` if the season has not begun.
     """
     session = unit.session
     session.execute(select(Association.id).with_for_update())
     if existing := report_versions.load_report_versions(session, year):
         return existing[-1]
-    report_versions.load_elapsed_span(session, year, report_versions.to_association_date(session, unit.now))
+
+    today = report_versions.to_association_date(session, unit.now)
+    report_versions.load_elapsed_span(session, year, today)  # called only for its check
     return unit.add(ReportVersion(year=year, number=1))
 
 
 def require_draft_version(unit: WriteUnit, year: int) -> ReportVersion:
-    """Return a year's report version for editing. Raises ``ReportFrozenError`` if it is frozen."""
+    """Return a season's report version for editing. Raises ``ReportFrozenError`` if it is frozen."""
     version = get_or_create_report_version(unit, year)
     _refuse_if_frozen(unit, version)
     return version
@@ -58,16 +63,19 @@ def store_chapters(unit: WriteUnit, version: ReportVersion) -> list[ReportChapte
     """Return a draft's chapters in order, after adding the standard ones that are not stored yet."""
     records = chapters.load_chapter_records(unit.session, version)
     stored_keys = {record.key for record in records}
-    position = max((row.position for row in records), default=0)
+    last_position = max((record.position for record in records), default=0)
+
     missing_keys = [key for key in chapters.list_chapter_sources() if key not in stored_keys]
-    return records + [
-        unit.add(ReportChapter(report_id=version.id, key=key, position=rank))
-        for rank, key in enumerate(missing_keys, start=position + 1)
-    ]
+    for position, key in enumerate(missing_keys, start=last_position + 1):
+        records.append(unit.add(ReportChapter(report_id=version.id, key=key, position=position)))
+    return records
 
 
 def require_draft_chapter(unit: WriteUnit, year: int, key: str) -> ReportChapter:
-    """Return a chapter of a year's report for editing. Raises ``ReportFrozenError`` or ``NotFoundError``."""
+    """Return a chapter of a season's report for editing.
+
+    Raises ``ReportFrozenError`` if the report is frozen, and ``NotFoundError`` if it has no such chapter.
+    """
     for record in store_chapters(unit, require_draft_version(unit, year)):
         if record.key == key:
             return record
@@ -75,7 +83,7 @@ def require_draft_chapter(unit: WriteUnit, year: int, key: str) -> ReportChapter
 
 
 def require_draft_photo(unit: WriteUnit, photo_id: int) -> ReportPhoto:
-    """Return a photo for editing. Raises ``ReportFrozenError`` or ``NotFoundError``."""
+    """Return a photo for editing. Raises ``NotFoundError`` if it is gone, or ``ReportFrozenError`` if it is frozen."""
     photo = unit.get(ReportPhoto, photo_id)
     version = unit.get(ReportVersion, unit.get(ReportChapter, photo.chapter_id).report_id)
     _refuse_if_frozen(unit, version)
@@ -94,9 +102,11 @@ def add_next_version(unit: WriteUnit, last: ReportVersion) -> ReportVersion:
             year=last.year, number=last.number + 1, names_firms=last.names_firms, counts_managers=last.counts_managers
         )
     )
+
     for record in load_version_texts(unit, last).values():
         if record.is_typed:
             unit.add(ReportText(report_id=version.id, card=record.card, text=record.text))
+
     for chapter in chapters.load_chapter_records(unit.session, last):
         unfrozen = {"report_id": version.id, "frozen_title": "", "frozen_listing": None}
         copy = unit.add(ReportChapter(**ReportChapter.column_values(chapter) | unfrozen))
@@ -109,31 +119,30 @@ def is_outdated_partial_version(unit: WriteUnit, version: ReportVersion) -> bool
     """Return whether a version was frozen before the end of its year, which is now over."""
     if version.frozen_at is None or report_versions.is_frozen_full_year(version):
         return False
-    return (
-        report_versions.find_association_year(unit.session, report_versions.to_association_date(unit.session, unit.now))
-        > version.year
-    )
+    today = report_versions.to_association_date(unit.session, unit.now)
+    return report_versions.find_association_year(unit.session, today) > version.year
 
 
 def freeze(unit: WriteUnit, version: ReportVersion, compared_year: int | None = None) -> None:
     """Store the current figures, sentences and lists of a draft report and mark it as frozen."""
     report, _lines = report_versions.compute_report(unit.session, unit.now, version.year, compared_year, version)
-    unit.insert_rows(
-        ReportFigure,
-        [
-            {**asdict(figure), "report_id": version.id, "name": "" if figure.key in report.persons else figure.name}
-            for figure in report.figures
-        ],
-    )
+    figure_rows = [
+        {**asdict(figure), "report_id": version.id, "name": "" if figure.key in report.persons else figure.name}
+        for figure in report.figures
+    ]
+    unit.insert_rows(ReportFigure, figure_rows)
+
     unit.session.add_all(
         ReportText(report_id=version.id, card=card, text=sentence.text, is_typed=False)
         for card, sentence in report.sentences.items()
         if not sentence.is_typed
     )
+
     records = {record.key: record for record in store_chapters(unit, version)}
     for chapter in chapters.load_chapters(unit.session, unit.now, version, report.span):
         records[chapter.key].frozen_title = chapter.default_title
         records[chapter.key].frozen_listing = chapter.listing
+
     version.frozen_at = unit.now
     version.compared_year = report.compared_year
     version.first_on, version.last_on = report.span

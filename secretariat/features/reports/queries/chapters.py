@@ -2,13 +2,11 @@
 
 from __future__ import annotations
 
-import operator
 import re
 from collections import Counter
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 from datetime import date, datetime
-from itertools import takewhile
 from typing import Any
 
 from sqlalchemy import select
@@ -57,48 +55,70 @@ _MAX_LISTED_DATES = 4  # beyond that, a repeated event is counted
 def format_events_held(context: ReportContext, span: AccountingPeriod) -> str:
     """List the events held by name and date, a repeated event once."""
     events = load_held_events(context.session, span, context.now)
-    present = Counter(entry.event.id for entry in load_participations(context.session, span, context.now))
+    attendance = Counter(entry.event.id for entry in load_participations(context.session, span, context.now))
 
-    def format_attendance(held: Sequence[HeldEvent]) -> str:
-        counts = [present[event.id] for event in held if present[event.id]]
-        if not counts:
-            return ""
-        if len(held) == 1:
-            return ngettext("{count} person present", "{count} people present", counts[0])
-        mean = round(sum(counts) / len(counts))
-        return ngettext("{count} person present on average", "{count} people present on average", mean)
-
-    if len(series := _group_by_title(events)) <= _MAX_LISTED_TITLES:
+    all_series = _group_by_title(events)
+    if len(all_series) <= _MAX_LISTED_TITLES:
         return format_bullets(
-            format_entry(held[0].title, _format_dates(held), note=format_attendance(held)) for held in series
+            format_entry(series[0].title, _format_dates(series), note=_format_attendance(series, attendance))
+            for series in all_series
         )
-    paragraphs = []
-    for held in sorted(group_by_key(events, lambda event: event.kind).values(), key=len, reverse=True):
-        total = sum(present[event.id] for event in held)
-        counts = (ngettext("{count} event", "{count} events", len(held)), format_participations(total) if total else "")
-        kind = format_event_kind_plural(held[0].kind, held[0].kind_name)
-        series = _group_by_title(held)
-        titles = _shorten_titles([same[0].title for same in series], kind)
-        separator = " · " if any("," in title for title in titles) else ", "
-        names = separator.join(f"{title} ({_format_dates(same)})" for title, same in zip(titles, series, strict=True))
-        heading = format_entry(kind, note=", ".join(filter(None, counts)))
-        paragraphs.append(f"{heading}. {escape_markdown_inline(names.replace(' :', NO_BREAK + ':'))}.")
-    return "\n\n".join(paragraphs)
+
+    largest_kinds_first = sorted(group_by_key(events, lambda event: event.kind).values(), key=len, reverse=True)
+    return "\n\n".join(_format_kind_paragraph(of_kind, attendance) for of_kind in largest_kinds_first)
+
+
+def _format_attendance(series: Sequence[HeldEvent], attendance: Counter[int]) -> str:
+    """Give the attendance of one event, or the mean of a series; events without any attendance do not count."""
+    counts = [attendance[event.id] for event in series if attendance[event.id]]
+    if not counts:
+        return ""
+    if len(series) == 1:
+        return ngettext("{count} person present", "{count} people present", counts[0])
+    mean = round(sum(counts) / len(counts))
+    return ngettext("{count} person present on average", "{count} people present on average", mean)
+
+
+def _format_kind_paragraph(events: Sequence[HeldEvent], attendance: Counter[int]) -> str:
+    """Describe the events of one kind: their totals, then each title with its dates."""
+    counts = [ngettext("{count} event", "{count} events", len(events))]
+    if total := sum(attendance[event.id] for event in events):
+        counts.append(format_participations(total))
+    kind = format_event_kind_plural(events[0].kind, events[0].kind_name)
+    heading = format_entry(kind, note=", ".join(counts))
+
+    all_series = _group_by_title(events)
+    titles = _shorten_titles([series[0].title for series in all_series], kind)
+    entries = [f"{title} ({_format_dates(series)})" for title, series in zip(titles, all_series, strict=True)]
+    separator = " · " if any("," in title for title in titles) else ", "
+    text = separator.join(entries).replace(" :", f"{NO_BREAK}:")
+    return f"{heading}. {escape_markdown_inline(text)}."
 
 
 def _shorten_titles(titles: Sequence[str], kind: str) -> list[str]:
     """Remove the opening words that all titles share, if they name the kind; « Club : » stays on the first title."""
-    words = [title.split() for title in titles]
-    shared = list(takewhile(lambda column: len(set(column)) == 1, zip(*(title[:-1] for title in words), strict=False)))
-    prefix = " ".join(column[0] for column in shared)
-    rests = [" ".join(title[len(shared) :]) for title in words]
-    if len(titles) > 1 and prefix.endswith(":"):
+    if len(titles) <= 1:
+        return list(titles)
+
+    split_titles = [title.split() for title in titles]
+    shared_words = []
+    for words in zip(*(title[:-1] for title in split_titles), strict=False):  # a title always keeps its last word
+        if len(set(words)) > 1:
+            break
+        shared_words.append(words[0])
+    prefix = " ".join(shared_words)
+    rests = [" ".join(title[len(shared_words) :]) for title in split_titles]
+
+    if prefix.endswith(":"):
         return [titles[0], *rests[1:]]
-    singulars = ([word.removesuffix("s") for word in re.findall(r"\w+", normalize(text))] for text in (prefix, kind))
-    names_the_kind = len(titles) > 1 and operator.eq(*singulars)
-    return (
-        rests if names_the_kind and not any(rest[0].islower() or rest[0].isdigit() for rest in rests) else list(titles)
-    )
+    if _split_in_singular(prefix) != _split_in_singular(kind):
+        return list(titles)
+    is_cut_mid_phrase = any(rest[0].islower() or rest[0].isdigit() for rest in rests)
+    return list(titles) if is_cut_mid_phrase else rests
+
+
+def _split_in_singular(text: str) -> list[str]:
+    return [word.removesuffix("s") for word in re.findall(r"\w+", normalize(text))]
 
 
 def _group_by_title(events: Iterable[HeldEvent]) -> list[list[HeldEvent]]:
@@ -124,90 +144,110 @@ def _format_day(day: date) -> str:
     return format_day_month(day).replace(" ", NO_BREAK)
 
 
-def list_actions(context: ReportContext, span: AccountingPeriod) -> str:
+def format_actions_completed(context: ReportContext, span: AccountingPeriod) -> str:
     """List the planned actions that were completed, by objective."""
     lines = next(count_actions(context, span)).lines
     objectives: dict[Any, str] = dict(context.session.execute(select(Task.id, Objective.title).join(Objective)).all())
     groups = group_by_key(lines, lambda line: objectives.get(line.lead_id, ""))
+
     parts = []
-    for objective, done in sorted(groups.items(), key=lambda group: bool(group[0])):
-        parts.append(format_entry(_("Objective: {title}", title=objective)) if objective else "")
-        parts.append(format_bullets(escape_markdown_inline(line.label) for line in done))
+    for objective in sorted(groups, key=bool):  # the actions without an objective come first
+        if objective:
+            parts.append(format_entry(_("Objective: {title}", title=objective)))
+        parts.append(format_bullets(escape_markdown_inline(line.label) for line in groups[objective]))
     return "\n\n".join(filter(None, parts))
 
 
-def list_commissions(context: ReportContext, span: AccountingPeriod) -> str:
+def format_commissions(context: ReportContext, span: AccountingPeriod) -> str:
     """List the commissions, clubs and committees that had members or met, with the people who lead them."""
     session = context.session
-    meeting_days = _load_meeting_days(context.session, span)
+    meeting_days = _load_meeting_days(session, span)
     held_ids = {event.id for event in load_held_events(session, span, context.now)}
     organised = session.execute(select(Event.id, Event.body_id).where(Event.body_id.is_not(None)))
-    event_counts = Counter(body_id for event_id, body_id in organised if event_id in held_ids)
+    event_counts = Counter(committee_id for event_id, committee_id in organised if event_id in held_ids)
+
     entries = []
-    for body in load_committee_rows(session, span.last_on):
-        if body.kind not in JOINABLE_KINDS:
+    for committee in load_committee_rows(session, span.last_on):
+        if committee.kind not in JOINABLE_KINDS:
             continue
-        seats = load_mandates_in_office(session, body.id, span.last_on)
-        members = len(seats)
-        meetings = len(meeting_days.get(body.id, ()))
-        events = event_counts[body.id]
-        counts = (
-            ngettext("{count} group member", "{count} group members", members) if members else "",
-            ngettext("{count} meeting", "{count} meetings", meetings) if meetings else "",
-            ngettext("{count} event", "{count} events", events) if events else "",
-        )
+        mandates = load_mandates_in_office(session, committee.id, span.last_on)
+        counts = _format_counts(len(mandates), len(meeting_days.get(committee.id, ())), event_counts[committee.id])
+        if not counts:
+            continue
+
         leaders = [
-            _("{name}: {value}", name=seat.title, value=_format_holder(seat))
-            for seat in seats
-            if seat.function is not MandateFunction.MEMBER and seat.person_id not in context.unpublished_ids
+            _("{name}: {value}", name=mandate.title, value=_format_holder(mandate))
+            for mandate in mandates
+            if mandate.function is not MandateFunction.MEMBER and mandate.person_id not in context.unpublished_ids
         ]
-        if any(counts):
-            entries.append(format_entry(body.name, ". ".join((", ".join(filter(None, counts)), *leaders)) + "."))
+        entries.append(format_entry(committee.name, ". ".join((counts, *leaders)) + "."))
     return format_bullets(entries)
 
 
-def list_governing_bodies(context: ReportContext, span: AccountingPeriod) -> str:
+def _format_counts(member_count: int, meeting_count: int, event_count: int) -> str:
+    counts = []
+    if member_count:
+        counts.append(ngettext("{count} group member", "{count} group members", member_count))
+    if meeting_count:
+        counts.append(ngettext("{count} meeting", "{count} meetings", meeting_count))
+    if event_count:
+        counts.append(ngettext("{count} event", "{count} events", event_count))
+    return ", ".join(counts)
+
+
+def format_governing_bodies(context: ReportContext, span: AccountingPeriod) -> str:
     """List the officers and board members of the period's last day, then the dates of the meetings held."""
     session = context.session
-    meeting_days = _load_meeting_days(context.session, span)
-    bodies = load_committee_rows(session, span.last_on)
-    seats = [
-        seat
-        for body in bodies
-        if body.kind in GOVERNING_KINDS
-        for seat in load_mandates_in_office(session, body.id, span.last_on)
+    meeting_days = _load_meeting_days(session, span)
+    committees = load_committee_rows(session, span.last_on)
+    mandates: list[MandateRow] = []
+    for committee in committees:
+        if committee.kind in GOVERNING_KINDS:
+            mandates += load_mandates_in_office(session, committee.id, span.last_on)
+
+    parts: list[str] = []
+    if offices := _format_offices(context, mandates):
+        parts += (_("In office on {day}:", day=format_date(span.last_on)), format_bullets(offices))
+
+    meetings = [
+        format_entry(committee.name, _format_days(meeting_days[committee.id]))
+        for committee in committees
+        if committee.kind not in JOINABLE_KINDS and committee.id in meeting_days
     ]
-    seats.sort(
-        key=lambda seat: (PROTOCOL_ORDER[seat.function], seat.body_kind is CommitteeKind.BOARD, seat.given_title)
+    if meetings:
+        parts += (_("Meetings held:"), format_bullets(meetings))
+    return "\n\n".join(parts)
+
+
+def _format_offices(context: ReportContext, mandates: Iterable[MandateRow]) -> list[str]:
+    """Return an entry for each office, in protocol order. Those who object to publication are only counted."""
+    by_rank = sorted(
+        mandates, key=lambda row: (PROTOCOL_ORDER[row.function], row.body_kind is CommitteeKind.BOARD, row.given_title)
     )
     # A person who sits on both bodies is listed once, with the highest office.
-    people = [held[0] for held in group_by_key(seats, lambda seat: seat.person_id).values()]
-
-    def get_label(seat: MandateRow) -> str:
-        if seat.function is not MandateFunction.MEMBER:
-            return seat.title
-        if seat.body_kind is CommitteeKind.BOARD:
-            return _("Other members of the board")
-        return _("Other members of the bureau")
+    highest = [of_person[0] for of_person in group_by_key(by_rank, lambda mandate: mandate.person_id).values()]
 
     entries = []
-    for label, holders in group_by_key(people, get_label).items():
-        names = [_format_holder(seat) for seat in holders if seat.person_id not in context.unpublished_ids]
-        if names and (unnamed := len(holders) - len(names)):
-            names.append(ngettext("{count} other person", "{count} other people", unnamed))
-        if names:
-            entries.append(format_entry(label, format_list(names)))
-    meetings = [
-        format_entry(body.name, _format_days(days))
-        for body in bodies
-        if body.kind not in JOINABLE_KINDS and (days := meeting_days.get(body.id))
-    ]
-    parts = [_("In office on {day}:", day=format_date(span.last_on)), format_bullets(entries)] if entries else []
-    return "\n\n".join((*parts, *((_("Meetings held:"), format_bullets(meetings)) if meetings else ())))
+    for label, holders in group_by_key(highest, _format_office_label).items():
+        names = [_format_holder(mandate) for mandate in holders if mandate.person_id not in context.unpublished_ids]
+        if not names:
+            continue
+        if unnamed_count := len(holders) - len(names):
+            names.append(ngettext("{count} other person", "{count} other people", unnamed_count))
+        entries.append(format_entry(label, format_list(names)))
+    return entries
 
 
-def _format_holder(seat: MandateRow) -> str:
-    return f"{seat.person} ({seat.organisation})" if seat.organisation else seat.person
+def _format_office_label(mandate: MandateRow) -> str:
+    if mandate.function is not MandateFunction.MEMBER:
+        return mandate.title
+    if mandate.body_kind is CommitteeKind.BOARD:
+        return _("Other members of the board")
+    return _("Other members of the bureau")
+
+
+def _format_holder(mandate: MandateRow) -> str:
+    return f"{mandate.person} ({mandate.organisation})" if mandate.organisation else mandate.person
 
 
 def _load_meeting_days(session: Session, span: AccountingPeriod) -> dict[int | None, list[date]]:
@@ -221,9 +261,10 @@ def _load_meeting_days(session: Session, span: AccountingPeriod) -> dict[int | N
 
 def _format_president_title(session: Session, on: date) -> str:
     """Title the opening chapter after the president's gender, or neutrally unless there is exactly one."""
-    body_ids = session.scalars(select(Committee.id).where(Committee.kind.in_(GOVERNING_KINDS))).all()
-    seats = [seat for body_id in body_ids for seat in load_mandates_in_office(session, body_id, on)]
-    person_ids = {seat.person_id for seat in seats if seat.function is MandateFunction.PRESIDENT}
+    committee_ids = session.scalars(select(Committee.id).where(Committee.kind.in_(GOVERNING_KINDS))).all()
+    mandates = [mandate for id_ in committee_ids for mandate in load_mandates_in_office(session, id_, on)]
+    person_ids = {mandate.person_id for mandate in mandates if mandate.function is MandateFunction.PRESIDENT}
+
     if len(person_ids) == 1:
         gender = infer_gender(session.scalar(select(Party.civility).where(Party.id.in_(person_ids))) or "")
         if gender is Gender.WOMAN:
@@ -236,9 +277,9 @@ def _format_president_title(session: Session, on: date) -> str:
 _SOURCES = (
     ChapterSource(PRESIDENT_CHAPTER, N_("A word from the presidency"), None, order=0),
     ChapterSource("events", N_("The year’s events"), format_events_held, order=10, card=ReportCard.KINDS),
-    ChapterSource("actions", N_("Actions completed"), list_actions, order=30),
-    ChapterSource("commissions", N_("Commissions and working groups"), list_commissions, order=40),
-    ChapterSource("bodies", N_("Life of the association"), list_governing_bodies, 60, ReportCard.MEETINGS),
+    ChapterSource("actions", N_("Actions completed"), format_actions_completed, order=30),
+    ChapterSource("commissions", N_("Commissions and working groups"), format_commissions, order=40),
+    ChapterSource("bodies", N_("Life of the association"), format_governing_bodies, order=60, card=ReportCard.MEETINGS),
     ChapterSource(FIGURES_CHAPTER, ReportCard.HEAD.label, None, order=100),
 )
 
@@ -279,9 +320,11 @@ def load_chapters(
     def build_row(key: str, default_title: str, listing: str) -> ReportChapterRow:
         source = all_sources.get(key)
         record = records.get(key)
-        row = ReportChapterRow(key=key, default_title=default_title, listing=listing, card=source and source.card)
+        card = source.card if source else None
+        row = ReportChapterRow(key=key, default_title=default_title, listing=listing, card=card)
         if record is None:
             return row
+
         photos = tuple(
             ReportPhotoRow(photo.id, photo.caption, load_attachment_content(session, photo.digest))
             for photo in load_chapter_photos(session, record)
@@ -289,11 +332,13 @@ def load_chapters(
         return replace(row, title=record.title, text=record.text, is_included=record.is_included, photos=photos)
 
     if version is not None and version.frozen_at is not None:
-        return tuple(
+        frozen_rows = tuple(
             build_row(key, record.frozen_title, record.frozen_listing)
             for key, record in records.items()
             if record.frozen_listing is not None
-        ) or (build_row(FIGURES_CHAPTER, _(ReportCard.HEAD.label), ""),)
+        )
+        return frozen_rows or (build_row(FIGURES_CHAPTER, _(ReportCard.HEAD.label), ""),)
+
     context = ReportContext(session, now)
     rows = []
     sources = list_chapter_sources(context.features)
@@ -302,6 +347,8 @@ def load_chapters(
             rows.append(build_row(key, "", ""))
         elif key == PRESIDENT_CHAPTER:
             rows.append(build_row(key, _format_president_title(session, span.last_on), ""))
-        elif (source := sources.get(key)) is not None:
-            rows.append(build_row(key, _(source.title), source.write_list(context, span) if source.write_list else ""))
+        elif key in sources:
+            source = sources[key]
+            listing = source.write_list(context, span) if source.write_list else ""
+            rows.append(build_row(key, _(source.title), listing))
     return tuple(rows)

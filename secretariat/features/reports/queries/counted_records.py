@@ -74,7 +74,7 @@ _NOT_EXPECTED = (RegistrationState.CANCELLED, RegistrationState.WAITING)
 
 
 def load_year_span(session: Session, year: int) -> AccountingPeriod:
-    """Return the dates of the association year starting in ``year``; by default the calendar year."""
+    """Return the dates of the season that starts in ``year``; without fixed seasons, those of that calendar year."""
     association = load_association(session)
     month = association.year_start_month if association.year_kind is MembershipYearKind.FIXED else 1
     return AccountingPeriod.from_months(date(year, month, 1), 12)
@@ -91,6 +91,7 @@ def load_held_events(session: Session, span: AccountingPeriod, now: datetime) ->
     rows = session.execute(
         query.where(*_build_held_conditions(span, str(zone), now)).order_by(Event.starts_at, Event.id)
     )
+
     events = []
     for id_, title, starts_at, kind, kind_id, expected in rows:
         key = build_kind_key(kind, kind_id)
@@ -120,21 +121,20 @@ def load_participations(session: Session, span: AccountingPeriod, now: datetime)
     query = query.where(
         registration.state == RegistrationState.PRESENT, *_build_held_conditions(span, load_time_zone(session), now)
     )
+    rows = session.execute(query.order_by(Event.starts_at, Event.id, registration.id)).all()
+
     by_key: dict[object, EventParticipation] = {}
-    for id_, event_id, person_id, folded, name, firm_id, firm, price in session.execute(
-        query.order_by(Event.starts_at, Event.id, registration.id)
-    ).all():
+    for id_, event_id, person_id, folded_name, name, firm_id, firm_name, price in rows:
         event = events[event_id]
         member_id = None
-        # the organisation's membership takes precedence
-        for party_id in (person_id, firm_id):
+        for party_id in (person_id, firm_id):  # the organisation comes last, so its membership takes precedence
             if party_id is not None and was_member(party_id, event.held_on):
                 member_id = party_id
+
+        who = person_id or folded_name or name
+        participation = EventParticipation(event, who, person_id, name, firm_id, firm_name, member_id, price)
         # Two registrations of one record are one person; two checked-in guests with the same name are two.
-        by_key.setdefault(
-            (event_id, person_id) if person_id else id_,
-            EventParticipation(event, person_id or folded or name, person_id, name, firm_id, firm, member_id, price),
-        )
+        by_key.setdefault((event_id, person_id) if person_id else id_, participation)
     return tuple(by_key.values())
 
 

@@ -21,9 +21,10 @@ from secretariat.features.reports.queries.figure_builders import (
     UNKNOWN,
     CountedFigure,
     ReportContext,
+    build_balance_figure,
     build_count_figure,
-    build_sum_figure,
     group_by_key,
+    iter_recorded_movements,
 )
 
 _AGE_LABELS = {"minor": N_("Under 18"), "adult": N_("18 and over"), UNKNOWN: N_("Age not specified")}
@@ -66,19 +67,18 @@ def _count_renewals(context: ReportContext, span: AccountingPeriod) -> Iterator[
     if former is None:
         # Only the joining dates can tell who is new.
         joined = [line for line in arrivals if line.lead_id in members]
-        yield from (build_count_figure(key, lines) for key, lines in (("joined", joined), ("left", left)) if lines)
+        yield from iter_recorded_movements(joined, left)
         return
 
     joined = [context.build_member_line(id_, on=members[id_].joined_on) for id_ in members if id_ not in former]
     renewed = [context.build_member_line(id_) for id_ in former if id_ in members]
     not_renewed = [context.build_member_line(id_) for id_ in former if id_ not in members]
-    changes = [line._replace(amount=1) for line in joined] + [line._replace(amount=-1) for line in not_renewed]
 
     yield build_count_figure("first_members", map(context.build_member_line, former))
     yield build_count_figure("joined", joined)
     yield build_count_figure("not_renewed", not_renewed)
     yield build_count_figure("left", left)
-    yield build_sum_figure("balance", changes)
+    yield build_balance_figure(joined, not_renewed)
     yield build_count_figure("loyalty", renewed, whole=len(former))
 
 

@@ -53,8 +53,24 @@ def build_count_figure(key: str, lines: Iterable[FigureSourceLine], **more: Any)
 def build_sum_figure(key: str, lines: Iterable[FigureSourceLine], **more: Any) -> CountedFigure:
     """Build a figure that sums the lines' amounts, and their denominators if they have any."""
     rows = tuple(lines)
-    wholes = [line.whole for line in rows if line.whole is not None]
-    return CountedFigure(key, sum(line.amount or 0 for line in rows), rows, **{"whole": sum(wholes) or None, **more})
+    fields = {"whole": sum(line.whole or 0 for line in rows) or None} | more
+    return CountedFigure(key, sum(line.amount or 0 for line in rows), rows, **fields)
+
+
+def build_balance_figure(arrivals: Iterable[FigureSourceLine], departures: Iterable[FigureSourceLine]) -> CountedFigure:
+    """Build the net change in members: each arrival counts for 1, and each departure for -1."""
+    changes = [line._replace(amount=1) for line in arrivals] + [line._replace(amount=-1) for line in departures]
+    return build_sum_figure("balance", changes)
+
+
+def iter_recorded_movements(
+    joined: Sequence[FigureSourceLine], left: Sequence[FigureSourceLine]
+) -> Iterator[CountedFigure]:
+    """Yield the arrivals and departures of a period that is known only in part, where none does not mean zero."""
+    if joined:
+        yield build_count_figure("joined", joined)
+    if left:
+        yield build_count_figure("left", left)
 
 
 def group_by_key(items: Iterable[T], key: Callable[[T], K]) -> dict[K, list[T]]:
@@ -71,6 +87,7 @@ def sort_by_amount(lines: Iterable[FigureSourceLine]) -> list[FigureSourceLine]:
 
 
 def to_hundredths(amount: Decimal) -> int:
+    """Convert an amount of money to the integer that a figure stores."""
     return int(amount * 100)
 
 
