@@ -151,50 +151,52 @@ def test_meeting_notes_are_quoted_as_finished(app: Application, assembly: PaperA
     assert read_word_copy(app, meeting_id) == copy
 
 
-@pytest.mark.parametrize("old", ["minutes-1.0.0.secretariat.xz"], indirect=True)
-def test_minutes_of_an_earlier_version_are_quoted_as_finished(old: Application) -> None:
-    copies = (read_word_copy(old, 2), read_extract(old, 2))
+@pytest.mark.parametrize("old_app", ["minutes-1.0.0.secretariat.xz"], indirect=True)
+def test_minutes_of_an_earlier_version_are_quoted_as_finished(old_app: Application) -> None:
+    copies = (read_word_copy(old_app, 2), read_extract(old_app, 2))
     assert "Présents (4) : " in copies[0]
     assert "on compte 4 membres présents et un absent. Élection du bureau L’assemblée élit à" in copies[1]
 
-    rename_association_and_people(old)
-    old.minute_book.correct(2)
-    correct_date(old, 2, date(2025, 6, 12))
+    rename_association_and_people(old_app)
+    old_app.minute_book.correct(2)
+    correct_date(old_app, 2, date(2025, 6, 12))
 
-    assert (read_word_copy(old, 2), read_extract(old, 2)) == copies
+    assert (read_word_copy(old_app, 2), read_extract(old_app, 2)) == copies
 
 
-@pytest.mark.parametrize("old", ["data/votes-between-texts-sealed.xz"], indirect=True)
-def test_one_resolution_is_cut_out_of_minutes_of_an_earlier_version(old: Application) -> None:
-    extract = read_extract(old, 1, 3)
+@pytest.mark.parametrize("old_app", ["data/votes-between-texts-sealed.xz"], indirect=True)
+def test_one_resolution_is_cut_out_of_minutes_of_an_earlier_version(old_app: Application) -> None:
+    extract = read_extract(old_app, 1, 3)
 
     assert "Le quorum est atteint : 17" in extract
     assert "Autres votes Troisième résolution : Salon." in extract
     assert "contre 4 pour A. Procès-verbal" in extract
 
 
-@pytest.mark.parametrize("old", ["minutes-1.0.0.secretariat.xz"], indirect=True)
-def test_correction_cannot_be_discarded_after_adding_a_fact_that_an_old_seal_does_not_cover(old: Application) -> None:
-    old.minute_book.correct(2)
-    with old.store.write("Report") as unit:
+@pytest.mark.parametrize("old_app", ["minutes-1.0.0.secretariat.xz"], indirect=True)
+def test_correction_cannot_be_discarded_after_adding_a_fact_that_an_old_seal_does_not_cover(
+    old_app: Application,
+) -> None:
+    old_app.minute_book.correct(2)
+    with old_app.store.write("Report") as unit:
         unit.add(Postponement(meeting_id=2, planned_on=date(2025, 1, 6)))
 
     with pytest.raises(UserError, match="correction"):
-        old.minute_book.discard_correction(2)
+        old_app.minute_book.discard_correction(2)
 
-    old.undo()
-    old.minute_book.discard_correction(2)
-    assert old.minute_book.verify() is None
+    old_app.undo()
+    old_app.minute_book.discard_correction(2)
+    assert old_app.minute_book.verify() is None
 
 
-@pytest.mark.parametrize("old", ["minutes-1.0.0.secretariat.xz"], indirect=True)
-def test_corrected_minutes_of_an_earlier_version_keep_the_former_name_of_the_association(old: Application) -> None:
-    rename_association_and_people(old)
+@pytest.mark.parametrize("old_app", ["minutes-1.0.0.secretariat.xz"], indirect=True)
+def test_corrected_minutes_of_an_earlier_version_keep_the_former_name_of_the_association(old_app: Application) -> None:
+    rename_association_and_people(old_app)
 
-    old.minute_book.correct(2)
-    old.minute_book.finish(2)
+    old_app.minute_book.correct(2)
+    old_app.minute_book.finish(2)
 
-    assert "Les Autres" not in read_word_copy(old, 2)
+    assert "Les Autres" not in read_word_copy(old_app, 2)
 
 
 def test_filing_pack_warns_when_the_extract_holds_the_whole_text(app: Application, assembly: PaperAssembly) -> None:

@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import date
 from fractions import Fraction
-from typing import Any
 
 import pytest
 from hypothesis import given
@@ -25,7 +24,7 @@ from secretariat.features.meetings.rules.convocation import compute_convocation_
 from secretariat.features.meetings.rules.electoral_roll import Voter, build_electoral_roll, compute_roll_reference_date
 from secretariat.features.meetings.rules.quorum import compute_quorum_figures
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
-from secretariat.features.meetings.statutes.rules.interview import build_answer
+from secretariat.features.meetings.statutes.rules.interview import BlankValue, FillInSentence, build_answer
 from secretariat.features.meetings.statutes.rules.passage_search import find_statutes_passage, split_statutes_sentences
 from secretariat.features.meetings.statutes.rules.questions import (
     INTERVIEW_RULE_KEYS,
@@ -81,7 +80,7 @@ def test_there_are_twenty_questions_and_no_rule_is_asked_twice() -> None:
     assert len(INTERVIEW_RULE_KEYS) == sum(len(line.names) for question in QUESTIONS for line in question.lines)
 
 
-def _fill_line(line: Any, key: str, value: Any) -> dict[str, Any]:
+def _fill_line(line: FillInSentence, key: str, value: BlankValue) -> dict[str, BlankValue]:
     """Fill one blank with ``value`` and the others with their defaults, leaving out the lower bounds."""
     filled = {name: blank.default for name, blank in line.blanks.items()}
     if "floor" in filled:
@@ -178,7 +177,7 @@ def test_real_statutes_give_the_quorum_of_a_dissolution_and_of_a_second_meeting(
 def test_majority_of_those_present_ignores_represented_members() -> None:
     rule = build_majority_rule(rules_of("S-06", AGE))
     outcome = decide_by_majority(VoteTally(for_count=7), rule, MajorityBaseTotals(present=12, represented=8))
-    assert outcome.compute_threshold == 7
+    assert outcome.needed == 7
 
 
 @pytest.mark.parametrize(

@@ -1,4 +1,4 @@
-"""Papers of a sitting when they are long: nothing cut, heads repeated, everybody there."""
+"""Test the layout of long attendance sheets, minutes and ballot papers."""
 
 from __future__ import annotations
 
@@ -51,20 +51,23 @@ def make_attendance_sheet(count: int) -> AttendanceSheetContent:
     )
 
 
-def test_four_hundred_members_have_a_head_on_every_page_and_no_line_is_cut() -> None:
+def test_sheet_of_400_members_repeats_its_header_and_splits_no_row() -> None:
     file = io.BytesIO()
     count = write_attendance_sheet(file, make_attendance_sheet(400), invariant=True)
+
     pages = [flat(page) for page in texts(file.getvalue())]
     assert len(pages) == count
-    of_rows = [page for page in pages if "Personne " in page]
-    assert all("Adhérent et représentant" in page for page in of_rows)
+    pages_with_rows = [page for page in pages if "Personne " in page]
+    assert all("Adhérent et représentant" in page for page in pages_with_rows)
     assert all(f"Page {rank} sur {count}" in page for rank, page in enumerate(pages, start=1))
     assert ROW_HEIGHT == 16.0
+
     for n in range(1, 401):
-        (page,) = [page for page in of_rows if f"Personne {n} " in f"{page} " and f"{n:04d}" in page]
+        (page,) = [page for page in pages_with_rows if f"Personne {n} " in f"{page} " and f"{n:04d}" in page]
         assert f"Société numéro {n} " in f"{page} "
         if n % 7 == 0:
             assert f"Pouvoirs de Membre {n} et de Voisin {n}" in page
+
     whole = " ".join(pages)
     assert whole.count("18 h 02") == 36 * 2
     assert whole.count("certifiée exacte") == 1
@@ -78,20 +81,22 @@ def test_a_resolution_of_three_pages_is_printed_whole() -> None:
     minutes = MinutesContent(
         letterhead=HEAD, title="Procès-verbal", body=body, mark="Registre n° 1 · SHA-256 " + "a" * 64
     )
+
     file = io.BytesIO()
     count = write_minutes(file, minutes, invariant=True)
     assert count >= 4
+
     pages = [flat(page) for page in texts(file.getvalue())]
     whole = " ".join(pages)
-    at = -1
+    previous_position = -1
     for line in (*lines, "Cette résolution est adoptée."):
-        position = whole.find(line, at + 1)
-        assert position > at, line
-        at = position
+        position = whole.find(line, previous_position + 1)
+        assert position > previous_position, line
+        previous_position = position
     assert [page for page in pages if "a" * 64 in page] == pages[-1:]
 
 
-def test_signatures_never_stand_on_a_page_with_only_the_date() -> None:
+def test_signatures_share_their_page_with_some_of_the_text() -> None:
     signatories = (DocumentSignatory(role="Président de séance", name="Paul Roy"),)
     page_counts = set()
     for count in range(24, 38, 2):
@@ -103,16 +108,16 @@ def test_signatures_never_stand_on_a_page_with_only_the_date() -> None:
     assert page_counts == {1, 2}
 
 
-@pytest.mark.parametrize(("choices", "a_page"), [(3, 8), (9, 4), (20, 2), (50, 1), (120, 1)])
-def test_papers_are_as_many_to_a_page_as_their_choices_allow(choices: int, a_page: int) -> None:
+@pytest.mark.parametrize(("choices", "per_page"), [(3, 8), (9, 4), (20, 2), (50, 1), (120, 1)])
+def test_ballot_papers_per_page_depend_on_the_number_of_choices(choices: int, per_page: int) -> None:
     ballot = replace(BALLOT, choices=tuple(f"Candidat {n}" for n in range(1, choices + 1)))
     file = io.BytesIO()
-    assert write_ballots_pdf(file, [ballot] * 16, title="Bulletins", author="Arvenne", invariant=True) == 16 // a_page
+    assert write_ballots_pdf(file, [ballot] * 16, title="Bulletins", author="Arvenne", invariant=True) == 16 // per_page
     (first, *_rest) = texts(file.getvalue())
     for n in range(1, choices + 1):
-        assert flat(first + " ").count(f"Candidat {n} ") + flat(first).endswith(f"Candidat {n}") == a_page
+        assert flat(first + " ").count(f"Candidat {n} ") + flat(first).endswith(f"Candidat {n}") == per_page
 
 
-def test_no_paper_is_refused() -> None:
+def test_printing_no_ballot_paper_is_refused() -> None:
     with pytest.raises(NothingToPrintError):
         write_ballots_pdf(io.BytesIO(), [], title="Bulletins", author="Arvenne")

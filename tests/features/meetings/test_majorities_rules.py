@@ -1,4 +1,4 @@
-"""What a count decides, by each base of AG-24, exactly."""
+"""Test how a count is decided under each kind of majority and each base."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ ROOM = MajorityBaseTotals(present=104, represented=16, roll=184)
         (MajorityBase.ROLL, 184, 93, False, 123, False),
     ],
 )
-def test_the_same_ballot_by_each_base(
+def test_same_count_needs_a_different_majority_under_each_base(
     base: MajorityBase, size: int, half: int, by_half: bool, two_thirds: int, by_two_thirds: bool
 ) -> None:
     absolute = decide_by_majority(BALLOT, MajorityRule(base=base, fraction=HALF), ROOM)
@@ -52,7 +52,7 @@ def test_the_same_ballot_by_each_base(
     assert (qualified.base_count, qualified.needed, qualified.is_adopted) == (size, two_thirds, by_two_thirds)
 
 
-def test_a_simple_majority_asks_for_more_for_than_against() -> None:
+def test_simple_majority_needs_more_votes_for_than_against() -> None:
     outcome = decide_by_majority(BALLOT, MajorityRule(fraction=None), ROOM)
     assert outcome.is_adopted
     assert (outcome.needed, outcome.base_count) == (49, 97)
@@ -80,7 +80,7 @@ def test_the_chair_decides_a_tie_only_where_the_statutes_say_so() -> None:
     assert not decide_by_majority(tie, rule, MajorityBaseTotals(), BallotChoice.AGAINST).is_adopted
 
 
-def test_the_chair_does_not_make_up_for_votes_that_a_wider_base_lacks() -> None:
+def test_casting_vote_does_not_decide_a_tie_when_abstentions_count_in_the_base() -> None:
     tie = VoteTally(for_count=8, against_count=8, abstention_count=4)
     rule = MajorityRule(base=MajorityBase.VOTERS, has_casting_vote=True)
     outcome = decide_by_majority(tie, rule, MajorityBaseTotals(), BallotChoice.FOR)
@@ -88,7 +88,7 @@ def test_the_chair_does_not_make_up_for_votes_that_a_wider_base_lacks() -> None:
     assert not outcome.awaits_casting
 
 
-def test_unanimity_bears_abstentions_where_only_votes_cast_count() -> None:
+def test_unanimity_of_votes_cast_allows_abstentions() -> None:
     rule = MajorityRule(fraction=Fraction(1), is_strict=False)
     assert decide_by_majority(VoteTally(for_count=9, abstention_count=1), rule, MajorityBaseTotals()).is_adopted
     assert not decide_by_majority(VoteTally(for_count=9, against_count=1), rule, MajorityBaseTotals()).is_adopted
@@ -112,9 +112,6 @@ def test_votes_are_never_negative() -> None:
         VoteTally(for_count=-1)
 
 
-counts = st.integers(0, 300)
-
-
 def test_casting_vote_does_not_override_a_blocking_opposition() -> None:
     rule = MajorityRule(fraction=Fraction(1, 10), base=MajorityBase.CONSENT, is_strict=False, has_casting_vote=True)
     tie = VoteTally(for_count=1, against_count=1)
@@ -123,6 +120,7 @@ def test_casting_vote_does_not_override_a_blocking_opposition() -> None:
     assert not decide_by_majority(tie, rule, bases).awaits_casting
 
 
+counts = st.integers(0, 300)
 tallies = st.builds(
     VoteTally, for_count=counts, against_count=counts, abstention_count=counts, blank_count=counts, null_count=counts
 )
@@ -146,14 +144,14 @@ def test_one_more_vote_for_never_turns_adopted_into_rejected(
 
 
 @given(tallies, tallies)
-def test_tallies_add_up(one: VoteTally, two: VoteTally) -> None:
-    assert (one + two).total == one.total + two.total
-    assert one.expressed <= one.total
-    assert VoteTally.from_json(one.to_json()) == one
+def test_tallies_add_up(first: VoteTally, second: VoteTally) -> None:
+    assert (first + second).total == first.total + second.total
+    assert first.expressed <= first.total
+    assert VoteTally.from_json(first.to_json()) == first
 
 
 @given(st.integers(0, 5_000), st.fractions(min_value=Fraction(1, 9), max_value=1, max_denominator=9), st.booleans())
-def test_what_is_needed_is_the_least_number_that_is_enough(base: int, fraction: Fraction, is_strict: bool) -> None:
+def test_votes_needed_is_the_smallest_sufficient_number(base: int, fraction: Fraction, is_strict: bool) -> None:
     def is_enough(votes: int) -> bool:
         return votes > base * fraction if is_strict else votes >= base * fraction
 
@@ -162,7 +160,7 @@ def test_what_is_needed_is_the_least_number_that_is_enough(base: int, fraction: 
     assert needed == 1 or not is_enough(needed - 1)
 
 
-def test_the_rules_of_votes_know_no_float() -> None:
+def test_voting_rules_use_no_float_or_division() -> None:
     modules = sorted(Path(rules.__file__).parent.glob("*.py"))
     assert len(modules) > 5
     for module in modules:
@@ -171,11 +169,12 @@ def test_the_rules_of_votes_know_no_float() -> None:
             assert not (isinstance(node, ast.Name) and node.id == "float"), module
             assert not (isinstance(node, ast.BinOp) and isinstance(node.op, ast.Div)), module
             is_division = isinstance(node, ast.AugAssign) and isinstance(node.op, ast.Div)
-            assert not is_division or module == Path(college_weighting.__file__), module  # of one fraction by another
+            # College weighting divides one fraction by another, which is exact.
+            assert not is_division or module == Path(college_weighting.__file__), module
 
 
 @given(st.integers(0, 200), st.integers(0, 200))
-def test_the_votes_that_are_said_to_be_needed_of_those_cast_suffice_and_one_less_does_not(yes: int, no: int) -> None:
+def test_simple_majority_passes_with_the_votes_needed_and_fails_with_one_less(yes: int, no: int) -> None:
     rule = MajorityRule(fraction=None)
     cast = yes + no + 1
     needed = decide_by_majority(VoteTally(for_count=yes, against_count=no + 1), rule, ROOM).needed

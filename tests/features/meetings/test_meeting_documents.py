@@ -1,4 +1,4 @@
-"""The papers around a sitting: attendance sheet, list of decisions, certified extract, voting papers and ballots."""
+"""Test the printed documents of a meeting: attendance sheet, list of decisions, extract and ballot papers."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting
 from secretariat.features.meetings.minutes.service.minutes import NoSuchResolutionError
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import Candidate, Election, Resolution
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.rules.presence import ParticipationMode
@@ -20,12 +21,13 @@ from tests.helpers.services.meetings_sample import prepare
 from tests.helpers.services.minutes_generation import flat, held
 
 
-def test_the_attendance_sheet_to_sign_has_pouvoirs_at_the_line_of_their_holder(app: Application) -> None:
+def test_blank_attendance_sheet_lists_proxies_on_the_row_of_their_holder(app: Application) -> None:
     sample = prepare(app)
     members = sample.members
     app.proxies.record(
         RecordProxy(meeting_id=sample.meeting_id, giver_id=members["Perdue"], holder_id=members["Abeille"])
     )
+
     sheet = app.minutes.attendance_sheet(sample.meeting_id)
     rows = {row.name: row for row in sheet.rows}
     assert (rows["Abeille Data"].detail, rows["Abeille Data"].proxies, rows["Abeille Data"].votes) == (
@@ -43,6 +45,7 @@ def test_the_attendance_sheet_of_a_held_meeting_is_filled_in_and_certified(app: 
     meeting = sample.meeting_id
     members = sample.members
     app.proxies.record(RecordProxy(meeting_id=meeting, giver_id=members["Perdue"], holder_id=members["Abeille"]))
+
     clock.instant = at(18, 2)
     app.live_meeting.check_in(
         MeetingCheckIn(meeting_id=meeting, party_id=members["Tramontane"], mode=ParticipationMode.REMOTE)
@@ -53,6 +56,7 @@ def test_the_attendance_sheet_of_a_held_meeting_is_filled_in_and_certified(app: 
     clock.instant = at(20, 10)
     app.live_meeting.check_out(MeetingCheckOut(meeting_id=meeting, party_id=members["Tramontane"]))
     app.live_meeting.close_meeting(meeting)
+
     sheet = app.minutes.attendance_sheet(meeting)
     assert flat(sheet.certification) == (
         "La présente feuille de présence, faisant apparaître 2 membres présents dont 1 à distance et un membre "
@@ -63,6 +67,7 @@ def test_the_attendance_sheet_of_a_held_meeting_is_filled_in_and_certified(app: 
     assert [tuple(map(flat, line)) for line in sheet.connections] == [("Tramontane", "18 h 02", "20 h 10")]
     remote = next(row for row in sheet.rows if row.name == "Tramontane")
     assert flat(remote.note) == "à distance, 18 h 02 – 20 h 10"
+
     file = io.BytesIO()
     app.minutes.print_attendance_sheet(meeting, file)
     text = flat(" ".join(texts(file.getvalue())))
@@ -85,6 +90,7 @@ def test_the_extract_has_the_chosen_resolutions_and_no_other(app: Application, c
     with app.store.write("Texts") as unit:
         for resolution in unit.session.query(Resolution):
             resolution.text = f"Texte entier de la résolution {resolution.number}."
+
     file = io.BytesIO()
     app.minute_book.print_extract(meeting, (2, 4), file, name="Inès Carlier", quality="La secrétaire")
     text = flat(" ".join(texts(file.getvalue())))
@@ -102,16 +108,18 @@ def test_the_extract_has_the_chosen_resolutions_and_no_other(app: Application, c
         assert phrase in text, phrase
     assert "Première résolution" not in text
     assert "résolution 3" not in text
+
     with pytest.raises(NoSuchResolutionError):
         app.minute_book.print_extract(meeting, (9,), io.BytesIO())
     with pytest.raises(NoSuchResolutionError):
         app.minute_book.print_extract(meeting, (), io.BytesIO())
 
 
-def test_voting_papers_are_one_a_voter_and_name_nobody(app: Application) -> None:
+def test_resolution_ballots_are_printed_once_per_voter_without_names(app: Application) -> None:
     sample = prepare(app)
     with app.store.write("A resolution") as unit:
         unit.add(Resolution(meeting_id=sample.meeting_id, number=1, title="Comptes 2026", text="Approuvés."))
+
     file = io.BytesIO()
     assert app.minutes.print_resolution_ballots(sample.meeting_id, file) == 1
     text = flat(" ".join(texts(file.getvalue())))
@@ -122,11 +130,9 @@ def test_voting_papers_are_one_a_voter_and_name_nobody(app: Application) -> None
     assert "Aubert" not in text
 
 
-def test_ballots_say_the_seats_and_the_most_names(app: Application) -> None:
+def test_election_ballots_give_the_seats_and_the_maximum_number_of_names(app: Application) -> None:
     sample = prepare(app)
     with app.store.write("An election") as unit:
-        from secretariat.features.meetings.models.meetings import Meeting
-
         meeting = unit.get(Meeting, sample.meeting_id)
         election = unit.add(
             Election(
@@ -141,6 +147,7 @@ def test_ballots_say_the_seats_and_the_most_names(app: Application) -> None:
             unit.add(Candidate(election_id=election.id, name=name, organisation="Abeille Data", position=rank))
         unit.session.query(Candidate).filter_by(name="Odette Roy").one().elected_in = 1
         election_id = election.id
+
     file = io.BytesIO()
     app.minutes.print_ballots(election_id, file)
     text = flat(" ".join(texts(file.getvalue())))

@@ -1,4 +1,4 @@
-"""Preparing meetings: planning, agenda as the past leaves it, second convocation, calendar."""
+"""Test preparing meetings: deadlines, agenda items from earlier meetings, second meetings and calendar export."""
 
 from __future__ import annotations
 
@@ -49,8 +49,8 @@ pytestmark = pytest.mark.both_databases
 
 def list_overdue_deadlines(plan: MeetingPlan) -> tuple[MeetingDeadline, ...]:
     """Return the mandatory deadlines that were missed."""
-    late = (deadline for deadline in plan.deadlines if deadline.status is DeadlineStatus.LATE)
-    return tuple(deadline for deadline in late if not deadline.is_advisory)
+    added_item = (deadline for deadline in plan.deadlines if deadline.status is DeadlineStatus.LATE)
+    return tuple(deadline for deadline in added_item if not deadline.is_advisory)
 
 
 @pytest.fixture(autouse=True)
@@ -58,14 +58,14 @@ def _french() -> None:
     set_language("fr")
 
 
-def add(app: Application, **changes: Any) -> int:
+def add_meeting(app: Application, **changes: Any) -> int:
     values: dict[str, Any] = {"kind": MeetingKind.ORDINARY, "held_on": date(2027, 6, 17), "starts": time(18, 30)}
     return app.meetings.save_meeting(SaveMeeting(**{**values, **changes}))
 
 
-def held(app: Application, kind: MeetingKind, on: date, **changes: Any) -> int:
+def hold_meeting(app: Application, kind: MeetingKind, on: date, **changes: Any) -> int:
     """Create, convene and close a meeting; return its id."""
-    meeting = add(app, kind=kind, held_on=on, **changes)
+    meeting = add_meeting(app, kind=kind, held_on=on, **changes)
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Acquisition du local", details="Le texte"))
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Cotisations"))
     app.meetings.convene(meeting, on=on)
@@ -77,8 +77,8 @@ def titles(app: Application, meeting_id: int) -> list[str]:
     return [item.title for item in app.meetings.detail(meeting_id).agenda]
 
 
-def vote(app: Application, meeting_id: int, states: dict[str, ResolutionState]) -> None:
-    """Resolutions as the sitting left them."""
+def add_resolutions(app: Application, meeting_id: int, states: dict[str, ResolutionState]) -> None:
+    """Add a resolution in the given state to each agenda item, named by its title."""
     items = {item.title: item.id for item in app.meetings.detail(meeting_id).agenda}
     with app.store.write("Votes") as unit:
         for number, (title, state) in enumerate(states.items(), start=1):
@@ -87,23 +87,24 @@ def vote(app: Application, meeting_id: int, states: dict[str, ResolutionState]) 
             )
 
 
-def test_the_planning_follows_the_statutes_and_what_was_done(app: Application) -> None:
+def test_deadlines_follow_the_statutes_and_are_done_once_the_meeting_is_convened(app: Application) -> None:
     meeting = prepare(app).meeting_id
     app.meetings.save_document(SaveDocument(meeting_id=meeting, title="Comptes 2026"))
     plan = {deadline.step: deadline for deadline in app.planning.plan(meeting).deadlines}
     assert plan[PlanningStep.SENDING].on == date(2027, 6, 1)
     assert plan[PlanningStep.SENDING].status is DeadlineStatus.TODAY
     assert plan[PlanningStep.DOCUMENTS].status is DeadlineStatus.TODAY
+
     app.meetings.convene(meeting)
     plan = {deadline.step: deadline for deadline in app.planning.plan(meeting).deadlines}
     assert plan[PlanningStep.SENDING].status is DeadlineStatus.DONE
     assert list_overdue_deadlines(app.planning.plan(meeting)) == ()
 
 
-def test_the_plannings_are_those_of_meetings_to_come(app: Application) -> None:
+def test_plans_list_only_upcoming_meetings(app: Application) -> None:
     meeting = prepare(app).meeting_id
-    held(app, MeetingKind.BOARD, date(2027, 5, 3))
-    soon = add(app, kind=MeetingKind.BOARD, held_on=date(2027, 6, 9))
+    hold_meeting(app, MeetingKind.BOARD, date(2027, 5, 3))
+    soon = add_meeting(app, kind=MeetingKind.BOARD, held_on=date(2027, 6, 9))
     assert [plan.meeting_id for plan in app.planning.plans()] == [soon, meeting]
     assert list_overdue_deadlines(app.planning.plans()[0])[0].step is PlanningStep.SENDING
 
@@ -111,23 +112,26 @@ def test_the_plannings_are_those_of_meetings_to_come(app: Application) -> None:
 def test_each_kind_begins_with_its_usual_agenda(app: Application) -> None:
     prepare(app)
     for kind in MeetingKind:
-        agenda = app.meetings.detail(add(app, kind=kind, with_typical_agenda=True)).agenda
+        agenda = app.meetings.detail(add_meeting(app, kind=kind, with_typical_agenda=True)).agenda
         assert agenda
         assert [item.position for item in agenda] == list(range(1, len(agenda) + 1))
 
 
-def test_a_mixed_assembly_has_two_parts_and_its_numbers_run_on(app: Application) -> None:
+def test_mixed_assembly_numbers_its_items_continuously_across_both_parts(app: Application) -> None:
     prepare(app)
-    meeting = add(app, kind=MeetingKind.MIXED, with_typical_agenda=True)
+    meeting = add_meeting(app, kind=MeetingKind.MIXED, with_typical_agenda=True)
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Budget rectifié"))
     agenda = app.meetings.detail(meeting).agenda
     parts = [item.part for item in agenda]
     assert parts == sorted(parts, key=lambda part: part is AssemblyPart.EXTRAORDINARY)
     assert set(parts) == set(AssemblyPart)
     assert [item.position for item in agenda] == list(range(1, len(agenda) + 1))
-    late = next(item for item in agenda if item.title == "Budget rectifié")
+
+    added_item = next(item for item in agenda if item.title == "Budget rectifié")
     app.meetings.save_agenda_item(
-        SaveAgendaItem(meeting_id=meeting, item_id=late.id, title="Budget rectifié", part=AssemblyPart.EXTRAORDINARY)
+        SaveAgendaItem(
+            meeting_id=meeting, item_id=added_item.id, title="Budget rectifié", part=AssemblyPart.EXTRAORDINARY
+        )
     )
     moved = [item.title for item in app.meetings.detail(meeting).agenda if item.part is AssemblyPart.EXTRAORDINARY]
     assert moved[0] == "Budget rectifié"
@@ -135,29 +139,30 @@ def test_a_mixed_assembly_has_two_parts_and_its_numbers_run_on(app: Application)
 
 def test_an_agenda_begins_with_the_minutes_of_the_previous_meeting_by_their_real_date(app: Application) -> None:
     prepare(app)
-    held(app, MeetingKind.ORDINARY, date(2026, 6, 18))
-    meeting = add(app, with_typical_agenda=True)
+    hold_meeting(app, MeetingKind.ORDINARY, date(2026, 6, 18))
+    meeting = add_meeting(app, with_typical_agenda=True)
     assert titles(app, meeting)[0] == ("Approbation du procès-verbal de l’assemblée générale ordinaire du 18 juin 2026")
     assert not any("précédente" in title for title in titles(app, meeting))
 
 
 def test_minutes_that_are_approved_are_not_approved_again(app: Application) -> None:
     prepare(app)
-    previous = held(app, MeetingKind.BOARD, date(2027, 5, 3))
+    previous = hold_meeting(app, MeetingKind.BOARD, date(2027, 5, 3))
     with app.store.write("Approved") as unit:
         unit.get(Meeting, previous).minutes_state = MinutesState.APPROVED
-    meeting = add(app, kind=MeetingKind.BOARD, with_typical_agenda=True)
+    meeting = add_meeting(app, kind=MeetingKind.BOARD, with_typical_agenda=True)
     assert not any("procès-verbal" in title for title in titles(app, meeting))
 
 
-def test_open_decisions_stand_before_everything_but_the_minutes(app: Application) -> None:
+def test_open_decisions_come_on_the_agenda_right_after_the_minutes(app: Application) -> None:
     prepare(app)
-    previous = held(app, MeetingKind.BOARD, date(2027, 5, 3))
+    previous = hold_meeting(app, MeetingKind.BOARD, date(2027, 5, 3))
     app.decisions.save_decision(SaveDecision(meeting_id=previous, text="Renvoyer la charte", due_on=date(2027, 5, 20)))
     app.decisions.save_decision(SaveDecision(meeting_id=previous, text="Bilan validé"))
     app.decisions.save_decision(SaveDecision(meeting_id=previous, text="Acheter un micro", responsible="Léa"))
     app.notes.finish_task(app.notes.tasks()[-1].id)
-    meeting = add(app, kind=MeetingKind.BOARD, with_typical_agenda=True)
+
+    meeting = add_meeting(app, kind=MeetingKind.BOARD, with_typical_agenda=True)
     agenda = app.meetings.detail(meeting).agenda
     assert agenda[0].title.startswith("Approbation du procès-verbal")
     assert agenda[1].title == "Suivi des décisions"
@@ -166,24 +171,29 @@ def test_open_decisions_stand_before_everything_but_the_minutes(app: Application
 
 def test_items_that_were_not_voted_are_offered_to_the_next_meeting_once(app: Application) -> None:
     prepare(app)
-    previous = held(app, MeetingKind.BOARD, date(2027, 5, 3))
-    vote(app, previous, {"Acquisition du local": ResolutionState.NOT_PUT, "Cotisations": ResolutionState.ADOPTED})
-    meeting = add(app, kind=MeetingKind.BOARD)
+    previous = hold_meeting(app, MeetingKind.BOARD, date(2027, 5, 3))
+    add_resolutions(
+        app, previous, {"Acquisition du local": ResolutionState.NOT_PUT, "Cotisations": ResolutionState.ADOPTED}
+    )
+    meeting = add_meeting(app, kind=MeetingKind.BOARD)
     offered = app.planning.agenda_suggestions(meeting)
     assert [
         (suggestion.kind, suggestion.title) for suggestion in offered if suggestion.kind is AgendaSuggestionKind.CARRIED
     ] == [(AgendaSuggestionKind.CARRIED, "Acquisition du local")]
+
     assert_undoable(
         app,
         lambda: app.planning.accept_suggestions(
-            AcceptAgendaSuggestions(meeting_id=meeting, keys=tuple(x.key for x in offered))
+            AcceptAgendaSuggestions(meeting_id=meeting, keys=tuple(suggestion.key for suggestion in offered))
         ),
     )
+
     agenda = app.meetings.detail(meeting).agenda
     assert [item.title for item in agenda][1] == "Acquisition du local"
     assert (agenda[1].details, agenda[1].carried_from_id) == ("Le texte", int(offered[-1].key.split(":")[1]))
     assert app.planning.agenda_suggestions(meeting) == ()
-    other = add(app, kind=MeetingKind.BOARD, held_on=date(2027, 7, 1))
+
+    other = add_meeting(app, kind=MeetingKind.BOARD, held_on=date(2027, 7, 1))
     assert not any(
         suggestion.kind is AgendaSuggestionKind.CARRIED for suggestion in app.planning.agenda_suggestions(other)
     )
@@ -191,8 +201,8 @@ def test_items_that_were_not_voted_are_offered_to_the_next_meeting_once(app: App
 
 def test_nothing_is_carried_over_from_a_meeting_whose_votes_were_not_recorded(app: Application) -> None:
     prepare(app)
-    held(app, MeetingKind.BOARD, date(2027, 5, 3))
-    meeting = add(app, kind=MeetingKind.BOARD)
+    hold_meeting(app, MeetingKind.BOARD, date(2027, 5, 3))
+    meeting = add_meeting(app, kind=MeetingKind.BOARD)
     assert {suggestion.kind for suggestion in app.planning.agenda_suggestions(meeting)} == {
         AgendaSuggestionKind.APPROVAL
     }
@@ -207,31 +217,33 @@ def test_a_co_option_is_put_to_the_next_ordinary_assembly_before_the_election(ap
     app.committees.save_mandate(
         SaveMandate(body_id=board, person_id=person, starts_on=date(2027, 2, 1), origin=MandateOrigin.CO_OPTED)
     )
-    meeting = add(app, with_typical_agenda=True)
+
+    meeting = add_meeting(app, with_typical_agenda=True)
     agenda_titles = titles(app, meeting)
-    at = next(rank for rank, title in enumerate(agenda_titles) if title.startswith("Ratification de la cooptation"))
-    assert "Awa Diallo" in agenda_titles[at].title() or "Diallo" in agenda_titles[at]
-    assert agenda_titles[at + 1] == "Élection d’administrateurs"
+    index = next(rank for rank, title in enumerate(agenda_titles) if title.startswith("Ratification de la cooptation"))
+    assert "Awa Diallo" in agenda_titles[index].title() or "Diallo" in agenda_titles[index]
+    assert agenda_titles[index + 1] == "Élection d’administrateurs"
+
     assert not any(
         suggestion.kind is AgendaSuggestionKind.RATIFICATION
-        for suggestion in app.planning.agenda_suggestions(add(app, kind=MeetingKind.BOARD))
+        for suggestion in app.planning.agenda_suggestions(add_meeting(app, kind=MeetingKind.BOARD))
     )
 
 
-def test_an_item_taken_after_the_convocations_left_is_marked(app: Application) -> None:
+def test_suggestion_accepted_after_the_convocations_is_marked_late(app: Application) -> None:
     prepare(app)
-    held(app, MeetingKind.BOARD, date(2027, 5, 3))
-    meeting = add(app, kind=MeetingKind.BOARD)
+    hold_meeting(app, MeetingKind.BOARD, date(2027, 5, 3))
+    meeting = add_meeting(app, kind=MeetingKind.BOARD)
     app.meetings.convene(meeting)
     (suggestion,) = app.planning.agenda_suggestions(meeting)
     app.planning.accept_suggestions(AcceptAgendaSuggestions(meeting_id=meeting, keys=(suggestion.key,)))
     assert app.meetings.detail(meeting).agenda[0].is_late
 
 
-def test_an_offer_is_taken_once(app: Application) -> None:
+def test_suggestion_cannot_be_accepted_twice(app: Application) -> None:
     prepare(app)
-    held(app, MeetingKind.BOARD, date(2027, 5, 3))
-    meeting = add(app, kind=MeetingKind.BOARD)
+    hold_meeting(app, MeetingKind.BOARD, date(2027, 5, 3))
+    meeting = add_meeting(app, kind=MeetingKind.BOARD)
     keys = tuple(suggestion.key for suggestion in app.planning.agenda_suggestions(meeting))
     app.planning.accept_suggestions(AcceptAgendaSuggestions(meeting_id=meeting, keys=keys))
     with pytest.raises(NoSuggestionError):
@@ -240,7 +252,7 @@ def test_an_offer_is_taken_once(app: Application) -> None:
         AcceptAgendaSuggestions(meeting_id=meeting, keys=())
 
 
-def failed(app: Application, clock: FixedClock) -> int:
+def hold_assembly_without_quorum(app: Application, clock: FixedClock) -> int:
     """Create an assembly with a resolution and a candidate, and end it for lack of quorum."""
     meeting = prepare(app).meeting_id
     app.meetings.save_document(
@@ -249,6 +261,7 @@ def failed(app: Application, clock: FixedClock) -> int:
     app.meetings.convene(meeting)
     body_id = app.meetings.detail(meeting).body_id
     item = app.meetings.detail(meeting).agenda[0]
+
     with app.store.write("Votes") as unit:
         unit.add(
             Resolution(
@@ -262,24 +275,28 @@ def failed(app: Application, clock: FixedClock) -> int:
         )
         election = unit.add(Election(meeting_id=meeting, body_id=body_id, title="Conseil", seats=3))
         unit.add(Candidate(election_id=election.id, name="Awa Diallo"))
+
     clock.instant += timedelta(days=16)
     app.meetings.end_meeting(meeting, MeetingState.QUORUM_FAILED)
     return meeting
 
 
 def test_a_second_meeting_has_the_agenda_of_the_first_and_its_own_day(app: Application, clock: FixedClock) -> None:
-    first = failed(app, clock)
+    first = hold_assembly_without_quorum(app, clock)
     call = app.planning.second_meeting_window(first)
     assert call.earliest_on == date(2027, 7, 3)
+
     second = assert_undoable(
         app, lambda: app.planning.call_second_meeting(CallSecondMeeting(meeting_id=first, held_on=date(2027, 7, 3)))
     )
+
     detail = app.meetings.detail(second)
     assert titles(app, second) == titles(app, first)
     assert (detail.rank, detail.first_meeting_id, detail.state) == (2, first, MeetingState.DRAFT)
     assert (detail.held_on, detail.starts) == (date(2027, 7, 3), app.meetings.detail(first).starts)
     assert detail.statutes.quorum is None
     assert [document.title for document in detail.documents] == ["Comptes 2026"]
+
     with app.store.read() as unit:
         (resolution,) = unit.session.query(Resolution).filter(Resolution.meeting_id == second)
         assert (resolution.text, resolution.state, resolution.agenda_item_id) == (
@@ -294,8 +311,8 @@ def test_a_second_meeting_has_the_agenda_of_the_first_and_its_own_day(app: Appli
     assert names == ["Awa Diallo"]
 
 
-def test_a_second_meeting_too_early_is_refused_with_the_first_day(app: Application, clock: FixedClock) -> None:
-    first = failed(app, clock)
+def test_second_meeting_too_early_is_refused_with_the_earliest_date(app: Application, clock: FixedClock) -> None:
+    first = hold_assembly_without_quorum(app, clock)
     with pytest.raises(SecondMeetingTooEarlyError, match="3 juillet 2027"):
         app.planning.call_second_meeting(CallSecondMeeting(meeting_id=first, held_on=date(2027, 7, 2)))
     with pytest.raises(ValidationError):
@@ -303,10 +320,11 @@ def test_a_second_meeting_too_early_is_refused_with_the_first_day(app: Applicati
 
 
 def test_a_meeting_is_called_a_second_time_only_without_a_quorum_and_once(app: Application, clock: FixedClock) -> None:
-    first = failed(app, clock)
-    other = add(app, held_on=date(2027, 9, 1))
+    first = hold_assembly_without_quorum(app, clock)
+    other = add_meeting(app, held_on=date(2027, 9, 1))
     with pytest.raises(NoSecondMeetingError):
         app.planning.call_second_meeting(CallSecondMeeting(meeting_id=other, held_on=date(2027, 12, 1)))
+
     second = app.planning.call_second_meeting(CallSecondMeeting(meeting_id=first, held_on=date(2027, 7, 8)))
     assert app.planning.plan(first).second is not None
     assert app.planning.second_meeting_window(first).meeting_id == second
@@ -315,7 +333,7 @@ def test_a_meeting_is_called_a_second_time_only_without_a_quorum_and_once(app: A
 
 
 def test_the_agenda_of_a_second_meeting_does_not_change(app: Application, clock: FixedClock) -> None:
-    first = failed(app, clock)
+    first = hold_assembly_without_quorum(app, clock)
     second = app.planning.call_second_meeting(CallSecondMeeting(meeting_id=first, held_on=date(2027, 7, 8)))
     item = app.meetings.detail(second).agenda[0]
     with pytest.raises(AgendaFixedError):
@@ -324,12 +342,15 @@ def test_the_agenda_of_a_second_meeting_does_not_change(app: Application, clock:
         app.meetings.remove_agenda_item(item.id)
     with pytest.raises(AgendaFixedError):
         app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=second, item_id=item.id, title="Autre chose"))
+
     app.meetings.save_agenda_item(
         SaveAgendaItem(meeting_id=second, item_id=item.id, title=item.title, presenter="Trésorière", ballot=Ballot.OPEN)
     )
 
 
-def test_a_second_convocation_names_no_quorum_and_keeps_its_gap_article(app: Application, clock: FixedClock) -> None:
+def test_earliest_date_of_a_second_meeting_follows_the_statutes_and_cites_their_article(
+    app: Application, clock: FixedClock
+) -> None:
     prepare(app)
     app.association.set_statute(
         SetStatute(
@@ -340,7 +361,8 @@ def test_a_second_convocation_names_no_quorum_and_keeps_its_gap_article(app: App
             effective_on=date(2020, 1, 1),
         )
     )
-    meeting = add(app, held_on=date(2027, 6, 1))
+
+    meeting = add_meeting(app, held_on=date(2027, 6, 1))
     app.meetings.convene(meeting)
     app.meetings.end_meeting(meeting, MeetingState.QUORUM_FAILED)
     call = app.planning.second_meeting_window(meeting)
@@ -359,19 +381,19 @@ def test_a_calendar_holds_the_meeting_and_its_deadlines(app: Application, tmp_pa
     assert app.planning.export_calendar(tmp_path / "tout.ics") == count
 
 
-def test_another_export_updates_the_agenda_and_leaves_other_associations_alone(
-    tmp_path: Path, clock: FixedClock
-) -> None:
-    """An agenda that takes in the assemblies of two associations keeps both."""
+def test_calendar_event_ids_are_stable_and_differ_between_associations(tmp_path: Path, clock: FixedClock) -> None:
+    """A calendar that imports the assemblies of two associations must keep both."""
     uid_sets = []
     for name in ("Arvenne", "Bocage"):
         app = Application(Store.create(tmp_path / f"{name}.secretariat", clock=clock, actor="Camille", workstation="1"))
-        meeting = unwrap(prepare)(app).meeting_id  # made anew: a remembered one would be a copy of the first
+        # Bypass the cached setup, which would make the second association a copy of the first.
+        meeting = unwrap(prepare)(app).meeting_id
         for target in (tmp_path / f"{name} 1.ics", tmp_path / f"{name} 2.ics"):
             app.planning.export_calendar(target, [meeting])
             events = Calendar.from_ical(target.read_bytes()).walk("VEVENT")
             uid_sets.append({str(event["UID"]) for event in events})
         app.close()
+
     first, first_again, second, _second_again = uid_sets
     assert first == first_again
     assert not first & second

@@ -1,4 +1,4 @@
-"""Preparing a meeting: reference, agenda, documents, rules, ends."""
+"""Test preparing a meeting: its reference, agenda, documents, rules and states."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from tests.helpers.workstations import other_workstation
 pytestmark = pytest.mark.both_databases
 
 
-def add(app: Application, **changes: object) -> int:
+def save_assembly(app: Application, **changes: object) -> int:
     return app.meetings.save_meeting(build_assembly(**changes))
 
 
@@ -35,9 +35,9 @@ def titles(app: Application, meeting_id: int) -> list[str]:
 
 def test_references_are_counted_by_kind_and_year(app: Application) -> None:
     prepare(app)
-    second = add(app)
-    board = add(app, kind=MeetingKind.BOARD)
-    later = add(app, held_on=date(2028, 6, 1), proxies_due_on=None)
+    second = save_assembly(app)
+    board = save_assembly(app, kind=MeetingKind.BOARD)
+    later = save_assembly(app, held_on=date(2028, 6, 1), proxies_due_on=None)
     assert [app.meetings.detail(id_).reference for id_ in (second, board, later)] == [
         "2027-AGO-02",
         "2027-CA-01",
@@ -50,8 +50,9 @@ def test_references_are_counted_by_kind_and_year(app: Application) -> None:
 
 def test_every_action_that_prepares_a_meeting_is_undoable(app: Application) -> None:
     prepare(app)
-    meeting = assert_undoable(app, lambda: add(app, with_typical_agenda=True))
-    assert_undoable(app, lambda: add(app, meeting_id=meeting, version=1, title="AG 2027"))
+    meeting = assert_undoable(app, lambda: save_assembly(app, with_typical_agenda=True))
+    assert_undoable(app, lambda: save_assembly(app, meeting_id=meeting, version=1, title="AG 2027"))
+
     item = assert_undoable(
         app, lambda: app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Un point", position=2))
     )
@@ -61,19 +62,21 @@ def test_every_action_that_prepares_a_meeting_is_undoable(app: Application) -> N
     )
     assert_undoable(app, lambda: app.meetings.move_agenda_item(item, 5))
     assert_undoable(app, lambda: app.meetings.remove_agenda_item(item))
+
     document = assert_undoable(
         app, lambda: app.meetings.save_document(SaveDocument(meeting_id=meeting, title="Comptes 2026"))
     )
     assert_undoable(app, lambda: app.meetings.remove_document(document))
+
     assert_undoable(app, lambda: app.meetings.remove_meeting(meeting))
-    other = add(app)
+    other = save_assembly(app)
     assert_undoable(app, lambda: app.meetings.convene(other))
     assert_undoable(app, lambda: app.meetings.end_meeting(other, MeetingState.CANCELLED))
 
 
-def test_the_typical_agenda_of_an_ordinary_assembly_speaks_of_the_right_years(app: Application) -> None:
+def test_typical_agenda_of_an_ordinary_assembly_names_the_previous_and_next_years(app: Application) -> None:
     prepare(app)
-    agenda = app.meetings.detail(add(app, with_typical_agenda=True)).agenda
+    agenda = app.meetings.detail(save_assembly(app, with_typical_agenda=True)).agenda
     assert len(agenda) == 11
     assert any("2026" in item.title for item in agenda)
     assert any("2028" in item.title for item in agenda)
@@ -95,17 +98,18 @@ def test_an_item_added_after_the_convocations_is_marked(app: Application) -> Non
     assert [item.is_late for item in app.meetings.detail(meeting).agenda] == [False, False, False, True]
 
 
-def test_an_older_version_of_a_meeting_is_refused(app: Application) -> None:
+def test_saving_a_stale_version_of_a_meeting_is_refused(app: Application) -> None:
     meeting = prepare(app).meeting_id
-    add(app, meeting_id=meeting, version=1, room="Salle 2")
+    save_assembly(app, meeting_id=meeting, version=1, room="Salle 2")
     with other_workstation(app) as other, pytest.raises(StaleRecordError):
-        add(other, meeting_id=meeting, version=1, room="Salle 3")
+        save_assembly(other, meeting_id=meeting, version=1, room="Salle 3")
 
 
 def test_a_document_is_expected_then_attached(app: Application) -> None:
     meeting = prepare(app).meeting_id
     document = app.meetings.save_document(SaveDocument(meeting_id=meeting, title="Comptes 2026"))
     assert app.meetings.detail(meeting).documents[0].state is DocumentState.EXPECTED
+
     app.meetings.save_document(
         SaveDocument(
             meeting_id=meeting, document_id=document, title="Comptes 2026", content=b"%PDF-", file_name="comptes.pdf"
@@ -124,28 +128,29 @@ def test_a_meeting_keeps_the_rules_of_the_day_it_was_convened(app: Application) 
             SetStatute(meeting_kind=MeetingKind.ORDINARY, name="quorum", value=value, effective_on=on)
         )
     assert str(app.meetings.detail(meeting).statutes.quorum) == "1/4"
-    assert str(app.meetings.detail(add(app)).statutes.quorum) == "1/2"
+    assert str(app.meetings.detail(save_assembly(app)).statutes.quorum) == "1/2"
 
 
-def test_the_last_sending_day_is_said_and_being_late_blocks_nothing(app: Application) -> None:
+def test_meeting_can_be_convened_after_its_sending_deadline(app: Application) -> None:
     meeting = prepare(app).meeting_id
     sending = app.meetings.detail(meeting).sending
     assert (sending.last_on, sending.days_left, sending.is_late) == (date(2027, 6, 1), 0, False)
-    late = add(app, held_on=date(2027, 6, 10), proxies_due_on=None)
+
+    late = save_assembly(app, held_on=date(2027, 6, 10), proxies_due_on=None)
     assert app.meetings.detail(late).sending.is_late
     app.meetings.convene(late)
     assert app.meetings.detail(late).state is MeetingState.CONVENED
 
 
-def test_meetings_to_come_stand_before_past_ones(app: Application) -> None:
+def test_upcoming_meetings_are_listed_before_past_ones(app: Application) -> None:
     meeting = prepare(app).meeting_id
-    past = add(app, held_on=date(2026, 11, 18), proxies_due_on=None)
-    soon = add(app, held_on=date(2027, 6, 3), kind=MeetingKind.BUREAU, proxies_due_on=None)
+    past = save_assembly(app, held_on=date(2026, 11, 18), proxies_due_on=None)
+    soon = save_assembly(app, held_on=date(2027, 6, 3), kind=MeetingKind.BUREAU, proxies_due_on=None)
     assert [row.id for row in app.meetings.meetings()] == [soon, meeting, past]
     assert [row.is_past for row in app.meetings.meetings()] == [False, False, True]
 
 
-def test_a_meeting_without_papers_is_removed_others_are_cancelled(app: Application) -> None:
+def test_convened_meeting_can_be_cancelled_but_not_removed(app: Application) -> None:
     meeting = prepare(app).meeting_id
     app.meetings.convene(meeting)
     with pytest.raises(MeetingInUseError):
@@ -167,7 +172,7 @@ def test_a_meeting_is_not_held_before_its_day_nor_convened_twice(app: Applicatio
 
 
 def test_a_meeting_may_end_after_midnight(app: Application, tmp_path: Path) -> None:
-    """The end is the next such hour."""
+    """An end time before the start time is on the next day."""
     prepare(app)
     app.meetings.save_meeting(
         SaveMeeting(kind=MeetingKind.BOARD, held_on=date(2027, 6, 17), starts=time(20), ends=time(0, 30))
@@ -178,7 +183,7 @@ def test_a_meeting_may_end_after_midnight(app: Application, tmp_path: Path) -> N
     assert "DTEND:20270617T223000Z" in written  # 0 h 30 of the next day
 
 
-def test_a_meeting_says_which_fields_are_wrong() -> None:
+def test_inconsistent_times_dates_and_rank_are_reported_by_field() -> None:
     with pytest.raises(ValidationError) as refused:
         SaveMeeting(
             kind=MeetingKind.BOARD,
@@ -190,9 +195,15 @@ def test_a_meeting_says_which_fields_are_wrong() -> None:
             rank=3,
         )
     assert set(refused.value.errors) == {"ends", "proxies_due_on", "roll_on", "rank"}
+
+
+def test_meeting_needs_a_date() -> None:
     with pytest.raises(ValidationError) as refused:
         SaveMeeting(kind=MeetingKind.BOARD, held_on=None, starts=None)
     assert set(refused.value.errors) == {"held_on"}
+
+
+def test_meeting_dates_out_of_range_are_reported_by_field() -> None:
     day = date(9999, 12, 31)
     with pytest.raises(ValidationError, match="entre 1800 et 2200") as refused:
         SaveMeeting(
@@ -204,6 +215,9 @@ def test_a_meeting_says_which_fields_are_wrong() -> None:
             candidacies_due_on=date(1, 1, 1),
         )
     assert set(refused.value.errors) == {"held_on", "proxies_due_on", "roll_on", "candidacies_due_on"}
+
+
+def test_agenda_item_and_document_need_a_title() -> None:
     with pytest.raises(ValidationError):
         SaveAgendaItem(meeting_id=1, title=" ")
     with pytest.raises(ValidationError):
@@ -214,7 +228,7 @@ def test_a_meeting_says_which_fields_are_wrong() -> None:
     ("organ", "expected"),
     [("president", "la présidente"), ("bureau", "le bureau"), ("board", "le conseil d’administration")],
 )
-def test_who_convenes_follows_from_the_statutes_unless_it_is_said(
+def test_convener_comes_from_the_statutes_unless_one_is_entered(
     app: Application, clock: FixedClock, organ: str, expected: str
 ) -> None:
     prepare_board(app)
@@ -223,7 +237,8 @@ def test_who_convenes_follows_from_the_statutes_unless_it_is_said(
             meeting_kind=MeetingKind.ORDINARY, name="convening_organ", value=organ, effective_on=date(2020, 1, 1)
         )
     )
-    asked = SaveMeeting(kind=MeetingKind.ORDINARY, held_on=date(2027, 9, 20), starts=time(18, 0))
-    assert app.meetings.detail(app.meetings.save_meeting(asked)).convened_by == expected
-    with_convener = replace(asked, convened_by="un dixième des membres")
+    command = SaveMeeting(kind=MeetingKind.ORDINARY, held_on=date(2027, 9, 20), starts=time(18, 0))
+    assert app.meetings.detail(app.meetings.save_meeting(command)).convened_by == expected
+
+    with_convener = replace(command, convened_by="un dixième des membres")
     assert app.meetings.detail(app.meetings.save_meeting(with_convener)).convened_by == "un dixième des membres"

@@ -1,4 +1,4 @@
-"""Minutes: kept as typed, step by step, and printed with attendance and signatures."""
+"""Test saving the text of minutes, locking them, and printing them with attendance and signatures."""
 
 from __future__ import annotations
 
@@ -74,11 +74,14 @@ def test_minutes_written_elsewhere_meanwhile_are_not_overwritten(app: Applicatio
         save(app, meeting, "La mienne")
 
 
-def test_minutes_follow_their_steps_and_are_locked_once_signed(app: Application, clock: FixedClock) -> None:
+def test_minutes_can_be_finished_only_after_the_meeting_and_are_then_locked(
+    app: Application, clock: FixedClock
+) -> None:
     meeting = prepare(app).meeting_id
     version = save(app, meeting)
     with pytest.raises(MeetingStateError, match="pas encore eu lieu"):
         app.minute_book.finish(meeting)
+
     clock.instant += timedelta(days=30)
     app.minute_book.finish(meeting)
     with pytest.raises(MinutesLockedError):
@@ -95,10 +98,12 @@ def test_the_printed_minutes_hold_text_attendance_quorum_and_signatures(app: App
             )
         )
     save(app, sample.meeting_id)
+
     document = build_minutes_document(read_minutes_draft(app, sample.meeting_id))
     target = tmp_path / "pv.pdf"
     write_minutes(target, document)
     text = text_of(target)
+
     for phrase in (
         "Procès-verbal de l’assemblée générale ordinaire",
         "La séance est ouverte à 18 h 35.",
@@ -112,7 +117,7 @@ def test_the_printed_minutes_hold_text_attendance_quorum_and_signatures(app: App
         assert phrase in text, phrase
 
 
-def test_the_attendance_sheet_lists_who_counts_in_the_order_of_names(app: Application) -> None:
+def test_attendance_sheet_lists_the_members_who_count_in_name_order(app: Application) -> None:
     sample = prepare(app)
     sheet = app.minutes.attendance_sheet(sample.meeting_id)
     assert [row.name for row in sheet.rows] == [

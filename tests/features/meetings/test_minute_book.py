@@ -1,4 +1,4 @@
-"""The register of minutes: one path to the seal, a chain that shows any change, versions instead of edits."""
+"""Test the minute book: finishing minutes, detecting changes through the chain of seals, and versions."""
 
 from __future__ import annotations
 
@@ -14,6 +14,7 @@ from secretariat.application.integrity_checks import build_integrity_report
 from secretariat.core.clock import FixedClock
 from secretariat.db.change_journal import journal_change
 from secretariat.db.errors import UndoConflictError
+from secretariat.db.store import Store
 from secretariat.db.undo import NothingToUndoError
 from secretariat.features.association.models import Association
 from secretariat.features.meetings.commands import RecordPresence, SaveDocument, SaveMinutes
@@ -38,7 +39,7 @@ pytestmark = pytest.mark.both_databases
 
 
 @cached_setup
-def sealed(app: Application, clock: FixedClock) -> int:
+def hold_meeting_with_finished_minutes(app: Application, clock: FixedClock) -> int:
     """Hold the board meeting, then write and finish its minutes."""
     meeting = held(app, clock)
     app.meetings.save_minutes(
@@ -53,18 +54,22 @@ def sealed(app: Application, clock: FixedClock) -> int:
     return meeting
 
 
-def test_finishing_adds_to_the_register_and_approval_comes_later(app: Application, clock: FixedClock) -> None:
+def test_finishing_adds_minutes_to_the_minute_book_and_approval_does_not_change_them(
+    app: Application, clock: FixedClock
+) -> None:
     meeting = held(app, clock)
     app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte"))
     for too_early in (app.minute_book.approve, app.minute_book.correct):
         with pytest.raises(MinutesNotFinishedError, match="brouillon"):
             too_early(meeting)
+
     assert app.minute_book.finish(meeting, date(2027, 6, 24)).number == 1
     file = io.BytesIO()
     app.minute_book.print_minutes(meeting, file)
     assert "Brouillon" not in " ".join(texts(file.getvalue()))
     with pytest.raises(MinutesStateError, match="déjà terminé"):
         app.minute_book.finish(meeting)
+
     september = board(app, date(2027, 9, 14))
     assert_undoable(app, lambda: app.minute_book.approve(meeting, september))
     with pytest.raises(MinutesStateError, match="déjà approuvé"):
@@ -72,11 +77,12 @@ def test_finishing_adds_to_the_register_and_approval_comes_later(app: Applicatio
     approval = app.minute_book.approval(meeting)
     assert approval.approving is not None
     assert (approval.approved_on, approval.approving.id) == (date(2027, 9, 14), september)
+
     assert sealed_pdf(app, meeting) == file.getvalue()
     assert app.minute_book.verify() is None
 
 
-def test_minutes_are_signed_without_a_secretary_and_approved_by_a_later_meeting(
+def test_finishing_needs_a_chair_and_a_valid_date_and_approval_needs_a_later_meeting(
     app: Application, clock: FixedClock
 ) -> None:
     meeting = held(app, clock)
@@ -84,10 +90,12 @@ def test_minutes_are_signed_without_a_secretary_and_approved_by_a_later_meeting(
     app.meetings.save_minutes(SaveMinutes(meeting_id=without_chair, body="Texte"))
     with pytest.raises(MinutesIncompleteError, match="Il manque"):
         app.minute_book.finish(without_chair)
+
     app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte"))
     with pytest.raises(MinutesStateError, match="ne peut pas précéder le 17"):
         app.minute_book.finish(meeting, date(2027, 6, 1))
     app.minute_book.finish(meeting)
+
     with pytest.raises(MinutesStateError, match="plus récente"):
         app.minute_book.approve(meeting, board(app, date(2027, 5, 11)))
     with pytest.raises(MinutesStateError, match="ne peut pas précéder la réunion"):
@@ -95,27 +103,31 @@ def test_minutes_are_signed_without_a_secretary_and_approved_by_a_later_meeting(
 
 
 def test_finishing_records_that_the_meeting_took_place(app: Application, clock: FixedClock) -> None:
-    """The cure was in the menu of another page."""
     held(app, clock)
     meeting = board(app, date(2027, 5, 11))
-    off = board(app, date(2027, 4, 13))
-    for meeting_id in (meeting, off):
+    cancelled = board(app, date(2027, 4, 13))
+    for meeting_id in (meeting, cancelled):
         app.meetings.save_minutes(SaveMinutes(meeting_id=meeting_id, body="Texte", chaired_by="A", secretary="B"))
+
     app.minute_book.finish(meeting)
     assert app.meetings.detail(meeting).state is MeetingState.CLOSED
     assert seal_minutes(app, meeting).number == 1
     assert app.minute_book.verify() is None
-    app.meetings.end_meeting(off, MeetingState.CANCELLED)
+
+    app.meetings.end_meeting(cancelled, MeetingState.CANCELLED)
     with pytest.raises(MinutesStateError, match="annulée"):
-        app.minute_book.finish(off)
+        app.minute_book.finish(cancelled)
 
 
-def test_another_time_zone_alters_no_entry_but_another_date_does(app: Application, clock: FixedClock) -> None:
-    sealed(app, clock)
+def test_verification_ignores_a_new_time_zone_but_detects_a_changed_seal_date(
+    app: Application, clock: FixedClock
+) -> None:
+    hold_meeting_with_finished_minutes(app, clock)
     for zone in ("Pacific/Pago_Pago", "Pacific/Kiritimati"):  # never on the same day
         with app.store.write("Time zone") as unit:
             unit.session.scalars(select(Association)).one().time_zone = zone
         assert app.minute_book.verify() is None
+
     (entry,) = app.minute_book.entries()
     with app.store.engine.execution_options(secretariat_write=True).begin() as connection:
         connection.execute(update(Seal).values(sealed_at=entry.sealed_at - timedelta(days=3)))
@@ -123,15 +135,17 @@ def test_another_time_zone_alters_no_entry_but_another_date_does(app: Applicatio
 
 
 def test_versions_end_with_their_fingerprint_and_are_numbered_and_chained(app: Application, clock: FixedClock) -> None:
-    meeting = sealed(app, clock)
+    meeting = hold_meeting_with_finished_minutes(app, clock)
     finish_again(app, meeting)
     first, second = app.minute_book.entries()
     assert (second.number, second.title) == (2, f"{first.title} (version 2)")
     assert (first.previous, second.previous) == ("", first.fingerprint)
+
     with app.store.read() as unit:
         contents = list(unit.session.scalars(select(Seal.content).order_by(Seal.number)))
     assert compute_chain_fingerprint("", contents[0]) == first.fingerprint
     assert compute_chain_fingerprint(first.fingerprint, contents[1]) == second.fingerprint
+
     documents = app.minute_book.approval(meeting).documents
     for row, document in zip((first, second), documents, strict=True):
         assert document.number == row.number
@@ -142,10 +156,11 @@ def test_versions_end_with_their_fingerprint_and_are_numbered_and_chained(app: A
     assert app.minute_book.verify() is None
 
 
-def test_nothing_of_a_sealed_meeting_is_edited(app: Application, clock: FixedClock) -> None:
-    meeting = sealed(app, clock)
+def test_minutes_attendance_and_documents_are_locked_once_finished(app: Application, clock: FixedClock) -> None:
+    meeting = hold_meeting_with_finished_minutes(app, clock)
     with pytest.raises(MinutesLockedError):
         app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Autre"))
+
     presence = RecordPresence(meeting_id=meeting, presence=AttendanceStatus.EXCUSED, name="Zoé Tanguy")
     with pytest.raises(MinutesLockedError, match="Corriger"):
         app.meetings.record_presence(presence)
@@ -160,7 +175,7 @@ def test_nothing_of_a_sealed_meeting_is_edited(app: Application, clock: FixedClo
 
 
 def test_a_discarded_correction_restores_the_finished_text(app: Application, clock: FixedClock) -> None:
-    meeting = sealed(app, clock)
+    meeting = hold_meeting_with_finished_minutes(app, clock)
     finished = app.meetings.minutes(meeting).body
     clock.instant = at(23, 0)
     app.minute_book.correct(meeting)
@@ -169,21 +184,24 @@ def test_a_discarded_correction_restores_the_finished_text(app: Application, clo
     assert (app.meetings.minutes(meeting).body, app.minute_book.verify()) == (finished, None)
 
 
-def test_undo_never_takes_a_seal_back_nor_what_led_to_it(app: Application, clock: FixedClock) -> None:
-    meeting = sealed(app, clock)
+def test_neither_a_seal_nor_the_actions_that_it_covers_can_be_undone(app: Application, clock: FixedClock) -> None:
+    meeting = hold_meeting_with_finished_minutes(app, clock)
     with pytest.raises(NothingToUndoError):
         app.undo()
+
     tables = ("movement", "proxy", "sitting", "sitting_note", "attendance", "minutes", "resolution", "vote_count")
     with app.store.read() as unit:
         query = select(journal_change.c.entry_id).where(journal_change.c.table_name.in_(tables)).distinct()
-        touching = sorted(unit.session.scalars(query))
-    assert len(touching) > 30
+        entry_ids = sorted(unit.session.scalars(query))
+    assert len(entry_ids) > 30
+
     before = dump_tables(app.store)
     errors = set()
-    for entry_id in touching:
+    for entry_id in entry_ids:
         with pytest.raises((MinutesLockedError, NothingToUndoError, UndoConflictError)) as refused:
             app.undo(entry_id)
         errors.add(type(refused.value))
+
     assert MinutesLockedError in errors
     assert dump_tables(app.store) == before
     assert len(app.minute_book.entries(meeting)) == 1
@@ -230,12 +248,13 @@ def test_undo_never_takes_a_seal_back_nor_what_led_to_it(app: Application, clock
         ),
     ],
 )
-def test_any_change_of_what_is_sealed_is_found_and_named(
+def test_verification_detects_and_describes_each_change_to_sealed_data(
     app: Application, clock: FixedClock, statement: str, message: str
 ) -> None:
-    meeting = sealed(app, clock)
+    meeting = hold_meeting_with_finished_minutes(app, clock)
     finish_again(app, meeting)
     assert build_integrity_report(app)["register"] == "ok"
+
     change(app, statement)
     broken = app.minute_book.verify()
     assert broken is not None
@@ -244,8 +263,8 @@ def test_any_change_of_what_is_sealed_is_found_and_named(
     assert report["register"] == str(broken)
 
 
-def test_one_byte_of_the_archived_pdf_is_found(app: Application, clock: FixedClock) -> None:
-    sealed(app, clock)
+def test_verification_detects_one_changed_byte_in_the_archived_pdf(app: Application, clock: FixedClock) -> None:
+    hold_meeting_with_finished_minutes(app, clock)
     (row,) = app.minute_book.entries()
     pdf = bytearray(app.minute_book.archived_pdf(row.id))
     pdf[len(pdf) // 2] ^= 1
@@ -255,26 +274,28 @@ def test_one_byte_of_the_archived_pdf_is_found(app: Application, clock: FixedClo
         content=bytes(pdf),
         digest=row.pdf_digest,
     )
+
     broken = app.minute_book.verify()
     assert broken is not None
     assert broken.number == 1
     assert "PDF archivé a été modifié" in str(broken)
 
 
-def test_a_new_column_or_a_renamed_member_breaks_nothing(app: Application, clock: FixedClock) -> None:
-    sealed(app, clock)
+def test_renaming_a_member_or_the_association_keeps_the_minute_book_valid(app: Application, clock: FixedClock) -> None:
+    hold_meeting_with_finished_minutes(app, clock)
     change(app, "UPDATE party SET name = 'Karim Autre' WHERE name = 'Karim Khelifi'")
     change(app, "UPDATE association SET name = 'Nouveau nom'")
     assert app.minute_book.verify() is None
 
 
-def test_a_seal_made_before_each_handing_on_was_kept_still_holds(app: Application, clock: FixedClock) -> None:
+def test_old_seal_without_the_history_of_proxy_assignments_still_verifies(app: Application, clock: FixedClock) -> None:
     meeting = held(app, clock)
     with app.store.write("Handed on") as unit:
         proxy = unit.session.scalars(select(Proxy).where(Proxy.meeting_id == meeting)).one()
         for minute in (20, 10):
             unit.add(ProxyAssignment(proxy_id=proxy.id, holder_id=proxy.giver_id + minute // 10, at=at(16, minute)))
     seal_in_legacy_format(app, meeting)
+
     with app.store.read() as unit:
         content = json.loads(unit.session.scalars(select(Seal.content)).one())
     del content["facts"]["proxy_handing"]
@@ -288,19 +309,20 @@ def test_a_seal_made_before_each_handing_on_was_kept_still_holds(app: Applicatio
         fingerprint=compute_chain_fingerprint("", old),
     )
     assert app.minute_book.verify() is None
+
     change(app, "UPDATE proxy_handing SET holder_id = 1 WHERE holder_id = :holder", holder=proxy_form["assigned_id"])
     assert "informations de la réunion" in str(app.minute_book.verify())
 
 
-def test_an_empty_register_holds_and_prints(app: Application, clock: FixedClock) -> None:
+def test_empty_minute_book_verifies_and_prints(app: Application, clock: FixedClock) -> None:
     held(app, clock)
     assert app.minute_book.verify() is None
     assert build_integrity_report(app)["register_sealed"] == 0
     assert app.minute_book.print_minute_book(io.BytesIO()) == 1
 
 
-def test_the_register_is_printed_with_its_fingerprints(app: Application, clock: FixedClock) -> None:
-    meeting = sealed(app, clock)
+def test_minute_book_is_printed_with_its_fingerprints(app: Application, clock: FixedClock) -> None:
+    meeting = hold_meeting_with_finished_minutes(app, clock)
     finish_again(app, meeting)
     file = io.BytesIO()
     assert app.minute_book.print_minute_book(file) == 1
@@ -314,9 +336,9 @@ def test_the_register_is_printed_with_its_fingerprints(app: Application, clock: 
     assert "version 2" in page
 
 
-def test_two_seats_seal_one_after_the_other(app: Application, clock: FixedClock, target: str) -> None:
-    from secretariat.db.store import Store
-
+def test_minutes_finished_at_one_workstation_cannot_be_finished_again_at_another(
+    app: Application, clock: FixedClock, target: str
+) -> None:
     meeting = held(app, clock)
     app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte"))
     other = Application(Store.open(target, clock=clock, actor="Autre", workstation="seat-2"))
@@ -329,7 +351,7 @@ def test_two_seats_seal_one_after_the_other(app: Application, clock: FixedClock,
         other.close_without_backup()
 
 
-def test_a_seal_stays_dated_when_the_clock_goes_on(app: Application, clock: FixedClock) -> None:
-    sealed(app, clock)
+def test_seal_still_verifies_later_in_the_day(app: Application, clock: FixedClock) -> None:
+    hold_meeting_with_finished_minutes(app, clock)
     clock.instant = at(23, 59)
     assert app.minute_book.verify() is None
