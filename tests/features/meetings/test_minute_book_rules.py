@@ -1,4 +1,4 @@
-"""The steps of minutes, and the chain of seals: every change of a link is found."""
+"""Test fingerprints, article numbers, and that every change to the chain of seals is detected."""
 
 from __future__ import annotations
 
@@ -27,10 +27,11 @@ pytestmark = pytest.mark.quick
 
 
 @given(st.binary(min_size=32, max_size=32), st.sampled_from((" ", "\r\n", "\n> ", "\u00a0")))
-def test_a_fingerprint_is_found_again_however_its_lines_were_broken(digest: bytes, space: str) -> None:
+def test_fingerprint_is_extracted_however_its_lines_are_broken(digest: bytes, space: str) -> None:
     fingerprint = digest.hex()
     page = f"Page 1 sur 2 {format_fingerprint_footer('PV', fingerprint)}"
     assert extract_fingerprints(page) == [FingerprintEvidence(fingerprint=fingerprint, page=page)]
+
     quoted = format_fingerprint_citation("Signé le 24/06/2027", fingerprint).replace(" ", space)
     assert extract_fingerprints(f"20270624 Bonjour, {quoted} 12345678") == [
         FingerprintEvidence(fingerprint=fingerprint)
@@ -40,7 +41,7 @@ def test_a_fingerprint_is_found_again_however_its_lines_were_broken(digest: byte
 
 
 @pytest.mark.parametrize("text", ["", "0123 4567 89ab cde", "0123456789abcdeg", "0" * 65])
-def test_too_few_or_other_signs_are_no_fingerprint(text: str) -> None:
+def test_fingerprint_of_wrong_length_or_with_other_characters_is_refused(text: str) -> None:
     with pytest.raises(NoFingerprintError):
         parse_typed_fingerprint(text)
 
@@ -59,15 +60,17 @@ def test_a_resolution_names_the_articles_of_the_statutes_that_it_changes(text: s
     assert parse_article_numbers(text) == articles
 
 
-def chain(count: int) -> tuple[ChainLink, ...]:
+def build_chain(count: int) -> tuple[ChainLink, ...]:
     links: list[ChainLink] = []
     previous = ""
     previous_pdf = ""
+
     for number in range(1, count + 1):
         facts = {"minutes": {"body": f"Texte {number}"}, "movement": [{"id": number, "at": "15 h"}]}
         stated = {"number": number, "meeting_id": number, "title": f"Réunion {number}"}
         content = to_canonical_json({**stated, "previous_pdf": previous_pdf, "facts": facts})
         pdf = f"pdf{number}"
+
         link = ChainLink(
             number=number,
             kind=SealKind.MINUTES,
@@ -81,15 +84,17 @@ def chain(count: int) -> tuple[ChainLink, ...]:
             facts=facts,
             is_marked=True,
         )
+
         links.append(link)
         previous = link.fingerprint
         previous_pdf = pdf
     return tuple(links)
 
 
-def test_a_whole_chain_holds_with_columns_that_came_later() -> None:
-    links = chain(3)
+def test_chain_stays_valid_when_tables_and_columns_are_added() -> None:
+    links = build_chain(3)
     assert find_first_broken_link(links, 3) is None
+
     assert links[0].facts is not None
     later = replace(links[0], facts={**links[0].facts, "new_table": [1], "minutes": {"body": "Texte 1", "new": None}})
     assert find_first_broken_link((later, *links[1:]), 3) is None
@@ -97,26 +102,27 @@ def test_a_whole_chain_holds_with_columns_that_came_later() -> None:
 
 
 @given(st.integers(min_value=1, max_value=6), st.data())
-def test_one_character_changed_anywhere_is_found_at_its_link(count: int, data: st.DataObject) -> None:
-    links = list(chain(count))
-    at = data.draw(st.integers(min_value=0, max_value=count - 1))
+def test_one_changed_character_breaks_the_chain_at_its_link(count: int, data: st.DataObject) -> None:
+    links = list(build_chain(count))
+    index = data.draw(st.integers(min_value=0, max_value=count - 1))
     name = data.draw(st.sampled_from(("content", "fingerprint", "previous", "pdf_found", "pdf_digest")))
-    text = getattr(links[at], name) or "x"
+    text = getattr(links[index], name) or "x"
     position = data.draw(st.integers(min_value=0, max_value=len(text) - 1))
     changed = text[:position] + chr(ord(text[position]) ^ 1) + text[position + 1 :]
-    links[at] = replace(links[at], **{name: changed})  # type: ignore[arg-type]
+    links[index] = replace(links[index], **{name: changed})  # type: ignore[arg-type]
+
     broken = find_first_broken_link(links, count)
     assert broken is not None
-    assert broken.number == at + 1
+    assert broken.number == index + 1
 
 
-@pytest.mark.parametrize("gone", [1, 2, 3])
-def test_a_link_taken_out_is_named(gone: int) -> None:
-    broken = find_first_broken_link([link for link in chain(3) if link.number != gone], 3)
+@pytest.mark.parametrize("removed", [1, 2, 3])
+def test_missing_link_is_reported_by_its_number(removed: int) -> None:
+    broken = find_first_broken_link([link for link in build_chain(3) if link.number != removed], 3)
     assert broken is not None
-    assert broken.number == gone
-    assert str(gone) in str(broken)
+    assert broken.number == removed
+    assert str(removed) in str(broken)
 
 
-def test_the_same_facts_make_the_same_text() -> None:
+def test_canonical_json_does_not_depend_on_key_order() -> None:
     assert to_canonical_json({"b": 1, "a": "é"}) == to_canonical_json({"a": "é", "b": 1}) == '{"a":"é","b":1}'

@@ -1,4 +1,4 @@
-"""Whoever writes a sealed minute and the whole chain again is found out by any paper that left before."""
+"""Test that documents issued earlier expose a forger who rewrites finished minutes and the whole chain of seals."""
 
 from __future__ import annotations
 
@@ -45,24 +45,20 @@ def target(empty_file: Path, tmp_path: Path) -> Iterator[str]:
         yield str(shutil.copy(empty_file, tmp_path / "test.secretariat"))
 
 
-def later_minutes(app: Application) -> int:
-    """Those of a bureau that met the same evening."""
+def finish_later_minutes(app: Application) -> int:
+    """Finish the minutes of a bureau that met the same evening, and return the meeting's id."""
     meeting = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.BUREAU, held_on=app.today, starts=time(21)))
     app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte", chaired_by="A", secretary="B"))
     app.minute_book.finish(meeting)
     return meeting
 
 
-def disagreeing(app: Application, documents: list[Path | str]) -> list[Path | str]:
-    testimonies = [
-        testimony
-        for testimony in app.minute_book.verify_against(documents).evidence_checks
-        if not testimony.is_workstation
-    ]
-    return [document for document, testimony in zip(documents, testimonies, strict=True) if not testimony.agrees]
+def list_disagreeing_documents(app: Application, documents: list[Path | str]) -> list[Path | str]:
+    checks = [check for check in app.minute_book.verify_against(documents).evidence_checks if not check.is_workstation]
+    return [document for document, check in zip(documents, checks, strict=True) if not check.agrees]
 
 
-def test_a_forger_is_found_out_by_each_paper_that_left_once_the_minutes_were_signed_or_sealed(
+def test_forgery_is_detected_by_every_document_issued_before_it(
     app: Application, clock: FixedClock, tmp_path: Path
 ) -> None:
     meeting = held(app, clock)
@@ -76,18 +72,20 @@ def test_a_forger_is_found_out_by_each_paper_that_left_once_the_minutes_were_sig
         f"Subject: Re: PV\nContent-Type: text/plain; charset=utf-8\n\nMerci.\n> {signed.citation}\n", "utf-8"
     )
     documents: list[Path | str] = [tmp_path / "signé.pdf", mail, answer, signed.fingerprint[:16]]
-    later = later_minutes(app)
+
+    later = finish_later_minutes(app)
     app.minute_book.print_minutes(later, tmp_path / "suivant.pdf")
     sealed = [seal_minutes(app, meeting_id) for meeting_id in (meeting, later)]
     app.minute_book.print_minute_book(tmp_path / "registre.pdf")
     documents += [tmp_path / "suivant.pdf", tmp_path / "registre.pdf", *(entry.fingerprint for entry in sealed)]
     assert app.minute_book.verify_against(documents).faults == ()
+
     forge_minute_book(app, meeting)
     assert app.minute_book.verify() is None, "the file agrees with itself"
-    assert disagreeing(app, documents) == documents
+    assert list_disagreeing_documents(app, documents) == documents
 
 
-def test_a_seat_that_only_opened_the_file_finds_it_out(
+def test_forgery_is_detected_by_a_workstation_that_only_opened_the_file(
     app: Application, clock: FixedClock, target: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     meeting = held(app, clock)
@@ -103,49 +101,55 @@ def test_a_seat_that_only_opened_the_file_finds_it_out(
                 other.close_without_backup()
 
     assert check_from_other_workstation() == ()
+
     forge_minute_book(app, meeting)
     for _again in range(2):
         (fault,) = check_from_other_workstation()
         assert "« Registre des procès-verbaux, n° 1 » a été modifié" in fault.replace("\u00a0", " ")
 
 
-def test_another_text_under_the_true_fingerprint_is_found(app: Application, clock: FixedClock, tmp_path: Path) -> None:
+def test_altered_pdf_with_the_true_fingerprint_is_detected(app: Application, clock: FixedClock, tmp_path: Path) -> None:
     """A PDF cannot hold its own digest: its pages are compared with the archived ones."""
     meeting = held(app, clock)
     app.minute_book.finish(meeting)
-    later = later_minutes(app)
+    later = finish_later_minutes(app)
     for name, meeting_id in (("true", meeting), ("other", later)):
         app.minute_book.print_minutes(meeting_id, tmp_path / f"{name}.pdf")
+
     saved = pypdf.PdfWriter(clone_from=tmp_path / "true.pdf")
     altered = tmp_path / "altered.pdf"
     saved.write(tmp_path / "saved again.pdf")
     saved.pages[0].merge_page(pypdf.PdfReader(tmp_path / "other.pdf").pages[0])
     saved.write(altered)
-    assert disagreeing(app, [tmp_path / "saved again.pdf", altered]) == [altered]
+
+    assert list_disagreeing_documents(app, [tmp_path / "saved again.pdf", altered]) == [altered]
 
 
-def test_a_register_sealed_in_the_former_order_holds_goes_on_and_is_witnessed(
+def test_minute_book_with_a_legacy_seal_accepts_new_entries_and_detects_changes(
     app: Application, clock: FixedClock, tmp_path: Path
 ) -> None:
     meeting = held(app, clock)
     seal_in_legacy_format(app, meeting)
     before = app.minute_book.entries()
     app.minute_book.print_minutes(meeting, document := tmp_path / "scellé.pdf")
+
     finish_again(app, meeting)
-    seal_minutes(app, later_minutes(app))
+    seal_minutes(app, finish_later_minutes(app))
     assert (app.minute_book.entries()[:1], len(app.minute_book.entries())) == (before, 3)
     assert [document.number for document in app.minute_book.approval(meeting).documents] == [1, 2]
     assert app.minute_book.verify_against([document]).faults == ()
+
     change(app, "UPDATE minutes SET body = 'Autre' WHERE meeting_id = :meeting", meeting=meeting)
     assert "le texte du procès-verbal a été modifié" in app.minute_book.verify_against([document]).verdict
 
 
-def test_a_paper_without_a_fingerprint_proves_nothing_and_says_so(
+def test_verification_refuses_a_document_that_is_unreadable_or_has_no_fingerprint(
     app: Application, clock: FixedClock, tmp_path: Path
 ) -> None:
     app.minute_book.print_minutes(held(app, clock), draft := tmp_path / "brouillon.pdf")
     with pytest.raises(NoFingerprintError, match="scan"):
         app.minute_book.verify_against([draft])
+
     draft.write_bytes(draft.read_bytes()[:300])
     for document in (draft, tmp_path / "absent.pdf"):
         with pytest.raises(UnreadableFileError):
@@ -163,33 +167,36 @@ def test_a_file_with_an_old_time_stamp_still_opens_and_verifies(
     sample_digest = read_stamp(sample)
     assert sample_digest is not None
     stamp.write_bytes(sample.replace(bytes.fromhex(sample_digest), bytes.fromhex(fingerprint)))
+
     bureau = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.BUREAU, held_on=app.today, starts=time(21)))
     app.meetings.save_minutes(SaveMinutes(meeting_id=bureau, body="Texte", chaired_by="A", secretary="B"))
     app.minutes.add_annex(
         AddAnnex(meeting_id=bureau, title="Horodatage", file_name=stamp.name, content=stamp.read_bytes())
     )
     app.minute_book.finish(bureau)
+
     app.close()
     with closing(open_association(target, Settings(), clock=clock)) as reopened:
         assert reopened.minute_book.verify() is None
-        assert disagreeing(reopened, [stamp]) == []
+        assert list_disagreeing_documents(reopened, [stamp]) == []
         forge_minute_book(reopened, meeting)
-        assert disagreeing(reopened, [stamp]) == [stamp]
+        assert list_disagreeing_documents(reopened, [stamp]) == [stamp]
 
 
 @pytest.mark.parametrize("kind", list(SealKind))
-@pytest.mark.parametrize("is_former", [False, True])
-def test_pages_that_nobody_signed_are_found_though_their_seal_follows_the_last_one(
-    app: Application, clock: FixedClock, kind: SealKind, is_former: bool
+@pytest.mark.parametrize("is_legacy", [False, True])
+def test_forged_seal_is_detected_even_when_chained_to_the_last_one(
+    app: Application, clock: FixedClock, kind: SealKind, is_legacy: bool
 ) -> None:
     meeting = held(app, clock)
-    if is_former:
+    if is_legacy:
         seal_in_legacy_format(app, meeting)
         if kind is SealKind.ERRATUM:
             finish_again(app, meeting)
     else:
         seal_minutes(app, meeting)
     assert app.minute_book.verify() is None
+
     with app.store.write("Forged") as unit:
         last = find_last_seal(unit.session)
         number = unit.take_number("register")
@@ -210,6 +217,7 @@ def test_pages_that_nobody_signed_are_found_though_their_seal_follows_the_last_o
                 sealed_at=last.sealed_at,
             )
         )
+
     broken = app.minute_book.verify()
     assert broken is not None
     assert broken.number == number

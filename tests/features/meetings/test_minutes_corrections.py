@@ -1,4 +1,4 @@
-"""A sitting that is corrected afterwards: a vote held after it keeps its voters, and a quorum that is lost is told."""
+"""Test how correcting the arrivals and departures of a closed meeting affects its votes and their quorum."""
 
 from __future__ import annotations
 
@@ -25,30 +25,34 @@ pytestmark = pytest.mark.both_databases
 MINUTE = timedelta(minutes=1)
 
 
-def forgotten(sample: EvotingSample, number: int, kind: MovementKind) -> None:
+def add_forgotten_movement(sample: EvotingSample, number: int, kind: MovementKind) -> None:
     sample.app.minutes.correct_movement(
         CorrectMovement(meeting_id=sample.meeting, party_id=sample.members[number], kind=kind, at=EVENING + MINUTE)
     )
 
 
-def close(sample: EvotingSample) -> None:
+def close_meeting(sample: EvotingSample) -> None:
     sample.clock.instant = EVENING + 60 * MINUTE
     sample.app.live_meeting.close_meeting(sample.meeting)
     sample.clock.instant += 60 * MINUTE
 
 
-def test_a_vote_held_after_the_sitting_never_gets_the_voters_of_the_room(app: Application, clock: FixedClock) -> None:
+def test_online_vote_after_the_meeting_is_not_affected_by_a_corrected_arrival(
+    app: Application, clock: FixedClock
+) -> None:
     sample = prepare_evoting(app, clock)
     sample.open_meeting(3, 4, 5, 6)
-    close(sample)
+    close_meeting(sample)
     emails = [line.split(";")[3] for line in (FILES / "membres.csv").read_text("utf-8-sig").splitlines()[1:3]]
     sample.import_votes(build_vote_file("E-mail;Résolution 1", *(f"{email};Pour" for email in emails)))
     before = app.voting.resolutions(sample.meeting)[0].figures
-    forgotten(sample, 8, MovementKind.ARRIVED)
+
+    add_forgotten_movement(sample, 8, MovementKind.ARRIVED)
     after = app.voting.resolutions(sample.meeting)[0].figures
     assert before is not None
     assert after is not None
     assert (after.votes_present, after.ways) == (2, before.ways)
+
     clock.instant += 60 * MINUTE
     with pytest.raises(UserError, match=r"20.h.30"):
         app.minutes.correct_opening(
@@ -56,7 +60,7 @@ def test_a_vote_held_after_the_sitting_never_gets_the_voters_of_the_room(app: Ap
         )
 
 
-def test_votes_that_a_correction_leaves_without_quorum_are_told(app: Application, clock: FixedClock) -> None:
+def test_correction_that_removes_the_quorum_of_a_vote_gives_a_warning(app: Application, clock: FixedClock) -> None:
     sample = prepare_evoting(app, clock, quorum="1/2")
     sample.open_meeting(3, 4, 5, 6)
     clock.instant += 30 * MINUTE
@@ -65,17 +69,18 @@ def test_votes_that_a_correction_leaves_without_quorum_are_told(app: Application
         RecordCounts(resolution_id=sample.first, counts=(GroupTally(tally=VoteTally(for_count=3)),))
     )
     app.voting.proclaim(sample.first, explanation="Un membre ne vote pas.")
-    close(sample)
+    close_meeting(sample)
 
     def quorum_checks() -> list[bool]:
         return [check.is_required for check in app.minutes.checks(sample.meeting) if "quorum au vote" in check.text]
 
     assert quorum_checks() == []
-    forgotten(sample, 6, MovementKind.LEFT)
-    assert quorum_checks() == [False], "it may be what happened, and minutes say what happened"
+
+    add_forgotten_movement(sample, 6, MovementKind.LEFT)
+    assert quorum_checks() == [False], "only a warning: minutes must be able to report a vote without quorum"
 
 
-def test_of_an_election_the_minutes_ask_the_quorum_and_lead_to_the_member_for_whom_one_sits(
+def test_minutes_checks_flag_an_election_without_quorum_and_link_to_the_elected_member(
     app: Application, clock: FixedClock
 ) -> None:
     sample = prepare_evoting(app, clock, quorum="1/2")
@@ -83,20 +88,22 @@ def test_of_an_election_the_minutes_ask_the_quorum_and_lead_to_the_member_for_wh
     election, (lucie,) = sample.add_election("Lucie Vannier", body_id=board, seats=1)
     sample.open_meeting(3, 4, 5, 6)
     clock.instant += 30 * MINUTE
+
     round_ = app.voting.open_round(election)
     app.voting.record_round(RecordRound(round_id=round_, ballot_count=3, votes={lucie: 3}))
     app.voting.close_round(round_)
-    close(sample)
-    forgotten(sample, 6, MovementKind.LEFT)
-    lacking = [check for check in app.minutes.checks(sample.meeting) if not check.is_met]
-    assert any("quorum à l’élection" in check.text for check in lacking)
-    of_her = [
-        (check.subject_id, "éligibilité" in check.text) for check in lacking if check.goal is MinutesFixTarget.PERSON
+    close_meeting(sample)
+
+    add_forgotten_movement(sample, 6, MovementKind.LEFT)
+    unmet = [check for check in app.minutes.checks(sample.meeting) if not check.is_met]
+    assert any("quorum à l’élection" in check.text for check in unmet)
+    person_checks = [
+        (check.subject_id, "éligibilité" in check.text) for check in unmet if check.goal is MinutesFixTarget.PERSON
     ]
-    assert of_her == [(sample.members[1], True), (sample.members[1], False)], "she stood in her own name"
+    assert person_checks == [(sample.members[1], True), (sample.members[1], False)], "she stood in her own name"
 
 
-def test_a_voice_that_a_forgotten_arrival_adds_is_missed_in_the_count(app: Application, clock: FixedClock) -> None:
+def test_forgotten_arrival_gives_a_warning_about_the_missing_vote(app: Application, clock: FixedClock) -> None:
     sample = prepare_evoting(app, clock)
     sample.open_meeting(3, 4, 5)
     clock.instant += 30 * MINUTE
@@ -105,7 +112,7 @@ def test_a_voice_that_a_forgotten_arrival_adds_is_missed_in_the_count(app: Appli
         RecordCounts(resolution_id=sample.first, counts=(GroupTally(tally=VoteTally(for_count=3)),))
     )
     app.voting.proclaim(sample.first)
-    close(sample)
+    close_meeting(sample)
 
     def uncounted_vote_checks() -> tuple[list[bool], bool]:
         missed = [
@@ -116,5 +123,6 @@ def test_a_voice_that_a_forgotten_arrival_adds_is_missed_in_the_count(app: Appli
         return missed, "4 voix peuvent s’exprimer" in generate_minutes(app, sample.meeting)
 
     assert uncounted_vote_checks() == ([], False)
-    forgotten(sample, 6, MovementKind.ARRIVED)
+
+    add_forgotten_movement(sample, 6, MovementKind.ARRIVED)
     assert uncounted_vote_checks() == ([False], True)

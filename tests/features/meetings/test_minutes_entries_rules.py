@@ -1,4 +1,4 @@
-"""Minutes follow the clock and their facts, and what was typed between the facts stays where it was."""
+"""Test that minutes order their facts by time, and keep the text typed between the facts in place."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def body(*parts: str) -> str:
     return join_paragraphs(part if part[0].isupper() else format_fact_reference(part) for part in parts)
 
 
-def test_what_was_said_under_an_item_stays_there_when_a_fact_moves_or_goes() -> None:
+def test_typed_text_stays_under_its_item_when_a_fact_moves_or_is_removed() -> None:
     before = body("item 1", "movement 1", "A", "note 1", "B", "item 2", "C")
     after = sync_fact_references(before, entries("item 1", "item 2", "movement 1", "vote 1"))
     assert after == body("item 1", "A", "B", "item 2", "C", "movement 1", "vote 1")
@@ -45,7 +45,7 @@ def test_what_was_said_under_an_item_stays_there_when_a_fact_moves_or_goes() -> 
     st.lists(st.sampled_from(["item 1", "item 2", "vote 1", "note 4", "annex 1", "A", "B"])),
     st.permutations(["item 1", "item 2", "vote 1", "pause 1"]),
 )
-def test_each_fact_stands_once_in_its_order_and_nothing_typed_is_lost(parts: list[str], keys: list[str]) -> None:
+def test_syncing_lists_each_fact_once_in_order_and_keeps_typed_text(parts: list[str], keys: list[str]) -> None:
     text = sync_fact_references(body(*parts), entries(*keys))
     assert [key for paragraph in split_paragraphs(text) if (key := parse_fact_reference(paragraph))] == keys
     assert sorted(paragraph for paragraph in split_paragraphs(text) if not parse_fact_reference(paragraph)) == sorted(
@@ -55,7 +55,7 @@ def test_each_fact_stands_once_in_its_order_and_nothing_typed_is_lost(parts: lis
     assert restore_fact_references(expand_fact_references(text, entries(*keys)), entries(*keys)) == text
 
 
-def test_items_stand_as_they_were_dealt_with_and_one_taken_up_again_says_so() -> None:
+def test_items_are_ordered_as_they_were_discussed_and_a_resumed_item_is_marked() -> None:
     def at(minute: int) -> datetime:
         return datetime(2027, 6, 17, 17, minute, tzinfo=UTC)
 
@@ -73,6 +73,7 @@ def test_items_stand_as_they_were_dealt_with_and_one_taken_up_again_says_so() ->
     entries = build_minutes_entries(
         meeting(items=(item(1, 20), item(2), item(3, 10, 30, notes=(note,)), item(4)), pauses=(pause,))
     )
+
     assert [entry.key for entry in entries][5:-1] == [
         "item 3",
         "note 1",
@@ -85,11 +86,11 @@ def test_items_stand_as_they_were_dealt_with_and_one_taken_up_again_says_so() ->
         "vote 30",
         "item 4",
     ]
-    again, vote = entries[-4:-2]
-    assert (again.blocks, vote.at) == (("## 3. Point (suite)",), time(19, 30))
+    resumed_item, vote = entries[-4:-2]
+    assert (resumed_item.blocks, vote.at) == (("## 3. Point (suite)",), time(19, 30))
 
 
-def test_an_hour_typed_near_midnight_is_of_the_nearest_day() -> None:
+def test_time_typed_near_midnight_belongs_to_the_nearest_day() -> None:
     late = datetime(2027, 1, 7, 23, 50, 12, tzinfo=ZoneInfo("Europe/Paris"))
     assert find_nearest_datetime(time(0, 40), late).isoformat() == "2027-01-08T00:40:00+01:00"
     assert find_nearest_datetime(time(22, 0), find_nearest_datetime(time(0, 40), late)).day == 7

@@ -1,4 +1,4 @@
-"""Minutes that write themselves from a sitting that was held: each fact stands in a sentence."""
+"""Test the sentences of the minutes that are generated from a meeting's record."""
 
 from __future__ import annotations
 
@@ -8,7 +8,9 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
+from secretariat.core.i18n import set_language
 from secretariat.features.association.commands import UpdateAssociation
+from secretariat.features.association.models import StatuteParameter
 from secretariat.features.association.rules import Territory
 from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
@@ -27,7 +29,7 @@ from tests.helpers.services.meetings_sample import build_assembly, prepare
 from tests.helpers.services.minutes_generation import flat, held
 
 
-def test_the_minutes_tell_the_afternoon_of_the_board(app: Application, clock: FixedClock) -> None:
+def test_minutes_of_a_board_meeting_report_its_facts_in_order(app: Application, clock: FixedClock) -> None:
     meeting = held(app, clock)
     text = flat(generate_minutes(app, meeting))
     expected = (
@@ -55,6 +57,7 @@ def test_the_minutes_tell_the_afternoon_of_the_board(app: Application, clock: Fi
         "| 2027-CA-06-01 | Envoyer le barème | Léa Guérin | |",
         "La séance est levée à 17 h.",
     )
+
     at_character = 0
     for phrase in expected:
         position = text.find(phrase, at_character)
@@ -62,27 +65,29 @@ def test_the_minutes_tell_the_afternoon_of_the_board(app: Application, clock: Fi
         at_character = position
 
 
-def test_writing_the_minutes_changes_nothing_that_was_typed(app: Application, clock: FixedClock) -> None:
+def test_generating_minutes_leaves_the_typed_text_and_the_history_unchanged(
+    app: Application, clock: FixedClock
+) -> None:
     meeting = held(app, clock)
     app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Tapé à la main."))
     before = app.undo_log.next_undo()
+
     assert generate_minutes(app, meeting) == generate_minutes(app, meeting)
     assert app.meetings.minutes(meeting).body == "Tapé à la main."
     assert app.undo_log.next_undo() == before
 
 
-def test_figures_told_do_not_move_when_people_and_statutes_change(app: Application, clock: FixedClock) -> None:
+def test_minutes_are_unchanged_by_a_later_change_of_the_quorum_rule(app: Application, clock: FixedClock) -> None:
     meeting = held(app, clock)
     before = generate_minutes(app, meeting)
     with app.store.write("A change of statutes") as unit:
-        from secretariat.features.association.models import StatuteParameter
-
         for row in unit.session.query(StatuteParameter):
-            row.value = "3/4" if row.name == "quorum" else row.value
+            if row.name == "quorum":
+                row.value = "3/4"
     assert generate_minutes(app, meeting) == before
 
 
-def test_an_assembly_whose_attendance_was_typed_is_told_in_figures(app: Application) -> None:
+def test_minutes_of_an_assembly_give_typed_attendance_as_figures(app: Application) -> None:
     sample = prepare(app)
     for name, presence, holder in (
         ("Abeille", AttendanceStatus.PRESENT, ""),
@@ -100,6 +105,7 @@ def test_an_assembly_whose_attendance_was_typed_is_told_in_figures(app: Applicat
     app.meetings.save_minutes(
         SaveMinutes(meeting_id=sample.meeting_id, body="", chaired_by="Claire Aubert", secretary="Karim Khelifi")
     )
+
     text = flat(generate_minutes(app, sample.meeting_id))
     for phrase in (
         "se sont réunis en assemblée générale ordinaire. La réunion",
@@ -111,22 +117,23 @@ def test_an_assembly_whose_attendance_was_typed_is_told_in_figures(app: Applicat
         assert phrase in text, f"{phrase}\n\n{text}"
 
 
-def test_the_checker_reads_what_is_saved(app: Application, clock: FixedClock) -> None:
+def test_missing_content_follows_the_saved_minutes(app: Application, clock: FixedClock) -> None:
     meeting = held(app, clock)
     lacking = {message for message, _values in app.minutes.missing_content(meeting)}
     assert {"who kept the minutes", "how the convocation was sent"} <= lacking
     assert lacking.isdisjoint({"the hour of the closing", "the text of the minutes"})  # the sitting wrote them
+
     body = generate_minutes(app, meeting)
     app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body=body, secretary="Inès Carlier"))
-    left = {message for message, _values in app.minutes.missing_content(meeting)}
-    assert not any(message.startswith("in the text") for message in left)
-    assert left.isdisjoint({"who kept the minutes", "the text of the minutes", "the hour of the closing"})
+    still_lacking = {message for message, _values in app.minutes.missing_content(meeting)}
+    assert not any(message.startswith("in the text") for message in still_lacking)
+    assert still_lacking.isdisjoint({"who kept the minutes", "the text of the minutes", "the hour of the closing"})
 
 
 @pytest.mark.parametrize("language", ["fr", "en"])
-def test_the_minutes_are_in_french_whatever_the_screens(app: Application, clock: FixedClock, language: str) -> None:
-    from secretariat.core.i18n import set_language
-
+def test_minutes_are_in_french_whatever_the_language_of_the_screens(
+    app: Application, clock: FixedClock, language: str
+) -> None:
     meeting = held(app, clock)
     set_language(language)
     try:
@@ -137,27 +144,30 @@ def test_the_minutes_are_in_french_whatever_the_screens(app: Application, clock:
     assert "{" not in text
 
 
-def test_items_added_late_are_said_to_be(app: Application) -> None:
+def test_minutes_report_an_item_added_after_the_convocations(app: Application) -> None:
     sample = prepare(app)
     app.meetings.convene(sample.meeting_id)
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=sample.meeting_id, title="Point tardif"))
     assert "Ce point a été ajouté à l’ordre du jour après l’envoi" in generate_minutes(app, sample.meeting_id)
 
 
-def test_who_passes_from_the_room_to_a_remote_seat_and_back_is_told_without_another_quorum(
+def test_switch_between_room_and_video_is_reported_without_repeating_the_quorum(
     app: Application, clock: FixedClock
 ) -> None:
     meeting, people = prepare_board(app)
     check_in_all_and_open(app, clock, meeting, people)
     before = app.live_meeting.snapshot(meeting).quorum
+
     clock.instant = at(15, 20)
     app.live_meeting.check_in(
         MeetingCheckIn(meeting_id=meeting, party_id=people["Hugo"], mode=ParticipationMode.REMOTE)
     )
     after = app.live_meeting.snapshot(meeting).quorum
     assert (after.counted, after.remote, before.remote) == (before.counted, 1, 0)
+
     clock.instant = at(16, 5)
     app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=people["Hugo"], mode=ParticipationMode.ROOM))
+
     clock.instant = at(17, 0)
     app.live_meeting.close_meeting(meeting)
     text = flat(generate_minutes(app, meeting))
@@ -166,8 +176,8 @@ def test_who_passes_from_the_room_to_a_remote_seat_and_back_is_told_without_anot
     assert "Le quorum reste" not in text
 
 
-def test_who_stayed_away_is_not_said_to_present_an_item(app: Application, clock: FixedClock) -> None:
-    """A secretary's trial: the agenda said « Trésorier », and the signed minutes named him though he never came."""
+def test_presenter_is_named_only_once_checked_in(app: Application, clock: FixedClock) -> None:
+    """Regression: the agenda said « Trésorier », and the minutes named the treasurer although he never came."""
     sample = prepare(app)
     meeting = sample.meeting_id
     bureau = app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU))
@@ -193,8 +203,7 @@ def test_who_stayed_away_is_not_said_to_present_an_item(app: Application, clock:
     assert presenter().endswith("Karim Khelifi")
 
 
-def test_an_assembly_by_video_only_reads_as_one_would_say_it(app: Application, clock: FixedClock) -> None:
-    """Nobody « in the room », no raised hands, no doubled word, the seat « à » its town."""
+def test_minutes_of_a_video_only_assembly_mention_no_room_or_show_of_hands(app: Application, clock: FixedClock) -> None:
     sample = prepare(app)
     meeting = sample.meeting_id
     members = sample.members
@@ -216,12 +225,14 @@ def test_an_assembly_by_video_only_reads_as_one_would_say_it(app: Application, c
     item = app.meetings.save_agenda_item(
         SaveAgendaItem(meeting_id=meeting, title="Budget prévisionnel", presenter="Secrétaire")
     )
+
     clock.instant = at(18, 30)
     for name in ("Abeille", "Tramontane"):
         app.live_meeting.check_in(
             MeetingCheckIn(meeting_id=meeting, party_id=members[name], mode=ParticipationMode.REMOTE)
         )
     app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=meeting, chaired_by="Claire Aubert"))
+
     app.voting.create_resolutions_from_agenda(meeting)
     budget = next(row.id for row in app.voting.resolutions(meeting) if row.agenda_item_id == item)
     app.voting.open_vote(budget)
@@ -230,6 +241,7 @@ def test_an_assembly_by_video_only_reads_as_one_would_say_it(app: Application, c
     clock.instant = at(19, 0)
     app.live_meeting.take_note(TakeNote(meeting_id=meeting, text="Le budget est commenté."))
     app.live_meeting.close_meeting(meeting)
+
     text = flat(generate_minutes(app, meeting))
     assert "l’Association des clubs d’Arvenne, dont le siège est à Levallois-Perret," in text
     assert "2 membres présents à distance" in text
@@ -241,8 +253,7 @@ def test_an_assembly_by_video_only_reads_as_one_would_say_it(app: Application, c
     assert text.index("Budget prévisionnel Rapporteur") < text.index("Le budget est commenté.")
 
 
-def test_holders_of_pouvoirs_and_connections_stand_by_family_name(app: Application, clock: FixedClock) -> None:
-    """Neither « M. » before « Mme » nor Étienne last."""
+def test_name_sort_key_orders_by_family_name_ignoring_civility_and_accents() -> None:
     people = ("Étienne Abel", "Anne Zola", "Marc Élan")
     typed = ("M. Marc Élan", "Mme Anne Abel", "M. Étienne Zola", "Mme Zoé Brun")
     assert sorted(typed, key=build_name_sort_key) == [
@@ -252,23 +263,28 @@ def test_holders_of_pouvoirs_and_connections_stand_by_family_name(app: Applicati
         "M. Étienne Zola",
     ]
     assert sorted(people, key=build_name_sort_key) == ["Étienne Abel", "Marc Élan", "Anne Zola"]
+
+
+def test_proxy_holders_and_connections_are_sorted_by_name(app: Application, clock: FixedClock) -> None:
     sample = prepare(app)
     meeting = sample.meeting_id
     members = sample.members
     for giver, holder in (("Perdue", "Tramontane"), ("Doyenne", "Abeille")):
         app.proxies.record(RecordProxy(meeting_id=meeting, giver_id=members[giver], holder_id=members[holder]))
+
     clock.instant = at(18, 30)
     for name in ("Tramontane", "Abeille"):
         app.live_meeting.check_in(
             MeetingCheckIn(meeting_id=meeting, party_id=members[name], mode=ParticipationMode.REMOTE)
         )
     app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=meeting, chaired_by="Claire Aubert"))
-    holders = [flat(held.holder.text) for held in app.minutes.facts(meeting).attendance.held_proxies]
+
+    holders = [flat(proxies.holder.text) for proxies in app.minutes.facts(meeting).attendance.held_proxies]
     assert holders == ["Abeille Data (Mme Claire Aubert)", "Tramontane (M. Karim Khelifi)"]
     assert [line[0] for line in app.minutes.attendance_sheet(meeting).connections] == ["Abeille Data", "Tramontane"]
 
 
-def test_the_minutes_of_an_association_without_an_address_name_no_seat(app: Application) -> None:
+def test_minutes_omit_the_registered_office_when_there_is_no_address(app: Application) -> None:
     meeting = prepare(app).meeting_id
     app.association.update_association(
         UpdateAssociation(version=1, territory=Territory.METROPOLE, name="Encrier", street="", postcode="", city="")

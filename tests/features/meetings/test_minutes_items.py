@@ -5,7 +5,7 @@ import io
 import pytest
 
 from secretariat.application import Application
-from secretariat.core.questions import answering
+from secretariat.core.questions import ActionQuestion, answering
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.minutes.commands import CorrectOpening
 from secretariat.features.meetings.minutes.rules.fact_placeholders import sync_fact_references
@@ -43,12 +43,17 @@ def test_a_change_of_statutes_among_other_votes_has_its_own_rules_and_is_declare
     assert "logo" not in extract
 
 
-def test_a_vote_whose_type_is_kept_is_asked_about_once_and_not_declared(
+def test_user_who_keeps_the_type_of_a_vote_is_asked_once_and_has_nothing_to_declare(
     app: Application, assembly: PaperAssembly
 ) -> None:
     item_id = assembly.add_item("Vote de divers sujets")
     asked = []
-    with answering(lambda question: asked.append(question.proposed) is None):
+
+    def accept(question: ActionQuestion) -> bool:
+        asked.append(question.proposed)
+        return True
+
+    with answering(accept):
         assembly.vote(item_id, NEW_NAME)
         assembly.vote(item_id, NEW_NAME, for_count=4)
 

@@ -1,4 +1,4 @@
-"""Every figure that was proclaimed is put right from the minutes, as long as it changes nobody's seat."""
+"""Test correcting announced results from the minutes, which is allowed as long as the same people are elected."""
 
 from __future__ import annotations
 
@@ -38,139 +38,152 @@ NAMES = ("Lucie Vannier", "Hugo Pelletan", "Omar Sablier")
 
 
 @pytest.fixture
-def held(app: Application, clock: FixedClock) -> EvotingSample:
+def sample(app: Application, clock: FixedClock) -> EvotingSample:
     return prepare_evoting(app, clock)
 
 
-def counts(**numbers: int) -> tuple[GroupTally, ...]:
+def build_counts(**numbers: int) -> tuple[GroupTally, ...]:
     return (GroupTally(tally=VoteTally.from_json(numbers)),)
 
 
-def vote(held: EvotingSample, resolution_id: int, *rounds: tuple[GroupTally, ...]) -> None:
-    """Seven sit, vote, and go home."""
-    held.open_meeting(*range(1, 8))
-    held.app.voting.open_vote(resolution_id)
+def vote(sample: EvotingSample, resolution_id: int, *rounds: tuple[GroupTally, ...]) -> None:
+    """Open the meeting with seven members, proclaim each count, and close the meeting."""
+    sample.open_meeting(*range(1, 8))
+    sample.app.voting.open_vote(resolution_id)
     for round_counts in rounds:
-        held.app.voting.record_counts(RecordCounts(resolution_id=resolution_id, counts=round_counts))
-        held.app.voting.proclaim(resolution_id)
-    held.app.live_meeting.close_meeting(held.meeting)
+        sample.app.voting.record_counts(RecordCounts(resolution_id=resolution_id, counts=round_counts))
+        sample.app.voting.proclaim(resolution_id)
+    sample.app.live_meeting.close_meeting(sample.meeting)
 
 
-def correct(held: EvotingSample, resolution_id: int, **numbers: int) -> None:
-    command = CorrectVote(meeting_id=held.meeting, resolution_id=resolution_id, at=EVENING, counts=counts(**numbers))
-    held.app.minutes.correct_vote(command)
+def correct(sample: EvotingSample, resolution_id: int, **numbers: int) -> None:
+    command = CorrectVote(
+        meeting_id=sample.meeting, resolution_id=resolution_id, at=EVENING, counts=build_counts(**numbers)
+    )
+    sample.app.minutes.correct_vote(command)
 
 
-def minutes(held: EvotingSample) -> str:
-    return " ".join(generate_minutes(held.app, held.meeting).split())
+def read_minutes(sample: EvotingSample) -> str:
+    return " ".join(generate_minutes(sample.app, sample.meeting).split())
 
 
-def test_a_round_gets_its_true_figures_unless_others_would_be_elected(held: EvotingSample) -> None:
-    voting = held.app.voting
-    writing = held.app.minutes
-    election, (one, two, three) = held.add_election(*NAMES, kind=ElectionKind.APPROVAL)
-    held.open_meeting(*range(1, 8))
-    votes = {one: 6, two: 5, three: 2}
-    against = {two: 1, three: 5}
+def test_round_can_be_recounted_unless_others_would_be_elected(sample: EvotingSample) -> None:
+    voting = sample.app.voting
+    minutes_service = sample.app.minutes
+    election, (lucie, hugo, omar) = sample.add_election(*NAMES, kind=ElectionKind.APPROVAL)
+    sample.open_meeting(*range(1, 8))
+    votes = {lucie: 6, hugo: 5, omar: 2}
+    against = {hugo: 1, omar: 5}
     typed = RecordRound(round_id=voting.open_round(election), ballot_count=7, votes=votes, against=against)
     voting.record_round(typed)
     with pytest.raises(VoteStateError):
-        writing.correct_round(typed)
+        minutes_service.correct_round(typed)
+
     voting.close_round(typed.round_id, proclaims=True)
-    held.app.undo()
+    sample.app.undo()
     assert voting.election(election).round_rows[0].figures is None  # one proclamation, one step
-    held.app.redo()
-    held.app.live_meeting.close_meeting(held.meeting)
-    writing.correct_round(replace(typed, against={two: 2, three: 5}))
-    assert "Hugo Pelletan (5 oui, 2 non)" in minutes(held)
+    sample.app.redo()
+
+    sample.app.live_meeting.close_meeting(sample.meeting)
+    minutes_service.correct_round(replace(typed, against={hugo: 2, omar: 5}))
+    assert "Hugo Pelletan (5 oui, 2 non)" in read_minutes(sample)
+
     with pytest.raises(ResultWouldChangeError):
-        writing.correct_round(replace(typed, votes={one: 6, two: 1, three: 2}))
+        minutes_service.correct_round(replace(typed, votes={lucie: 6, hugo: 1, omar: 2}))
     with pytest.raises(InconsistentCountsError):
-        writing.correct_round(replace(typed, ballot_count=8))
-    held.app.undo()
-    assert "Hugo Pelletan (5 oui, 1 non)" in minutes(held)
+        minutes_service.correct_round(replace(typed, ballot_count=8))
+
+    sample.app.undo()
+    assert "Hugo Pelletan (5 oui, 1 non)" in read_minutes(sample)
 
 
-def test_a_whole_list_is_recounted_and_stays_elected(held: EvotingSample) -> None:
-    election, _ids = held.add_election(*NAMES[:2], kind=ElectionKind.TOGETHER)
-    whole = next(
-        resolution.id for resolution in held.app.voting.resolutions(held.meeting) if resolution.election_id == election
+def test_vote_on_a_whole_list_can_be_recounted_only_if_the_list_stays_elected(sample: EvotingSample) -> None:
+    election, _ids = sample.add_election(*NAMES[:2], kind=ElectionKind.TOGETHER)
+    list_vote = next(
+        resolution.id
+        for resolution in sample.app.voting.resolutions(sample.meeting)
+        if resolution.election_id == election
     )
-    vote(held, whole, counts(for_count=7))
-    correct(held, whole, for_count=5, against_count=2)
-    assert "ensemble par 5 voix pour et 2 contre" in minutes(held)
+    vote(sample, list_vote, build_counts(for_count=7))
+
+    correct(sample, list_vote, for_count=5, against_count=2)
+    assert "ensemble par 5 voix pour et 2 contre" in read_minutes(sample)
     with pytest.raises(ResultWouldChangeError):
-        correct(held, whole, for_count=2, against_count=5)
-    assert any(check.reason[0] == "the end date of the mandates" for check in held.app.minutes.checks(held.meeting))
+        correct(sample, list_vote, for_count=2, against_count=5)
+    assert any(check.reason[0] == "the end date of the mandates" for check in sample.app.minutes.checks(sample.meeting))
 
 
-def test_an_answer_to_a_roll_call_is_corrected_and_decides_again(held: EvotingSample) -> None:
-    voting = held.app.voting
-    members = held.members
-    voting.set_method(held.first, VoteProcedure.ROLL_CALL)
-    held.open_meeting(1, 2, 3)
-    voting.open_vote(held.first)
+def test_correcting_a_roll_call_answer_recomputes_the_result(sample: EvotingSample) -> None:
+    voting = sample.app.voting
+    members = sample.members
+    voting.set_method(sample.first, VoteProcedure.ROLL_CALL)
+    sample.open_meeting(1, 2, 3)
+    voting.open_vote(sample.first)
     choices = {members[1]: BallotChoice.FOR, members[2]: BallotChoice.FOR, members[3]: BallotChoice.AGAINST}
-    voting.record_named_votes(RecordNamedVotes(resolution_id=held.first, choices=choices))
-    voting.proclaim(held.first)
-    held.app.live_meeting.close_meeting(held.meeting)
-    call = CorrectRollCall(resolution_id=held.first, party_id=members[2], choice=BallotChoice.AGAINST)
-    held.app.minutes.correct_roll_call(call)
-    assert voting.resolutions(held.meeting)[0].state is ResolutionState.REJECTED
+    voting.record_named_votes(RecordNamedVotes(resolution_id=sample.first, choices=choices))
+    voting.proclaim(sample.first)
+    sample.app.live_meeting.close_meeting(sample.meeting)
+
+    call = CorrectRollCall(resolution_id=sample.first, party_id=members[2], choice=BallotChoice.AGAINST)
+    sample.app.minutes.correct_roll_call(call)
+    assert voting.resolutions(sample.meeting)[0].state is ResolutionState.REJECTED
     with pytest.raises(NotAVoterError):
-        held.app.minutes.correct_roll_call(replace(call, party_id=members[5]))
+        sample.app.minutes.correct_roll_call(replace(call, party_id=members[5]))
 
 
-def test_minutes_ask_for_the_convocation_and_once_signed_hold_their_annexes(held: EvotingSample) -> None:
-    app = held.app
-    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=held.meeting, title="Questions diverses"))
-    held.open_meeting(1, 2)
-    app.live_meeting.close_meeting(held.meeting)
-    app.minutes.correct_opening(CorrectOpening(meeting_id=held.meeting, chaired_by=NAMES[0], secretary=NAMES[1]))
-    app.minutes.add_annex(AddAnnex(meeting_id=held.meeting, title="Budget (été)", file_name="b.csv", content=b"1;2"))
-    unmet = [check for check in app.minutes.checks(held.meeting) if not check.is_met and "convocation" in check.text]
+def test_external_convocation_is_recorded_and_finished_minutes_embed_their_annexes(sample: EvotingSample) -> None:
+    app = sample.app
+    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=sample.meeting, title="Questions diverses"))
+    sample.open_meeting(1, 2)
+    app.live_meeting.close_meeting(sample.meeting)
+    app.minutes.correct_opening(CorrectOpening(meeting_id=sample.meeting, chaired_by=NAMES[0], secretary=NAMES[1]))
+    app.minutes.add_annex(AddAnnex(meeting_id=sample.meeting, title="Budget (été)", file_name="b.csv", content=b"1;2"))
+
+    unmet = [check for check in app.minutes.checks(sample.meeting) if not check.is_met and "convocation" in check.text]
     assert [check.is_required for check in unmet] == [False, False]
-    command = RecordExternalConvocation(meeting_id=held.meeting, sent_on=date(2026, 5, 4), channel=None)
+
+    command = RecordExternalConvocation(meeting_id=sample.meeting, sent_on=date(2026, 5, 4), channel=None)
     with pytest.raises(ValidationError):
         app.minutes.record_external_convocation(replace(command, sent_on=date(2026, 5, 21)))
     app.minutes.record_external_convocation(replace(command, sent_on=date(2026, 5, 19), channel=Channel.EMAIL))
     app.minutes.record_external_convocation(command)  # a correction replaces the day and the way
-    text = " ".join(read_rendered_minutes(app, held.meeting).split())
-    assert ("envoyée le 4 mai 2026 oralement." in text, "19 mai" in text, "e-mail" in text) == (
-        True,
-        False,
-        False,
-    )
-    signed = app.minute_book.finish(held.meeting, EVENING.date())
+    text = " ".join(read_rendered_minutes(app, sample.meeting).split())
+    assert "envoyée le 4 mai 2026 oralement." in text
+    assert "19 mai" not in text
+    assert "e-mail" not in text
+
+    signed = app.minute_book.finish(sample.meeting, EVENING.date())
     pdf = pypdfium2.PdfDocument(app.minute_book.signed_document_pdf(signed))
-    inside = map(pdf.get_attachment, range(pdf.count_attachments()))
-    files = {attachment.get_name(): bytes(attachment.get_data()) for attachment in inside}
+    attachments = map(pdf.get_attachment, range(pdf.count_attachments()))
+    files = {attachment.get_name(): bytes(attachment.get_data()) for attachment in attachments}
     assert files["annexe-1-budget-ete.csv"] == b"1;2"
 
 
-def test_a_rule_recorded_in_the_settings_reaches_the_resolutions_that_wait(held: EvotingSample) -> None:
-    set_rule(held.app, "majority", "2/3", MeetingKind.ORDINARY)
-    assert {resolution.rule.fraction for resolution in held.app.voting.resolutions(held.meeting)} == {Fraction(2, 3)}
+def test_new_majority_rule_applies_to_pending_resolutions(sample: EvotingSample) -> None:
+    set_rule(sample.app, "majority", "2/3", MeetingKind.ORDINARY)
+    assert {resolution.rule.fraction for resolution in sample.app.voting.resolutions(sample.meeting)} == {
+        Fraction(2, 3)
+    }
 
 
-def test_who_may_take_part_by_video_counts_for_the_quorum_unless_the_statutes_say_otherwise(
-    held: EvotingSample,
+def test_allowed_remote_members_count_for_the_quorum_unless_the_statutes_say_otherwise(
+    sample: EvotingSample,
 ) -> None:
     def counts_remote() -> bool:
-        return held.app.association.statutes(MeetingKind.ORDINARY, EVENING.date()).quorum_counts_remote
+        return sample.app.association.statutes(MeetingKind.ORDINARY, EVENING.date()).quorum_counts_remote
 
     assert not counts_remote()
-    set_rule(held.app, "remote_allowed", True, MeetingKind.ORDINARY)
+    set_rule(sample.app, "remote_allowed", True, MeetingKind.ORDINARY)
     assert counts_remote()
-    set_rule(held.app, "quorum_counts_remote", False, MeetingKind.ORDINARY)
+    set_rule(sample.app, "quorum_counts_remote", False, MeetingKind.ORDINARY)
     assert not counts_remote()
 
 
-def test_ballots_are_printed_for_those_who_are_there(held: EvotingSample) -> None:
+def test_ballots_are_printed_only_for_those_present_once_the_meeting_is_open(sample: EvotingSample) -> None:
     def count_ballots() -> int:
-        held.app.minutes.print_resolution_ballots(held.meeting, file := io.BytesIO(), [1])
+        sample.app.minutes.print_resolution_ballots(sample.meeting, file := io.BytesIO(), [1])
         return sum(page.get_textpage().get_text_range().count("Abstention") for page in pypdfium2.PdfDocument(file))
 
     assert count_ballots() == 8
-    held.open_meeting(1, 2, 3)
+    sample.open_meeting(1, 2, 3)
     assert count_ballots() == 3

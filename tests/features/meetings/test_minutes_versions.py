@@ -27,7 +27,7 @@ SEALED = 2
 
 
 @pytest.fixture
-def old(tmp_path: Path) -> Iterator[Application]:
+def old_app(tmp_path: Path) -> Iterator[Application]:
     file = tmp_path / "old.secretariat"
     file.write_bytes(lzma.decompress(Path(__file__).with_name("minutes-1.0.0.secretariat.xz").read_bytes()))
     app = Application(Store.open(file, clock=FixedClock(datetime(2026, 7, 1, 10, tzinfo=UTC)), workstation="old"))
@@ -57,33 +57,38 @@ def list_officers(app: Application, on: date | None = None) -> list[str]:
     return sorted(row.first_name for row in app.committees.officers(on))
 
 
-def test_signed_minutes_and_their_erratum_enter_the_register_unchanged(old: Application) -> None:
-    book = old.minute_book
+def test_upgrade_adds_signed_minutes_and_their_erratum_to_the_minute_book_unchanged(old_app: Application) -> None:
+    book = old_app.minute_book
     verification = book.verify_against()
     assert (verification.count, verification.faults) == (3, ())
     with pytest.raises(UserError, match="avant la mise à jour"):
-        old.undo()
+        old_app.undo()
+
     approval = book.approval(SIGNED)
     assert not approval.asks_approval
     book.finish(SIGNED)
     assert [row.pdf_digest for row in book.entries(SIGNED)] == [row.pdf_digest for row in approval.documents]
     assert "02 Rectificatif 1.pdf" in dict(book.build_filing_pack(SIGNED).files)
+
     book.correct(SEALED)
     assert "correction est en cours pour 2025-AGO-01" in book.verify_against().verdict
     book.discard_correction(SEALED)
     assert book.verify() is None
-    change(old, "UPDATE minutes SET approved_on = '2026-01-01' WHERE meeting_id = :id", id=SEALED)
+
+    change(old_app, "UPDATE minutes SET approved_on = '2026-01-01' WHERE meeting_id = :id", id=SEALED)
     assert "informations de la réunion" in str(book.verify())
 
 
-def test_the_mandates_the_extract_and_the_declaration_follow_a_corrected_name(old: Application) -> None:
-    book = old.minute_book
+def test_the_mandates_the_extract_and_the_declaration_follow_a_corrected_name(old_app: Application) -> None:
+    book = old_app.minute_book
     book.correct(SIGNED)
-    elect_treasurer(old, SIGNED, "Étienne Abeille")
+    elect_treasurer(old_app, SIGNED, "Étienne Abeille")
     with pytest.raises(UserError, match="terminez la correction"):
         book.discard_correction(SIGNED)
+
     assert book.finish(SIGNED).version_number == 2
-    assert list_officers(old) == ["Alice", "Étienne"]
+    assert list_officers(old_app) == ["Alice", "Étienne"]
+
     _guide, minutes, extract, officers = (
         flat(" ".join(texts(pdf))) for _name, pdf in book.build_filing_pack(SIGNED).files
     )
@@ -94,10 +99,10 @@ def test_the_mandates_the_extract_and_the_declaration_follow_a_corrected_name(ol
     assert (len(book.entries(SIGNED)), book.verify()) == (3, None)
 
 
-def test_correcting_an_older_election_leaves_the_present_officers(old: Application) -> None:
-    old.minute_book.correct(SEALED)
-    elect_treasurer(old, SEALED, "Camille Morel")
-    old.minute_book.finish(SEALED)
-    assert list_officers(old, date(2026, 1, 1)) == ["Alice", "Camille"]
-    assert list_officers(old) == ["Alice", "Bruno"]
-    assert old.minute_book.verify() is None
+def test_correcting_an_older_election_leaves_the_present_officers(old_app: Application) -> None:
+    old_app.minute_book.correct(SEALED)
+    elect_treasurer(old_app, SEALED, "Camille Morel")
+    old_app.minute_book.finish(SEALED)
+    assert list_officers(old_app, date(2026, 1, 1)) == ["Alice", "Camille"]
+    assert list_officers(old_app) == ["Alice", "Bruno"]
+    assert old_app.minute_book.verify() is None

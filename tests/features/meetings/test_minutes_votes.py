@@ -1,4 +1,4 @@
-"""What written minutes say of votes: who took part, the quorum of each, what was left, the score of colleges."""
+"""Test what minutes say about votes: who took part, the quorum, unvoted resolutions and scores by college."""
 
 from __future__ import annotations
 
@@ -33,16 +33,18 @@ def leave(board: VotingSample, clock: FixedClock, when: datetime, *names: str) -
         board.app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=board.people[name]))
 
 
-def test_who_voted_before_the_sitting_is_said_to_have(app: Application, clock: FixedClock) -> None:
+def test_minutes_count_a_member_who_voted_in_advance(app: Application, clock: FixedClock) -> None:
     sample = prepare(app)
     set_rule(app, "electronic_vote_allowed", True, MeetingKind.ORDINARY)
     resolution = add_resolution(app, sample.meeting_id)
     file = build_vote_file("Nom;Choix", "Abeille Data;Pour")
     app.service(EvotingService).import_online_votes(ImportOnlineVotes(meeting_id=sample.meeting_id, files=(file,)))
+
     in_session(app, clock, sample.meeting_id, sample.members["Perdue"], sample.members["Tramontane"])
     app.voting.open_vote(resolution)
     vote_all_for(app, resolution)
     app.voting.proclaim(resolution)
+
     text = written(app, sample.meeting_id)
     assert ("2 membres présents, un autre ayant voté à l’avance et 2 absents") in text
     assert "Résolution **adoptée** à l’unanimité (3 voix)." in text
@@ -50,19 +52,20 @@ def test_who_voted_before_the_sitting_is_said_to_have(app: Application, clock: F
     assert "pris part au vote" not in text
 
 
-def test_who_voted_before_and_came_makes_up_the_number_of_voters(app: Application, clock: FixedClock) -> None:
+def test_minutes_say_that_an_advance_voter_who_attends_is_already_counted(app: Application, clock: FixedClock) -> None:
     sample = prepare(app)
     set_rule(app, "electronic_vote_allowed", True, MeetingKind.ORDINARY)
     add_resolution(app, sample.meeting_id)
     file = build_vote_file("Nom;Choix", "Abeille Data;Pour", "Tramontane;Pour")
     app.service(EvotingService).import_online_votes(ImportOnlineVotes(meeting_id=sample.meeting_id, files=(file,)))
     in_session(app, clock, sample.meeting_id, sample.members["Perdue"], sample.members["Tramontane"])
+
     text = written(app, sample.meeting_id)
     assert "un autre ayant voté à l’avance" in text
     assert "2 votants, 2 voix. L’un de ces votants est déjà compté parmi les présents ou représentés." in text
 
 
-def test_who_leaves_while_a_vote_is_open_is_told_at_that_vote(app: Application, clock: FixedClock) -> None:
+def test_departure_during_an_open_vote_is_reported_with_that_vote(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     clock.instant = at(15, 10)
     app.voting.open_vote(board.resolution)
@@ -70,17 +73,21 @@ def test_who_leaves_while_a_vote_is_open_is_told_at_that_vote(app: Application, 
     clock.instant = at(15, 12)
     board.vote(16)
     app.voting.proclaim(board.resolution)
+
     other = add_resolution(app, board.meeting, "Siège")
     app.voting.open_vote(other)
     board.vote(16, resolution=other)
     app.voting.proclaim(other)
+
     first, second = written(app, board.meeting, "[15 h 11]").split("**Deuxième")
     assert "M. Hugo Delmas quitte la séance à 15 h 11 et n’a pas pris part au vote. [15 h 12] **Première" in first
     assert "Le quorum reste" in first
     assert "Hugo" not in second
 
 
-def test_who_voted_by_name_and_left_is_not_said_to_have_missed_the_vote(app: Application, clock: FixedClock) -> None:
+def test_member_who_answered_the_roll_call_and_left_is_not_said_to_have_missed_it(
+    app: Application, clock: FixedClock
+) -> None:
     board = board_in_session(app, clock)
     open_vote_by(board)
     hugo = board.people["Hugo"]
@@ -91,6 +98,7 @@ def test_who_voted_by_name_and_left_is_not_said_to_have_missed_the_vote(app: App
     }
     app.voting.record_named_votes(RecordNamedVotes(resolution_id=board.resolution, choices=others))
     app.voting.proclaim(board.resolution, explanation="Un administrateur ne répond pas")
+
     text = written(app, board.meeting, "[15 h 11]")
     assert "M. Hugo Delmas quitte la séance à 15 h 11. " in text
     assert "M. Basile Cordier quitte la séance à 15 h 11 et n’a pas pris part au vote." in text
@@ -98,7 +106,7 @@ def test_who_voted_by_name_and_left_is_not_said_to_have_missed_the_vote(app: App
     assert "**adoptée** par 15 voix pour. Un administrateur ne répond pas." in text
 
 
-def test_a_quorum_lost_in_the_middle_is_told_with_its_figures(app: Application, clock: FixedClock) -> None:
+def test_minutes_give_the_figures_of_a_quorum_lost_during_the_meeting(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     add_resolution(app, board.meeting, "Siège")
     names = list(board.people)
@@ -107,6 +115,7 @@ def test_a_quorum_lost_in_the_middle_is_told_with_its_figures(app: Application, 
     app.voting.mark_not_put_to_vote(board.resolution, "La séance est abrégée")
     clock.instant = at(15, 30)
     app.live_meeting.close_meeting(board.meeting)
+
     lost = "Le quorum n’étant plus atteint (8 présents ou représentés sur 17, pour 9 requis), cette résolution n’est"
     first, second = written(app, board.meeting, "[15 h 10]").split("**Deuxième")
     assert f"{lost} pas mise aux voix. La séance est abrégée." in first
@@ -116,7 +125,9 @@ def test_a_quorum_lost_in_the_middle_is_told_with_its_figures(app: Application, 
     assert "[15 h 30] La séance est levée à 15 h 30." in second  # and not that nothing is left on the agenda
 
 
-def test_what_is_not_put_to_the_vote_with_a_quorum_says_nothing_of_it(app: Application, clock: FixedClock) -> None:
+def test_resolution_withdrawn_with_a_quorum_is_reported_without_mentioning_the_quorum(
+    app: Application, clock: FixedClock
+) -> None:
     board = board_in_session(app, clock)
     app.voting.mark_not_put_to_vote(board.resolution, "Le texte sera revu.")
     clock.instant = at(15, 30)
@@ -124,7 +135,7 @@ def test_what_is_not_put_to_the_vote_with_a_quorum_says_nothing_of_it(app: Appli
     assert "Cette résolution n’est pas mise aux voix. Le texte sera revu." in written(app, board.meeting)
 
 
-def mixed(app: Application) -> tuple[int, dict[str, int], tuple[int, int]]:
+def create_mixed_assembly(app: Application) -> tuple[int, dict[str, int], tuple[int, int]]:
     """Create a mixed assembly with quorums of 1/4 (ordinary part) and 3/4 (extraordinary part)."""
     sample = prepare(app)
     for kind, value in (
@@ -144,35 +155,37 @@ def mixed(app: Application) -> tuple[int, dict[str, int], tuple[int, int]]:
     return meeting, sample.members, (resolutions[0], resolutions[1])
 
 
-def seated(app: Application, clock: FixedClock, meeting: int, members: dict[str, int], *names: str) -> None:
+def open_with_members(app: Application, clock: FixedClock, meeting: int, members: dict[str, int], *names: str) -> None:
     clock.instant = at(18, 30)
     for name in names:
         app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=members[name]))
     app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=meeting))
 
 
-def voted(app: Application, resolution: int) -> None:
+def adopt(app: Application, resolution: int) -> None:
     app.voting.open_vote(resolution)
     vote_all_for(app, resolution)
     app.voting.proclaim(resolution)
 
 
-def test_the_extraordinary_part_tells_the_quorum_of_its_own(app: Application, clock: FixedClock) -> None:
-    meeting, members, (ordinary, extraordinary) = mixed(app)
-    seated(app, clock, meeting, members, "Abeille", "Tramontane", "Perdue", "Doyenne")
-    voted(app, ordinary)
-    voted(app, extraordinary)
+def test_minutes_give_the_quorum_of_the_extraordinary_part_separately(app: Application, clock: FixedClock) -> None:
+    meeting, members, (ordinary, extraordinary) = create_mixed_assembly(app)
+    open_with_members(app, clock, meeting, members, "Abeille", "Tramontane", "Perdue", "Doyenne")
+    adopt(app, ordinary)
+    adopt(app, extraordinary)
+
     first, second = written(app, meeting).split("# Partie extraordinaire")
     assert "requis. Il est fixé au quart au moins des membres (art. 9)." in first
     assert "Le quorum reste" not in first
     assert "Le quorum est fixé aux trois quarts au moins des membres (art. 9). On compte 4 présents" in second
 
 
-def test_an_extraordinary_part_without_its_quorum_is_said_to_lack_it(app: Application, clock: FixedClock) -> None:
-    meeting, members, (ordinary, extraordinary) = mixed(app)
-    seated(app, clock, meeting, members, "Abeille", "Tramontane")
-    voted(app, ordinary)
+def test_minutes_report_an_extraordinary_part_without_its_quorum(app: Application, clock: FixedClock) -> None:
+    meeting, members, (ordinary, extraordinary) = create_mixed_assembly(app)
+    open_with_members(app, clock, meeting, members, "Abeille", "Tramontane")
+    adopt(app, ordinary)
     app.voting.mark_not_put_to_vote(extraordinary, "Faute de quorum")
+
     text = written(app, meeting, "# Partie extraordinaire")
     assert (
         "Le quorum est fixé aux trois quarts au moins des membres (art. 9)."
@@ -181,12 +194,13 @@ def test_an_extraordinary_part_without_its_quorum_is_said_to_lack_it(app: Applic
     ) in text
 
 
-def test_a_second_convocation_decides_whatever_the_number(app: Application, clock: FixedClock) -> None:
+def test_minutes_of_a_second_meeting_say_that_no_quorum_is_needed(app: Application, clock: FixedClock) -> None:
     sample = prepare(app)
     set_rule(app, "quorum", "3/4", MeetingKind.ORDINARY)
     app.meetings.convene(sample.meeting_id)
-    seated(app, clock, sample.meeting_id, sample.members, "Abeille")
+    open_with_members(app, clock, sample.meeting_id, sample.members, "Abeille")
     app.live_meeting.record_quorum_failure(OpenLiveMeeting(meeting_id=sample.meeting_id))
+
     second = app.planning.call_second_meeting(
         CallSecondMeeting(meeting_id=sample.meeting_id, held_on=date(2027, 7, 5), starts=at(18, 30).time())
     )
@@ -194,20 +208,23 @@ def test_a_second_convocation_decides_whatever_the_number(app: Application, cloc
     clock.instant += timedelta(days=18)
     app.live_meeting.check_in(MeetingCheckIn(meeting_id=second, party_id=sample.members["Abeille"]))
     app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=second))
+
     text = written(app, second)
     assert "Sur seconde convocation, l’assemblée peut valablement délibérer quel que soit le nombre" in text
     assert "ne fixent pas de quorum" not in text
 
 
-def test_a_vote_by_college_gives_the_score_that_decides(app: Application, clock: FixedClock) -> None:
+def test_minutes_of_a_vote_by_college_give_the_weighted_score(app: Application, clock: FixedClock) -> None:
     resolution = by_college(app, clock)
     count(app, resolution, Entreprises=VoteTally(for_count=2), Écoles=VoteTally(abstention_count=1, blank_count=1))
     app.voting.proclaim(resolution)
     meeting = app.voting.vote_detail(resolution).resolution.meeting_id
+
     other = add_resolution(app, meeting, "Siège", explanation="Demandée en séance")
     app.voting.open_vote(other)
     count(app, other, Entreprises=VoteTally(for_count=1, against_count=1), Écoles=VoteTally(for_count=2))
     app.voting.proclaim(other)
+
     first, second = written(app, meeting, "**Première").split("**Deuxième")
     lost = "aucune voix pour et une abstention ; un blanc ; sans suffrage exprimé, ce collège n’est pas compté"
     assert f"poids 1/3 : {lost}" in first
@@ -216,7 +233,7 @@ def test_a_vote_by_college_gives_the_score_that_decides(app: Application, clock:
     )
 
 
-def test_the_vote_by_college_that_fails_says_with_which_score(app: Application, clock: FixedClock) -> None:
+def test_minutes_of_a_rejected_vote_by_college_give_the_weighted_score(app: Application, clock: FixedClock) -> None:
     resolution = by_college(app, clock)
     count(
         app,
@@ -229,7 +246,7 @@ def test_the_vote_by_college_that_fails_says_with_which_score(app: Application, 
     assert "Résolution **rejetée** : pondérées par collège, les voix pour font 1/2 (2 voix pour et 2 contre)." in text
 
 
-def test_what_a_lost_quorum_left_unvoted_is_told_after_the_votes_that_had_one(
+def test_resolution_unvoted_for_lack_of_quorum_is_reported_after_those_that_were_voted(
     app: Application, clock: FixedClock
 ) -> None:
     board = board_in_session(app, clock)
@@ -237,17 +254,19 @@ def test_what_a_lost_quorum_left_unvoted_is_told_after_the_votes_that_had_one(
     _passed_over, voted = (
         add_resolution(app, board.meeting, f"Siège {item_id}", agenda_item_id=item_id) for item_id in items
     )
+
     app.voting.open_vote(voted)
     vote_all_for(app, voted)
     app.voting.proclaim(voted)
     leave(board, clock, at(15, 40), *list(board.people)[5:14])
     clock.instant = at(15, 50)
     app.live_meeting.close_meeting(board.meeting)
+
     text = written(app, board.meeting)
     assert text.index("**adoptée**") < text.rindex("quitte la séance") < text.index("n’étant plus atteint")
 
 
-def test_a_member_without_a_vote_is_named_as_one_with_who_came_for_it(app: Application, clock: FixedClock) -> None:
+def test_attendee_without_a_vote_is_listed_as_such_with_its_representative(app: Application, clock: FixedClock) -> None:
     sample = prepare(app)
     in_session(app, clock, sample.meeting_id, *(sample.members[name] for name in ("Perdue", "Tramontane", "Amie")))
     app.live_meeting.close_meeting(sample.meeting_id)
