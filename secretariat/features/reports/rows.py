@@ -60,7 +60,7 @@ class AnnualReport:
     frozen headline figures that now differ.
     """
 
-    year: int
+    year: int  # the season's starting year, like ``compared_year``
     label: str
     span: AccountingPeriod
     is_whole: bool
@@ -101,7 +101,8 @@ class AnnualReport:
 
     def value(self, key: str) -> int:
         """Return the value of the figure with this key, or 0 if there is none."""
-        return figure.value if (figure := self.get(key)) else 0
+        figure = self.get(key)
+        return figure.value if figure else 0
 
 
 class ReportPhotoRow(NamedTuple):
@@ -148,18 +149,25 @@ class ReportAssembly:
 
     id: int
     held_on: date
-    year: int
+    year: int  # the starting year of the season reported on
     is_joined: bool
     other_file: str
+
+
+class ReportVersionChoice(NamedTuple):
+    """Identify a version of a report; a draft has no ``frozen_on``."""
+
+    number: int
+    frozen_on: date | None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ReportDetail:
     """Hold a report, its recomputation as of ``today``, and the source ``lines`` by figure key.
 
-    ``changed`` lists the keys whose frozen value differs from today's. ``years`` are selectable (year, label) pairs,
-    newest first; ``versions`` are (number, freeze date) pairs. ``counted_keys`` are the indicators that are still
-    counted: all but those of features switched off.
+    ``changed`` lists the keys whose frozen value differs from today's. ``years`` are the (starting year, label) pairs
+    of the selectable seasons, newest first. ``counted_keys`` are the indicators that are still counted: all but those
+    of features switched off.
     """
 
     report: AnnualReport
@@ -168,9 +176,9 @@ class ReportDetail:
     counted_keys: frozenset[str]
     changed: tuple[str, ...]
     years: tuple[tuple[int, str], ...]
-    versions: tuple[tuple[int, date | None], ...]
+    versions: tuple[ReportVersionChoice, ...]
     assembly: ReportAssembly | None
 
     @property
     def is_latest(self) -> bool:
-        return self.report.number == self.versions[-1][0]
+        return self.report.number == self.versions[-1].number

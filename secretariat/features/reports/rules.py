@@ -114,6 +114,7 @@ def compute_per_mille_shares(values: Sequence[int]) -> list[int]:
     whole = sum(values)
     if not whole:
         return [0] * len(values)
+
     per_mille = [1000 * value // whole for value in values]
     by_remainder = sorted(range(len(values)), key=lambda index: -(1000 * values[index] % whole))
     for index in by_remainder[: 1000 - sum(per_mille)]:
@@ -144,7 +145,9 @@ class Indicator(NamedTuple):
     @property
     def line_unit(self) -> FigureUnit:
         """Return the unit of the amounts in the figure's source lines."""
-        return {FigureUnit.RATE: self.of_lines, FigureUnit.FULL_TIME: FigureUnit.MINUTES}.get(self.unit, self.unit)
+        if self.unit is FigureUnit.RATE:
+            return self.of_lines
+        return FigureUnit.MINUTES if self.unit is FigureUnit.FULL_TIME else self.unit
 
 
 class FigureSourceLine(NamedTuple):

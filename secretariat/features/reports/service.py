@@ -16,6 +16,7 @@ from secretariat.core.progress import Progress
 from secretariat.core.sandbox import WorkerDiedError
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.attachments import read_attachment_file, store_attachment
+from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.meetings.models.meetings import Meeting, MeetingDocument
@@ -57,14 +58,16 @@ def compute_current_headlines(session: Session, now: datetime) -> dict[str, int]
     year = report_versions.find_association_year(session, today)
     span = report_versions.load_elapsed_span(session, year, today)
     year_versions = report_versions.load_report_versions(session, year)
-    context = ReportContext(session, now, counts_managers=bool(year_versions and year_versions[-1].counts_managers))
-    sources = (count_members, count_events)
-    values = {figure.key: figure.value for source in sources for figure in source(context, span)}
+    counts_managers = year_versions[-1].counts_managers if year_versions else False
+
+    context = ReportContext(session, now, counts_managers=counts_managers)
+    figures = [*count_members(context, span), *count_events(context, span)]
+    values = {figure.key: figure.value for figure in figures}
     return {key: values.get(key, 0) for key in HEADLINES}
 
 
 def load_frozen_headlines(session: Session, year: int) -> dict[str, int] | None:
-    """Return the known headline figures of a year's frozen full-year report, or None without one."""
+    """Return the known headline figures of the frozen report on the whole season starting in ``year``, or None."""
     if (version := report_versions.find_official_version(session, year)) is None:
         return None
     report = report_versions.load_frozen_report(session, version)
@@ -73,7 +76,7 @@ def load_frozen_headlines(session: Session, year: int) -> dict[str, int] | None:
 
 @document_language()
 def render_frozen_report(session: Session, year: int) -> tuple[str, bytes] | None:
-    """Return the file name and PDF of a year's frozen full-year report, or None without one."""
+    """Return the file name and PDF of the frozen report on the whole season starting in ``year``, or None."""
     version = report_versions.find_official_version(session, year)
     if version is None or version.frozen_at is None:
         return None
@@ -97,12 +100,36 @@ def _build_document(session: Session, now: datetime, report: AnnualReport) -> An
 def _render_pdf(document: AnnualReportDocument) -> bytes:
     from secretariat.features.reports.documents import write_report_pdf
 
-    write_report_pdf(pdf := BytesIO(), document)
+    pdf = BytesIO()
+    write_report_pdf(pdf, document)
     return pdf.getvalue()
 
 
+def _store_meeting_document(unit: WriteUnit, meeting: Meeting, report: AnnualReport) -> None:
+    """Store a report's PDF as the meeting's activity report, adding that document if it is not announced."""
+    session = unit.session
+    pdf = _render_pdf(_build_document(session, unit.now, report))
+
+    document = report_versions.find_report_document(session, meeting.id)
+    if document is None:
+        query = select(func.max(MeetingDocument.position)).where(MeetingDocument.meeting_id == meeting.id)
+        position = (session.scalar(query) or 0) + 1
+        document = MeetingDocument(meeting_id=meeting.id, position=position, title=_("Activity report"))
+
+    file_name = format_report_file_name(report)
+    document.digest = store_attachment(session, pdf, file_name=file_name, media_type="application/pdf")
+    document.file_name = file_name
+    document.state = DocumentState.ATTACHED
+    unit.add(document)
+
+
 class ReportsService(BaseService):
-    """Compute, write, freeze and export annual reports (decision 058)."""
+    """Compute, write, freeze and export annual reports (decision 058).
+
+    Every ``year`` is the starting year of a season; without fixed seasons, it is the calendar year. A method that edits
+    a report raises ``ReportFrozenError`` if it is frozen, ``UserError`` if its year has not begun, and
+    ``NotFoundError`` if the chapter or photo no longer exists.
+    """
 
     def _format_year(self, year: int) -> str:
         with self._store.read() as unit:
@@ -114,7 +141,8 @@ class ReportsService(BaseService):
         """Return a report with all data for its page.
 
         Defaults to the latest version of the year being reported on, compared with the year before. A frozen version
-        keeps its comparison year. Raises ``UserError`` or ``NotFoundError``.
+        keeps its comparison year. Raises ``NotFoundError`` for an unknown version, and ``UserError`` if the year has
+        not begun or the compared year is not earlier.
         """
         with self._store.read() as unit:
             return report_versions.load_report_detail(
@@ -122,7 +150,7 @@ class ReportsService(BaseService):
             )
 
     def report(self, year: int, *, compared_year: int | None = None, number: int | None = None) -> AnnualReport:
-        """Return the figures and sentences of a year's report, by default its latest version."""
+        """Return the figures and sentences of a report, by default its latest version. Raises as ``detail`` does."""
         with self._store.read() as unit:
             return report_versions.load_report(unit.session, self._store.clock.now(), year, compared_year, number)
 
@@ -144,8 +172,10 @@ class ReportsService(BaseService):
             version = mutations.require_draft_version(unit, year)
             records = mutations.store_chapters(unit, version)
             keys = [record.key for record in records]
+
             numbers = (int(key.removeprefix(OWN_CHAPTER_PREFIX)) for key in keys if is_own_chapter(key))
             key = f"{OWN_CHAPTER_PREFIX}{max(numbers, default=0) + 1}"
+
             index = keys.index(after) + 1 if after in keys else len(keys)
             records.insert(index, unit.add(ReportChapter(report_id=version.id, key=key, position=0)))
             mutations.renumber_chapters(records)
@@ -176,13 +206,15 @@ class ReportsService(BaseService):
     def swap_chapters(self, year: int, key: str, other_key: str) -> None:
         """Exchange the places of two chapters."""
         with self._store.write(N_("Chapter moved in the report of {year}"), year=self._format_year(year)) as unit:
-            first, second = (mutations.require_draft_chapter(unit, year, name) for name in (key, other_key))
+            first = mutations.require_draft_chapter(unit, year, key)
+            second = mutations.require_draft_chapter(unit, year, other_key)
             first.position, second.position = second.position, first.position
 
     def delete_chapter(self, year: int, key: str) -> None:
         """Delete an added chapter with its photos. Raises ``UserError`` for a standard one."""
         if not is_own_chapter(key):
             raise UserError(N_("This chapter cannot be deleted. You can leave it out of the report."))
+
         with self._store.write(N_("Chapter deleted from the report of {year}"), year=self._format_year(year)) as unit:
             record = mutations.require_draft_chapter(unit, year, key)
             for photo in chapters.load_chapter_photos(unit.session, record):
@@ -195,6 +227,7 @@ class ReportsService(BaseService):
             content = reduce_photo(read_attachment_file(file))
         except WorkerDiedError:
             raise UserError(N_("This picture cannot be read. Choose a PNG or JPEG picture.")) from None
+
         with self._store.write(N_("Photo added to the report of {year}"), year=self._format_year(year)) as unit:
             chapter = mutations.require_draft_chapter(unit, year, key)
             digest = store_attachment(unit.session, content, file_name="photo.jpg", media_type="image/jpeg")
@@ -215,9 +248,10 @@ class ReportsService(BaseService):
         """
         with self._store.write(N_("Comment in the {year} report edited"), year=self._format_year(command.year)) as unit:
             version = mutations.require_draft_version(unit, command.year)
-            row = mutations.load_version_texts(unit, version).get(command.card) or ReportText(
-                report_id=version.id, card=command.card
-            )
+            row = mutations.load_version_texts(unit, version).get(command.card)
+            if row is None:
+                row = ReportText(report_id=version.id, card=command.card)
+
             if command.over is not None and row.text and row.text not in (command.over, command.text):
                 raise StaleRecordError(N_("Somebody else saved: “{text}”"), text=row.text)
             row.text = command.text
@@ -226,9 +260,9 @@ class ReportsService(BaseService):
     def reset_sentence(self, year: int, card: ReportCard) -> None:
         """Replace a card's typed sentence by the suggested one. Raises ``ReportFrozenError``."""
         with self._store.write(N_("Comment in the {year} report reset"), year=self._format_year(year)) as unit:
-            if (
-                row := mutations.load_version_texts(unit, mutations.require_draft_version(unit, year)).get(card)
-            ) is not None:
+            version = mutations.require_draft_version(unit, year)
+            row = mutations.load_version_texts(unit, version).get(card)
+            if row is not None:
                 unit.delete(row)
 
     def set_options(self, year: int, *, names_firms: bool | None = None, counts_managers: bool | None = None) -> None:
@@ -254,7 +288,8 @@ class ReportsService(BaseService):
     def attach_to_assembly(self, year: int, meeting_id: int, *, compared_year: int | None = None) -> None:
         """Attach the PDF of the latest version to an assembly, freezing the version if needed.
 
-        Raises ``UserError`` unless the meeting is a coming ordinary assembly, or if the report is empty.
+        Raises ``UserError`` unless the meeting is a coming ordinary assembly, and if the version is approved, is empty,
+        or stops before the end of a year that is now over.
         """
         with self._store.write(
             N_("Report of {year} frozen and attached to the assembly"), year=self._format_year(year)
@@ -262,6 +297,7 @@ class ReportsService(BaseService):
             session = unit.session
             meeting = unit.get(Meeting, meeting_id)
             version = mutations.get_or_create_report_version(unit, year)
+
             if meeting.kind not in report_versions.REPORT_MEETING_KINDS or meeting.state in ENDED_MEETING_STATES:
                 raise UserError(
                     N_("The report can only be attached to an upcoming ordinary general assembly. Create one first.")
@@ -277,30 +313,24 @@ class ReportsService(BaseService):
                         "whole year."
                     )
                 )
+
             if version.frozen_at is None:
                 mutations.freeze(unit, version, compared_year)
             for other in session.scalars(select(ReportVersion).where(ReportVersion.meeting_id == meeting.id)).all():
                 other.meeting_id = None
             version.meeting_id = meeting.id
             version.assembly_on = meeting.held_on
+
             report = report_versions.load_frozen_report(session, version)
             if not (report.figures or any(row.is_written for row in _load_chapters(session, unit.now, report))):
                 raise UserError(NO_FIGURES, year=report.label)
-            pdf = _render_pdf(_build_document(session, unit.now, report))
-            last = select(func.max(MeetingDocument.position)).where(MeetingDocument.meeting_id == meeting.id)
-            document = report_versions.find_report_document(session, meeting.id) or MeetingDocument(
-                meeting_id=meeting.id, position=(session.scalar(last) or 0) + 1, title=_("Activity report")
-            )
-            digest = store_attachment(
-                session, pdf, file_name=format_report_file_name(report), media_type="application/pdf"
-            )
-            document.digest = digest
-            document.file_name = format_report_file_name(report)
-            document.state = DocumentState.ATTACHED
-            unit.add(document)
+            _store_meeting_document(unit, meeting, report)
 
     def start_new_version(self, year: int) -> int:
-        """Start a draft after a frozen report, copying what was written; return the version number."""
+        """Start a draft after a frozen report, copying what was written; return the version number.
+
+        Raises ``UserError`` if the latest version is still a draft.
+        """
         with self._store.write() as unit:
             last = mutations.get_or_create_report_version(unit, year)
             label = association.load_year_starting_in(unit.session, year).label
@@ -330,7 +360,7 @@ class ReportsService(BaseService):
     @document_language()
     def write_workbook(self, report: AnnualReport, target: Path, progress: Progress | None = None) -> None:
         """Write a workbook with a sheet per card and a sheet of all participations as known today."""
-        from secretariat.features.reports.queries.figure_builders import ReportContext, area_name
+        from secretariat.features.reports.queries.figure_builders import ReportContext, format_area_name
         from secretariat.features.reports.workbook_export import build_report_worksheets
         from secretariat.formats.table_writer import write_workbook
 
@@ -338,7 +368,7 @@ class ReportsService(BaseService):
             context = ReportContext(unit.session, self._store.clock.now())
             attendance = load_participations(unit.session, report.span, context.now)
             members = {
-                id_: (context.parties[id_].name if id_ else "", area_name(context.get_member_area(id_)))
+                id_: (context.parties[id_].name if id_ else "", format_area_name(context.get_member_area(id_)))
                 for id_ in {entry.member_id for entry in attendance}
             }
         write_workbook(target, build_report_worksheets(for_document(report), attendance, members), progress=progress)

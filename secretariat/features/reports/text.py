@@ -30,6 +30,10 @@ from secretariat.features.reports.rules import (
 
 NO_FIGURES = N_("There are no figures for {year}.")
 _FULL_TIME_MINUTES = FULL_TIME_HOURS * 60
+_MINUTES_ROUNDED_IN_TILES = 1000 * 60
+_NON_AREA_SUFFIXES = (":guests", ":outside", ":unknown")
+_NUMBER = re.compile(r"\d+(?:[ ,.]\d+)*(?: h(?: \d\d)?\b)?")
+_TOP_MEMBER_COUNT = 10
 _PROVINCE_LABELS = {
     ReportCard.AREAS.label: N_("Participations by province"),
     ReportCard.PLACES.label: N_("Members by province"),
@@ -83,8 +87,11 @@ def format_kind_with_article(figure: IndicatorFigure) -> str:
 
 def format_size_bracket(lower_bound: int | None) -> str:
     """Name a headcount bracket (« 10 à 49 emplois »); None means an unknown headcount."""
-    if not lower_bound:
-        return _("Headcount not known") if lower_bound is None else _("No employees")
+    if lower_bound is None:
+        return _("Headcount not known")
+    if lower_bound == 0:
+        return _("No employees")
+
     next_bound = dict(pairwise(HEADCOUNT_BRACKETS)).get(lower_bound)
     if next_bound:
         return _("{least} to {most} jobs", least=lower_bound, most=next_bound - 1)
@@ -105,7 +112,9 @@ def translate_for_report(report: AnnualReport, message: str, **values: object) -
     """Translate a message in the words that suit the association: provinces, and no company word for persons."""
     if report.has_provinces:
         message = _PROVINCE_LABELS.get(message, message)
-    return _(message if report.member_kind.has_organisations else _CLUB_TEXTS.get(message, message), **values)
+    if not report.member_kind.has_organisations:
+        message = _CLUB_TEXTS.get(message, message)
+    return _(message, **values)
 
 
 def format_figure_definition(report: AnnualReport, figure: IndicatorFigure) -> str:
@@ -192,7 +201,7 @@ def format_figure_value(report: AnnualReport, figure: IndicatorFigure) -> str:
 
 def format_headline_value(report: AnnualReport, figure: IndicatorFigure) -> str:
     """Format a figure's value for a large tile, rounding to the hour from 1,000 hours."""
-    if figure.unit is FigureUnit.MINUTES and figure.value >= 1000 * 60:
+    if figure.unit is FigureUnit.MINUTES and figure.value >= _MINUTES_ROUNDED_IN_TILES:
         return format_figure_amount((figure.value + 30) // 60 * 60, None, figure.unit, report.currency)
     return format_figure_value(report, figure)
 
@@ -207,7 +216,7 @@ def format_compared_value(report: AnnualReport, figure: IndicatorFigure) -> str:
 def format_compared_value_with_year(report: AnnualReport, figure: IndicatorFigure) -> str:
     """Format a figure's comparison value with its year (« 169 en 2025 »); empty if unknown."""
     text = format_compared_value(report, figure)
-    return text and _("{figure} in {year}", figure=text, year=report.compared_label)
+    return _("{figure} in {year}", figure=text, year=report.compared_label) if text else ""
 
 
 def format_figure_change(figure: IndicatorFigure) -> str:
@@ -217,20 +226,27 @@ def format_figure_change(figure: IndicatorFigure) -> str:
     """
     if figure.before is None or figure.unit in (FigureUnit.RATE, FigureUnit.BALANCE):
         return ""
-    if (percentage := compute_percent_change(figure.value, figure.before)) is None:
+
+    percentage = compute_percent_change(figure.value, figure.before)
+    if percentage is None:
         return _("new this year") if figure.value else ""
-    return _format_signed(percentage) + locale_formatting.format_percent(Fraction(0))[1:] if percentage else "="
+    if percentage == 0:
+        return "="
+    percent_sign = locale_formatting.format_percent(Fraction(0))[1:]  # with the language's spacing
+    return _format_signed(percentage) + percent_sign
 
 
 def format_figure_basis(report: AnnualReport, figure: IndicatorFigure) -> str:
     """Describe the base that a figure is computed on: « 155 sur 178 », « 15 événements »."""
-    family = figure.key.partition(":")[0]
-    secondary = figure.aside or 0
     if figure.unit is FigureUnit.RATE and figure.whole:
         return format_line_contribution(
             FigureSourceLine("", amount=figure.value, whole=figure.whole), figure.indicator.of_lines, report.currency
         )
+
+    family = get_indicator_key(figure.key)
+    secondary = figure.aside or 0
     if family in ("jobs", "job"):
+        # The members of the area of ``job:43`` are counted by ``place:43``.
         members = report.value("members" if family == "jobs" else figure.key.replace("job", "place", 1))
         return ngettext(
             "headcount known for {count} member out of {members}",
@@ -247,8 +263,9 @@ def format_figure_basis(report: AnnualReport, figure: IndicatorFigure) -> str:
 
 def format_line_contribution(line: FigureSourceLine, unit: FigureUnit, currency: str) -> str:
     """Format a row's contribution to its figure (« 212 », « 12 sur 16 »); empty if merely counted."""
-    part, whole = (format_figure_amount(value, None, unit, currency) for value in (line.amount, line.whole))
+    part = format_figure_amount(line.amount, None, unit, currency)
     if line.whole is not None:
+        whole = format_figure_amount(line.whole, None, unit, currency)
         return _("{part} out of {whole}", part=part, whole=whole)
     return "" if line.amount is None else part
 
@@ -261,9 +278,10 @@ def format_changed_figure_count(count: int) -> str:
 def format_report_period(report: AnnualReport) -> str:
     """Format the dates that a report covers: « Du 1er janvier au 31 décembre 2026 »."""
     first, last = report.span
-    since = (
-        locale_formatting.format_day_month(first) if first.year == last.year else locale_formatting.format_date(first)
-    )
+    if first.year == last.year:
+        since = locale_formatting.format_day_month(first)
+    else:
+        since = locale_formatting.format_date(first)
     return _("From {first} to {last} included", first=since, last=locale_formatting.format_date(last))
 
 
@@ -286,6 +304,7 @@ def format_report_status(report: AnnualReport) -> str:
         text = _("Figures frozen on {day}.", day=locale_formatting.format_date(report.frozen_on))
         if report.number > 1:
             text += " " + _("Version {number} of this report.", number=report.number)
+
     if restated := [f"{figure.label.lower()} {format_figure_value(report, figure)}" for figure in report.restated]:
         text += " " + _(
             "The figures for {year} have been recalculated. Its frozen report showed: {figures}.",
@@ -297,9 +316,11 @@ def format_report_status(report: AnnualReport) -> str:
 
 def format_figures_note(report: AnnualReport) -> str:
     """State the period of the printed figures, what they are compared with, and whether they are frozen."""
-    is_compared_in_part = report.has_comparison and not report.is_whole
-    same_days = _("Compared with the same period of {year}.", year=report.compared_label) if is_compared_in_part else ""
-    return " ".join(filter(None, (f"{format_report_period(report)}.", same_days, format_report_status(report))))
+    sentences = [f"{format_report_period(report)}."]
+    if report.has_comparison and not report.is_whole:
+        sentences.append(_("Compared with the same period of {year}.", year=report.compared_label))
+    sentences.append(format_report_status(report))
+    return " ".join(sentences)
 
 
 @document_language()
@@ -333,11 +354,6 @@ def _format_signed(value: int) -> str:
     return f"{sign}{NO_BREAK}{locale_formatting.format_number(abs(value))}"
 
 
-_NON_AREA_SUFFIXES = (":guests", ":outside", ":unknown")
-_NUMBER = re.compile(r"\d+(?:[ ,.]\d+)*(?: h(?: \d\d)?\b)?")
-_TOP_MEMBER_COUNT = 10
-
-
 @document_language()
 def suggest_card_sentence(report: AnnualReport, card: ReportCard) -> str:
     """Generate the comment for a report card, naming no person; empty if there is none."""
@@ -353,10 +369,13 @@ def has_outdated_numbers(report: AnnualReport, card: ReportCard) -> bool:
     sentence = report.sentences.get(card)
     if sentence is None or not sentence.is_typed or report.frozen_on is not None:
         return False
-    typed, fresh = (" ".join(text.split()) for text in (sentence.text, suggest_card_sentence(report, card)))
+
+    typed = " ".join(sentence.text.split())
+    suggested = " ".join(suggest_card_sentence(report, card).split())
+    typed_without_numbers = _NUMBER.sub("#", typed)
     return any(
-        _NUMBER.sub("#", part) in _NUMBER.sub("#", typed) and part not in typed
-        for part in fresh.rstrip(".").split(". ")
+        _NUMBER.sub("#", part) in typed_without_numbers and part not in typed
+        for part in suggested.rstrip(".").split(". ")
     )
 
 
@@ -373,9 +392,11 @@ def _format_members(count: int) -> str:
 
 
 def _describe_event_kinds(report: AnnualReport, figures: Sequence[IndicatorFigure]) -> str:
+    """Name the kinds of event that gained and lost the most participations, else the most attended one."""
     up = max(figures, key=_compute_gain)
     down = min(figures, key=_compute_gain)
     parts = []
+
     if _compute_gain(up) > 0:
         parts.append(
             _(
@@ -393,6 +414,7 @@ def _describe_event_kinds(report: AnnualReport, figures: Sequence[IndicatorFigur
         if (fewer := (down.before_aside or 0) - (down.aside or 0)) > 0:
             text += " " + ngettext("for one event fewer", "for {count} events fewer", fewer)
         parts.append(text)
+
     if len(parts) == 2:
         return _("{one}; {other}.", one=parts[0], other=parts[1])
     if parts:
@@ -406,14 +428,18 @@ def _describe_event_kinds(report: AnnualReport, figures: Sequence[IndicatorFigur
 
 def _describe_areas(report: AnnualReport, figures: Sequence[IndicatorFigure]) -> str:
     areas = [figure for figure in figures if not figure.key.endswith(_NON_AREA_SUFFIXES)]
-    if areas and _compute_gain(up := max(areas, key=_compute_gain)) > 0:
-        return _(
-            "Largest rise: {place}, with {participations} more than in {year}.",
-            place=up.name,
-            participations=format_participations(_compute_gain(up)),
-            year=report.compared_label,
-        )
-    return ""
+    if not areas:
+        return ""
+    best = max(areas, key=_compute_gain)
+    if _compute_gain(best) <= 0:
+        return ""
+
+    return _(
+        "Largest rise: {place}, with {participations} more than in {year}.",
+        place=best.name,
+        participations=format_participations(_compute_gain(best)),
+        year=report.compared_label,
+    )
 
 
 def _describe_top_members(report: AnnualReport, figures: Sequence[IndicatorFigure]) -> str:
@@ -430,10 +456,11 @@ def _describe_top_members(report: AnnualReport, figures: Sequence[IndicatorFigur
 
 
 def _describe_absent_members(report: AnnualReport, figures: Sequence[IndicatorFigure]) -> str:
-    never = figures[0]
+    never = figures[0]  # the first bracket is that of no participation
     text = _("Every member came at least once")
     if never.value:
         text = ngettext("{count} member never came", "{count} members never came", never.value)
+
     if not never.before:
         return f"{text}."
     if never.value:
@@ -452,16 +479,19 @@ def _describe_membership(report: AnnualReport, _figures: Sequence[IndicatorFigur
     members = report.get("members")
     jobs = report.get("jobs")
     assert members is not None
+
     text = translate_for_report(
         report,
         N_("In {year}, the network had {members}"),
         year=report.label,
         members=_format_members(members.value),
     )
+
     if (gain := _compute_gain(members)) > 0:
         text += ", " + _("{count} more than in {year}", count=format_number(gain), year=report.compared_label)
     elif gain:
         text += ", " + _("{count} fewer than in {year}", count=format_number(-gain), year=report.compared_label)
+
     if jobs is None or not jobs.value:
         return f"{text}."
     if jobs.aside == members.value:

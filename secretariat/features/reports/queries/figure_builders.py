@@ -224,7 +224,7 @@ FigureSource = Callable[[ReportContext, AccountingPeriod], Iterator[CountedFigur
 """Figure generator. If it finds nothing in a year, that year counts as unrecorded and is not compared with."""
 
 
-def area_name(area: str) -> str:
+def format_area_name(area: str) -> str:
     """Return the display name of an area code: « Haute-Loire », « Hors territoire »."""
     names = {
         OUTSIDE: _("Outside the territory"),

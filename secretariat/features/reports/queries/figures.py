@@ -51,10 +51,10 @@ from secretariat.features.reports.queries.figure_builders import (
     CountedFigure,
     FigureSource,
     ReportContext,
-    area_name,
     build_balance_figure,
     build_count_figure,
     build_sum_figure,
+    format_area_name,
     group_by_key,
     iter_recorded_movements,
     sort_by_amount,
@@ -158,14 +158,17 @@ def _count_areas(
 
     covered = {area: ids for area, ids in areas.items() if ids and area not in (OUTSIDE, UNKNOWN)}
     yield build_count_figure(
-        "areas", sort_by_amount(FigureSourceLine(area_name(area), amount=len(ids)) for area, ids in covered.items())
+        "areas",
+        sort_by_amount(FigureSourceLine(format_area_name(area), amount=len(ids)) for area, ids in covered.items()),
     )
 
     for area, ids in areas.items():
-        yield build_count_figure(f"place:{area}", (lines[id_] for id_ in ids), name=area_name(area))
+        yield build_count_figure(f"place:{area}", (lines[id_] for id_ in ids), name=format_area_name(area))
         if with_jobs:
             job_lines = [with_jobs[id_] for id_ in ids if id_ in with_jobs]
-            yield build_sum_figure(f"job:{area}", sort_by_amount(job_lines), name=area_name(area), aside=len(job_lines))
+            yield build_sum_figure(
+                f"job:{area}", sort_by_amount(job_lines), name=format_area_name(area), aside=len(job_lines)
+            )
 
 
 def count_members_by_year(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
@@ -306,10 +309,12 @@ def _count_by_member(
     sizes = Counter(map(context.get_member_area, members))
     for area, ids in group_by_key(firms, context.get_member_area).items():
         lines = sort_by_amount(firms[id_] for id_ in ids if firms[id_].amount)
-        yield build_sum_figure(f"area:{area}", lines, name=area_name(area), aside=sizes[area] if members else None)
+        yield build_sum_figure(
+            f"area:{area}", lines, name=format_area_name(area), aside=sizes[area] if members else None
+        )
     if None in attendance:
         yield build_sum_figure(
-            f"area:{GUESTS}", sort_by_amount(_build_lines_by_event(attendance[None])), name=area_name(GUESTS)
+            f"area:{GUESTS}", sort_by_amount(_build_lines_by_event(attendance[None])), name=format_area_name(GUESTS)
         )
 
     for id_, line in firms.items():

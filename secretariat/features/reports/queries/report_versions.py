@@ -1,8 +1,12 @@
-"""Load a year's report: drafts are recomputed, frozen versions are read from storage."""
+"""Load a year's report: drafts are recomputed, frozen versions are read from storage.
+
+Every ``year`` is the starting year of a season; without fixed seasons, it is the calendar year.
+"""
 
 from __future__ import annotations
 
-from dataclasses import fields, replace
+from collections.abc import Iterator
+from dataclasses import replace
 from datetime import UTC, date, datetime, time
 from zoneinfo import ZoneInfo
 
@@ -33,7 +37,14 @@ from secretariat.features.reports.models import ReportFigure, ReportText, Report
 from secretariat.features.reports.queries.counted_records import load_year_span
 from secretariat.features.reports.queries.figure_builders import ReportContext
 from secretariat.features.reports.queries.figures import compute_report_figures
-from secretariat.features.reports.rows import AnnualReport, CardSentence, IndicatorFigure, ReportAssembly, ReportDetail
+from secretariat.features.reports.rows import (
+    AnnualReport,
+    CardSentence,
+    IndicatorFigure,
+    ReportAssembly,
+    ReportDetail,
+    ReportVersionChoice,
+)
 from secretariat.features.reports.rules import (
     CARDS_WITH_SENTENCE,
     ENROLMENT_INDICATORS,
@@ -45,6 +56,7 @@ from secretariat.features.reports.text import format_report_version_name, format
 
 REPORT_MEETING_KINDS = (MeetingKind.ORDINARY, MeetingKind.MIXED)
 _YEARS_OFFERED = 6
+_MONTHS_REPORTING_ON_LAST_YEAR = 6
 
 
 def to_association_date(session: Session, moment: datetime) -> date:
@@ -53,8 +65,8 @@ def to_association_date(session: Session, moment: datetime) -> date:
 
 
 def find_association_year(session: Session, day: date) -> int:
-    """Return the starting year of the association year that contains a date."""
-    return day.year - (day < load_year_span(session, day.year).first_on)
+    """Return the starting year of the season that contains a date."""
+    return day.year - 1 if day < load_year_span(session, day.year).first_on else day.year
 
 
 def load_report_versions(session: Session, year: int) -> list[ReportVersion]:
@@ -67,9 +79,9 @@ def load_report_versions(session: Session, year: int) -> list[ReportVersion]:
 
 def is_frozen_full_year(version: ReportVersion) -> bool:
     """Return whether a report version is frozen and covers its whole year."""
-    return (
-        version.first_on is not None and version.last_on == AccountingPeriod.from_months(version.first_on, 12).last_on
-    )
+    if version.first_on is None:
+        return False
+    return version.last_on == AccountingPeriod.from_months(version.first_on, 12).last_on
 
 
 def find_official_version(session: Session, year: int) -> ReportVersion | None:
@@ -80,7 +92,7 @@ def find_official_version(session: Session, year: int) -> ReportVersion | None:
 
 
 def load_elapsed_span(session: Session, year: int, today: date) -> AccountingPeriod:
-    """Return the span of an association year up to today. Raises ``UserError`` if it has not begun."""
+    """Return the span of the season starting in ``year``, up to today. Raises ``UserError`` if it has not begun."""
     span = load_year_span(session, year)
     if today < span.first_on:
         raise UserError(
@@ -94,21 +106,25 @@ def compute_report(
 ) -> tuple[AnnualReport, dict[str, tuple[FigureSourceLine, ...]]]:
     """Compute a year's report from current data; return it with each figure's source lines.
 
-    A frozen ``version`` supplies the dates; a draft supplies its typed sentences.
+    A frozen ``version`` supplies the dates; a draft supplies its typed sentences. Raises ``UserError`` if the year has
+    not begun, or if ``compared_year`` is not earlier.
     """
     if version is not None and version.first_on and version.last_on:
         span = AccountingPeriod(version.first_on, version.last_on)
         compared_year = version.compared_year
     else:
         span = load_elapsed_span(session, year, to_association_date(session, now))
+
     compared_year = year - 1 if compared_year is None else compared_year
     if compared_year >= year:
         message = N_("Choose a year before {year} for the comparison.")
         raise UserError(message, year=format_report_year(span.first_on))
+
     context = ReportContext(session, now, counts_managers=bool(version and version.counts_managers))
     figures, lines = compute_report_figures(context, span, _shift_years_back(span, year - compared_year))
     persons = {f"firm:{id_}" for id_ in context.parties if context.is_person(id_) or id_ in context.unpublished_ids}
     report = _build_report(session, year, span, compared_year, figures, version, persons & lines.keys())
+
     printed_report = for_document(report)
     sentences = {
         card: CardSentence(suggest_card_sentence(printed_report, card))
@@ -126,9 +142,19 @@ def load_frozen_report(session: Session, version: ReportVersion) -> AnnualReport
     The figures of a feature that is no longer installed stay stored but are left out, since their unit is unknown.
     """
     assert version.frozen_at and version.first_on and version.last_on and version.compared_year  # noqa: PT018
-    query = select(*(getattr(ReportFigure, field.name) for field in fields(IndicatorFigure)))
+    query = select(
+        ReportFigure.key,
+        ReportFigure.name,
+        ReportFigure.value,
+        ReportFigure.whole,
+        ReportFigure.aside,
+        ReportFigure.before,
+        ReportFigure.before_whole,
+        ReportFigure.before_aside,
+    )
     rows = session.execute(query.where(ReportFigure.report_id == version.id).order_by(ReportFigure.id))
     figures = [IndicatorFigure(**row._mapping) for row in rows if get_indicator_key(row.key) in get_all_indicators()]
+
     persons = {figure.key for figure in figures if figure.indicator.card is ReportCard.FIRMS and not figure.name}
     if persons:
         names = {f"firm:{id_}": name for id_, name in session.execute(select(Party.id, Party.name))}
@@ -137,6 +163,7 @@ def load_frozen_report(session: Session, version: ReportVersion) -> AnnualReport
             replace(figure, name=names.get(figure.key, deleted_label)) if figure.key in persons else figure
             for figure in figures
         ]
+
     span = AccountingPeriod(version.first_on, version.last_on)
     report = _build_report(session, version.year, span, version.compared_year, tuple(figures), version, persons)
     return replace(
@@ -154,7 +181,8 @@ def load_report(
     version = _pick_version(session, load_report_versions(session, year), year, number)
     if version is not None and version.frozen_at is not None:
         return load_frozen_report(session, version)
-    return compute_report(session, now, year, compared_year, version)[0]
+    report, _lines = compute_report(session, now, year, compared_year, version)
+    return report
 
 
 def find_report_version(session: Session, report: AnnualReport) -> ReportVersion | None:
@@ -167,52 +195,70 @@ def load_report_detail(
 ) -> ReportDetail:
     """Load a report with its source lines, versions and changes since freezing, for its page.
 
-    ``year`` defaults to the year currently being reported on.
+    ``year`` defaults to the year currently being reported on. Raises ``NotFoundError`` for an unknown version, or
+    ``UserError`` for an invalid year.
     """
     today = to_association_date(session, now)
     assembly = find_next_report_assembly(session, today)
-    year = find_reporting_year(session, today) if year is None else year
+    if year is None:
+        year = find_reporting_year(session, today)
+
     versions = load_report_versions(session, year)
     version = _pick_version(session, versions, year, number)
     recomputed, lines = compute_report(session, now, year, compared_year, version)
     displayed = load_frozen_report(session, version) if version is not None and version.frozen_at else recomputed
-    displayed_values, current_values = (
-        {figure.key: (figure.value, figure.whole or 0) for figure in source.figures}
-        for source in (displayed, recomputed)
-    )
     counted_keys = frozenset(list_indicators(load_enabled_features(session), load_member_kind(session)))
 
-    # A version frozen before some figures existed has not changed for lack of them.
-    compared_keys = counted_keys if displayed.counts_enrolments else counted_keys - ENROLMENT_INDICATORS
     return ReportDetail(
         report=displayed,
         today=recomputed,
         lines=lines,
         counted_keys=counted_keys,
-        changed=tuple(
-            key
-            for key in displayed_values | current_values
-            if get_indicator_key(key) in compared_keys
-            and (key in displayed_values or key not in FINANCIAL_TOTALS)
-            and displayed_values.get(key, (0, 0)) != current_values.get(key, (0, 0))
-        ),
+        changed=tuple(_iter_changed_keys(displayed, recomputed, counted_keys)),
         years=_list_selectable_years(session, year, today),
-        versions=tuple(
-            (stored.number, stored.frozen_at and to_association_date(session, stored.frozen_at)) for stored in versions
-        )
-        or ((1, None),),
+        versions=_list_version_choices(session, versions),
         assembly=assembly if assembly is not None and assembly.year == year else None,
     )
+
+
+def _iter_changed_keys(
+    displayed: AnnualReport, recomputed: AnnualReport, counted_keys: frozenset[str]
+) -> Iterator[str]:
+    """Yield the keys of the figures that differ between the two reports; a missing figure counts as zero."""
+    displayed_values = {figure.key: (figure.value, figure.whole or 0) for figure in displayed.figures}
+    current_values = {figure.key: (figure.value, figure.whole or 0) for figure in recomputed.figures}
+
+    # A version frozen before some figures existed has not changed for lack of them.
+    compared_keys = counted_keys if displayed.counts_enrolments else counted_keys - ENROLMENT_INDICATORS
+    for key in displayed_values | current_values:
+        if get_indicator_key(key) not in compared_keys or (key in FINANCIAL_TOTALS and key not in displayed_values):
+            continue
+        if displayed_values.get(key, (0, 0)) != current_values.get(key, (0, 0)):
+            yield key
+
+
+def _list_version_choices(session: Session, versions: list[ReportVersion]) -> tuple[ReportVersionChoice, ...]:
+    if not versions:  # the first draft is stored only once it is edited
+        return (ReportVersionChoice(number=1, frozen_on=None),)
+
+    choices = []
+    for version in versions:
+        frozen_on = to_association_date(session, version.frozen_at) if version.frozen_at else None
+        choices.append(ReportVersionChoice(version.number, frozen_on))
+    return tuple(choices)
 
 
 def find_reporting_year(session: Session, today: date) -> int:
     """Return the year to report on: the coming assembly's, else last year for the first six months."""
     this_year = find_association_year(session, today)
-    if (assembly := find_next_report_assembly(session, today)) is not None and assembly.year <= this_year:
+    assembly = find_next_report_assembly(session, today)
+    if assembly is not None and assembly.year <= this_year:
         return assembly.year
     if _find_first_offered_year(session, this_year) == this_year:
         return this_year
-    return this_year - (today < add_months(load_year_span(session, this_year).first_on, 6))
+
+    switch_on = add_months(load_year_span(session, this_year).first_on, _MONTHS_REPORTING_ON_LAST_YEAR)
+    return this_year - 1 if today < switch_on else this_year
 
 
 def find_meeting_report_year(session: Session, meeting: Meeting, item: MeetingAgendaItem | None = None) -> int:
@@ -220,23 +266,30 @@ def find_meeting_report_year(session: Session, meeting: Meeting, item: MeetingAg
 
     Uses the year named on the agenda, else that of the attached report, else the last completed year.
     """
-    ended = find_association_year(session, meeting.held_on) - 1
+    last_completed_year = find_association_year(session, meeting.held_on) - 1
     query = select(MeetingAgendaItem).where(
         MeetingAgendaItem.meeting_id == meeting.id, MeetingAgendaItem.subject == AgendaSubject.ACTIVITY
     )
     items = [item] if item else session.scalars(query).all()
-    began_on = load_year_span(session, ended).first_on
-    if named_years := [year for agenda_item in items if (year := parse_report_year(agenda_item.title, began_on))]:
+
+    began_on = load_year_span(session, last_completed_year).first_on
+    parsed_years = [parse_report_year(agenda_item.title, began_on) for agenda_item in items]
+    if named_years := [year for year in parsed_years if year]:
         return max(named_years)
-    joined = find_attached_version(session, meeting)
-    return joined.year if joined is not None else ended
+
+    attached = find_attached_version(session, meeting)
+    return attached.year if attached is not None else last_completed_year
 
 
 def find_attached_version(session: Session, meeting: Meeting, year: int | None = None) -> ReportVersion | None:
     """Return the report version attached to an assembly or its first call, optionally for one year."""
-    ids = [meeting.id, *filter(None, [meeting.first_meeting_id])]
-    query = select(ReportVersion).where(ReportVersion.meeting_id.in_(ids))
-    query = query if year is None else query.where(ReportVersion.year == year)
+    meeting_ids = [meeting.id]
+    if meeting.first_meeting_id:
+        meeting_ids.append(meeting.first_meeting_id)
+
+    query = select(ReportVersion).where(ReportVersion.meeting_id.in_(meeting_ids))
+    if year is not None:
+        query = query.where(ReportVersion.year == year)
     return session.scalar(query.order_by(ReportVersion.meeting_id.desc()).limit(1))
 
 
@@ -268,6 +321,7 @@ def load_report_assembly(session: Session, meeting: Meeting) -> ReportAssembly:
     year = find_meeting_report_year(session, meeting)
     version = find_attached_version(session, meeting, year)
     document = find_report_document(session, meeting.id)
+
     attached = document.file_name if document is not None and document.digest else ""
     is_generated = version is not None and is_version_file(document, version)
     return ReportAssembly(
@@ -310,11 +364,7 @@ def _build_report(
     persons: set[str],
 ) -> AnnualReport:
     association = load_association(session)
-    copied_fields = {field.name for field in fields(AnnualReport) if hasattr(version, field.name)} - {
-        "year",
-        "compared_year",
-    }
-    return AnnualReport(
+    report = AnnualReport(
         year=year,
         label=format_report_year(span.first_on),
         span=span,
@@ -327,21 +377,35 @@ def _build_report(
         figures=figures,
         restated=_find_restated_figures(session, _shift_years_back(span, year - compared_year), figures),
         persons=frozenset(persons),
-        **{name: getattr(version, name) for name in copied_fields},
+    )
+    if version is None:
+        return report
+
+    return replace(
+        report,
+        number=version.number,
+        names_firms=version.names_firms,
+        counts_managers=version.counts_managers,
+        approved_on=version.approved_on,
+        meeting_id=version.meeting_id,
+        assembly_on=version.assembly_on,
     )
 
 
 def _find_restated_figures(
     session: Session, compared: AccountingPeriod, figures: tuple[IndicatorFigure, ...]
 ) -> tuple[IndicatorFigure, ...]:
+    """Return the main figures that the compared year's frozen report gives differently from today's count."""
     version = find_official_version(session, compared.first_on.year)
     if version is None or (version.first_on, version.last_on) != tuple(compared):
         return ()
+
     before = {
         figure.key: figure.before
         for figure in figures
         if figure.indicator.card is ReportCard.HEAD and figure.before is not None
     }
+
     query = select(ReportFigure).where(ReportFigure.report_id == version.id, ReportFigure.key.in_(before))
     frozen = session.scalars(query.order_by(ReportFigure.id))
     return tuple(
@@ -364,6 +428,7 @@ def _find_first_offered_year(session: Session, this_year: int) -> int:
     years = [this_year, session.scalar(select(func.min(ReportVersion.year)))]
     if (first_event := session.scalar(select(func.min(Event.starts_at)))) is not None:
         years.append(find_association_year(session, to_association_date(session, first_event)))
+
     if load_member_kind(session).has_organisations:
         years.append(this_year - _YEARS_OFFERED + 1)
     else:
@@ -380,5 +445,6 @@ def _find_first_offered_year(session: Session, this_year: int) -> int:
 
 def _list_selectable_years(session: Session, shown_year: int, today: date) -> tuple[tuple[int, str], ...]:
     this_year = find_association_year(session, today)
-    first = min(_find_first_offered_year(session, this_year), shown_year - load_member_kind(session).has_organisations)
+    earliest_needed = shown_year - 1 if load_member_kind(session).has_organisations else shown_year
+    first = min(_find_first_offered_year(session, this_year), earliest_needed)
     return tuple((year, load_year_starting_in(session, year).label) for year in range(this_year, first - 1, -1))

@@ -15,7 +15,10 @@ _ROW_HEIGHT = 27
 _BAR_HEIGHT = 10
 _GAP = 8
 _EDGE = 6
+_BAR_MARGIN = 12  # on each side of the bars
+_MAX_LABEL_SHARE = 0.62  # of the width left for the labels and the bars
 _PLACEHOLDER_ROWS = 5
+_STACK_AREA_HEIGHT = 24  # the stacked bar with its margins, above the legend
 _SEGMENT_COLORS = ("warn_fill", "neutral_fill", "info_fill", "accent")
 _LEFT = int(Qt.AlignmentFlag.AlignVCenter | Qt.AlignmentFlag.AlignLeft)
 _RIGHT = int(Qt.AlignmentFlag.AlignVCenter | Qt.AlignmentFlag.AlignRight)
@@ -23,7 +26,11 @@ _RIGHT = int(Qt.AlignmentFlag.AlignVCenter | Qt.AlignmentFlag.AlignRight)
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FigureChartRow:
-    """Hold a figure's texts and bar lengths; ``description`` is its tooltip and accessible text."""
+    """Hold a figure's texts and bar lengths; ``description`` is its tooltip and accessible text.
+
+    A row shows, from left to right, ``label``, ``aside``, a bar for ``value`` with a mark at ``before``, then
+    ``figure`` and ``beside``.
+    """
 
     key: str
     label: str
@@ -49,7 +56,8 @@ class FigureBarChart(QWidget):
         super().__init__(parent)
         self.lines: tuple[FigureChartRow, ...] = ()
         self.current_index = 0
-        self._title = self._chosen = ""
+        self._title = ""
+        self._chosen = ""
         self._hovered = -1
         self.setMouseTracking(True)
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
@@ -86,55 +94,66 @@ class FigureBarChart(QWidget):
 
     def paintEvent(self, event: QPaintEvent) -> None:
         """Paint the figures with their highlights, or placeholder bars when there are none."""
-        look = theme.current()
         painter = QPainter(self)
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
-        for index in range(0 if self.lines else _PLACEHOLDER_ROWS):
-            painter.fillRect(
-                FigureBarChart.get_line_rect(self, index).adjusted(_EDGE, 9, -_EDGE - 30 * index, -8),
-                look.color("sunken"),
-            )
+        if self.lines:
+            self._paint_highlights(painter)
+            self._paint(painter)
+        else:
+            self._paint_placeholders(painter)
+        painter.end()
+
+    def _paint_placeholders(self, painter: QPainter) -> None:
+        for index in range(_PLACEHOLDER_ROWS):
+            # A subclass may place its lines by their texts, and there are none yet.
+            row = FigureBarChart.get_line_rect(self, index)
+            painter.fillRect(row.adjusted(_EDGE, 9, -_EDGE - 30 * index, -8), theme.current().color("sunken"))
+
+    def _paint_highlights(self, painter: QPainter) -> None:
+        look = theme.current()
         for index, line in enumerate(self.lines):
-            is_chosen = line.key == self._chosen
             has_focus = self.hasFocus() and index == self.current_index
             painter.setPen(QPen(look.color("focus"), 2) if has_focus else Qt.PenStyle.NoPen)
-            if is_chosen:
+            if line.key == self._chosen:
                 painter.setBrush(look.color("selected"))
             elif index == self._hovered:
                 painter.setBrush(look.color("hover"))
             else:
                 painter.setBrush(Qt.BrushStyle.NoBrush)
             painter.drawRoundedRect(self.get_line_rect(index).adjusted(1, 1, -1, -1), 4, 4)
-        if self.lines:
-            self._paint(painter)
-        painter.end()
 
     def _paint(self, painter: QPainter) -> None:
-        look = theme.current()
-        label, aside, figure, beside = (
-            max(QFontMetrics(look.font(font)).horizontalAdvance(getattr(line, name)) for line in self.lines) + 1
-            for font, name in (("bodyb", "label"), ("small", "aside"), ("bodyb", "figure"), ("small", "beside"))
-        )
-        right = self.width() - _EDGE
-        figure_x = right - beside - (_GAP if self.has_bars else 2 * _GAP) - figure
+        label_width = _measure_column("bodyb", [line.label for line in self.lines])
+        aside_width = _measure_column("small", [line.aside for line in self.lines])
+        figure_width = _measure_column("bodyb", [line.figure for line in self.lines])
+        beside_width = _measure_column("small", [line.beside for line in self.lines])
+
+        # The numbers take what they need on the right; the labels and the bars share the rest.
+        beside_x = self.width() - _EDGE - beside_width
+        figure_x = beside_x - (_GAP if self.has_bars else 2 * _GAP) - figure_width
         space = figure_x - _GAP - _EDGE
-        label = min(label, int((space - aside) * 0.62)) if self.has_bars else space
-        bar_x = _EDGE + label + _GAP + aside + 12
-        scale = max(0, figure_x - 12 - bar_x) / (max(max(ln.value, ln.before or 0) for ln in self.lines) or 1)
+        label_width = min(label_width, int((space - aside_width) * _MAX_LABEL_SHARE)) if self.has_bars else space
+        aside_x = _EDGE + label_width + _GAP
+        bar_x = aside_x + aside_width + _BAR_MARGIN
+        largest_value = max(max(line.value, line.before or 0) for line in self.lines)
+        scale = max(0, figure_x - _BAR_MARGIN - bar_x) / (largest_value or 1)
+
+        look = theme.current()
         for index, line in enumerate(self.lines):
             box = self.get_line_rect(index)
-            for text, x, width, font, token, alignment in (
-                (line.label, _EDGE, label, "bodyb" if line.key == self._chosen else "body", "text", _LEFT),
-                (line.aside, _EDGE + label + _GAP, aside, "small", "text2", _RIGHT),
-                (line.figure, figure_x, figure, "bodyb", "text", _RIGHT),
-                (line.beside, right - beside, beside, "small", "text2", _RIGHT),
-            ):
+            cells = (
+                (line.label, _EDGE, label_width, "bodyb" if line.key == self._chosen else "body", "text", _LEFT),
+                (line.aside, aside_x, aside_width, "small", "text2", _RIGHT),
+                (line.figure, figure_x, figure_width, "bodyb", "text", _RIGHT),
+                (line.beside, beside_x, beside_width, "small", "text2", _RIGHT),
+            )
+            for text, x, width, font, color, alignment in cells:
                 painter.setFont(look.font(font))
-                painter.setPen(look.color(token))
+                painter.setPen(look.color(color))
                 elided = painter.fontMetrics().elidedText(text, Qt.TextElideMode.ElideRight, width + 1)
-                painter.drawText(
-                    QRectF(x - (alignment == _RIGHT), box.top(), width + 1, box.height()), alignment, elided
-                )
+                left = x - 1 if alignment == _RIGHT else x  # the spare pixel goes on the free side
+                painter.drawText(QRectF(left, box.top(), width + 1, box.height()), alignment, elided)
+
             if self.has_bars:
                 self._paint_bar(painter, line, bar_x, box.center().y(), scale)
 
@@ -146,6 +165,7 @@ class FigureBarChart(QWidget):
             painter.drawRoundedRect(
                 QRectF(left, middle - _BAR_HEIGHT / 2, max(2.0, line.value * scale), _BAR_HEIGHT), 3, 3
             )
+
         if line.before:
             mark_x = round(left + line.before * scale)
             background = "selected" if line.key == self._chosen else "surface"
@@ -169,6 +189,7 @@ class FigureBarChart(QWidget):
             Qt.Key.Key_Home: 0,
             Qt.Key.Key_End: last,
         }
+
         if self.lines and key in targets:
             self._set_current(targets[key])
             self.reached.emit(self.lines[self.current_index].key)
@@ -206,6 +227,11 @@ class FigureBarChart(QWidget):
         return super().event(event)
 
 
+def _measure_column(font: str, texts: list[str]) -> int:
+    metrics = QFontMetrics(theme.current().font(font))
+    return max(metrics.horizontalAdvance(text) for text in texts) + 1
+
+
 class FigureValueList(FigureBarChart):
     """List figures of different units, without bars."""
 
@@ -216,7 +242,8 @@ class StackedFigureBar(FigureBarChart):
     """Paint the figures as one stacked bar above a legend; both are clickable."""
 
     def sizeHint(self) -> QSize:
-        return QSize(320, 24 + theme.current().px(_ROW_HEIGHT) * (1 + self._is_wrapped()))
+        legend_rows = 2 if self._is_wrapped() else 1
+        return QSize(320, _STACK_AREA_HEIGHT + theme.current().px(_ROW_HEIGHT) * legend_rows)
 
     def _format_legend(self) -> list[str]:
         return [_("{name}: {value}", name=line.label, value=line.figure) for line in self.lines]
@@ -236,15 +263,19 @@ class StackedFigureBar(FigureBarChart):
         height = theme.current().px(_ROW_HEIGHT)
         widths = self._measure_legend_items()
         if self._is_wrapped():
-            return QRectF(index % 2 * self.width() / 2, 24 + index // 2 * height, widths[index], height)
-        return QRectF(sum(widths[:index]), 24, widths[index], height)
+            row, column = divmod(index, 2)
+            return QRectF(column * self.width() / 2, _STACK_AREA_HEIGHT + row * height, widths[index], height)
+        return QRectF(sum(widths[:index]), _STACK_AREA_HEIGHT, widths[index], height)
 
     def line_at(self, point: QPointF) -> int:
         """Return the index of the bar segment or legend item at the point."""
-        left = (point.x() - _EDGE) / (self.width() - 2 * _EDGE) * sum(line.value for line in self.lines)
-        for index, line in enumerate(self.lines if point.y() < 24 else ()):
-            if line.value and (left := left - line.value) < 0:
-                return index
+        if point.y() < _STACK_AREA_HEIGHT:
+            # The position in the bar is converted to the figures' unit.
+            remaining = (point.x() - _EDGE) / (self.width() - 2 * _EDGE) * sum(line.value for line in self.lines)
+            for index, line in enumerate(self.lines):
+                remaining -= line.value
+                if line.value and remaining < 0:
+                    return index
         return super().line_at(point)
 
     def _paint(self, painter: QPainter) -> None:
@@ -254,6 +285,7 @@ class StackedFigureBar(FigureBarChart):
             for line, token in zip(self.lines, _SEGMENT_COLORS, strict=True)
         ]
         indicator_painting.draw_stack_bar(painter, QRectF(_EDGE, 6, self.width() - 2 * _EDGE, 12), parts)
+
         painter.setFont(look.font("small"))
         for index, (text, token) in enumerate(zip(self._format_legend(), _SEGMENT_COLORS, strict=True)):
             box = self.get_line_rect(index)
@@ -272,9 +304,9 @@ class YearsLegend(QWidget):
         self._years = ("", "")
         self.setSizePolicy(QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Fixed)
 
-    def set_years(self, this: str, other: str) -> None:
+    def set_years(self, reported: str, compared: str) -> None:
         """Set the labels of the reported year and of the year it is compared with."""
-        self._years = this, other
+        self._years = reported, compared
         self.updateGeometry()
         self.update()
 
@@ -288,15 +320,18 @@ class YearsLegend(QWidget):
         """Paint a sample bar for the reported year and a mark for the compared year."""
         look = theme.current()
         painter = QPainter(self)
-        this, other = self._years
+        reported, compared = self._years
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+
         painter.setPen(Qt.PenStyle.NoPen)
         painter.setBrush(look.color("accent"))
         painter.drawRoundedRect(QRectF(0, 5, 16, _BAR_HEIGHT), 3, 3)
-        mark = 33 + self._measure_text(this)
+
+        mark = 33 + self._measure_text(reported)
         painter.fillRect(QRectF(mark, 3, 2, 14), look.color("text"))
+
         painter.setPen(look.color("text2"))
         painter.setFont(look.font("small"))
-        painter.drawText(QRectF(22, 0, self.width(), 20), _LEFT, this)
-        painter.drawText(QRectF(mark + 9, 0, self.width(), 20), _LEFT, other)
+        painter.drawText(QRectF(22, 0, self.width(), 20), _LEFT, reported)
+        painter.drawText(QRectF(mark + 9, 0, self.width(), 20), _LEFT, compared)
         painter.end()
