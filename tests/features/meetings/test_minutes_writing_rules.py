@@ -1,4 +1,4 @@
-"""The sentences of minutes: numbers in letters, agreements, results, movements."""
+"""Test the French sentences of minutes: numbers in words, agreements, results, elections and movements."""
 
 from __future__ import annotations
 
@@ -89,7 +89,7 @@ def test_numbers_in_letters_follow_the_traditional_spelling(number: int, words: 
 
 
 @given(st.integers(min_value=0, max_value=999_999))
-def test_every_number_has_letters_only_and_a_name_of_its_own(number: int) -> None:
+def test_spelled_number_has_only_letters_and_differs_from_the_next(number: int) -> None:
     words = spell_number(number)
     assert all(character.isalpha() or character in " -" for character in words)
     assert words != spell_number(number + 1)
@@ -113,7 +113,7 @@ def test_resolutions_are_named_in_letters_up_to_the_twentieth() -> None:
         (f"M.{NBSP}Karim", f"de M.{NBSP}Karim"),
     ],
 )
-def test_of_is_contracted_with_the_article(name: str, expected: str) -> None:
+def test_preposition_de_is_contracted_or_elided_before_a_name(name: str, expected: str) -> None:
     assert prefix_with_of(name) == expected
 
 
@@ -174,11 +174,11 @@ LOST = QuorumFact(base=178, threshold=45, room=24, remote=9, represented=6, coun
         (vote(state=ResolutionState.PENDING), "Cette résolution n’est pas mise aux voix."),
     ],
 )
-def test_results_are_said_in_correct_french(fact: ResolutionFact, sentence: str) -> None:
+def test_each_result_has_its_sentence(fact: ResolutionFact, sentence: str) -> None:
     assert sentence in format_resolution_result(fact, WOMAN)
 
 
-def test_the_casting_vote_is_that_of_a_man_or_of_a_woman() -> None:
+def test_casting_vote_sentence_agrees_with_the_gender_of_the_chair() -> None:
     fact = vote(VoteTally(for_count=8, against_count=8), ResolutionState.REJECTED, verdict=Verdict.CASTING_AGAINST)
     assert "du président de séance l’emporte" in format_resolution_result(fact, MAN)
     assert "de la présidente de séance l’emporte" in format_resolution_result(fact, WOMAN)
@@ -212,10 +212,8 @@ def test_no_sentence_has_a_plural_after_one_nor_a_double_space(counts: list[int]
         ),
     ],
 )
-def test_the_rule_stands_with_its_article(fact: ResolutionFact, rule: str) -> None:
-    blocks = build_resolution_blocks(
-        ResolutionFact(**{name: getattr(fact, name) for name in fact.__slots__} | {"article": "art. 14"})
-    )
+def test_required_majority_is_stated_with_its_article(fact: ResolutionFact, rule: str) -> None:
+    blocks = build_resolution_blocks(replace(fact, article="art. 14"))
     assert any(f"Majorité requise{NBSP}: {rule}{NBSP}(art. 14)." in block for block in blocks)
 
 
@@ -265,13 +263,13 @@ def test_the_rule_stands_with_its_article(fact: ResolutionFact, rule: str) -> No
         ),
     ],
 )
-def test_movements_are_sentences(movement: MovementFact, sentence: str) -> None:
+def test_each_movement_has_its_sentence(movement: MovementFact, sentence: str) -> None:
     movement_text = format_movement_sentence(movement)
     assert sentence in movement_text.replace(NBSP, " ").replace(NARROW, " ")
     assert f"{NARROW};" in movement_text or ";" not in movement_text
 
 
-def test_who_steps_aside_and_who_does_not_vote_is_said() -> None:
+def test_recused_members_and_those_who_did_not_vote_are_named() -> None:
     blocks = " ".join(
         build_resolution_blocks(
             vote(
@@ -285,10 +283,11 @@ def test_who_steps_aside_and_who_does_not_vote_is_said() -> None:
     assert "M. Karim Khelifi et Abeille Data n’ont pas pris part au vote." in blocks
 
 
-def election(elected: tuple[FormattedName, ...], seats: int = 2) -> ElectionFact:
+def build_election(elected: tuple[FormattedName, ...], seats: int = 2) -> ElectionFact:
     candidates = tuple(
         CandidateFact(who=who, votes=50 - rank, is_elected=who in elected) for rank, who in enumerate((WOMAN, MAN))
     )
+
     return ElectionFact(
         title="Élection de deux administrateurs",
         body="Conseil d’administration",
@@ -326,8 +325,8 @@ def election(elected: tuple[FormattedName, ...], seats: int = 2) -> ElectionFact
     )
 
 
-def test_an_election_tells_its_rounds_and_who_is_elected() -> None:
-    text = "\n".join(build_election_blocks(election((WOMAN, MAN)))).replace(NBSP, " ").replace(NARROW, " ")
+def test_election_text_gives_each_round_and_those_elected() -> None:
+    text = "\n".join(build_election_blocks(build_election((WOMAN, MAN)))).replace(NBSP, " ").replace(NARROW, " ")
     for words in (
         "2 postes sont à pourvoir. Le scrutin est secret.",
         "**Premier tour** : 101 bulletins, 1 blanc, 2 nuls, 98 suffrages exprimés. Majorité absolue : 50 voix.",
@@ -344,18 +343,19 @@ def test_an_election_tells_its_rounds_and_who_is_elected() -> None:
         assert words in text, words
 
 
-def test_an_election_names_its_body_and_lists_the_beaten_below_the_elected() -> None:
-    fact = election((MAN,))
-    her, him = sorted(fact.rounds[0].candidates, key=lambda candidate: -candidate.votes)
-    counted = (replace(her, against=51, is_elected=False), replace(him, is_elected=True))
+def test_election_text_names_its_committee_and_lists_winners_first() -> None:
+    fact = build_election((MAN,))
+    woman, man = sorted(fact.rounds[0].candidates, key=lambda candidate: -candidate.votes)
+    counted = (replace(woman, against=51, is_elected=False), replace(man, is_elected=True))
     round_ = replace(fact.rounds[0], candidates=counted, is_approved=True)
+
     text = " ".join(" ".join(build_election_blocks(replace(fact, body="Bureau", rounds=(round_,)))).split())
     assert "Bureau : 2 postes sont à pourvoir." in text
     assert text.index("| élu |") < text.index("| non élue |")
 
 
-def test_elected_women_agree_in_the_feminine_and_empty_seats_are_said() -> None:
-    text = "\n".join(build_election_blocks(election((WOMAN,)))).replace(NBSP, " ")
+def test_elected_woman_agrees_in_the_feminine_and_a_vacant_seat_is_reported() -> None:
+    text = "\n".join(build_election_blocks(build_election((WOMAN,)))).replace(NBSP, " ")
     assert "Mme Hélène Fournier est **élue**." in text
     assert "Le mandat prend fin le 30 juin 2030. Un poste reste vacant." in text
     assert "| M. Karim Khelifi | 49 | non élu |" in text
@@ -366,7 +366,7 @@ def test_elected_women_agree_in_the_feminine_and_empty_seats_are_said() -> None:
 )
 def test_a_round_without_a_vote_says_so_instead_of_an_empty_table(ballots: int, expected: str) -> None:
     empty = RoundFact(number=1, ballot_count=ballots, blank_count=ballots, null_count=0, candidates=())
-    text = "\n\n".join(build_election_blocks(replace(election(()), rounds=(empty,))))
+    text = "\n\n".join(build_election_blocks(replace(build_election(()), rounds=(empty,))))
     assert expected in text
     assert "|" not in text
 
@@ -391,7 +391,7 @@ def test_minutes_state_each_fact_once_in_plain_french() -> None:
     ]
 
 
-def test_a_shared_rule_is_stated_once_and_an_unknown_way_of_voting_never() -> None:
+def test_shared_majority_is_stated_once_and_an_unknown_voting_method_is_omitted() -> None:
     votes = tuple(
         replace(vote(VoteTally(for_count=52), id=rank, method=method), number=rank)
         for rank, method in enumerate((VoteProcedure.SECRET, VoteProcedure.SECRET, None), start=1)
@@ -400,6 +400,7 @@ def test_a_shared_rule_is_stated_once_and_an_unknown_way_of_voting_never() -> No
         ItemFact(id=1, number=1, title="Comptes 2026", resolutions=votes),
         ItemFact(id=2, number=2, title="Divers"),
     )
+
     text = minutes_text(meeting(items=items)).replace(NBSP, " ")
     assert [text.count(words) for words in ("Majorité requise", "Vote à bulletin secret.", "Comptes 2026")] == [
         1,
@@ -410,7 +411,7 @@ def test_a_shared_rule_is_stated_once_and_an_unknown_way_of_voting_never() -> No
     assert "## 2. Divers" in text
 
 
-def test_a_sitting_that_passes_midnight_is_closed_on_its_day() -> None:
+def test_closing_after_midnight_is_reported_with_its_date() -> None:
     text = minutes_text(meeting(closed_at=time(0, 40))).replace(NBSP, " ")
     assert "La séance est levée le 18 juin 2027 à 0 h 40." in text
 
@@ -441,8 +442,6 @@ def test_a_board_names_its_people_in_the_right_gender_and_number() -> None:
 
 
 def test_a_mixed_meeting_has_two_parts_and_secret_methods_are_named() -> None:
-    from secretariat.features.meetings.rules.states import AssemblyPart
-
     items = tuple(
         ItemFact(
             number=rank, title=f"Point {rank}", part=part, resolutions=(vote(VoteTally(for_count=2), method=method),)
@@ -452,6 +451,7 @@ def test_a_mixed_meeting_has_two_parts_and_secret_methods_are_named() -> None:
             start=1,
         )
     )
+
     text = minutes_text(meeting(kind=MeetingKind.MIXED, items=items))
     assert text.index("# Partie ordinaire") < text.index("Vote à bulletin secret")
     assert text.index("# Partie extraordinaire") < text.index("Vote par appel nominal")
@@ -462,7 +462,7 @@ def test_complete_minutes_lack_nothing() -> None:
     assert find_missing_content(facts, minutes_text(facts)) == ()
 
 
-def test_the_checker_names_what_is_missing() -> None:
+def test_missing_content_lists_each_missing_fact() -> None:
     incomplete = meeting(
         chair=None,
         opened_at=None,
@@ -476,6 +476,7 @@ def test_the_checker_names_what_is_missing() -> None:
             ),
         ),
     )
+
     messages = {message for message, _values in find_missing_content(incomplete, "")}
     assert {
         "who chaired",
@@ -494,26 +495,29 @@ def test_the_text_of_a_resolution_may_be_written_into_the_minutes() -> None:
     facts = replace(
         facts, items=tuple(without_text if agenda_item is item else agenda_item for agenda_item in facts.items)
     )
-    asked = ("the text of resolution {number}", {"number": 1})
+
+    missing_text = ("the text of resolution {number}", {"number": 1})
     text = minutes_text(facts)
-    assert asked in find_missing_content(facts, text)
+    assert missing_text in find_missing_content(facts, text)
+
     heading = next(line for line in text.splitlines() if "**Résolution.**" in line)
-    assert asked not in find_missing_content(
+    assert missing_text not in find_missing_content(
         facts, text.replace(heading, f"{heading}\n\nL’assemblée approuve les comptes.")
     )
 
 
-def test_a_resolution_cut_from_the_text_is_found() -> None:
+def test_resolution_or_result_cut_from_the_text_is_reported_missing() -> None:
     facts = meeting()
     text = minutes_text(facts).replace("L’assemblée approuve les comptes.", "")
     assert ("in the text: resolution {number} in full", {"number": 1}) in find_missing_content(facts, text)
+
     without_votes = minutes_text(facts).replace("52 voix", "des voix").replace("52", "x")
     assert ("in the text: the result of resolution {number}", {"number": 1}) in find_missing_content(
         facts, without_votes
     )
 
 
-def test_an_organisation_agrees_as_a_man_does() -> None:
+def test_organisation_is_named_with_its_representative_and_has_no_gender() -> None:
     assert build_formatted_name("Claire Aubert", "Madame", organisation="Abeille Data") == FormattedName(
         text=f"Abeille Data (Mme{NBSP}Claire Aubert)", gender=Gender.NONE
     )
@@ -531,7 +535,7 @@ def test_an_organisation_agrees_as_a_man_does() -> None:
         (Fraction(2, 3), True, "à plus des deux tiers"),
     ],
 )
-def test_the_fraction_of_a_quorum_takes_its_article(fraction: Fraction, is_strict: bool, rule: str) -> None:
+def test_quorum_fraction_takes_the_right_french_preposition(fraction: Fraction, is_strict: bool, rule: str) -> None:
     quorum = replace(QUORUM, fraction=fraction, is_strict=is_strict)
     assert format_quorum_rule_sentence(quorum) == f"Le quorum est fixé {rule} des membres."
     assert format_quorum_rule_sentence(replace(quorum, counts_votes=True)) == f"Le quorum est fixé {rule} des voix."
@@ -550,16 +554,16 @@ def test_the_fraction_of_a_quorum_takes_its_article(fraction: Fraction, is_stric
         (True, True, "voix présente ou représentée"),
     ],
 )
-def test_one_alone_in_the_room_is_in_the_singular(by_votes: bool, with_proxies: bool, expected: str) -> None:
+def test_attendance_of_one_is_in_the_singular(by_votes: bool, with_proxies: bool, expected: str) -> None:
     alone = replace(LOST, counted=1, counts_votes=by_votes, counts_represented=with_proxies)
     assert format_quorum_numbers(alone).startswith(f"1 {expected} sur 178")
 
 
 @pytest.mark.parametrize(("voted", "expected"), [("152", "15234"), ("153", "12534"), ("135", "12345"), ("42", "14235")])
-def test_a_vote_out_of_its_turn_drags_no_other_point_ahead(voted: str, expected: str) -> None:
+def test_item_voted_out_of_turn_moves_no_other_item_ahead(voted: str, expected: str) -> None:
     votes = {
-        point: (vote(VoteTally(for_count=2), id=int(point), instant=datetime(2027, 6, 17, 17, at, tzinfo=UTC)),)
-        for at, point in enumerate(voted)
+        point: (vote(VoteTally(for_count=2), id=int(point), instant=datetime(2027, 6, 17, 17, minute, tzinfo=UTC)),)
+        for minute, point in enumerate(voted)
     }
     items = (ItemFact(id=int(n), number=int(n), title=f"Point {n}", resolutions=votes.get(n, ())) for n in "12345")
     keys = [entry.key for entry in build_minutes_entries(meeting(items=tuple(items)))]
@@ -575,8 +579,10 @@ def test_votes_that_can_be_cast_are_stated_once_and_again_only_where_they_differ
     usual = vote(VoteTally(for_count=26), vote_count=26, present_count=6, advance_count=20)
     amended = vote(VoteTally(for_count=6), vote_count=6, present_count=6)
     sentence = f"26 voix peuvent s’exprimer{NBSP}: 6 en séance et 20 en ligne."
+
     assert f"Pour chaque résolution, {sentence}" in build_usual_rule_blocks([usual, usual])[0]
     assert f"Sauf mention contraire, {sentence}" in build_usual_rule_blocks([usual, usual, amended])[0]
+
     context = find_usual_rules([usual, usual, amended])
     assert "s’exprimer" not in " ".join(build_resolution_blocks(usual, context))
     assert "6 voix peuvent s’exprimer." in " ".join(build_resolution_blocks(amended, context))

@@ -36,30 +36,34 @@ def test_an_election_in_an_empty_file_creates_the_bureau_and_is_one_undo_step(cl
     assert club.officers() == {"Alice": "Présidente", "Paul": "Trésorier et secrétaire"}
     assert club.signatories() == [("Alice Zola", "Présidente")]
     assert club.changes_to_declare() == [club.day]
+
     club.app.undo()
     assert (club.officers(), club.signatories(), club.app.voting.elections(club.meeting_id)) == ({}, [], ())
 
 
 @pytest.mark.parametrize("is_entered_first", [True, False])
-def test_only_the_offices_filled_change_hands_and_removal_restores_them(club, is_entered_first):
+def test_election_changes_only_the_offices_it_fills_and_removing_it_restores_them(club, is_entered_first):
     if is_entered_first:
         club.name_first_officers()
     election_id = club.elect((Office.PRESIDENT, club.denise), (Office.TREASURER, club.etienne))
     if not is_entered_first:
         club.name_first_officers()
+
     assert club.officers() == {"Denise": "Présidente", "Étienne": "Trésorier", "Bruno": "Secrétaire"}
     assert club.officers(club.day - timedelta(days=1)) == FIRST_OFFICERS
     assert club.signatories() == [("Denise Roy", "Présidente")]
+
     club.remove(election_id)
     assert (club.officers(), club.changes_to_declare()) == (FIRST_OFFICERS, [])
     assert club.signatories() == [("Alice Zola", "Présidente")]
 
 
-def test_officers_elected_again_are_nothing_to_declare_unless_they_are_newcomers(club):
+def test_reelected_officers_need_no_declaration_unless_marked_as_newcomers(club):
     club.name_first_officers()
     election_id = club.elect((Office.PRESIDENT, club.alice))
     assert (len(club.app.committees.mandates()), club.changes_to_declare()) == (3, [])
     assert club.app.minute_book.post_meeting_tasks(club.meeting_id).deadline is None
+
     club.elect(
         candidates=(StatedCandidate(person=club.alice, offices=(Office.PRESIDENT,), is_newcomer=True),),
         election_id=election_id,
@@ -68,17 +72,20 @@ def test_officers_elected_again_are_nothing_to_declare_unless_they_are_newcomers
     assert club.app.minute_book.post_meeting_tasks(club.meeting_id).deadline is not None
 
 
-def test_a_plain_member_who_does_not_stay_leaves_until_the_election_is_corrected_or_removed(club):
+def test_member_marked_as_leaving_returns_when_the_election_is_corrected_or_removed(club):
     club.app.committees.name_officers(NameOfficers(officers=((Office.MEMBER, club.bruno),)))
     president = (Office.PRESIDENT, club.alice)
     leaving_ids = frozenset({club.bruno})
     election_id = club.elect(president, leaving_ids=leaving_ids)
     assert set(club.officers()) == {"Alice"}
+
     choices = club.app.minutes.election_choices(club.meeting_id, None, election_id)
     assert [member.name for member in choices.bodies[0].members] == ["Bruno Caron"]
     assert choices.election.leaving_ids == [club.bruno]
+
     club.elect(president, election_id=election_id)
     assert set(club.officers()) == {"Alice", "Bruno"}
+
     club.elect(president, election_id=election_id, leaving_ids=leaving_ids)
     club.remove(election_id)
     assert set(club.officers()) == {"Bruno"}
@@ -89,8 +96,10 @@ def test_a_former_officer_keeps_a_plain_board_seat(club):
     for person_id, office in ((club.alice, Office.PRESIDENT), (club.bruno, Office.MEMBER)):
         mandate = SaveMandate(body_id=body_id, person_id=person_id, function=office, starts_on=SINCE_ALWAYS)
         club.app.committees.save_mandate(mandate)
+
     election_id = club.elect((Office.CO_PRESIDENT, club.bruno), (Office.CO_PRESIDENT, club.denise))
     assert club.officers() == {"Bruno": "Co-président", "Denise": "Co-présidente", "Alice": "Administratrice"}
+
     club.remove(election_id)
     assert club.officers() == {"Alice": "Présidente", "Bruno": "Administrateur"}
 
@@ -102,6 +111,7 @@ def test_an_election_typed_after_a_later_one_ends_where_that_one_starts(club):
     club.elect((Office.PRESIDENT, club.denise))
     assert [next(iter(club.officers(day))) for day in (club.day, later_on)] == ["Denise", "Étienne"]
     assert club.signatories() == [("Étienne Abeille", "Président")]
+
     club.remove(later_id)
     assert (next(iter(club.officers())), club.signatories()) == ("Denise", [("Denise Roy", "Présidente")])
 
@@ -115,20 +125,23 @@ def test_offices_follow_a_corrected_meeting_date(club):
     assert club.changes_to_declare() == [day]
 
 
-def test_the_sentence_states_only_what_was_entered(club):
+def test_election_sentence_states_only_what_was_entered(club):
     item_id = club.app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=club.meeting_id, title="Élection du bureau"))
     club.elect((Office.TREASURER, club.camille), (Office.PRESIDENT, club.alice))
     (election,) = club.app.voting.elections(club.meeting_id)
     names = "Mme Alice Zola à la présidence et Camille Morel à la trésorerie"
 
-    def word(**fields):
+    def restate_election(**fields):
         club.elect((Office.TREASURER, club.camille), (Office.PRESIDENT, club.alice), election_id=election.id, **fields)
         return club.statement()
 
     assert election.agenda_item_id == item_id
-    assert word() == f"L’assemblée élit {names}."
-    assert word(for_count=5, abstention_count=1) == f"L’assemblée élit {names}, par 5 voix pour et 1 abstention."
-    assert word(stated=StatedResult(is_unanimous=True), is_accepted=True) == (
+    assert restate_election() == f"L’assemblée élit {names}."
+    assert (
+        restate_election(for_count=5, abstention_count=1)
+        == f"L’assemblée élit {names}, par 5 voix pour et 1 abstention."
+    )
+    assert restate_election(stated=StatedResult(is_unanimous=True), is_accepted=True) == (
         f"L’assemblée élit à l’unanimité {names}. Les personnes élues acceptent leurs fonctions."
     )
 
@@ -145,11 +158,12 @@ def test_inconsistent_figures_are_refused(club, fields):
         club.elect((Office.PRESIDENT, club.alice), **fields)
 
 
-def test_the_minutes_await_the_election_then_state_it_and_the_voters_stay_on_the_list(club):
+def test_bureau_election_is_awaited_then_stated_and_the_outgoing_officers_stay_on_the_attendance_list(club):
     club.name_first_officers()
     meeting_id = club.add_meeting(club.day + timedelta(days=1), MeetingKind.BUREAU)
     club.app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title="Élection du trésorier"))
     assert [item.awaited.is_election for item in club.app.minutes.facts(meeting_id).items] == [True]
+
     club.elect((Office.TREASURER, club.denise), (Office.SECRETARY, club.denise), meeting_id=meeting_id)
     page = club.app.minutes.page(meeting_id)
     assert page.facts.items[0].awaited is None
@@ -178,6 +192,7 @@ def test_the_second_election_of_a_board_renews_keeps_and_ends_seats(club):
     club.name_first_officers()
     club.elect_board(club.denise, club.camille)
     assert club.seats() == ["Alice", "Bruno", "Camille", "Denise"]
+
     meeting_id = club.add_meeting(club.day + timedelta(days=5))
     election_id = club.elect_board(
         club.alice,
@@ -188,6 +203,7 @@ def test_the_second_election_of_a_board_renews_keeps_and_ends_seats(club):
         for_count=5,
         against_count=0,
     )
+
     assert club.seats() == ["Alice", "Bruno", "Denise", "Étienne"]
     assert club.officers()["Alice"] == "Présidente"
     assert club.statement(meeting_id) == (
@@ -197,6 +213,7 @@ def test_the_second_election_of_a_board_renews_keeps_and_ends_seats(club):
     )
     assert len(club.app.meetings.attendance(club.add_meeting(club.app.today, MeetingKind.BOARD))) == 4
     assert not any(detail.warnings for detail in club.app.committees.overview())
+
     club.remove(election_id)
     assert club.seats() == ["Alice", "Bruno", "Camille", "Denise"]
 
@@ -221,6 +238,7 @@ def test_the_user_says_whether_a_replaced_officer_remains_a_member(club):
     with answering(lambda _question: True):
         election_id = club.elect((Office.PRESIDENT, club.denise), staying_ids=frozenset({club.alice}))
     assert "Alice" not in club.officers()
+
     club.elect((Office.PRESIDENT, club.denise), staying_ids=frozenset({club.alice}), election_id=election_id)
     assert club.officers()["Alice"] == "Membre"
 
@@ -265,7 +283,7 @@ def test_an_election_corrected_elsewhere_is_not_overwritten(club):
 
 
 @pytest.mark.parametrize("kind", [CommitteeKind.BUREAU, CommitteeKind.BOARD])
-def test_a_correction_does_not_outlast_a_later_finished_assembly(club, kind):
+def test_correcting_an_election_leaves_the_officers_of_a_later_assembly(club, kind):
     election_id = club.elect((Office.PRESIDENT, club.alice), (Office.VICE_PRESIDENT, club.bruno), body_id=kind)
     finish_minutes(club, club.meeting_id)
     later_id = club.add_meeting(club.day + timedelta(days=5))
@@ -274,14 +292,17 @@ def test_a_correction_does_not_outlast_a_later_finished_assembly(club, kind):
     )
     finish_minutes(club, later_id)
     before = club.officers()
+
     club.app.minute_book.correct(club.meeting_id)
     club.elect(
         (Office.PRESIDENT, club.alice), (Office.VICE_PRESIDENT, club.etienne), body_id=kind, election_id=election_id
     )
+
     assert club.officers(club.day) == {"Alice": "Présidente", "Étienne": "Vice-président"}
     assert club.officers() == {name.replace("Bruno", "Étienne"): title for name, title in before.items()}
     assert club.signatories() == [("Camille Morel", "Président")]
     assert club.app.minute_book.verify() is None
+
     club.app.undo()
     assert club.officers() == before
 
@@ -292,15 +313,18 @@ def test_a_correction_keeps_someone_erased_or_merged_since(club, is_erased):
     election_id = club.elect((Office.PRESIDENT, "Paul Neuf"))
     finish_minutes(club, club.meeting_id)
     club.elect((Office.PRESIDENT, club.alice), meeting_id=club.add_meeting(club.day + timedelta(days=5)))
+
     paul = app.voting.election(election_id).candidates[0].person_id
     if is_erased:
         app.privacy.anonymise([paul])
     else:
         app.merge.merge(MergeRecords(kept_id=club.bruno, absorbed_id=paul))
     assert app.minute_book.verify() is None
+
     app.minute_book.correct(club.meeting_id)
     club.elect((Office.PRESIDENT, paul), (Office.TREASURER, club.denise), election_id=election_id)
     app.minute_book.finish(club.meeting_id)
+
     assert "Paul Neuf" in club.statement()
     assert club.officers() == {"Alice": "Présidente", "Denise": "Trésorière"}
     assert club.signatories() == [("Alice Zola", "Présidente")]
@@ -316,6 +340,7 @@ def test_a_correction_changes_the_title_and_place(club):
             meeting_id=club.meeting_id, chaired_by="Alice Zola", secretary="", title="AG de rentrée", city="Redon"
         )
     )
+
     text = flat(" ".join(texts(book.signed_document_pdf(book.finish(club.meeting_id)))))
     assert "AG de rentrée" in text
     assert "Redon" in text
@@ -326,6 +351,7 @@ def test_correcting_finished_minutes_corrects_the_mandates(club):
     app = club.app
     election_id = club.elect((Office.PRESIDENT, club.alice), body_id=CommitteeKind.BOARD)
     finish_minutes(club, club.meeting_id)
+
     app.minute_book.correct(club.meeting_id)
     club.elect((Office.PRESIDENT, club.bruno), body_id=CommitteeKind.BOARD, election_id=election_id)
     app.minute_book.finish(club.meeting_id)

@@ -1,4 +1,4 @@
-"""What was true at a meeting stays true, whatever happens to statutes, dues, members and mandates afterwards."""
+"""Test that a past meeting is unchanged by later changes to statutes, dues, members and mandates."""
 
 from __future__ import annotations
 
@@ -60,7 +60,10 @@ def at(hour: int, minute: int = 0) -> datetime:
 
 @cached_setup
 def hold_assembly(app: Application, clock: FixedClock) -> tuple[int, dict[str, int]]:
-    """Three members there, one pouvoir, one departure, a vote by colleges, an election; its id and the members'."""
+    """Hold an assembly, and return its id and the ids of the members by name.
+
+    It has three members present, one proxy, one departure, a vote by college and an election.
+    """
     first = app.members.save_college(SaveCollege(name="Entreprises", weight="3/5"))
     second = app.members.save_college(SaveCollege(name="Territoires", weight="2/5"))
     sample = prepare(app)
@@ -73,7 +76,9 @@ def hold_assembly(app: Application, clock: FixedClock) -> tuple[int, dict[str, i
         BulkChange(party_ids=tuple(members[name] for name in ("Doyenne", "Perdue")), college_id=second)
     )
     for name, value in (("votes_by_college", True), ("blank_proxies", "to_president")):
-        app.association.set_statute(rule(MeetingKind.ORDINARY, name, value, date(2020, 1, 1)))
+        app.association.set_statute(build_rule(MeetingKind.ORDINARY, name, value, date(2020, 1, 1)))
+
+    # A president, to whom the blank proxy goes.
     board = app.committees.save_committee(
         SaveCommittee(name="Conseil d’administration", kind=CommitteeKind.BOARD, seats=9)
     )
@@ -88,6 +93,7 @@ def hold_assembly(app: Application, clock: FixedClock) -> tuple[int, dict[str, i
             planned_end_on=date(2029, 1, 1),
         )
     )
+
     resolution = app.voting.save_resolution(SaveResolution(meeting_id=meeting, title="Comptes"))
     election = app.voting.save_election(SaveElection(meeting_id=meeting, body_id=board, seats=1, is_secret=True))
     candidate = app.voting.save_candidate(
@@ -97,6 +103,7 @@ def hold_assembly(app: Application, clock: FixedClock) -> tuple[int, dict[str, i
             organisation_id=members["Tramontane"],
         )
     )
+
     app.meetings.convene(meeting, on=date(2027, 6, 1))
     app.proxies.record(RecordProxy(meeting_id=meeting, giver_id=members["Perdue"]))
     clock.instant = at(18, 30)
@@ -105,6 +112,7 @@ def hold_assembly(app: Application, clock: FixedClock) -> tuple[int, dict[str, i
     app.live_meeting.open_meeting(
         OpenLiveMeeting(meeting_id=meeting, chaired_by="Claire Aubert", secretary="Karim Khelifi")
     )
+
     clock.instant = at(18, 40)
     app.voting.open_vote(resolution)
     app.voting.record_counts(
@@ -117,11 +125,13 @@ def hold_assembly(app: Application, clock: FixedClock) -> tuple[int, dict[str, i
         )
     )
     app.voting.proclaim(resolution)
+
     clock.instant = at(18, 50)
     round_ = app.voting.open_round(election)
     app.voting.record_round(RecordRound(round_id=round_, ballot_count=4, blank_count=1, votes={candidate: 3}))
     app.voting.close_round(round_)
     app.voting.close_election(election)
+
     clock.instant = at(19, 10)
     app.live_meeting.check_out(MeetingCheckOut(meeting_id=meeting, party_id=members["Doyenne"]))
     clock.instant = at(19, 30)
@@ -129,12 +139,12 @@ def hold_assembly(app: Application, clock: FixedClock) -> tuple[int, dict[str, i
     return meeting, members
 
 
-def rule(kind: MeetingKind, name: str, value: Any, since: date) -> SetStatute:
+def build_rule(kind: MeetingKind, name: str, value: Any, since: date) -> SetStatute:
     return SetStatute(meeting_kind=kind, name=name, value=value, article="art. 99", effective_on=since)
 
 
-def picture(app: Application, meeting: int, hours: tuple[datetime, ...]) -> dict[str, Any]:
-    """Everything that a meeting tells of itself; what names the present day is left out."""
+def read_meeting(app: Application, meeting: int, hours: tuple[datetime, ...]) -> dict[str, Any]:
+    """Read all that is recorded about a meeting, leaving out what depends on the current date."""
     detail = app.live_meeting.detail(meeting)
     roll = app.meetings.roll(meeting)
     return {
@@ -167,27 +177,28 @@ def picture(app: Application, meeting: int, hours: tuple[datetime, ...]) -> dict
 
 
 def change_statutes(app: Application, _members: dict[str, int]) -> None:
-    """Every rule that can be set, set otherwise, as if it had always been so."""
-    held = {kind: app.association.statutes(kind, date(2027, 6, 17)) for kind in MeetingKind}
+    """Give every rule another value, backdated to before the meeting."""
+    statutes = {kind: app.association.statutes(kind, date(2027, 6, 17)) for kind in MeetingKind}
+
     rules = []
     for parameter in PARAMETERS:
         for kind in parameter.kinds:
-            now = getattr(held[kind], parameter.name)
+            current = getattr(statutes[kind], parameter.name)
             values: dict[ParameterType, Any] = {
                 ParameterType.TEXT: "Une autre clause.",
-                ParameterType.COUNT: (now or 0) + 3 if parameter.type is ParameterType.COUNT else None,
-                ParameterType.LIMIT: 0 if now is None else None,
-                ParameterType.YES_NO: not now,
+                ParameterType.COUNT: (current or 0) + 3 if parameter.type is ParameterType.COUNT else None,
+                ParameterType.LIMIT: 0 if current is None else None,
+                ParameterType.YES_NO: not current,
                 ParameterType.FRACTION: Fraction(9, 10),
-                ParameterType.WORD: next((choice for choice in parameter.words if choice != now), now),
+                ParameterType.WORD: next((choice for choice in parameter.words if choice != current), current),
             }
             for since in (LONG_AGO, date(2021, 1, 1)):
-                rules.append(rule(kind, parameter.name, values[parameter.type], since))
+                rules.append(build_rule(kind, parameter.name, values[parameter.type], since))
     app.association.set_statute(*rules)
 
 
 def change_dues(app: Application, members: dict[str, int]) -> None:
-    """Who had paid no longer has, and who had not has paid long before."""
+    """Cancel every payment, and record a backdated one for the member who had not paid."""
     for payment in app.dues.payments():
         app.dues.cancel_payment(CancelPayment(id=payment.id, version=payment.version, reason="Chèque revenu"))
     app.dues.record_payment(RecordPayment(party_id=members["Brume"], paid_on=date(2027, 1, 10), amount=Decimal(300)))
@@ -226,15 +237,16 @@ def change_mandates(app: Application, _members: dict[str, int]) -> None:
     """End all mandates and add a president with a backdated mandate."""
     for row in app.committees.mandates():
         app.committees.end_mandate(EndMandate(mandate_id=row.id, ended_on=row.starts_on, reason="Erreur"))
-    other = next(body.id for body in app.committees.committees() if body.kind is CommitteeKind.BOARD)
-    seated = {row.person_id for row in app.committees.mandates()}
+
+    board_id = next(body.id for body in app.committees.committees() if body.kind is CommitteeKind.BOARD)
+    in_office = {row.person_id for row in app.committees.mandates()}
     choice = next(
-        (choice for choice in app.committees.person_choices() if choice.person_id not in seated),
+        (choice for choice in app.committees.person_choices() if choice.person_id not in in_office),
         app.committees.person_choices()[0],
     )
     app.committees.save_mandate(
         SaveMandate(
-            body_id=other,
+            body_id=board_id,
             person_id=choice.person_id,
             organisation_id=choice.organisation_id,
             function=MandateFunction.PRESIDENT,
@@ -256,19 +268,22 @@ CHANGES: tuple[Callable[[Application, dict[str, int]], None], ...] = (
 
 
 @pytest.mark.parametrize("change", CHANGES, ids=lambda change: change.__name__)
-def test_an_assembly_held_tells_the_same_after_any_change(
+def test_past_assembly_is_unchanged_by_later_changes(
     app: Application, clock: FixedClock, change: Callable[[Application, dict[str, int]], None]
 ) -> None:
     meeting, members = hold_assembly(app, clock)
     hours = (at(18, 31), at(18, 45), at(19, 20), at(19, 30))
-    before = picture(app, meeting, hours)
+    before = read_meeting(app, meeting, hours)
     assert app.meetings.detail(meeting).state is MeetingState.CLOSED
     assert before["moments"][0].votes == 4
+
     clock.instant += timedelta(days=40)
     change(app, members)
     clock.instant += timedelta(days=400)
-    after = picture(app, meeting, hours)
-    if change is change_names:  # a draft made years later may lack a civility, never a name or a figure
+
+    after = read_meeting(app, meeting, hours)
+    if change is change_names:
+        # Minutes generated after a renaming may lack a civility, so only the names in them are checked.
         text = after.pop("minutes")
         assert all(name in text for name in ("Claire Aubert", "Doyenne"))
         assert "Abeille Data" in app.minutes.facts(meeting).attendance.held_proxies[0].holder.text
@@ -277,22 +292,25 @@ def test_an_assembly_held_tells_the_same_after_any_change(
 
 
 @pytest.mark.parametrize("change", [change_statutes, change_mandates], ids=lambda change: change.__name__)
-def test_a_board_held_tells_the_same_after_any_change(
+def test_past_board_meeting_is_unchanged_by_later_changes(
     app: Application, clock: FixedClock, change: Callable[[Application, dict[str, int]], None]
 ) -> None:
     meeting, people, _figures = play(app, clock)
     clock.instant = board_at(17, 0)
     app.live_meeting.close_meeting(meeting)
     hours = (board_at(15, 10), board_at(15, 30), board_at(16, 0), board_at(16, 15), board_at(17, 0))
-    before = picture(app, meeting, hours)
+    before = read_meeting(app, meeting, hours)
+
     clock.instant += timedelta(days=40)
     change(app, people)
     clock.instant += timedelta(days=400)
-    after = picture(app, meeting, hours)
+    after = read_meeting(app, meeting, hours)
     assert [name for name in before if before[name] != after[name]] == []
 
 
-def test_a_board_held_keeps_the_offices_held_in_the_bureau(app: Application, clock: FixedClock) -> None:
+def test_minutes_of_a_past_board_meeting_keep_the_bureau_offices_of_that_day(
+    app: Application, clock: FixedClock
+) -> None:
     meeting, people = prepare_board(app)
     app.committees.name_officers(NameOfficers(officers=((MandateFunction.TREASURER, people["Maud"]),)))
     clock.instant = board_at(15, 0)
@@ -300,8 +318,10 @@ def test_a_board_held_keeps_the_offices_held_in_the_bureau(app: Application, clo
         app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=party_id))
     app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=meeting, chaired_by="Alix Renard"))
     app.live_meeting.close_meeting(meeting)
+
     before = generate_minutes(app, meeting)
     assert "Mme Maud Texier (trésorière)" in " ".join(before.split())
+
     clock.instant += timedelta(days=40)
     change_mandates(app, people)
     assert generate_minutes(app, meeting) == before

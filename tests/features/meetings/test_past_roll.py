@@ -33,7 +33,7 @@ class Club:
     def go_to(self, month: int, day: int) -> None:
         self.clock.instant = datetime(2027, month, day, 10, tzinfo=UTC)
 
-    def tick(self, presence: AttendanceStatus = AttendanceStatus.PRESENT) -> None:
+    def mark_attendance(self, presence: AttendanceStatus = AttendanceStatus.PRESENT) -> None:
         command = RecordPresence(meeting_id=self.meeting_id, presence=presence, party_id=self.ids[0])
         self.app.meetings.record_presences(self.ids[:1], command)
 
@@ -54,13 +54,13 @@ def club(app: Application, clock: FixedClock) -> Club:
     return Club(app, clock)
 
 
-def test_the_first_tick_freezes_the_roll_but_a_reply_in_advance_does_not(club: Club) -> None:
-    club.tick()
+def test_first_attendance_mark_freezes_the_roll_but_a_reply_in_advance_does_not(club: Club) -> None:
+    club.mark_attendance()
     club.go_to(6, 17)
-    club.tick(AttendanceStatus.EXCUSED)
+    club.mark_attendance(AttendanceStatus.EXCUSED)
     assert club.app.meetings.roll(club.meeting_id).frozen_at is None
 
-    club.tick()
+    club.mark_attendance()
     assert club.app.meetings.roll(club.meeting_id).frozen_at is not None
     club.app.undo()
     assert club.app.meetings.roll(club.meeting_id).frozen_at is None
@@ -68,7 +68,9 @@ def test_the_first_tick_freezes_the_roll_but_a_reply_in_advance_does_not(club: C
 
 @pytest.mark.both_databases
 @pytest.mark.parametrize(("is_correction", "votes"), [(False, 1), (True, 3)])
-def test_new_votes_of_a_rate_reach_the_past_only_as_a_correction(club: Club, is_correction: bool, votes: int) -> None:
+def test_new_votes_of_a_rate_apply_to_a_past_assembly_only_as_a_correction(
+    club: Club, is_correction: bool, votes: int
+) -> None:
     club.go_to(10, 1)
     with answering(lambda _question: is_correction):
         club.set_votes(3)
@@ -87,16 +89,16 @@ def test_somebody_added_later_without_a_joining_date_does_not_count(club: Club) 
     assert club.app.meetings.roll(club.meeting_id).quorum.base == 3
 
 
-def test_a_list_entered_after_the_assembly_without_joining_dates_votes(club: Club) -> None:
+def test_members_entered_in_bulk_after_the_assembly_without_joining_dates_have_a_vote(club: Club) -> None:
     club.go_to(6, 20)
     for name in ("Zoé Vidal", "Paul Fabre", "Lise Morel", "Marc Duval"):
         add_person(club.app, name)
     assert club.list_votes() == [1] * 7
 
 
-def test_updating_shows_the_changes_and_can_be_declined(club: Club) -> None:
+def test_roll_update_shows_its_changes_and_can_be_declined(club: Club) -> None:
     club.go_to(6, 20)
-    club.tick()
+    club.mark_attendance()
     add_person(club.app, "Zoé Vidal", joined_on=date(2027, 1, 5))
     texts = []
 
@@ -119,7 +121,7 @@ def test_updating_shows_the_changes_and_can_be_declined(club: Club) -> None:
 
 
 @pytest.mark.parametrize("is_live", [True, False])
-def test_a_vote_given_back_has_the_weight_of_the_rate(club: Club, is_live: bool) -> None:
+def test_admitted_voter_gets_the_votes_of_the_rate_at_the_reference_date(club: Club, is_live: bool) -> None:
     club.set_votes(3)
     club.set_rule("requires_up_to_date", True)
     club.go_to(6, 17)
@@ -136,11 +138,11 @@ def test_a_vote_given_back_has_the_weight_of_the_rate(club: Club, is_live: bool)
     assert club.list_votes() == [3, 0, 0]
 
 
-def test_statutes_and_convocation_entered_after_the_ticks_give_the_same_roll(club: Club) -> None:
+def test_frozen_roll_follows_statutes_and_a_convocation_entered_afterwards(club: Club) -> None:
     club.go_to(6, 20)
     club.app.dues.mark_paid(club.ids[:1], PaymentMethod.CASH, date(2027, 6, 2))
     club.app.dues.mark_paid(club.ids[1:2], PaymentMethod.CASH, date(2027, 6, 10))
-    club.tick()
+    club.mark_attendance()
 
     club.set_rule("requires_up_to_date", True)
     club.set_rule("reference_day", "convocation")
@@ -151,9 +153,9 @@ def test_statutes_and_convocation_entered_after_the_ticks_give_the_same_roll(clu
     assert club.list_votes() == [1, 0, 0]
 
 
-def test_a_frozen_roll_follows_only_the_rules_that_it_reads_and_only_if_accepted(club: Club) -> None:
+def test_frozen_roll_is_updated_only_for_voting_rules_and_only_if_accepted(club: Club) -> None:
     club.go_to(6, 20)
-    club.tick()
+    club.mark_attendance()
     add_person(club.app, "Zoé Vidal", joined_on=date(2027, 1, 5))
 
     club.set_rule("max_proxies", 3)
@@ -165,16 +167,16 @@ def test_a_frozen_roll_follows_only_the_rules_that_it_reads_and_only_if_accepted
 
 
 @pytest.mark.parametrize("is_typed_as_guest", [False, True])
-def test_ticking_a_forgotten_member_offers_to_update_the_roll(club: Club, is_typed_as_guest: bool) -> None:
+def test_marking_a_forgotten_member_present_offers_to_update_the_roll(club: Club, is_typed_as_guest: bool) -> None:
     club.go_to(6, 20)
-    club.tick()
+    club.mark_attendance()
     club.ids = [add_person(club.app, "Zoé Vidal", joined_on=date(2027, 1, 5))]
 
     if is_typed_as_guest:
         guest = RecordPresence(meeting_id=club.meeting_id, presence=AttendanceStatus.PRESENT, name="zoe vidal")
         club.app.meetings.record_presence(guest)
     else:
-        club.tick()
+        club.mark_attendance()
 
     assert club.list_votes() == [1] * 4
     assert club.app.meetings.quorum(club.meeting_id).room == 2

@@ -1,4 +1,4 @@
-"""The retro-planning of a meeting: each day that counts, how it was found, and where it stands."""
+"""Test the deadlines of a meeting: their dates, their explanation and their status."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ def plain(text: str) -> str:
     return text.replace("\u00a0", " ").replace("\u202f", " ")
 
 
-def plan(**changes: Any) -> dict[PlanningStep, MeetingDeadline]:
+def compute_plan(**changes: Any) -> dict[PlanningStep, MeetingDeadline]:
     values: dict[str, Any] = {
         "kind": MeetingKind.ORDINARY,
         "held_on": HELD_ON,
@@ -58,8 +58,8 @@ def plan(**changes: Any) -> dict[PlanningStep, MeetingDeadline]:
     return {deadline.step: deadline for deadline in compute_deadlines(PlanningContext(**{**values, **changes}))}
 
 
-def test_each_day_of_an_ordinary_assembly_is_counted_from_its_date() -> None:
-    days = {step: deadline.on for step, deadline in plan().items()}
+def test_deadlines_of_an_ordinary_assembly_are_counted_from_its_date() -> None:
+    days = {step: deadline.on for step, deadline in compute_plan().items()}
     assert days == {
         PlanningStep.AUDITORS: date(2027, 5, 3),
         PlanningStep.SENDING: date(2027, 6, 1),
@@ -70,7 +70,7 @@ def test_each_day_of_an_ordinary_assembly_is_counted_from_its_date() -> None:
     }
 
 
-def test_the_days_stand_in_their_order() -> None:
+def test_deadlines_are_in_date_order() -> None:
     deadlines = compute_deadlines(
         PlanningContext(
             kind=MeetingKind.ORDINARY,
@@ -86,20 +86,20 @@ def test_the_days_stand_in_their_order() -> None:
     assert deadlines[-1].step is PlanningStep.MEETING
 
 
-def test_a_board_has_neither_candidacies_nor_accounts_nor_documents_to_wait_for() -> None:
-    assert set(plan(kind=MeetingKind.BOARD, statutes=usual_statutes(proxies_days=0))) == {
+def test_board_meeting_has_only_a_sending_deadline() -> None:
+    assert set(compute_plan(kind=MeetingKind.BOARD, statutes=usual_statutes(proxies_days=0))) == {
         PlanningStep.SENDING,
         PlanningStep.MEETING,
     }
 
 
-def test_without_an_election_no_candidacies_close() -> None:
-    assert PlanningStep.CANDIDACIES not in plan(has_election=False)
+def test_meeting_without_an_election_has_no_candidacy_deadline() -> None:
+    assert PlanningStep.CANDIDACIES not in compute_plan(has_election=False)
 
 
-def test_a_late_convocation_says_what_the_notice_would_be_and_what_the_article_asks() -> None:
+def test_late_convocation_warning_gives_the_actual_and_required_notice() -> None:
     statutes = usual_statutes(articles={"notice_days": "art. 9"})
-    sending = plan(today=date(2027, 6, 3), statutes=statutes)[PlanningStep.SENDING]
+    sending = compute_plan(today=date(2027, 6, 3), statutes=statutes)[PlanningStep.SENDING]
     assert sending.status is DeadlineStatus.LATE
     assert format_deadline_status(sending) == "2\u00a0jours de retard"
     assert (
@@ -108,38 +108,38 @@ def test_a_late_convocation_says_what_the_notice_would_be_and_what_the_article_a
     )
 
 
-def test_a_convocation_that_left_in_time_is_done_and_says_nothing() -> None:
-    sending = plan(convened_on=date(2027, 5, 20), today=date(2027, 6, 10))[PlanningStep.SENDING]
+def test_convocation_sent_in_time_is_done_without_a_warning() -> None:
+    sending = compute_plan(convened_on=date(2027, 5, 20), today=date(2027, 6, 10))[PlanningStep.SENDING]
     assert (sending.status, format_late_warning(sending)) == (DeadlineStatus.DONE, "")
 
 
-def test_a_convocation_that_left_late_is_done_and_says_so() -> None:
-    sending = plan(convened_on=date(2027, 6, 3), today=date(2027, 6, 10))[PlanningStep.SENDING]
+def test_convocation_sent_late_is_done_with_a_warning() -> None:
+    sending = compute_plan(convened_on=date(2027, 6, 3), today=date(2027, 6, 10))[PlanningStep.SENDING]
     assert sending.status is DeadlineStatus.DONE
     assert format_late_warning(sending).startswith("La convocation a été envoyée trop tard")
 
 
 def test_documents_are_done_when_none_is_expected_any_more() -> None:
-    assert plan(expected=("Comptes",))[PlanningStep.DOCUMENTS].status is DeadlineStatus.COMING
-    assert plan(attached=("Comptes",))[PlanningStep.DOCUMENTS].status is DeadlineStatus.DONE
-    late = plan(attached=("Comptes",), expected=("Budget",), today=date(2027, 6, 2))[PlanningStep.DOCUMENTS]
+    assert compute_plan(expected=("Comptes",))[PlanningStep.DOCUMENTS].status is DeadlineStatus.COMING
+    assert compute_plan(attached=("Comptes",))[PlanningStep.DOCUMENTS].status is DeadlineStatus.DONE
+    late = compute_plan(attached=("Comptes",), expected=("Budget",), today=date(2027, 6, 2))[PlanningStep.DOCUMENTS]
     assert late.status is DeadlineStatus.LATE
 
 
-def test_a_closing_day_is_closed_and_never_late() -> None:
-    assert plan(today=date(2027, 6, 11))[PlanningStep.CANDIDACIES].status is DeadlineStatus.CLOSED
-    assert plan(today=date(2027, 6, 10))[PlanningStep.CANDIDACIES].status is DeadlineStatus.TODAY
+def test_past_candidacy_deadline_is_closed_rather_than_late() -> None:
+    assert compute_plan(today=date(2027, 6, 11))[PlanningStep.CANDIDACIES].status is DeadlineStatus.CLOSED
+    assert compute_plan(today=date(2027, 6, 10))[PlanningStep.CANDIDACIES].status is DeadlineStatus.TODAY
 
 
-def test_a_day_chosen_for_the_meeting_holds_and_is_compared_with_the_rule() -> None:
-    chosen = plan(candidacies_due_on=date(2027, 6, 14))[PlanningStep.CANDIDACIES]
+def test_chosen_deadline_is_kept_and_checked_against_the_statutes() -> None:
+    chosen = compute_plan(candidacies_due_on=date(2027, 6, 14))[PlanningStep.CANDIDACIES]
     assert (chosen.on, chosen.is_chosen, chosen.breaks_rule) == (date(2027, 6, 14), True, True)
     assert "10 juin 2027" in format_late_warning(chosen)
-    assert not plan(candidacies_due_on=date(2027, 6, 8))[PlanningStep.CANDIDACIES].breaks_rule
+    assert not compute_plan(candidacies_due_on=date(2027, 6, 8))[PlanningStep.CANDIDACIES].breaks_rule
 
 
-def test_the_computation_says_when_a_day_moved_back_to_a_worked_one() -> None:
-    sending = plan(statutes=usual_statutes(notice_days=30))[PlanningStep.SENDING]
+def test_explanation_says_when_a_deadline_moved_back_to_a_working_day() -> None:
+    sending = compute_plan(statutes=usual_statutes(notice_days=30))[PlanningStep.SENDING]
     assert sending.on == date(2027, 5, 14)
     explanation = plain(format_deadline_rule(sending, HELD_ON))
     assert (
@@ -148,9 +148,9 @@ def test_the_computation_says_when_a_day_moved_back_to_a_worked_one() -> None:
     )
 
 
-def test_the_accounts_given_to_an_auditor_never_raise_an_alarm() -> None:
-    assert plan(today=date(2027, 6, 1))[PlanningStep.AUDITORS].is_advisory
-    assert plan(attached=("Comptes 2026",))[PlanningStep.AUDITORS].status is DeadlineStatus.DONE
+def test_auditor_deadline_is_advisory_and_done_once_the_accounts_are_attached() -> None:
+    assert compute_plan(today=date(2027, 6, 1))[PlanningStep.AUDITORS].is_advisory
+    assert compute_plan(attached=("Comptes 2026",))[PlanningStep.AUDITORS].status is DeadlineStatus.DONE
 
 
 @pytest.mark.parametrize(
@@ -168,7 +168,7 @@ def test_an_article_is_named_in_a_sentence(article: str, expected: str) -> None:
     assert plain(format_article(article)) == expected
 
 
-def test_titles_tell_accounts_and_elections() -> None:
+def test_subject_of_accounts_reports_and_elections_is_guessed_from_the_title() -> None:
     assert guess_subject("Approbation des comptes 2026") is AgendaSubject.ACCOUNTS
     assert guess_subject("Compte rendu d’activité") is AgendaSubject.ACTIVITY
     assert guess_subject("Élection des administrateurs") is AgendaSubject.ELECTION
@@ -192,12 +192,12 @@ def test_every_kind_of_meeting_has_a_usual_agenda() -> None:
     days=st.integers(0, 40),
     mode=st.sampled_from(list(NoticeMode)),
 )
-def test_no_day_lies_after_the_meeting_and_the_days_left_tell_where_it_stands(
+def test_no_deadline_follows_the_meeting_and_its_status_matches_the_days_left(
     held_on: date, today_back: int, days: int, mode: NoticeMode
 ) -> None:
     statutes = usual_statutes(notice_days=days, documents_days=days, notice_mode=mode)
     today = held_on - timedelta(days=today_back)
-    for deadline in plan(held_on=held_on, statutes=statutes, today=today).values():
+    for deadline in compute_plan(held_on=held_on, statutes=statutes, today=today).values():
         assert deadline.on <= held_on
         assert deadline.days_left == (deadline.on - today).days
         assert (deadline.status is DeadlineStatus.COMING) == (deadline.days_left > 0)

@@ -60,7 +60,7 @@ class Assembly:
         convoke(self.app, self.id, self.file, is_erratum=is_erratum)
         mark_convocations_sent(self.app, self.id)
 
-    def record(self, sent_on: date | None, **values: Any) -> None:
+    def record_external_convocation(self, sent_on: date | None, **values: Any) -> None:
         command = RecordExternalConvocation(meeting_id=self.id, sent_on=sent_on, channel=Channel.PAPER, **values)
         self.app.minutes.record_external_convocation(command)
 
@@ -117,7 +117,9 @@ def test_minutes_give_every_announced_date_and_no_other(assembly: Assembly) -> N
 
 
 @pytest.mark.parametrize("by_undo", [False, True])
-def test_moving_back_before_writing_restores_the_first_convocation(assembly: Assembly, by_undo: bool) -> None:
+def test_restoring_the_date_before_sending_again_restores_the_first_convocation(
+    assembly: Assembly, by_undo: bool
+) -> None:
     assembly.send(2)
     minutes = assembly.read_minutes()
     assembly.change(held_on=june(24))
@@ -150,10 +152,10 @@ def test_letters_printed_for_another_date_cannot_convene(assembly: Assembly) -> 
 @pytest.mark.parametrize("is_typo", [False, True])
 def test_moving_a_meeting_convened_elsewhere_asks_whether_it_was_announced(assembly: Assembly, is_typo: bool) -> None:
     assembly.go_to(15)
-    assembly.record(june(2))
+    assembly.record_external_convocation(june(2))
     with answering(lambda _question: is_typo):
         assembly.change(held_on=june(24))
-    assembly.record(june(15))
+    assembly.record_external_convocation(june(15))
     assert (HISTORY in assembly.read_minutes()) is not is_typo
 
 
@@ -162,13 +164,13 @@ def test_a_postponement_can_be_typed_up_and_removed(assembly: Assembly) -> None:
     assembly.go_to(30)
     former = (PostponementRow(planned_on=june(17), convened_on=june(2)),)
     with pytest.raises(UserError, match="Vérifiez les dates"):
-        assembly.record(june(1), postponements=former)
+        assembly.record_external_convocation(june(1), postponements=former)
     with pytest.raises(UserError, match="identique"):
-        assembly.record(june(15), postponements=(PostponementRow(planned_on=june(24)),))
+        assembly.record_external_convocation(june(15), postponements=(PostponementRow(planned_on=june(24)),))
 
-    assembly.record(june(15), postponements=former)
+    assembly.record_external_convocation(june(15), postponements=former)
     assert HISTORY in assembly.read_minutes()
-    assembly.record(june(15), postponements=())
+    assembly.record_external_convocation(june(15), postponements=())
     assert "reportée" not in assembly.read_minutes()
 
 
@@ -178,7 +180,7 @@ def test_minutes_ask_for_the_convocation_to_the_new_date(assembly: Assembly) -> 
     assembly.go_to(30)
     assert ("the date the convocation was sent", {}) in assembly.app.minutes.missing_content(assembly.id)
     with pytest.raises(UserError, match="Gardez ce jour"):
-        assembly.record(june(15), postponements=())
+        assembly.record_external_convocation(june(15), postponements=())
 
 
 def test_the_new_convocation_announces_items_added_since_the_first(assembly: Assembly) -> None:
@@ -192,7 +194,7 @@ def test_the_new_convocation_announces_items_added_since_the_first(assembly: Ass
     assert not any(row.is_late for row in assembly.detail.agenda)
 
 
-def test_a_board_meeting_is_postponed_likewise(assembly: Assembly) -> None:
+def test_postponed_board_meeting_gives_both_dates_in_its_letters_and_minutes(assembly: Assembly) -> None:
     assembly.id = board(assembly.app, assembly.sample)
     assembly.change(held_on=june(17))
     assembly.send(2)
@@ -202,11 +204,11 @@ def test_a_board_meeting_is_postponed_likewise(assembly: Assembly) -> None:
     assert HISTORY in assembly.read_minutes()
 
 
-def test_the_way_of_convening_needs_no_date_once_the_meeting_is_past(assembly: Assembly) -> None:
+def test_convocation_channel_can_be_recorded_without_a_date_once_the_meeting_is_past(assembly: Assembly) -> None:
     with pytest.raises(UserError):
-        assembly.record(None)
+        assembly.record_external_convocation(None)
     assembly.go_to(30)
-    assembly.record(None)
+    assembly.record_external_convocation(None)
     assert "envoyée par courrier." in assembly.read_minutes()
     assert "envoyée le" not in assembly.read_minutes()
 
@@ -279,7 +281,7 @@ def test_a_date_corrected_in_the_minutes_keeps_what_the_letters_said(assembly: A
     assert HISTORY in assembly.read_minutes()
 
 
-def test_the_posting_day_of_a_postponement_is_corrected(assembly: Assembly) -> None:
+def test_sending_date_of_a_postponement_can_be_corrected(assembly: Assembly) -> None:
     assembly.send(1)
     assembly.change(held_on=june(29))
     assembly.go_to(3)

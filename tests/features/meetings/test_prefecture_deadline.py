@@ -1,4 +1,4 @@
-"""Accueil says until when the prefecture is to be told."""
+"""Test the deadline for declaring a change to the prefecture, shown on the dashboard."""
 
 from __future__ import annotations
 
@@ -21,5 +21,5 @@ def test_new_statutes_are_to_be_declared_within_three_months(today: date, is_lat
 
 
 @pytest.mark.parametrize("today", [date(2027, 6, 16), date(2028, 6, 17)])
-def test_nothing_is_said_before_the_change_nor_long_after(today: date) -> None:
+def test_no_declaration_is_pending_before_the_change_or_long_after_it(today: date) -> None:
     assert find_pending_declaration((), [AMENDED], TERRITORY, today) is None
