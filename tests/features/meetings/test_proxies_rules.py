@@ -1,4 +1,4 @@
-"""Which pouvoirs count, control by control (AG-15 to AG-18), and a worked example."""
+"""Test which proxies count, under each rule of the statutes."""
 
 from __future__ import annotations
 
@@ -25,6 +25,8 @@ pytestmark = pytest.mark.quick
 NOON = datetime(2027, 6, 17, 12, tzinfo=UTC)
 OPENING = datetime(2027, 6, 17, 16, tzinfo=UTC)
 PRESIDENT = 1
+
+# Three members who hold proxies.
 A = 2
 B = 3
 C = 4
@@ -33,7 +35,7 @@ HOLDERS = [None, PRESIDENT, A, B, C, 20, 21]
 VOTERS = frozenset({PRESIDENT, A, B, C, *GIVERS})
 
 
-def pouvoir(
+def build_proxy(
     id_: int, holder: int | None, giver: int | None = None, minutes: int | None = None, **more: object
 ) -> ReceivedProxy:
     received = NOON + timedelta(minutes=id_ if minutes is None else minutes)
@@ -50,102 +52,107 @@ def make_context(
 
 
 def proxy_statuses(
-    pouvoirs: list[ReceivedProxy], against: ProxyContext, at: datetime = OPENING
+    proxies: list[ReceivedProxy], context: ProxyContext, at: datetime = OPENING
 ) -> dict[int, ProxyStatus]:
-    return {verdict.proxy_id: verdict.standing for verdict in evaluate_proxies(pouvoirs, against, at)}
+    return {verdict.proxy_id: verdict.standing for verdict in evaluate_proxies(proxies, context, at)}
 
 
-HANDS = [pouvoir(1, A), pouvoir(2, A), pouvoir(3, A), pouvoir(4, B), pouvoir(5, B), pouvoir(6, C)]
-BLANK = [pouvoir(7, None), pouvoir(8, None), pouvoir(9, None)]
+NAMED = [
+    build_proxy(1, A),
+    build_proxy(2, A),
+    build_proxy(3, A),
+    build_proxy(4, B),
+    build_proxy(5, B),
+    build_proxy(6, C),
+]
+BLANK = [build_proxy(7, None), build_proxy(8, None), build_proxy(9, None)]
 
 
-def test_blank_ones_go_to_the_president_up_to_the_limit() -> None:
-    """Seven are valid, one of A's and one blank not used."""
-    statuses = proxy_statuses(HANDS + BLANK, make_context(usual_statutes(blank_proxies=BlankProxyPolicy.TO_PRESIDENT)))
+def test_blank_proxies_go_to_the_president_up_to_the_limit() -> None:
+    """A's third proxy and the third blank one exceed the limit of two."""
+    statuses = proxy_statuses(NAMED + BLANK, make_context(usual_statutes(blank_proxies=BlankProxyPolicy.TO_PRESIDENT)))
     assert sum(status is ProxyStatus.COUNTS for status in statuses.values()) == 7
     assert [id_ for id_, status in statuses.items() if status is ProxyStatus.UNUSED] == [3, 9]
 
 
-def test_blank_ones_are_void_by_default() -> None:
-    """Five are valid."""
-    statuses = proxy_statuses(HANDS + BLANK, make_context(usual_statutes(blank_proxies=BlankProxyPolicy.VOID)))
+def test_blank_proxies_do_not_count_when_the_statutes_make_them_void() -> None:
+    statuses = proxy_statuses(NAMED + BLANK, make_context(usual_statutes(blank_proxies=BlankProxyPolicy.VOID)))
     assert sum(status is ProxyStatus.COUNTS for status in statuses.values()) == 5
     assert [statuses[id_] for id_ in (7, 8, 9)] == [ProxyStatus.BLANK_VOID] * 3
 
 
-def test_the_president_may_be_without_limit() -> None:
+def test_president_can_be_exempt_from_the_proxy_limit() -> None:
     rules = usual_statutes(blank_proxies=BlankProxyPolicy.TO_PRESIDENT, president_is_capped=False)
-    assert (
-        sum(status is ProxyStatus.COUNTS for status in proxy_statuses(HANDS + BLANK, make_context(rules)).values()) == 8
-    )
+    statuses = proxy_statuses(NAMED + BLANK, make_context(rules))
+    assert sum(status is ProxyStatus.COUNTS for status in statuses.values()) == 8
 
 
-def test_what_exceeds_the_limit_may_be_given_to_another_until_the_opening() -> None:
+def test_proxy_over_the_limit_can_be_reassigned_before_the_opening() -> None:
     before = OPENING - timedelta(minutes=1)
-    assert proxy_statuses(HANDS, make_context(), before)[3] is ProxyStatus.TO_REASSIGN
-    given_on = replace(HANDS[2], assignments=(ProxyHolderChange(holder_id=C, at=before),))
-    assert proxy_statuses([*HANDS[:2], given_on, *HANDS[3:]], make_context())[3] is ProxyStatus.COUNTS
+    assert proxy_statuses(NAMED, make_context(), before)[3] is ProxyStatus.TO_REASSIGN
+    reassigned = replace(NAMED[2], assignments=(ProxyHolderChange(holder_id=C, at=before),))
+    assert proxy_statuses([*NAMED[:2], reassigned, *NAMED[3:]], make_context())[3] is ProxyStatus.COUNTS
 
 
-def test_a_surplus_of_the_opening_never_comes_back_in() -> None:
+def test_proxy_over_the_limit_at_the_opening_stays_unused_when_another_lapses() -> None:
     later = OPENING + timedelta(hours=1)
     arrivals = make_context().stays | {
-        HANDS[0].giver_id: [PresenceInterval(arrived_at=OPENING + timedelta(minutes=10))]
+        NAMED[0].giver_id: [PresenceInterval(arrived_at=OPENING + timedelta(minutes=10))]
     }
-    statuses = proxy_statuses(HANDS, make_context(stays=arrivals), later)
+    statuses = proxy_statuses(NAMED, make_context(stays=arrivals), later)
     assert (statuses[1], statuses[2], statuses[3]) == (ProxyStatus.FALLEN, ProxyStatus.COUNTS, ProxyStatus.UNUSED)
 
 
-def test_a_giver_who_came_votes_in_person_and_the_pouvoir_never_comes_back() -> None:
-    one = HANDS[5]
+def test_proxy_does_not_count_again_when_its_giver_arrives_and_leaves() -> None:
+    proxy = NAMED[5]
     stays = make_context().stays | {
-        one.giver_id: [PresenceInterval(arrived_at=OPENING, left_at=OPENING + timedelta(minutes=5))]
+        proxy.giver_id: [PresenceInterval(arrived_at=OPENING, left_at=OPENING + timedelta(minutes=5))]
     }
-    assert proxy_statuses([one], make_context(stays=stays), OPENING)[6] is ProxyStatus.FALLEN
-    assert proxy_statuses([one], make_context(stays=stays), OPENING + timedelta(hours=1))[6] is ProxyStatus.FALLEN
+    assert proxy_statuses([proxy], make_context(stays=stays), OPENING)[6] is ProxyStatus.FALLEN
+    assert proxy_statuses([proxy], make_context(stays=stays), OPENING + timedelta(hours=1))[6] is ProxyStatus.FALLEN
 
 
-def test_one_given_on_leaving_counts_although_its_giver_had_come() -> None:
+def test_proxy_given_on_leaving_counts_although_its_giver_had_arrived() -> None:
     left = OPENING + timedelta(minutes=48)
-    one = ReceivedProxy(
+    proxy = ReceivedProxy(
         id=1, giver_id=10, holder_id=A, received_at=left, dated_on=left.date(), is_given_in_session=True
     )
     stays = make_context().stays | {10: [PresenceInterval(arrived_at=OPENING, left_at=left)]}
-    assert proxy_statuses([one], make_context(stays=stays), left)[1] is ProxyStatus.COUNTS
+    assert proxy_statuses([proxy], make_context(stays=stays), left)[1] is ProxyStatus.COUNTS
 
 
-def test_of_two_the_latest_dated_wins_and_two_of_the_same_day_are_void() -> None:
-    older = pouvoir(1, A, giver=10)
-    newer = pouvoir(2, B, giver=10, dated_on=date(2027, 6, 12))
+def test_latest_proxy_of_a_giver_wins_and_two_of_the_same_day_are_void() -> None:
+    older = build_proxy(1, A, giver=10)
+    newer = build_proxy(2, B, giver=10, dated_on=date(2027, 6, 12))
     assert proxy_statuses([newer, older], make_context()) == {1: ProxyStatus.REPLACED, 2: ProxyStatus.COUNTS}
-    twins = [pouvoir(1, A, giver=10), pouvoir(2, B, giver=10)]
+    twins = [build_proxy(1, A, giver=10), build_proxy(2, B, giver=10)]
     assert set(proxy_statuses(twins, make_context()).values()) == {ProxyStatus.CONTRADICTED}
 
 
-def test_the_same_paper_typed_twice_keeps_its_vote() -> None:
-    """It came by e-mail, then by post: both were void, and the member had lost a voice."""
-    twice = [pouvoir(1, A, giver=10), pouvoir(2, A, giver=10)]
+def test_proxy_entered_twice_counts_once() -> None:
+    """Regression: a proxy received by e-mail and again by post made both void, and the member lost the vote."""
+    twice = [build_proxy(1, A, giver=10), build_proxy(2, A, giver=10)]
     assert proxy_statuses(twice, make_context()) == {1: ProxyStatus.REPLACED, 2: ProxyStatus.COUNTS}
 
 
 @pytest.mark.parametrize(
-    ("one", "rules", "expected"),
+    ("proxy", "rules", "expected"),
     [
-        (pouvoir(1, A, giver=99), usual_statutes(), ProxyStatus.GIVER_REFUSED),
-        (pouvoir(1, 99), usual_statutes(), ProxyStatus.HOLDER_REFUSED),
-        (pouvoir(1, 99), usual_statutes(proxies_members_only=False), ProxyStatus.EXPECTED),
-        (pouvoir(1, A), usual_statutes(proxies_allowed=False), ProxyStatus.FORBIDDEN),
-        (pouvoir(1, 20), usual_statutes(), ProxyStatus.EXPECTED),
-        (pouvoir(1, None), usual_statutes(blank_proxies=BlankProxyPolicy.SHARED), ProxyStatus.IN_POT),
-        (pouvoir(1, A, withdrawn_at=NOON + timedelta(minutes=2)), usual_statutes(), ProxyStatus.WITHDRAWN),
+        (build_proxy(1, A, giver=99), usual_statutes(), ProxyStatus.GIVER_REFUSED),
+        (build_proxy(1, 99), usual_statutes(), ProxyStatus.HOLDER_REFUSED),
+        (build_proxy(1, 99), usual_statutes(proxies_members_only=False), ProxyStatus.EXPECTED),
+        (build_proxy(1, A), usual_statutes(proxies_allowed=False), ProxyStatus.FORBIDDEN),
+        (build_proxy(1, 20), usual_statutes(), ProxyStatus.EXPECTED),
+        (build_proxy(1, None), usual_statutes(blank_proxies=BlankProxyPolicy.SHARED), ProxyStatus.IN_POT),
+        (build_proxy(1, A, withdrawn_at=NOON + timedelta(minutes=2)), usual_statutes(), ProxyStatus.WITHDRAWN),
     ],
 )
-def test_each_control_gives_its_reason(one: ReceivedProxy, rules: Statutes, expected: ProxyStatus) -> None:
-    assert proxy_statuses([one], make_context(rules))[1] is expected
+def test_proxy_status_names_the_rule_that_applies(proxy: ReceivedProxy, rules: Statutes, expected: ProxyStatus) -> None:
+    assert proxy_statuses([proxy], make_context(rules))[1] is expected
 
 
-def test_one_that_came_after_the_deadline_is_late() -> None:
-    assert proxy_statuses([pouvoir(1, A)], make_context(due_at=NOON))[1] is ProxyStatus.LATE
+def test_proxy_received_after_the_deadline_is_late() -> None:
+    assert proxy_statuses([build_proxy(1, A)], make_context(due_at=NOON))[1] is ProxyStatus.LATE
 
 
 @pytest.mark.parametrize(
@@ -156,37 +163,40 @@ def test_one_that_came_after_the_deadline_is_late() -> None:
         (HolderDeparturePolicy.PASS_ON, ProxyStatus.TO_REASSIGN, ProxyStatus.TO_REASSIGN),
     ],
 )
-def test_the_statutes_say_what_a_departing_holder_leaves(
+def test_statutes_decide_what_happens_to_a_proxy_when_its_holder_leaves(
     leaves: HolderDeparturePolicy, away: ProxyStatus, back: ProxyStatus
 ) -> None:
-    gone = OPENING + timedelta(minutes=10)
+    left_at = OPENING + timedelta(minutes=10)
     returned = OPENING + timedelta(minutes=20)
-    stays = {A: [PresenceInterval(arrived_at=OPENING, left_at=gone), PresenceInterval(arrived_at=returned)]}
-    against = make_context(usual_statutes(holder_leaves=leaves), stays=stays)
-    assert proxy_statuses([pouvoir(1, A)], against, gone)[1] is away
-    assert proxy_statuses([pouvoir(1, A)], against, returned)[1] is back
+    stays = {A: [PresenceInterval(arrived_at=OPENING, left_at=left_at), PresenceInterval(arrived_at=returned)]}
+    context = make_context(usual_statutes(holder_leaves=leaves), stays=stays)
+
+    assert proxy_statuses([build_proxy(1, A)], context, left_at)[1] is away
+    assert proxy_statuses([build_proxy(1, A)], context, returned)[1] is back
 
 
-def test_one_handed_on_in_the_sitting_comes_after_what_the_new_holder_has_already() -> None:
+def test_reassigned_proxy_ranks_after_those_the_new_holder_already_has() -> None:
     given, left, handed = (OPENING + timedelta(minutes=minute) for minute in (5, 10, 12))
-    own = ReceivedProxy(
+    direct = ReceivedProxy(
         id=7, giver_id=16, holder_id=B, received_at=given, dated_on=given.date(), is_given_in_session=True
     )
-    passed = replace(pouvoir(1, A), assignments=(ProxyHolderChange(holder_id=B, at=handed),))
+    passed = replace(build_proxy(1, A), assignments=(ProxyHolderChange(holder_id=B, at=handed),))
     stays = make_context().stays | {A: [PresenceInterval(arrived_at=OPENING, left_at=left)]}
-    against = make_context(usual_statutes(holder_leaves=HolderDeparturePolicy.PASS_ON, max_proxies=1), stays=stays)
-    assert proxy_statuses([passed, own], against, left)[1] is ProxyStatus.TO_REASSIGN
-    assert proxy_statuses([passed, own], against, handed) == {1: ProxyStatus.UNUSED, 7: ProxyStatus.COUNTS}
+    context = make_context(usual_statutes(holder_leaves=HolderDeparturePolicy.PASS_ON, max_proxies=1), stays=stays)
+
+    assert proxy_statuses([passed, direct], context, left)[1] is ProxyStatus.TO_REASSIGN
+    assert proxy_statuses([passed, direct], context, handed) == {1: ProxyStatus.UNUSED, 7: ProxyStatus.COUNTS}
 
 
-def test_a_represented_holder_passes_it_on_only_where_that_is_written() -> None:
-    own = pouvoir(1, B, giver=A)
-    held = pouvoir(2, A, giver=11)
-    against = make_context(present=(B,))
-    assert proxy_statuses([own, held], against)[2] is ProxyStatus.EXPECTED
+def test_represented_holder_passes_a_proxy_on_only_if_the_form_allows_it() -> None:
+    direct = build_proxy(1, B, giver=A)
+    held = build_proxy(2, A, giver=11)
+    context = make_context(present=(B,))
+    assert proxy_statuses([direct, held], context)[2] is ProxyStatus.EXPECTED
+
     passed = replace(held, may_be_passed_on=True)
-    assert proxy_statuses([own, passed], against)[2] is ProxyStatus.COUNTS
-    assert {verdict.holder_id for verdict in evaluate_proxies([own, passed], against, OPENING)} == {B}
+    assert proxy_statuses([direct, passed], context)[2] is ProxyStatus.COUNTS
+    assert {verdict.holder_id for verdict in evaluate_proxies([direct, passed], context, OPENING)} == {B}
 
 
 @given(
@@ -198,15 +208,15 @@ def test_a_represented_holder_passes_it_on_only_where_that_is_written() -> None:
     st.dictionaries(st.sampled_from([A, B, *GIVERS]), st.tuples(st.integers(0, 60), st.integers(1, 60)), max_size=8),
     st.integers(0, 200),
 )
-def test_a_pouvoir_never_counts_twice_nor_beyond_the_limit(
+def test_proxy_never_counts_twice_or_beyond_the_limit(
     proxy_forms: list[tuple[int, int | None, int]],
     blank: BlankProxyPolicy,
     limit: int | None,
     visits: dict[int, tuple[int, int]],
     minute: int,
 ) -> None:
-    pouvoirs = [
-        pouvoir(number, holder, giver=giver, minutes=minutes, dated_on=date(2027, 6, 1 + minutes % 20))
+    proxies = [
+        build_proxy(number, holder, giver=giver, minutes=minutes, dated_on=date(2027, 6, 1 + minutes % 20))
         for number, (giver, holder, minutes) in enumerate(proxy_forms, start=1)
         if holder != giver
     ]
@@ -218,11 +228,12 @@ def test_a_pouvoir_never_counts_twice_nor_beyond_the_limit(
         ]
         for party, (come, stay) in visits.items()
     }
-    against = make_context(usual_statutes(blank_proxies=blank, max_proxies=limit), stays=make_context().stays | stays)
+    context = make_context(usual_statutes(blank_proxies=blank, max_proxies=limit), stays=make_context().stays | stays)
     at = OPENING + timedelta(minutes=minute)
-    counting = [verdict for verdict in evaluate_proxies(pouvoirs, against, at) if verdict.counts]
+
+    counting = [verdict for verdict in evaluate_proxies(proxies, context, at) if verdict.counts]
     assert len({verdict.giver_id for verdict in counting}) == len(counting)
-    assert all(not against.is_present(verdict.giver_id, at) for verdict in counting)
-    assert all(verdict.holder_id is not None and against.is_present(verdict.holder_id, at) for verdict in counting)
+    assert all(not context.is_present(verdict.giver_id, at) for verdict in counting)
+    assert all(verdict.holder_id is not None and context.is_present(verdict.holder_id, at) for verdict in counting)
     for holder in {verdict.holder_id for verdict in counting}:
         assert limit is None or sum(verdict.holder_id == holder for verdict in counting) <= limit

@@ -1,4 +1,4 @@
-"""A pouvoir handed from one holder to the next: what was true before stays true, and the minutes tell each step."""
+"""Test reassigning a proxy during a meeting: earlier moments keep their figures, and the minutes report it."""
 
 from __future__ import annotations
 
@@ -23,8 +23,8 @@ from tests.helpers.services.voting_sample import add_resolution, set_rule
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Handed:
-    """Everybody but Inès sits at 15 h 00; Léa holds her pouvoir, and the statutes let it go to another."""
+class BoardWithProxy:
+    """Drive a board meeting opened at 15 h with everybody but Inès, whose proxy Léa holds and may pass on."""
 
     app: Application
     clock: FixedClock
@@ -32,20 +32,20 @@ class Handed:
     people: dict[str, int]
     proxy: int
 
-    def leaves(self, name: str, hour: datetime) -> None:
+    def check_out(self, name: str, hour: datetime) -> None:
         self.clock.instant = hour
         self.app.live_meeting.check_out(MeetingCheckOut(meeting_id=self.meeting, party_id=self.people[name]))
 
-    def comes(self, name: str, hour: datetime) -> None:
+    def check_in(self, name: str, hour: datetime) -> None:
         self.clock.instant = hour
         self.app.live_meeting.check_in(MeetingCheckIn(meeting_id=self.meeting, party_id=self.people[name]))
 
-    def give(self, name: str, hour: datetime) -> None:
+    def reassign_to(self, name: str, hour: datetime) -> None:
         self.clock.instant = hour
         self.app.proxies.assign(self.proxy, self.people[name])
 
     def vote(self, hour: datetime) -> int:
-        """By roll call, unanimous; how many votes there were."""
+        """Hold a unanimous roll call, and return the number of votes present."""
         resolution = add_resolution(self.app, self.meeting, "Charte")
         self.app.voting.set_method(resolution, VoteProcedure.ROLL_CALL)
         self.clock.instant = hour
@@ -55,8 +55,8 @@ class Handed:
 
     def votes(self, hour: datetime) -> tuple[int, int]:
         """Return the number of votes and the quorum count at the given time."""
-        moment = self.app.live_meeting.snapshot(self.meeting, hour)
-        return moment.votes, moment.quorum.counted
+        snapshot = self.app.live_meeting.snapshot(self.meeting, hour)
+        return snapshot.votes, snapshot.quorum.counted
 
     def proxy_status(self, hour: datetime) -> ProxyStatus:
         return self.app.live_meeting.snapshot(self.meeting, hour).evaluated_proxies[0].standing
@@ -68,7 +68,7 @@ class Handed:
 
 
 @pytest.fixture
-def handed(app: Application, clock: FixedClock) -> Handed:
+def board(app: Application, clock: FixedClock) -> BoardWithProxy:
     meeting, people = prepare_board(app)
     set_rule(app, "holder_leaves", "pass_on")
     set_rule(app, "max_proxies", 2)
@@ -79,7 +79,7 @@ def handed(app: Application, clock: FixedClock) -> Handed:
             app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=person))
     clock.instant = at(15, 0)
     app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=meeting, chair_id=people["Alix"]))
-    return Handed(app=app, clock=clock, meeting=meeting, people=people, proxy=proxy)
+    return BoardWithProxy(app=app, clock=clock, meeting=meeting, people=people, proxy=proxy)
 
 
 @pytest.fixture
@@ -90,94 +90,101 @@ def in_french() -> Iterator[None]:
     set_language(former)
 
 
-def test_handing_a_pouvoir_on_leaves_an_earlier_moment_as_it_was(handed: Handed) -> None:
-    handed.leaves("Léa", at(15, 10))
-    handed.comes("Léa", at(15, 15))
-    assert handed.vote(at(15, 17)) == 16
-    handed.clock.instant = at(15, 40)
-    assert handed.app.proxies.distribute(handed.meeting) == 1
-    assert handed.votes(at(15, 17)) == (16, 16)
-    assert handed.proxy_status(at(15, 17)) is ProxyStatus.TO_REASSIGN
-    assert handed.votes(at(15, 40)) == (17, 17)
+def test_reassigning_a_proxy_leaves_earlier_figures_unchanged(board: BoardWithProxy) -> None:
+    board.check_out("Léa", at(15, 10))
+    board.check_in("Léa", at(15, 15))
+    assert board.vote(at(15, 17)) == 16
+
+    board.clock.instant = at(15, 40)
+    assert board.app.proxies.distribute(board.meeting) == 1
+    assert board.votes(at(15, 17)) == (16, 16)
+    assert board.proxy_status(at(15, 17)) is ProxyStatus.TO_REASSIGN
+    assert board.votes(at(15, 40)) == (17, 17)
 
 
-def test_a_pouvoir_handed_on_twice_counts_in_each_hand_at_its_time(handed: Handed) -> None:
-    handed.leaves("Léa", at(15, 10))
-    handed.give("Jules", at(15, 12))
-    assert handed.vote(at(15, 15)) == 16
-    handed.leaves("Jules", at(15, 20))
-    handed.give("Noé", at(15, 22))
+def test_proxy_reassigned_twice_counts_for_each_holder_in_turn(board: BoardWithProxy) -> None:
+    board.check_out("Léa", at(15, 10))
+    board.reassign_to("Jules", at(15, 12))
+    assert board.vote(at(15, 15)) == 16
+    board.check_out("Jules", at(15, 20))
+    board.reassign_to("Noé", at(15, 22))
+
     holders = [
-        handed.app.live_meeting.snapshot(handed.meeting, hour).represented.get(handed.people["Inès"])
+        board.app.live_meeting.snapshot(board.meeting, hour).represented.get(board.people["Inès"])
         for hour in (at(15, 5), at(15, 11), at(15, 15), at(15, 21), at(15, 22))
     ]
-    people = handed.people
+    people = board.people
     assert holders == [people["Léa"], None, people["Jules"], None, people["Noé"]]
-    assert handed.votes(at(15, 15)) == (16, 16)
+    assert board.votes(at(15, 15)) == (16, 16)
 
 
-def test_handing_on_is_undone_and_made_again(handed: Handed) -> None:
-    handed.leaves("Léa", at(15, 10))
-    handed.give("Jules", at(15, 12))
-    handed.leaves("Jules", at(15, 20))
-    handed.give("Noé", at(15, 22))
-    app = handed.app
-    ines = handed.people["Inès"]
+def test_reassigning_a_proxy_can_be_undone_and_redone(board: BoardWithProxy) -> None:
+    board.check_out("Léa", at(15, 10))
+    board.reassign_to("Jules", at(15, 12))
+    board.check_out("Jules", at(15, 20))
+    board.reassign_to("Noé", at(15, 22))
+    app = board.app
+    ines = board.people["Inès"]
+
     app.undo()
-    assert app.proxies.detail(handed.meeting).open_count == 1
-    assert app.live_meeting.snapshot(handed.meeting, at(15, 15)).represented == {ines: handed.people["Jules"]}
+    assert app.proxies.detail(board.meeting).open_count == 1
+    assert app.live_meeting.snapshot(board.meeting, at(15, 15)).represented == {ines: board.people["Jules"]}
     app.redo()
-    assert app.live_meeting.snapshot(handed.meeting).represented == {ines: handed.people["Noé"]}
+    assert app.live_meeting.snapshot(board.meeting).represented == {ines: board.people["Noé"]}
 
 
-def test_a_pouvoir_handed_on_is_no_longer_taken_back_as_if_nothing_had_followed(handed: Handed) -> None:
-    handed.clock.instant = at(15, 5)
-    handed.app.proxies.withdraw(handed.proxy)
-    recorded = handed.app.proxies.record(
+def test_recording_a_proxy_cannot_be_undone_once_it_is_reassigned(board: BoardWithProxy) -> None:
+    board.clock.instant = at(15, 5)
+    board.app.proxies.withdraw(board.proxy)
+    recorded = board.app.proxies.record(
         RecordProxy(
-            meeting_id=handed.meeting,
-            giver_id=handed.people["Inès"],
-            holder_id=handed.people["Maud"],
+            meeting_id=board.meeting,
+            giver_id=board.people["Inès"],
+            holder_id=board.people["Maud"],
             dated_on=at(15, 5).date(),
         )
     ).id
-    entry = handed.app.history(limit=1)[0].id
-    handed.leaves("Maud", at(15, 10))
-    handed.clock.instant = at(15, 12)
-    handed.app.proxies.assign(recorded, handed.people["Noé"])
+    entry = board.app.history(limit=1)[0].id
+
+    board.check_out("Maud", at(15, 10))
+    board.clock.instant = at(15, 12)
+    board.app.proxies.assign(recorded, board.people["Noé"])
+
     with pytest.raises(UndoConflictError):
-        handed.app.undo(entry)
+        board.app.undo(entry)
 
 
-def test_handing_on_before_a_decided_vote_is_not_undone(handed: Handed) -> None:
-    handed.leaves("Léa", at(15, 10))
-    handed.give("Jules", at(15, 12))
-    entry = handed.app.history(limit=1)[0].id
-    handed.vote(at(15, 15))
+def test_reassigning_a_proxy_cannot_be_undone_after_a_vote(board: BoardWithProxy) -> None:
+    board.check_out("Léa", at(15, 10))
+    board.reassign_to("Jules", at(15, 12))
+    entry = board.app.history(limit=1)[0].id
+    board.vote(at(15, 15))
     with pytest.raises(LaterVoteConflictError):
-        handed.app.undo(entry)
+        board.app.undo(entry)
 
 
-def test_a_pouvoir_that_was_handed_on_is_removed_and_put_back_whole(handed: Handed) -> None:
-    handed.leaves("Léa", at(15, 10))
-    handed.give("Jules", at(15, 12))
-    before = handed.app.live_meeting.detail(handed.meeting).proxies
-    handed.app.proxies.remove(handed.proxy)
-    assert handed.app.live_meeting.detail(handed.meeting).proxies == ()
-    handed.app.undo()
-    assert handed.app.live_meeting.detail(handed.meeting).proxies == before
-    handed.app.redo()
-    assert handed.app.live_meeting.detail(handed.meeting).proxies == ()
+def test_undoing_the_removal_of_a_reassigned_proxy_restores_it_whole(board: BoardWithProxy) -> None:
+    board.check_out("Léa", at(15, 10))
+    board.reassign_to("Jules", at(15, 12))
+    before = board.app.live_meeting.detail(board.meeting).proxies
+
+    board.app.proxies.remove(board.proxy)
+    assert board.app.live_meeting.detail(board.meeting).proxies == ()
+    board.app.undo()
+    assert board.app.live_meeting.detail(board.meeting).proxies == before
+    board.app.redo()
+    assert board.app.live_meeting.detail(board.meeting).proxies == ()
 
 
 @pytest.mark.usefixtures("in_french")
-def test_the_minutes_say_that_one_waited_for_another_holder(handed: Handed) -> None:
-    handed.leaves("Léa", at(15, 10))
-    handed.comes("Léa", at(15, 15))
-    handed.vote(at(15, 17))
-    handed.clock.instant = at(15, 40)
-    handed.app.proxies.distribute(handed.meeting)
-    text = handed.minutes()
+def test_minutes_report_that_a_proxy_waited_for_another_holder(board: BoardWithProxy) -> None:
+    board.check_out("Léa", at(15, 10))
+    board.check_in("Léa", at(15, 15))
+    board.vote(at(15, 17))
+    board.clock.instant = at(15, 40)
+    board.app.proxies.distribute(board.meeting)
+
+    text = board.minutes()
     assert "quitte la séance à 15 h 10 ; le pouvoir de Mme Inès Carlier doit être confié à une autre personne." in text
     assert "Mme Léa Guérin revient en séance à 15 h 15." in text
     assert "pouvoir de Mme Inès Carlier est remis à M. Jules Baron à 15 h 40." in text
@@ -187,13 +194,14 @@ def test_the_minutes_say_that_one_waited_for_another_holder(handed: Handed) -> N
 
 
 @pytest.mark.usefixtures("in_french")
-def test_the_minutes_name_each_holder_in_turn(handed: Handed) -> None:
-    handed.leaves("Léa", at(15, 10))
-    handed.give("Jules", at(15, 12))
-    handed.vote(at(15, 15))
-    handed.leaves("Jules", at(15, 20))
-    handed.give("Noé", at(15, 22))
-    text = handed.minutes()
+def test_the_minutes_name_each_holder_in_turn(board: BoardWithProxy) -> None:
+    board.check_out("Léa", at(15, 10))
+    board.reassign_to("Jules", at(15, 12))
+    board.vote(at(15, 15))
+    board.check_out("Jules", at(15, 20))
+    board.reassign_to("Noé", at(15, 22))
+
+    text = board.minutes()
     first, second = text.split("Résolution **adoptée** à l’unanimité (16 voix)")
     assert "pouvoir de Mme Inès Carlier est remis à M. Jules Baron à 15 h 12." in first
     assert "M. Jules Baron quitte la séance à 15 h 20" in second

@@ -1,4 +1,4 @@
-"""A quorum counts the members of its base, late payers included or not as the statutes say."""
+"""Test that a quorum counts late payers only when the statutes put them in its base."""
 
 from __future__ import annotations
 
@@ -88,7 +88,10 @@ def test_a_late_payer_makes_the_quorum_without_voting(
     resolution = add_resolution(app, meeting_id)
     if is_represented:
         give_proxy(app, sample)
-    open_with(app, clock, sample, *VOTERS, *(() if is_represented else ("Brume",)))
+        open_with(app, clock, sample, *VOTERS)
+    else:
+        open_with(app, clock, sample, *VOTERS, "Brume")
+
     app.voting.open_vote(resolution)
     VotingSample(app=app, meeting=meeting_id, people={}, resolution=resolution).vote(2, 1)
     figures = app.voting.proclaim(resolution)
@@ -99,12 +102,14 @@ def test_a_late_payer_makes_the_quorum_without_voting(
     assert "4 présents ou représentés sur 5, pour 4 requis" in minutes
     assert f"{3 if is_represented else 4} membres présents" in minutes
     assert "Un des membres présents ou représentés n’a pas le droit de vote." in minutes
+
     sheet = app.minutes.attendance_sheet(meeting_id)
     assert [total for _label, total in sheet.totals] == (
         ["3", "0", "1", "3"] if is_represented else ["4", "0", "0", "3"]
     )
     assert [(row.name, row.votes) for row in sheet.rows[:2]] == [("Abeille Data", "1"), ("Atelier Brume", "—")]
     assert ("sans droit de vote" in sheet.rows[0].proxies) is is_represented
+
     presences = {row.party_id: row.presence for row in app.meetings.attendance(meeting_id)}
     assert presences[sample.members["Brume"]] is (
         AttendanceStatus.REPRESENTED if is_represented else AttendanceStatus.PRESENT
@@ -168,6 +173,7 @@ def test_each_part_of_a_mixed_assembly_counts_its_own_base(
         members=sample.members, meeting_id=app.meetings.save_meeting(build_assembly(kind=MeetingKind.MIXED))
     )
     resolution = add_resolution(app, mixed.meeting_id, part=AssemblyPart.EXTRAORDINARY)
+
     give_proxy(app, mixed)
     open_with(app, clock, mixed, *VOTERS)
     assert read_quorum(app, mixed) == (3, 4, 3)
@@ -199,7 +205,8 @@ def copy_rows(source: Path, target: Path) -> None:
     with raw_connection(source) as new, raw_connection(target, mode="rw") as old:
         old.execute("PRAGMA foreign_keys=OFF")
         for table in Base.metadata.tables:
-            if columns := [f'"{row[1]}"' for row in old.execute(f'PRAGMA table_info("{table}")')]:
+            columns = [f'"{name}"' for _index, name, *_rest in old.execute(f'PRAGMA table_info("{table}")')]
+            if columns:
                 rows = new.execute(f'SELECT {", ".join(columns)} FROM "{table}"')
                 old.executemany(f'REPLACE INTO "{table}" VALUES ({", ".join("?" * len(columns))})', rows)
         old.execute("PRAGMA user_version=0")  # the checksum of the empty file no longer applies
@@ -216,10 +223,12 @@ def test_only_a_meeting_opened_before_the_upgrade_keeps_its_figures(
         app.meetings.freeze_roll(sample.meeting_id)
         if was_opened:
             open_with(app, clock, sample, *VOTERS, "Brume")
+
     file = tmp_path / "old.secretariat"
     create_at_revision("0026", file, tmp_path, monkeypatch)
     monkeypatch.undo()
     copy_rows(source, file)
+
     with closing(Application(Store.open(file, clock=clock))) as app:
         if not was_opened:
             open_with(app, clock, sample, *VOTERS, "Brume")

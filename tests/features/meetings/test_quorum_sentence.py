@@ -1,4 +1,4 @@
-"""The quorum sentence of Accueil agrees with both of its numbers."""
+"""Test that the dashboard's quorum sentence agrees with both of its numbers."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The electoral roll: a forecast until it is frozen, and a frozen one never changes."""
+"""Test the electoral roll, which is a forecast until it is frozen, and the attendance list."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from tests.helpers.tables import assert_undoable
 pytestmark = pytest.mark.both_databases
 
 
-def test_the_forecast_explains_each_member(app: Application) -> None:
+def test_roll_gives_the_reason_for_each_member_without_a_vote(app: Application) -> None:
     sample = prepare(app)
     assert lines(app, sample.meeting_id) == {
         "Abeille Data": "votes",
@@ -63,7 +63,7 @@ def test_freezing_is_undoable_and_done_once(app: Application) -> None:
         app.meetings.freeze_roll(sample.meeting_id)
 
 
-def test_only_an_assembly_has_a_roll(app: Application) -> None:
+def test_roll_of_a_board_meeting_cannot_be_frozen(app: Application) -> None:
     prepare(app)
     board = app.meetings.save_meeting(build_assembly(kind=MeetingKind.BOARD))
     with pytest.raises(NoRollError):
@@ -75,7 +75,7 @@ def test_the_quorum_is_counted_on_the_roll(app: Application) -> None:
     assert (quorum.member_count, quorum.voter_count, quorum.threshold) == (6, 4, 2)
 
 
-def test_who_resigned_since_was_a_member_on_an_earlier_reference_day(app: Application, clock: FixedClock) -> None:
+def test_member_who_resigns_after_the_convocation_leaves_the_roll(app: Application, clock: FixedClock) -> None:
     sample = prepare(app)
     app.meetings.convene(sample.meeting_id)
     app.members.change_state(
@@ -84,7 +84,7 @@ def test_who_resigned_since_was_a_member_on_an_earlier_reference_day(app: Applic
     assert "Abeille Data" not in lines(app, sample.meeting_id)
 
 
-def test_presences_are_recorded_changed_and_taken_away(app: Application) -> None:
+def test_attendance_is_recorded_changed_and_removed(app: Application) -> None:
     sample = prepare(app)
     meeting = sample.meeting_id
     abeille = sample.members["Abeille"]
@@ -95,6 +95,7 @@ def test_presences_are_recorded_changed_and_taken_away(app: Application) -> None
         )
 
     assert_undoable(app, lambda: record(AttendanceStatus.PRESENT))
+
     holder = sample.members["Tramontane"]
     holder_line = app.meetings.record_presence(
         RecordPresence(meeting_id=meeting, party_id=holder, presence=AttendanceStatus.PRESENT)
@@ -103,6 +104,7 @@ def test_presences_are_recorded_changed_and_taken_away(app: Application) -> None
     row = next(row for row in app.meetings.attendance(meeting) if row.party_id == abeille)
     assert (row.presence, row.represented_by, row.votes) == (AttendanceStatus.REPRESENTED, "Tramontane", 1)
     assert app.meetings.detail(meeting).presences[AttendanceStatus.REPRESENTED] == 1
+
     assert_undoable(app, lambda: app.meetings.remove_presence(line))
     app.meetings.remove_presence(holder_line)
     assert all(row.presence is None for row in app.meetings.attendance(meeting))
@@ -110,9 +112,9 @@ def test_presences_are_recorded_changed_and_taken_away(app: Application) -> None
 
 def test_several_persons_are_recorded_in_one_action(app: Application) -> None:
     sample = prepare(app)
-    everybody = tuple(sample.members[name] for name in ("Abeille", "Tramontane"))
-    command = RecordPresence(meeting_id=sample.meeting_id, presence=AttendanceStatus.EXCUSED, party_id=everybody[0])
-    assert_undoable(app, lambda: app.meetings.record_presences(everybody, command))
+    party_ids = tuple(sample.members[name] for name in ("Abeille", "Tramontane"))
+    command = RecordPresence(meeting_id=sample.meeting_id, presence=AttendanceStatus.EXCUSED, party_id=party_ids[0])
+    assert_undoable(app, lambda: app.meetings.record_presences(party_ids, command))
     assert app.meetings.detail(sample.meeting_id).presences[AttendanceStatus.EXCUSED] == 2
 
 
@@ -125,7 +127,7 @@ def test_a_guest_is_known_by_name_and_has_no_vote(app: Application) -> None:
     assert (row.name, row.votes) == ("Le maire", 0)
 
 
-def test_a_presence_says_who_and_by_whom() -> None:
+def test_attendance_needs_a_person_and_representation_needs_a_holder() -> None:
     with pytest.raises(ValidationError):
         RecordPresence(meeting_id=1, presence=AttendanceStatus.PRESENT)
     with pytest.raises(ValidationError):

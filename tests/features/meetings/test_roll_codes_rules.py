@@ -1,4 +1,4 @@
-"""The codes of cards and pouvoirs: whatever the program prints it reads back, and it takes nothing else for its own."""
+"""Test that the codes of cards, badges and proxies are read back, and that no other code is accepted."""
 
 from __future__ import annotations
 
@@ -28,8 +28,14 @@ pytestmark = pytest.mark.quick
 
 KEY = "cle-de-test"
 READER = ScannedCodeVerifier(key=KEY, on=date(2027, 6, 1), meetings=frozenset({"2027-AGO-01"}), event_id=58)
-GIVEN = {"key": KEY, "number": "0042", "valid_until": date(2027, 12, 31), "meeting": "2027-AGO-01", "event_id": 58}
-# Whatever writes a code takes the association's key and gives a text; a new one is tried without being named here.
+WRITER_ARGUMENTS = {
+    "key": KEY,
+    "number": "0042",
+    "valid_until": date(2027, 12, 31),
+    "meeting": "2027-AGO-01",
+    "event_id": 58,
+}
+# Every public function of the module that returns a string builds a code, so a new one is tested automatically.
 WRITERS: dict[str, Callable[..., str]] = {
     name: function
     for name, function in inspect.getmembers(signed_qr_codes, inspect.isfunction)
@@ -38,26 +44,29 @@ WRITERS: dict[str, Callable[..., str]] = {
     and function is not compute_code_signature
     and inspect.signature(function).return_annotation == "str"
 }
-# What a French computer makes of an American scanner's keys: as typed, and with the capital lock.
+# What a French keyboard layout makes of the keys sent by a US scanner: plain, with Caps Lock, and on a Mac.
 FRENCH = str.maketrans("1234567890-AQWZM|", "&é\"'(-è_çà)QAZW?µ")
 FRENCH_LOCKED = str.maketrans("AQWZM|-", "qazw,*°")
 MAC = str.maketrans("1234567890-AQWZM|", "&é\"'(§è!çà)QAZW?£")
 
 
-def printed(writer: Callable[..., str], **changes: object) -> str:
-    return writer(**{name: {**GIVEN, **changes}[name] for name in inspect.signature(writer).parameters})
+def build_code(writer: Callable[..., str], **changes: object) -> str:
+    return writer(**{name: {**WRITER_ARGUMENTS, **changes}[name] for name in inspect.signature(writer).parameters})
 
 
-def test_the_code_of_a_card_is_that_of_the_reference() -> None:
+def test_card_code_matches_the_reference_value() -> None:
     assert compute_code_signature(KEY, "ASSO1|M0042|20271231") == "P2WYDJD6GVKD62CH"
     assert build_card_code(KEY, "0042", date(2027, 12, 31)) == "ASSO1|M0042|20271231|P2WYDJD6GVKD62CH"
+
+
+def test_code_writers_are_all_discovered() -> None:
     assert set(WRITERS) == {"build_badge_code", "build_card_code", "build_proxy_code"}
 
 
 @pytest.mark.parametrize("writer", WRITERS.values(), ids=WRITERS)
 @pytest.mark.parametrize("number", ["0042", "0042-02", "M7", "2024-12", "a|b", "é1"])
 def test_every_code_that_is_printed_is_read_back(writer: Callable[..., str], number: str) -> None:
-    parsed = READER.read_valid(printed(writer, number=number))
+    parsed = READER.read_valid(build_code(writer, number=number))
     assert parsed is not None
     assert (parsed.status, parsed.number, parsed.error) == (CodeStatus.GENUINE, number, None)
 
@@ -78,7 +87,7 @@ def test_every_code_that_is_printed_is_read_back(writer: Callable[..., str], num
 def test_a_scanner_is_understood_whatever_the_keyboard_of_the_computer(
     writer: Callable[..., str], typed: Callable[[str], str]
 ) -> None:
-    code = typed(printed(writer, number="0042-02"))
+    code = typed(build_code(writer, number="0042-02"))
     parsed = READER.read(code)
     assert parsed is not None
     assert (parsed.status, parsed.member_numbers) == (CodeStatus.GENUINE, ("0042-02", "0042"))
@@ -86,7 +95,7 @@ def test_a_scanner_is_understood_whatever_the_keyboard_of_the_computer(
     assert all(is_code_or_prefix(code.strip()[:length]) for length in range(1, len(code.strip())))
 
 
-def test_every_other_code_is_refused_with_its_reason() -> None:
+def test_expired_forged_and_other_meeting_codes_are_refused_with_their_reason() -> None:
     before = get_language()
     set_language("fr")
     try:
@@ -104,7 +113,7 @@ def test_every_other_code_is_refused_with_its_reason() -> None:
         set_language(before)
 
 
-def test_a_card_is_worth_something_until_its_last_day() -> None:
+def test_card_is_valid_until_its_last_day() -> None:
     code = build_card_code(KEY, "0042", date(2027, 6, 1))
     assert READER.read_valid(code) is not None
     tomorrow = ScannedCodeVerifier(key=KEY, on=date(2027, 6, 2)).read(code)
@@ -125,33 +134,40 @@ def test_last_years_card_is_accepted_for_an_active_member_only() -> None:
 
 
 @pytest.mark.parametrize("text", ["", "Martin", "0042", "Asso des parents", "ASSO", "Anne|Paul", "33", "Pouvreau"])
-def test_what_is_no_code_is_a_name_or_a_number(text: str) -> None:
+def test_name_or_number_is_not_taken_for_a_code(text: str) -> None:
     assert READER.read_valid(text) is None
     assert not is_scanned_code(text)
 
 
-def test_nothing_is_genuine_without_a_key() -> None:
+def test_no_code_is_genuine_without_a_key() -> None:
     assert not has_valid_signature("", build_card_code("", "0042", date(2027, 12, 31)))
     parsed = ScannedCodeVerifier().read(build_card_code("", "0042", date(2027, 12, 31)))
     assert parsed is not None
     assert parsed.status is CodeStatus.UNKNOWN
 
 
-def test_no_changed_or_invented_code_says_anything_else_than_what_was_printed() -> None:
-    chance = random.Random(7)
-    signs = string.ascii_letters + string.digits + "|-&é\"'(è_çà)µ?*,£ \0😀"
-    true = [printed(writer, number=number) for writer in WRITERS.values() for number in ("0042", "0042-02")]
-    meant = {(parsed.number, parsed.valid_until, parsed.meeting) for code in true if (parsed := READER.read(code))}
+def test_altered_or_invented_code_is_never_accepted_with_other_content() -> None:
+    generator = random.Random(7)
+    characters = string.ascii_letters + string.digits + "|-&é\"'(è_çà)µ?*,£ \0😀"
+    genuine_codes = [build_code(writer, number=number) for writer in WRITERS.values() for number in ("0042", "0042-02")]
+    genuine_contents = {
+        (parsed.number, parsed.valid_until, parsed.meeting) for code in genuine_codes if (parsed := READER.read(code))
+    }
+
     for _turn in range(20_000):
-        code = list(chance.choice(true))
-        for _change in range(chance.randint(1, 3)):
-            at = chance.randrange(len(code))
-            code[at : at + chance.randint(0, 2)] = chance.choices(signs, k=chance.randint(0, 2))
+        code = list(generator.choice(genuine_codes))
+        for _change in range(generator.randint(1, 3)):
+            position = generator.randrange(len(code))
+            code[position : position + generator.randint(0, 2)] = generator.choices(
+                characters, k=generator.randint(0, 2)
+            )
             code = code or ["|"]
+
         parsed = READER.read("".join(code))
         if parsed is not None and parsed.status is not CodeStatus.UNKNOWN:
-            assert (parsed.number, parsed.valid_until, parsed.meeting) in meant
-        invented = f"ASSO1|M0042|20271231|{''.join(chance.choices(string.ascii_uppercase + '234567', k=16))}"
+            assert (parsed.number, parsed.valid_until, parsed.meeting) in genuine_contents
+
+        invented = f"ASSO1|M0042|20271231|{''.join(generator.choices(string.ascii_uppercase + '234567', k=16))}"
         refused = READER.read(invented)
         assert refused is not None
         assert refused.status is CodeStatus.UNKNOWN

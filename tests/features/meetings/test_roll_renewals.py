@@ -38,11 +38,13 @@ def test_the_roll_keeps_those_to_renew_and_waits_for_those_who_join_next_season(
     june = app.meetings.save_meeting(build_assembly())
     assert list_roll(app, june) == {"Anne Petit": "", "Emma Roux": ""}
     assert app.meetings.unrenewed_names(june) == ()
+
     with on_day(app, date(2027, 10, 1)):
         autumn = app.meetings.save_meeting(build_assembly(held_on=date(2027, 11, 5)))
         expected = {"Karim Amar": "", "Anne Petit": "adhésion 2027-2028 non renouvelée", "Emma Roux": ""}
         assert list_roll(app, autumn) == expected
         assert app.meetings.unrenewed_names(autumn) == ("Anne Petit", "Emma Roux")
+
         app.dues.mark_paid([anne], PaymentMethod.CASH, app.today)
         assert list_roll(app, autumn)["Anne Petit"] == ""
 

@@ -1,4 +1,4 @@
-"""Who may vote and why not, what the quorum asks for, and when convocations must leave."""
+"""Test who may vote and why not, the quorum of a roll, and the deadline for sending convocations."""
 
 from __future__ import annotations
 
@@ -33,38 +33,40 @@ pytestmark = pytest.mark.quick
 UNPAID: Reason = ("{year} dues unpaid", {"year": "2026"})
 
 
-def roll(*voters: Voter, requires: bool = True) -> list[tuple[bool, int, list[str]]]:
+def summarise_roll(*voters: Voter, requires: bool = True) -> list[tuple[bool, int, list[str]]]:
+    """Return, for each voter, whether they may vote, their votes, and their reasons for having none."""
     entries = build_electoral_roll(voters, reference_on=DAY, requires_up_to_date=requires)
     return [(entry.may_vote, entry.votes, [message for message, _values in entry.reasons]) for entry in entries]
 
 
 def test_a_member_up_to_date_votes_with_the_votes_of_the_category() -> None:
-    assert roll(voter(votes=3)) == [(True, 3, [])]
+    assert summarise_roll(voter(votes=3)) == [(True, 3, [])]
 
 
 def test_a_member_who_has_not_paid_votes_unless_the_statutes_ask_for_it() -> None:
-    assert roll(voter(unpaid=UNPAID), requires=False) == [(True, 1, [])]
-    assert roll(voter(unpaid=UNPAID)) == [(False, 0, ["{year} dues unpaid"])]
+    assert summarise_roll(voter(unpaid=UNPAID), requires=False) == [(True, 1, [])]
+    assert summarise_roll(voter(unpaid=UNPAID)) == [(False, 0, ["{year} dues unpaid"])]
 
 
-def test_the_reason_is_said_in_words() -> None:
+def test_reason_for_having_no_vote_is_formatted() -> None:
     entry = build_electoral_roll([voter(unpaid=UNPAID)], reference_on=DAY, requires_up_to_date=True)[0]
     assert format_no_vote(entry.reasons) == "ne vote pas\u00a0: cotisation 2026 impayée"
 
 
-def test_a_category_without_a_vote_is_not_asked_for_its_dues() -> None:
-    (line,) = roll(voter(is_voting_category=False, unpaid=UNPAID))
+def test_non_voting_category_is_the_only_reason_given_even_with_unpaid_dues() -> None:
+    (line,) = summarise_roll(voter(is_voting_category=False, unpaid=UNPAID))
     assert line == (False, 0, ["category “{category}” without a vote"])
 
 
-def test_who_joins_after_the_reference_day_does_not_vote_but_who_joins_that_day_does() -> None:
-    assert roll(voter(joined_on=DAY)) == [(True, 1, [])]
-    assert not roll(voter(joined_on=date(2027, 6, 18)))[0][0]
+def test_member_votes_only_if_joined_by_the_reference_day() -> None:
+    assert summarise_roll(voter(joined_on=DAY)) == [(True, 1, [])]
+    ((may_vote, _votes, _reasons),) = summarise_roll(voter(joined_on=date(2027, 6, 18)))
+    assert not may_vote
 
 
 def test_a_suspended_member_is_listed_with_every_reason() -> None:
-    (line,) = roll(voter(is_suspended=True, unpaid=UNPAID))
-    assert line[2] == ["membership suspended", "{year} dues unpaid"]
+    ((_may_vote, _votes, reasons),) = summarise_roll(voter(is_suspended=True, unpaid=UNPAID))
+    assert reasons == ["membership suspended", "{year} dues unpaid"]
 
 
 @pytest.mark.parametrize(
@@ -77,7 +79,7 @@ def test_a_suspended_member_is_listed_with_every_reason() -> None:
         (VotingRightsCutoff.FIXED, None, None, DAY),
     ],
 )
-def test_dues_are_looked_at_on_the_day_of_the_statutes(
+def test_reference_date_of_the_roll_follows_the_statutes(
     day: VotingRightsCutoff, convened_on: date | None, fixed_on: date | None, expected: date
 ) -> None:
     reference_date = compute_roll_reference_date(
@@ -90,13 +92,14 @@ def test_dues_are_looked_at_on_the_day_of_the_statutes(
     assert reference_date == expected
 
 
-def test_184_members_of_whom_6_may_not_vote_need_45() -> None:
+def test_quorum_of_a_quarter_of_178_members_up_to_date_is_45() -> None:
     voters = [voter(rank, unpaid=UNPAID if rank <= 6 else None) for rank in range(1, 185)]
     statutes = usual_statutes(
         quorum=Fraction(1, 4), quorum_base=QuorumBase.ROLL_UP_TO_DATE, articles={"quorum": "art. 12"}
     )
     figures = compute_quorum_figures(build_electoral_roll(voters, reference_on=DAY, requires_up_to_date=True), statutes)
     assert (figures.base, figures.threshold) == (178, 45)
+
     sentence = format_quorum_summary(figures)
     assert sentence.startswith("178 voix au total pour 184 adhérents, dont 6 sans droit de vote.")
     assert "soit 45" in sentence
@@ -152,14 +155,14 @@ def test_without_a_quorum_in_the_statutes_none_is_invented() -> None:
     assert "quorum" in format_quorum_summary(figures)
 
 
-def limit(today: date, days: int = 15, mode: NoticeMode = NoticeMode.CLEAR):  # type: ignore[no-untyped-def]
+def compute_deadline(today: date, days: int = 15, mode: NoticeMode = NoticeMode.CLEAR):  # type: ignore[no-untyped-def]
     return compute_convocation_deadline(
         DAY, usual_statutes(notice_days=days, notice_mode=mode), Territory.METROPOLE, today
     )
 
 
 def test_the_last_sending_day_is_explained_in_words() -> None:
-    deadline = limit(date(2027, 6, 1))
+    deadline = compute_deadline(date(2027, 6, 1))
     assert format_sending_title(deadline) == "À envoyer aujourd’hui au plus tard"
     assert format_sending_deadline(deadline, DAY) == (
         "Le délai de convocation est de quinze jours francs avant le 17 juin."
@@ -167,21 +170,21 @@ def test_the_last_sending_day_is_explained_in_words() -> None:
     )
 
 
-def test_a_day_that_is_not_worked_moves_back_and_says_so() -> None:
-    deadline = limit(date(2027, 5, 1), days=30)
+def test_deadline_on_a_holiday_moves_back_with_an_explanation() -> None:
+    deadline = compute_deadline(date(2027, 5, 1), days=30)
     assert (deadline.raw_on, deadline.last_on) == (date(2027, 5, 17), date(2027, 5, 14))
     assert len(explain_sending_deadline(deadline, DAY)) == 4
 
 
-def test_being_late_is_a_plain_warning_with_the_days_left() -> None:
-    deadline = limit(date(2027, 6, 3))
+def test_missed_deadline_gives_a_warning_with_the_actual_notice() -> None:
+    deadline = compute_deadline(date(2027, 6, 3))
     assert deadline.is_late
     assert deadline.notice_given == 13
     assert "13 jours" in format_sending_deadline(deadline, DAY)
     assert format_sending_title(deadline) == "Délai de convocation dépassé"
 
 
-def test_what_a_convocation_lacks_is_enumerated() -> None:
+def test_convocation_gaps_list_each_missing_detail() -> None:
     complete = {
         "association": "Arvenne",
         "seat_city": "Clermont",
@@ -191,6 +194,7 @@ def test_what_a_convocation_lacks_is_enumerated() -> None:
         "signatory_count": 1,
     }
     assert find_convocation_gaps(**complete) == ()  # type: ignore[arg-type]
+
     lacking = {
         **complete,
         "association": "",
@@ -200,14 +204,15 @@ def test_what_a_convocation_lacks_is_enumerated() -> None:
         "signatory_count": 0,
     }
     assert len(find_convocation_gaps(**lacking)) == 5  # type: ignore[arg-type]
+
     assert find_convocation_gaps(**{**complete, "place": "", "video_link": "https://v.example"}) == ()  # type: ignore[arg-type]
 
 
-def test_references_read_year_series_number() -> None:
+def test_meeting_reference_is_year_series_and_number() -> None:
     assert format_meeting_reference(MeetingKind.ORDINARY, 2027, 1) == "2027-AGO-01"
 
 
-def test_a_member_votes_after_the_months_of_the_statutes_to_the_day() -> None:
+def test_member_votes_from_the_day_the_required_seniority_is_reached() -> None:
     voters = [voter(1, joined_on=date(2026, 12, 17)), voter(2, joined_on=date(2026, 12, 18)), voter(3)]
     entries = build_electoral_roll(voters, reference_on=DAY, requires_up_to_date=True, seniority_months=6)
     assert [entry.may_vote for entry in entries] == [True, False, True]

@@ -1,4 +1,4 @@
-"""A meeting without rules is convened with a short text of its own."""
+"""Test the short convocation text of a meeting that has no rules in the statutes."""
 
 from __future__ import annotations
 
@@ -27,6 +27,7 @@ def test_a_bureau_gets_the_short_text_and_an_assembly_the_customised_one(app: Ap
     app.association.set_template(
         SetTemplate(name="convocation", body="Oyez " + app.association.template("convocation"))
     )
+
     when = {"held_on": app.today + timedelta(days=30), "starts": time(18, 30), "room": "Salle des fêtes"}
     bureau = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.BUREAU, body_id=body_id, **when))
     assembly = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, **when))
@@ -38,6 +39,7 @@ def test_a_bureau_gets_the_short_text_and_an_assembly_the_customised_one(app: Ap
     text = text_of(file)
     assert all(words in text for words in ("Bonjour Anne,", "Nous vous attendons", "Salle des fêtes", "À bientôt"))
     assert "Oyez" not in text
+
     convoke(app, bureau)
     assert mark_convocations_sent(app, bureau) == 1
     assert app.meetings.detail(bureau).state is MeetingState.CONVENED

@@ -1,4 +1,4 @@
-"""Write, finish and correct the « compte rendu » of a bureau."""
+"""Test writing, finishing and correcting the short minutes of a bureau."""
 
 from __future__ import annotations
 
@@ -87,6 +87,7 @@ def test_editing_and_deleting_lines_updates_their_decision_and_task(club: Applic
     (decision,) = club.decisions.decisions()
     (task,) = club.notes.tasks()
     assert (decision.text, task.text, task.assignee) == ("Louer le piano.", "Catherine demande le devis", NAMES[1])
+
     page = edit(
         club,
         page,
@@ -96,6 +97,7 @@ def test_editing_and_deleting_lines_updates_their_decision_and_task(club: Applic
     assert {row.id: row.text for row in club.decisions.decisions()}[decision.id] == "Louer le piano, 180 €."
     assert len(club.decisions.decisions()) == 2
     assert [(row.id, row.assignee) for row in club.notes.tasks()] == [(task.id, NAMES[2])]
+
     edit(club, page, text="Rien.")
     assert (len(club.decisions.decisions()), len(club.notes.tasks())) == (0, 0)
 
@@ -108,6 +110,7 @@ def test_the_next_meeting_proposes_place_and_hour_and_follows_up_a_todo_until_it
         "Salle des fêtes",
         1,
     )
+
     (task,) = page.content.followed
     page = edit(club, page, followed=(replace(task, is_done=True),), starts=None, place="")
     text = read_pdf(club, page)
@@ -118,29 +121,33 @@ def test_the_next_meeting_proposes_place_and_hour_and_follows_up_a_todo_until_it
 
 
 @pytest.mark.both_databases
-def test_a_correction_is_a_new_version_and_the_register_verifies_throughout(club: Application, tmp_path: Path) -> None:
+def test_correction_is_a_new_version_and_the_minute_book_verifies_throughout(club: Application, tmp_path: Path) -> None:
     page = finish(club, write(club))
     assert "Françoise Allain (présidente)" in read_pdf(club, page)
     assert list(iter_minutes_todos(club.meetings.meetings(), club.today)) == []
     with pytest.raises(UserError, match="Corriger"):
         edit(club, page, text="Autre")
+
     people = (*page.content.people[:2], replace(page.content.people[2], presence=AttendanceStatus.EXCUSED))
     page = edit(club, page, is_correction=True, text=TEXT.replace("piano", "clavecin"), people=people)
     assert club.minute_book.verify_against().faults == ()
+
     page = finish(club, page)
     first, second = club.minute_book.entries()
     assert "piano" in extract_text_and_stamps(club.minute_book.archived_pdf(first.id), None).pages[0]
     assert second.title == "Bureau (version 2)"
     assert all(words in read_pdf(club, page) for words in ("clavecin", "Version 2 du", "Excusés : Yves Briand"))
+
     edit(club, page, is_correction=True, text="Erreur", people=people[1:], place="Ailleurs")
     club.short_minutes.discard(page.meeting_id)
     assert club.short_minutes.page(page.meeting_id) == page
     assert club.minute_book.verify_against().faults == ()
+
     club.minute_book.export_minutes_docx(page.meeting_id, tmp_path / "notes.docx")
     assert "clavecin" in " ".join(paragraph.text for paragraph in Document(str(tmp_path / "notes.docx")).paragraphs)
 
 
-def test_a_change_made_outside_the_program_breaks_the_register(club: Application) -> None:
+def test_change_made_outside_the_program_breaks_the_minute_book(club: Application) -> None:
     finish(club, write(club))
     with club.store.write() as unit:
         unit.session.execute(update(MeetingMinutes).values(body="Faux"))
@@ -151,9 +158,10 @@ def test_a_change_made_outside_the_program_breaks_the_register(club: Application
 def test_two_workstations_keep_each_others_changes(club: Application) -> None:
     page = write(club)
     edit(club, page, text=TEXT.replace("Concert", "Concert de mai"), place="Mairie")
-    mine = replace(page.content, text=TEXT.replace("Concert", "Concert de juin"), starts=time(20))
+    conflicting = replace(page.content, text=TEXT.replace("Concert", "Concert de juin"), starts=time(20))
     with pytest.raises(StaleRecordError):
-        club.short_minutes.save(page.meeting_id, page.content, mine)
+        club.short_minutes.save(page.meeting_id, page.content, conflicting)
+
     saved = edit(club, page, starts=time(20)).content
     assert (saved.place, saved.starts) == ("Mairie", time(20))
     assert "de mai" in saved.text
@@ -164,6 +172,7 @@ def test_finishing_needs_somebody_present_and_a_draft_can_be_deleted(club: Appli
     page = edit(club, page, people=tuple(replace(row, presence=AttendanceStatus.ABSENT) for row in page.content.people))
     with pytest.raises(UserError, match="au moins une personne"):
         finish(club, page)
+
     club.short_minutes.discard(page.meeting_id)
     assert [*club.meetings.meetings(), *club.decisions.decisions(), *club.notes.tasks()] == []
 
@@ -172,11 +181,13 @@ def test_a_quorum_set_by_the_statutes_is_printed_and_never_blocks(club: Applicat
     for name, value in (("quorum", "2/3"), ("proxies_allowed", True)):
         rule = SetStatute(meeting_kind=MeetingKind.BUREAU, name=name, value=value, effective_on=date(2000, 1, 1))
         club.association.set_statute(rule)
+
     page = write(club)
     first, second, third = page.content.people
     second, third = (replace(person, presence=AttendanceStatus.ABSENT) for person in (second, third))
     page = finish(club, edit(club, page, people=(first, second, third)))
     assert "pas atteint : 1 sur 3" in read_pdf(club, page)
+
     third = replace(third, presence=AttendanceStatus.REPRESENTED, represented_by=first.name)
     page = edit(club, page, is_correction=True, people=(first, second, third))
     assert page.allows_proxies
@@ -189,6 +200,7 @@ def test_a_planned_meeting_gives_its_agenda_and_formal_minutes_are_remembered(cl
     club.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title="Concert"))
     page = club.short_minutes.start()
     assert (page.meeting_id, page.content.text) == (meeting_id, "## 1. Concert\n")
+
     club.short_minutes.choose_formal(meeting_id)
     assert not club.meetings.detail(club.meetings.save_meeting(planned)).has_short_minutes
 
@@ -203,16 +215,18 @@ def write_with_one_proxy_too_many(app: Application) -> ShortMinutesPage:
     return edit(app, page, people=(holder, *givers))
 
 
-def test_a_void_proxy_counts_in_notes_only_once_overruled(club: Application) -> None:
+def test_void_proxy_counts_in_short_minutes_only_once_overruled(club: Application) -> None:
     page = write_with_one_proxy_too_many(club)
     text = read_pdf(club, page)
     assert "2 sur 3" in text
     assert text.count("pouvoir à") == 1
     assert club.meetings.quorum(page.meeting_id).counted == 2
+
     club.proxies.overrule(club.proxies.detail(page.meeting_id).rows[1].id)
     page = finish(club, page)
     assert "3 sur 3" in read_pdf(club, page)
     assert "malgré une irrégularité" in read_pdf(club, page)
+
     edit(club, page, is_correction=True, people=page.content.people[:2])
     club.short_minutes.discard(page.meeting_id)
     restored = club.short_minutes.page(page.meeting_id)

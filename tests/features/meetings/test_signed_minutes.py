@@ -1,4 +1,4 @@
-"""Nothing that finished minutes print changes, except through a correction."""
+"""Test that nothing printed in finished minutes can change, except through a correction."""
 
 from __future__ import annotations
 
@@ -53,12 +53,12 @@ def french() -> Iterator[None]:
     set_language(before)
 
 
-def sign(app: Application, meeting: int) -> None:
+def finish_minutes(app: Application, meeting: int) -> None:
     app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte", chaired_by="A", secretary="B"))
     app.minute_book.finish(meeting)
 
 
-def sign_as_formerly(app: Application, meeting: int) -> None:
+def mark_signed_as_in_earlier_versions(app: Application, meeting: int) -> None:
     """Mark minutes as signed and approved without checks or archiving, as earlier versions did."""
     app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte", chaired_by="A", secretary="B"))
     with app.store.write("Signed") as unit:
@@ -67,13 +67,13 @@ def sign_as_formerly(app: Application, meeting: int) -> None:
         minutes.approved_on = minutes.signed_on = date(2027, 6, 17)
 
 
-def close(app: Application, clock: FixedClock, meeting: int) -> None:
+def close_meeting(app: Application, clock: FixedClock, meeting: int) -> None:
     app.voting.mark_not_put_to_vote(app.voting.resolutions(meeting)[0].id, "Faute de temps")
     clock.instant = at(17, 0)
     app.live_meeting.close_meeting(meeting)
 
 
-def every_write(app: Application, clock: FixedClock) -> tuple[int, Writes]:
+def open_meeting_with_every_record(app: Application, clock: FixedClock) -> tuple[int, Writes]:
     """Open a board meeting with every kind of record; return its id and the write operations to test."""
     meeting, people = prepare_board(app)
     item, _other = (
@@ -86,17 +86,20 @@ def every_write(app: Application, clock: FixedClock) -> tuple[int, Writes]:
     body = app.committees.committees()[0].id
     election = app.voting.save_election(SaveElection(meeting_id=meeting, body_id=body, seats=1, title="Bureau"))
     candidate = app.voting.save_candidate(SaveCandidate(election_id=election, person_id=people["Maud"]))
+
     check_in_all_and_open(app, clock, meeting, {name: id_ for name, id_ in people.items() if name != "Hugo"})
     guest = app.meetings.record_presence(
         RecordPresence(meeting_id=meeting, presence=AttendanceStatus.PRESENT, name="Zoé")
     )
     note = app.live_meeting.take_note(TakeNote(meeting_id=meeting, text="Une note."))
     app.voting.open_vote(running)
+
     presence = RecordPresence(meeting_id=meeting, presence=AttendanceStatus.EXCUSED, party_id=people["Hugo"])
     officers = OpenLiveMeeting(meeting_id=meeting, chaired_by="Un autre")
     arrival = MeetingCheckIn(meeting_id=meeting, party_id=people["Hugo"])
     mark = MarkVoted(resolution_id=running, party_ids=(people["Léa"],))
     correction = CorrectRoll(meeting_id=meeting, party_id=people["Léa"], may_vote=False, reason="Erreur")
+
     return meeting, {
         "title, day and place": lambda: app.meetings.save_meeting(
             SaveMeeting(
@@ -108,16 +111,16 @@ def every_write(app: Application, clock: FixedClock) -> tuple[int, Writes]:
             SaveAgendaItem(meeting_id=meeting, title="Changé", item_id=item)
         ),
         "the order of items": lambda: app.meetings.move_agenda_item(item, 2),
-        "an item less": lambda: app.meetings.remove_agenda_item(item),
+        "an item removed": lambda: app.meetings.remove_agenda_item(item),
         "an offered item": lambda: app.planning.accept_suggestions(
             AcceptAgendaSuggestions(meeting_id=meeting, keys=("approval",))
         ),
         "a document": lambda: app.meetings.save_document(SaveDocument(meeting_id=meeting, title="Rapport")),
-        "a document less": lambda: app.meetings.remove_document(document),
+        "a document removed": lambda: app.meetings.remove_document(document),
         "minutes": lambda: app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Autre")),
         "a presence": lambda: app.meetings.record_presence(presence),
         "several presences": lambda: app.meetings.record_presences((people["Hugo"],), presence),
-        "a presence less": lambda: app.meetings.remove_presence(guest),
+        "a presence removed": lambda: app.meetings.remove_presence(guest),
         "officers": lambda: app.live_meeting.change_officers(officers),
         "the roll": lambda: app.live_meeting.correct_roll(correction),
         "an arrival": lambda: app.live_meeting.check_in(arrival),
@@ -126,12 +129,12 @@ def every_write(app: Application, clock: FixedClock) -> tuple[int, Writes]:
         "a suspension": lambda: app.live_meeting.pause(meeting),
         "the closing": lambda: app.live_meeting.close_meeting(meeting),
         "a note": lambda: app.live_meeting.take_note(TakeNote(meeting_id=meeting, text="Une autre.")),
-        "a note less": lambda: app.live_meeting.remove_note(note),
-        "a pouvoir": lambda: app.proxies.record(
+        "a note removed": lambda: app.live_meeting.remove_note(note),
+        "a proxy": lambda: app.proxies.record(
             RecordProxy(meeting_id=meeting, giver_id=people["Inès"], holder_id=people["Paul"])
         ),
-        "a pouvoir withdrawn": lambda: app.proxies.withdraw(proxy),
-        "a pouvoir less": lambda: app.proxies.remove(proxy),
+        "a proxy withdrawn": lambda: app.proxies.withdraw(proxy),
+        "a proxy removed": lambda: app.proxies.remove(proxy),
         "a new resolution": lambda: add_resolution(app, meeting, "Nouvelle"),
         "a resolution": lambda: add_resolution(app, meeting, "Changée", resolution_id=waiting),
         "a resolution not put": lambda: app.voting.mark_not_put_to_vote(waiting, "Faute de temps"),
@@ -142,38 +145,44 @@ def every_write(app: Application, clock: FixedClock) -> tuple[int, Writes]:
         "a mark": lambda: app.voting.mark_voted(mark),
         "a result": lambda: app.voting.proclaim(running),
         "a new election": lambda: app.voting.save_election(SaveElection(meeting_id=meeting, body_id=body, seats=1)),
-        "an election less": lambda: app.voting.remove_election(election),
+        "an election removed": lambda: app.voting.remove_election(election),
         "a candidate": lambda: app.voting.save_candidate(SaveCandidate(election_id=election, person_id=people["Paul"])),
-        "a candidate less": lambda: app.voting.withdraw_candidate(candidate),
+        "a candidate removed": lambda: app.voting.withdraw_candidate(candidate),
         "a round": lambda: app.voting.open_round(election),
         "the end of an election": lambda: app.voting.close_election(election),
     }
 
 
-def test_nothing_that_signed_minutes_print_is_written(app: Application, clock: FixedClock) -> None:
-    meeting, writes = every_write(app, clock)
-    sign_as_formerly(app, meeting)
+def test_every_write_is_refused_once_an_earlier_version_marked_the_minutes_signed(
+    app: Application, clock: FixedClock
+) -> None:
+    meeting, writes = open_meeting_with_every_record(app, clock)
+    mark_signed_as_in_earlier_versions(app, meeting)
     before = dump_tables(app.store)
-    for what, write in writes.items():
+
+    for description, write in writes.items():
         with pytest.raises(MinutesLockedError, match="terminé"):
             write()
-        assert dump_tables(app.store) == before, what
+        assert dump_tables(app.store) == before, description
 
 
-def test_nothing_of_a_held_meeting_with_signed_minutes_is_written(app: Application, clock: FixedClock) -> None:
-    meeting, writes = every_write(app, clock)
-    close(app, clock, meeting)
-    sign(app, meeting)
+def test_every_write_is_refused_once_the_minutes_of_a_closed_meeting_are_finished(
+    app: Application, clock: FixedClock
+) -> None:
+    meeting, writes = open_meeting_with_every_record(app, clock)
+    close_meeting(app, clock, meeting)
+    finish_minutes(app, meeting)
     before = dump_tables(app.store)
-    for what, write in writes.items():
+
+    for description, write in writes.items():
         with pytest.raises(UserError):
             write()
-        assert dump_tables(app.store) == before, what
+        assert dump_tables(app.store) == before, description
 
 
-def test_a_signed_draft_is_neither_convened_nor_is_its_roll_frozen(app: Application) -> None:
+def test_draft_meeting_with_signed_minutes_cannot_be_convened_or_have_its_roll_frozen(app: Application) -> None:
     meeting = meetings_sample.prepare(app).meeting_id
-    sign_as_formerly(app, meeting)
+    mark_signed_as_in_earlier_versions(app, meeting)
     with app.store.write("Not convened") as unit:
         unit.get(Meeting, meeting).state = MeetingState.DRAFT
     for write in (app.meetings.convene, app.meetings.freeze_roll):
@@ -181,9 +190,7 @@ def test_a_signed_draft_is_neither_convened_nor_is_its_roll_frozen(app: Applicat
             write(meeting)
 
 
-def test_the_sealed_minutes_name_those_who_were_there_when_they_were_signed(
-    app: Application, clock: FixedClock
-) -> None:
+def test_finished_minutes_keep_the_attendance_recorded_before_finishing(app: Application, clock: FixedClock) -> None:
     sample = meetings_sample.prepare(app)
     meeting = sample.meeting_id
     members = sample.members
@@ -195,12 +202,14 @@ def test_the_sealed_minutes_name_those_who_were_there_when_they_were_signed(
     )
     clock.instant = at(19, 30)
     app.live_meeting.close_meeting(meeting)
+
     app.meetings.set_attendees_listed(meeting, True)
-    sign(app, meeting)
+    finish_minutes(app, meeting)
     with pytest.raises(MinutesLockedError):
         app.meetings.record_presence(
             RecordPresence(meeting_id=meeting, presence=AttendanceStatus.PRESENT, party_id=members["Brume"])
         )
+
     seal_minutes(app, meeting)
     printed = flat(" ".join(texts(sealed_pdf(app, meeting))))
     assert "Présents (2)" in printed
@@ -208,33 +217,35 @@ def test_the_sealed_minutes_name_those_who_were_there_when_they_were_signed(
 
 
 def test_minutes_are_finished_only_once_the_meeting_is_closed(app: Application, clock: FixedClock) -> None:
-    meeting, _writes = every_write(app, clock)
+    meeting, _writes = open_meeting_with_every_record(app, clock)
     app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte", chaired_by="A", secretary="B"))
     with pytest.raises(UserError, match="encore ouverte"):
         app.minute_book.finish(meeting)
-    close(app, clock, meeting)
+    close_meeting(app, clock, meeting)
     assert app.minute_book.finish(meeting).number == 1
 
 
-def test_a_meeting_is_still_recorded_as_held_after_the_signature(app: Application, clock: FixedClock) -> None:
-    meeting, _writes = every_write(app, clock)
-    sign_as_formerly(app, meeting)
+def test_finishing_minutes_signed_in_an_earlier_version_closes_the_meeting(app: Application, clock: FixedClock) -> None:
+    meeting, _writes = open_meeting_with_every_record(app, clock)
+    mark_signed_as_in_earlier_versions(app, meeting)
     app.minute_book.finish(meeting)
     assert app.meetings.detail(meeting).state is MeetingState.CLOSED
     assert app.meetings.detail(meeting).minutes_state is MinutesState.SEALED
 
 
-def test_no_older_action_is_taken_back_under_a_signature(app: Application, clock: FixedClock) -> None:
-    meeting, _writes = every_write(app, clock)
-    close(app, clock, meeting)
-    sign(app, meeting)
+def test_actions_before_finishing_the_minutes_cannot_be_undone(app: Application, clock: FixedClock) -> None:
+    meeting, _writes = open_meeting_with_every_record(app, clock)
+    close_meeting(app, clock, meeting)
+    finish_minutes(app, meeting)
+
     tables = ("attendance", "agenda_item", "meeting_document", "proxy", "sitting_note", "movement")
     with app.store.read() as unit:
         query = select(journal_change.c.entry_id).where(journal_change.c.table_name.in_(tables)).distinct()
-        touching = sorted(unit.session.scalars(query))
+        entry_ids = sorted(unit.session.scalars(query))
+
     before = dump_tables(app.store)
     errors = []
-    for entry_id in touching:
+    for entry_id in entry_ids:
         with pytest.raises(UserError) as refused:
             app.undo(entry_id)
         errors.append(type(refused.value))
