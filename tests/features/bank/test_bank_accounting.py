@@ -1,4 +1,4 @@
-"""Whatever is done at either end of a match, the accounts hold the money of the bank once."""
+"""Test that the ledger counts bank money once, whatever is done to a matched line or to its transaction."""
 
 from __future__ import annotations
 
@@ -42,44 +42,52 @@ OPEN = AccountingPeriod(date(2027, 5, 11), YEAR.last_on)
 
 
 @pytest.fixture
-def brume(app: Application) -> int:
+def brume_due_id(app: Application) -> int:
+    """Return the id of Atelier Brume's due."""
     return prepare_with_dues(app)["Brume"]
 
 
-def by_account(app: Application, on: date = YEAR.last_on) -> dict[str, Decimal]:
+def get_balances_by_account(app: Application, on: date = YEAR.last_on) -> dict[str, Decimal]:
     """Return the balances that are not zero, by account name."""
     with app.store.read() as unit:
         amounts = load_account_balances(unit.session, on)
     return {account.name: amounts[account.id] for account in app.ledger.accounts() if amounts[account.id]}
 
 
-def balances(app: Application, span: AccountingPeriod = YEAR) -> tuple[Decimal, Decimal]:
+def get_bank_and_owed(app: Application, span: AccountingPeriod = YEAR) -> tuple[Decimal, Decimal]:
     """Return the bank balance and the dues owed at the end of a period."""
     owed = sum((due.balance for due in app.dues.debts(span.last_on)), Decimal(0))
-    return by_account(app, span.last_on).get("Banque", Decimal(0)), owed
+    return get_balances_by_account(app, span.last_on).get("Banque", Decimal(0)), owed
 
 
-def held(app: Application) -> list[int]:
+def list_held_due_ids(app: Application) -> list[int]:
+    """Return the dues whose reminder is held because their money may be on an unmatched bank line."""
     return [
         debt.id for debt in app.dues.debts_detail().rows if debt.held and debt.held.hold is ReminderHoldReason.AT_BANK
     ]
 
 
 @pytest.mark.parametrize("is_late", [False, True], ids=["left undecided", "imported after the lock"])
-def test_a_line_of_a_locked_day_is_explained_on_the_first_open_one(app: Application, brume: int, is_late: bool) -> None:
+def test_a_line_dated_in_a_locked_period_is_booked_on_the_first_open_day(
+    app: Application, brume_due_id: int, is_late: bool
+) -> None:
     if not is_late:
         import_bank_lines(app, BRUME)
     app.closing.lock(LOCKED.last_on)
     before = app.closing.accounts(LOCKED)
+
     (row,) = import_bank_lines(app, BRUME)
-    assert (row.counts_on, held(app), balances(app)) == (OPEN.first_on, [brume], (0, 2100))
+    assert (row.counts_on, list_held_due_ids(app), get_bank_and_owed(app)) == (OPEN.first_on, [brume_due_id], (0, 2100))
+
     accept_first_proposals(app, row)
     after = app.closing.accounts(LOCKED)
     assert (after.entries, after.totals) == (before.entries, before.totals)
-    assert (app.dues.payments()[0].paid_on, balances(app)) == (OPEN.first_on, (600, 1500))
+    assert (app.dues.payments()[0].paid_on, get_bank_and_owed(app)) == (OPEN.first_on, (600, 1500))
     assert "11/05/2027" in format_late_booking([(row, row.proposals[0].shares)])
+
     app.undo()
-    assert balances(app) == (0, 2100)
+    assert get_bank_and_owed(app) == (0, 2100)
+
     class_line(app, row, CategoryKey.OTHER_INCOME)
     app.closing.lock(date(2027, 5, 12))
     with pytest.raises(PeriodLockedError):
@@ -88,38 +96,48 @@ def test_a_line_of_a_locked_day_is_explained_on_the_first_open_one(app: Applicat
 
 @pytest.mark.parametrize("day", [1, 14])
 def test_a_typed_transfer_takes_the_day_of_the_bank_as_long_as_it_is_matched(
-    app: Application, brume: int, day: int
+    app: Application, brume_due_id: int, day: int
 ) -> None:
-    pay(app, brume, 600, date(2027, 5, day))
+    pay(app, brume_due_id, 600, date(2027, 5, day))
     (row,) = import_bank_lines(app, BRUME)
+
     assert_undoable(app, lambda: accept_first_proposals(app, row))
-    assert [balances(app, AccountingPeriod(YEAR.first_on, date(2027, 5, last)))[0] for last in (2, 3)] == [0, 600]
+    assert [get_bank_and_owed(app, AccountingPeriod(YEAR.first_on, date(2027, 5, last)))[0] for last in (2, 3)] == [
+        0,
+        600,
+    ]
+
     app.service(BankService).unmatch(row.id)
-    assert (app.dues.payments()[0].paid_on.day, balances(app)) == (day, (600, 1500))
+    assert (app.dues.payments()[0].paid_on.day, get_bank_and_owed(app)) == (day, (600, 1500))
 
 
 @pytest.mark.parametrize("day", [3, 19])
-def test_a_bounce_that_is_decided_again_leaves_the_cheque_good(app: Application, brume: int, day: int) -> None:
-    pay(app, brume, 600, date(2027, 5, 3), method=PaymentMethod.CHEQUE, cheque_number="5177729")
+def test_unmatching_a_bounce_makes_the_cheque_valid_again(app: Application, brume_due_id: int, day: int) -> None:
+    pay(app, brume_due_id, 600, date(2027, 5, 3), method=PaymentMethod.CHEQUE, cheque_number="5177729")
     (row,) = import_bank_lines(app, f"{day:02d}/05/2027;CHQ IMPAYE 5177729;600,00;")
-    before = balances(app)
+    before = get_bank_and_owed(app)
+
     accept_first_proposals(app, row)
     assert_undoable(app, lambda: app.service(BankService).unmatch(row.id))
-    assert (app.dues.payments()[0].cancelled_on, balances(app), app.service(BankService).unmatched_lines()) == (
+    assert (
+        app.dues.payments()[0].cancelled_on,
+        get_bank_and_owed(app),
+        app.service(BankService).unmatched_lines(),
+    ) == (
         None,
         before,
         (row,),
     )
 
 
-def test_the_number_of_another_cheque_speaks_against_a_bounce(app: Application, brume: int) -> None:
-    pay(app, brume, 600, date(2027, 5, 3), method=PaymentMethod.CHEQUE, cheque_number="1234567")
+def test_a_different_cheque_number_lowers_the_score_of_a_bounce_proposal(app: Application, brume_due_id: int) -> None:
+    pay(app, brume_due_id, 600, date(2027, 5, 3), method=PaymentMethod.CHEQUE, cheque_number="1234567")
     ((first,),) = (row.proposals for row in import_bank_lines(app, "19/05/2027;CHQ IMPAYE 3333333;600,00;"))
     assert (first.score < 50, first.clues[0].verdict) == (True, "against")
 
 
-def test_a_stranger_is_told_from_the_member_whose_payment_was_typed(app: Application, brume: int) -> None:
-    pay(app, brume, 300, date(2027, 5, 3))
+def test_a_typed_payment_is_not_taken_for_the_line_of_another_payer(app: Application, brume_due_id: int) -> None:
+    pay(app, brume_due_id, 300, date(2027, 5, 3))
     named, stranger = import_bank_lines(
         app, "03/05/2027;VIR SEPA RECU CAILLOU;;300,00", "04/05/2027;VIR SEPA RECU VIGIE;;300,00"
     )
@@ -128,84 +146,93 @@ def test_a_stranger_is_told_from_the_member_whose_payment_was_typed(app: Applica
     assert stranger.proposals[0].clues[0].verdict == "against"
 
 
-def test_a_part_of_the_dues_that_waits_at_the_bank_holds_the_reminder_too(app: Application, brume: int) -> None:
+def test_an_unmatched_partial_payment_also_holds_the_reminder(app: Application, brume_due_id: int) -> None:
     import_bank_lines(app, "03/05/2027;VIR ATELIER BRUME;;250,00")
-    assert held(app) == [brume]
+    assert list_held_due_ids(app) == [brume_due_id]
 
 
-def test_the_payment_of_a_group_bears_the_name_of_its_payer(app: Application, brume: int) -> None:
+def test_the_payment_of_a_group_bears_the_name_of_its_payer(app: Application, brume_due_id: int) -> None:
     accept_first_proposals(
         app, *import_bank_lines(app, "03/05/2027;VIR SEPA RECU CASSIN SA COT-2027-0001 COT-2027-0002;;900,00")
     )
     assert app.dues.payments()[0].name == "CASSIN SA"
 
 
-def cancel(app: Application) -> None:
+def cancel_only_payment(app: Application) -> None:
     (row,) = app.dues.payments()
     app.dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason="Mauvais adhérent"))
 
 
 @pytest.mark.parametrize("is_typed", [False, True])
-def test_a_payment_that_is_cancelled_lets_its_line_wait_again(app: Application, brume: int, is_typed: bool) -> None:
+def test_cancelling_a_payment_unmatches_its_line(app: Application, brume_due_id: int, is_typed: bool) -> None:
     if is_typed:
-        pay(app, brume, 600, date(2027, 5, 14))
+        pay(app, brume_due_id, 600, date(2027, 5, 14))
     accept_first_proposals(app, *import_bank_lines(app, BRUME))
-    assert_undoable(app, lambda: cancel(app))
+    assert_undoable(app, lambda: cancel_only_payment(app))
     assert (len(app.service(BankService).unmatched_lines()), app.dues.payments()[0].cancel_reason) == (
         1,
         "Mauvais adhérent",
     )
-    assert balances(app) == balances(app, AccountingPeriod(YEAR.first_on, date(2027, 5, 20))) == (0, 2100)
+    assert (
+        get_bank_and_owed(app)
+        == get_bank_and_owed(app, AccountingPeriod(YEAR.first_on, date(2027, 5, 20)))
+        == (0, 2100)
+    )
 
 
-def test_a_matched_payment_is_not_undone(app: Application, brume: int) -> None:
-    pay(app, brume, 600, date(2027, 5, 3))
+def test_a_matched_payment_cannot_be_undone(app: Application, brume_due_id: int) -> None:
+    pay(app, brume_due_id, 600, date(2027, 5, 3))
     entry_id = app.history(limit=1)[0].id
     accept_first_proposals(app, *import_bank_lines(app, BRUME))
     with pytest.raises(UserError):
         app.undo(entry_id)
-    assert balances(app) == (600, 1500)
+    assert get_bank_and_owed(app) == (600, 1500)
 
 
 @pytest.mark.parametrize(("amount", "is_typed"), [(280, False), (100, False), (280, True)])
-def test_money_out_pays_a_credit_back_once(app: Application, brume: int, amount: int, is_typed: bool) -> None:
+def test_an_outgoing_line_refunds_a_credit_only_once(
+    app: Application, brume_due_id: int, amount: int, is_typed: bool
+) -> None:
     accept_first_proposals(app, *import_bank_lines(app, BRUME.replace("600", "880")))
     (paid,) = app.dues.payments()
     if is_typed:
         day = date(2027, 5, 18)
         app.dues.refund_credit(RefundCredit(id=paid.id, version=paid.version, amount=Decimal(amount), refunded_on=day))
+
     (row,) = import_bank_lines(app, f"19/05/2027;VIR EMIS ATELIER BRUME;{amount},00;")
     assert not row.is_certain
     assert_undoable(app, lambda: accept_first_proposals(app, row))
-    assert (app.dues.payment_draft(brume).credit, balances(app)) == (280 - amount, (880 - amount, 1500))
+    assert (app.dues.payment_draft(brume_due_id).credit, get_bank_and_owed(app)) == (280 - amount, (880 - amount, 1500))
     assert app.service(BankService).matched_lines()[-1].shares[0].name == "Atelier Brume"
+
     (other,) = import_bank_lines(app, "20/05/2027;VIR EMIS;281,00;")
     again = row.proposals[0].shares[0]._replace(amount=other.line.amount)
     with pytest.raises(AlreadyMatchedError if is_typed else ValidationError):
         app.service(BankService).match([MatchLine(line_id=other.id, shares=(again,))])
+
     assert_undoable(app, lambda: app.service(BankService).unmatch(row.id))
-    assert app.dues.payment_draft(brume).credit == (0 if is_typed else 280)
+    assert app.dues.payment_draft(brume_due_id).credit == (0 if is_typed else 280)
 
 
-def test_a_cheque_that_is_kept_is_said_on_the_transfer_of_its_member(app: Application, brume: int) -> None:
-    pay(app, brume, 200, method=PaymentMethod.CHEQUE, cheque_number="1", deposit_from=date(2027, 9, 1))
+def test_a_transfer_is_not_certain_when_its_member_has_a_held_cheque(app: Application, brume_due_id: int) -> None:
+    pay(app, brume_due_id, 200, method=PaymentMethod.CHEQUE, cheque_number="1", deposit_from=date(2027, 9, 1))
     (row,) = import_bank_lines(app, BRUME)
     assert (row.is_certain, row.proposals[0].clues[-1].values) == (False, {"amount": 200, "day": date(2027, 9, 1)})
 
 
-CAME = "03/05/2027;PRLV SEPA ATELIER BRUME COT-2027-0001;;600,00"
-WENT = {
+DEBIT_LINE = "03/05/2027;PRLV SEPA ATELIER BRUME COT-2027-0001;;600,00"
+REVERSAL_LINES = {
     PaymentReversal.BOUNCED: "08/05/2027;IMPAYE PRLV ATELIER BRUME;600,00;",
     PaymentReversal.REFUNDED: "08/05/2027;VIR REMBOURSEMENT ATELIER BRUME;600,00;",
 }
-THIRD = date(2027, 5, 3)
+MAY_3 = date(2027, 5, 3)
 
 
-def until(day: int) -> AccountingPeriod:
+def period_until_may(day: int) -> AccountingPeriod:
     return AccountingPeriod(YEAR.first_on, date(2027, 5, day))
 
 
-def lacks(app: Application, span: AccountingPeriod = YEAR) -> dict[ClosingIssueKind, Decimal | None]:
+def get_closing_issues(app: Application, span: AccountingPeriod = YEAR) -> dict[ClosingIssueKind, Decimal | None]:
     return {
         gap.lack: gap.amount
         for gap in app.closing.accounts(span).gaps
@@ -213,7 +240,7 @@ def lacks(app: Application, span: AccountingPeriod = YEAR) -> dict[ClosingIssueK
     }
 
 
-def end(app: Application, ending: PaymentReversal | None = None, on: date | None = None) -> None:
+def cancel_first_payment(app: Application, ending: PaymentReversal | None = None, on: date | None = None) -> None:
     row = app.dues.payments()[0]
     app.dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason="Dit", ending=ending, ended_on=on))
 
@@ -227,192 +254,228 @@ def end(app: Application, ending: PaymentReversal | None = None, on: date | None
         (PaymentMethod.TRANSFER, PaymentReversal.REFUNDED),
     ],
 )
-def test_a_payment_that_went_back_still_has_its_coming_and_is_never_paid_anew_for_certain(
-    app: Application, brume: int, method: PaymentMethod, ending: PaymentReversal, is_typed: bool
+def test_the_incoming_line_of_a_reversed_payment_matches_that_payment_without_certainty(
+    app: Application, brume_due_id: int, method: PaymentMethod, ending: PaymentReversal, is_typed: bool
 ) -> None:
-    pay(app, brume, 600, THIRD, method=method)
+    pay(app, brume_due_id, 600, MAY_3, method=method)
     if is_typed:
-        end(app, ending)
-    accept_first_proposals(app, import_bank_lines(app, CAME, WENT[ending])[1])
+        cancel_first_payment(app, ending)
+
+    accept_first_proposals(app, import_bank_lines(app, DEBIT_LINE, REVERSAL_LINES[ending])[1])
     (row,) = app.service(BankService).unmatched_lines()
     assert not row.is_certain
+
     accept_first_proposals(app, row)
-    assert (len(app.dues.payments()), lacks(app)) == (1, {})
-    assert [balances(app, until(day)) for day in (7, 8)] == [(600, 1500), (0, 2100)]
+    assert (len(app.dues.payments()), get_closing_issues(app)) == (1, {})
+    assert [get_bank_and_owed(app, period_until_may(day)) for day in (7, 8)] == [(600, 1500), (0, 2100)]
 
 
-def test_a_bounce_that_was_typed_has_the_day_of_the_bank_while_it_is_matched(app: Application, brume: int) -> None:
-    pay(app, brume, 600, THIRD, method=PaymentMethod.DEBIT)
-    end(app, PaymentReversal.BOUNCED)
-    (row,) = import_bank_lines(app, WENT[PaymentReversal.BOUNCED])
+def test_a_bounce_that_was_typed_has_the_day_of_the_bank_while_it_is_matched(
+    app: Application, brume_due_id: int
+) -> None:
+    pay(app, brume_due_id, 600, MAY_3, method=PaymentMethod.DEBIT)
+    cancel_first_payment(app, PaymentReversal.BOUNCED)
+    (row,) = import_bank_lines(app, REVERSAL_LINES[PaymentReversal.BOUNCED])
+
     assert_undoable(app, lambda: accept_first_proposals(app, row))
-    assert balances(app, until(8))[1] == 2100
+    assert get_bank_and_owed(app, period_until_may(8))[1] == 2100
+
     app.service(BankService).unmatch(row.id)
-    assert balances(app, until(8))[1] == 1500
+    assert get_bank_and_owed(app, period_until_may(8))[1] == 1500
 
 
-def test_no_undoing_makes_a_payment_good_that_a_line_shows_unpaid(app: Application, brume: int) -> None:
-    pay(app, brume, 600, THIRD, method=PaymentMethod.DEBIT)
-    end(app, PaymentReversal.BOUNCED, date(2027, 5, 8))
+def test_a_bounce_that_is_matched_with_a_line_cannot_be_undone(app: Application, brume_due_id: int) -> None:
+    pay(app, brume_due_id, 600, MAY_3, method=PaymentMethod.DEBIT)
+    cancel_first_payment(app, PaymentReversal.BOUNCED, date(2027, 5, 8))
     entry_id = app.history(limit=1)[0].id
-    accept_first_proposals(app, *import_bank_lines(app, WENT[PaymentReversal.BOUNCED]))
+    accept_first_proposals(app, *import_bank_lines(app, REVERSAL_LINES[PaymentReversal.BOUNCED]))
     with pytest.raises(UserError):
         app.undo(entry_id)
 
 
 @pytest.mark.parametrize("typed_on", [None, 5, 8, 12])
 @pytest.mark.parametrize("method", [PaymentMethod.CASH, PaymentMethod.CARD])
-def test_what_a_line_gives_back_leaves_the_bank_however_it_came(
-    app: Application, brume: int, method: PaymentMethod, typed_on: int | None
+def test_a_refund_line_debits_the_bank_whatever_the_payment_method(
+    app: Application, brume_due_id: int, method: PaymentMethod, typed_on: int | None
 ) -> None:
-    pay(app, brume, 600, THIRD, method=method)
+    pay(app, brume_due_id, 600, MAY_3, method=method)
     if typed_on:
-        end(app, PaymentReversal.REFUNDED, date(2027, 5, typed_on))
-    accept_first_proposals(app, *import_bank_lines(app, WENT[PaymentReversal.REFUNDED]))
+        cancel_first_payment(app, PaymentReversal.REFUNDED, date(2027, 5, typed_on))
+
+    accept_first_proposals(app, *import_bank_lines(app, REVERSAL_LINES[PaymentReversal.REFUNDED]))
     came_to_bank = 600 if method is PaymentMethod.CARD else 0
-    assert (balances(app, until(7))[0], balances(app, until(8))) == (came_to_bank, (came_to_bank - 600, 2100))
+    assert (get_bank_and_owed(app, period_until_may(7))[0], get_bank_and_owed(app, period_until_may(8))) == (
+        came_to_bank,
+        (came_to_bank - 600, 2100),
+    )
 
 
 @pytest.mark.parametrize("method", [PaymentMethod.CHEQUE, PaymentMethod.TRANSFER])
-def test_a_mistake_counts_for_no_day_and_is_no_line(app: Application, brume: int, method: PaymentMethod) -> None:
-    payment_id = pay(app, brume, 600, THIRD, method=method)
-    end(app)
-    assert balances(app, until(20)) == (0, 2100)
-    for row in import_bank_lines(app, "04/05/2027;REMISE CHEQUE;;600,00", WENT[PaymentReversal.REFUNDED]):
+def test_a_payment_cancelled_as_a_mistake_counts_on_no_day_and_matches_no_line(
+    app: Application, brume_due_id: int, method: PaymentMethod
+) -> None:
+    payment_id = pay(app, brume_due_id, 600, MAY_3, method=method)
+    cancel_first_payment(app)
+    assert get_bank_and_owed(app, period_until_may(20)) == (0, 2100)
+
+    for row in import_bank_lines(app, "04/05/2027;REMISE CHEQUE;;600,00", REVERSAL_LINES[PaymentReversal.REFUNDED]):
         assert not any(proposal.shares[0].transaction_id or proposal.shares[0].payment_id for proposal in row.proposals)
         with pytest.raises(ValidationError, match="annulé"):
-            match_bank_line(
-                app,
-                row.id,
-                MatchKind.PAYMENT if row.line.amount > 0 else MatchKind.REFUND,
-                **{"transaction_id" if row.line.amount > 0 else "payment_id": payment_id},
-            )
+            if row.line.amount > 0:
+                match_bank_line(app, row.id, MatchKind.PAYMENT, transaction_id=payment_id)
+            else:
+                match_bank_line(app, row.id, MatchKind.REFUND, payment_id=payment_id)
 
 
-def test_a_cheque_that_is_kept_is_no_line_yet(app: Application, brume: int) -> None:
-    kept = pay(app, brume, 600, method=PaymentMethod.CHEQUE, deposit_from=date(2027, 9, 1))
+def test_a_held_cheque_cannot_be_matched_yet(app: Application, brume_due_id: int) -> None:
+    held_cheque_id = pay(app, brume_due_id, 600, method=PaymentMethod.CHEQUE, deposit_from=date(2027, 9, 1))
     with pytest.raises(ValidationError, match="est différé"):
-        match_bank_line(app, import_bank_lines(app, BRUME)[0].id, MatchKind.PAYMENT, transaction_id=kept)
+        match_bank_line(app, import_bank_lines(app, BRUME)[0].id, MatchKind.PAYMENT, transaction_id=held_cheque_id)
 
 
-def test_a_cheque_that_the_bank_credited_is_no_mistake(app: Application, brume: int) -> None:
-    app.dues.create_deposit_slip([pay(app, brume, 600, method=PaymentMethod.CHEQUE)])
+def test_a_cheque_credited_by_the_bank_can_bounce_but_not_be_cancelled_as_a_mistake(
+    app: Application, brume_due_id: int
+) -> None:
+    app.dues.create_deposit_slip([pay(app, brume_due_id, 600, method=PaymentMethod.CHEQUE)])
     accept_first_proposals(app, *import_bank_lines(app, "01/06/2027;REMISE CHEQUES;;600,00"))
     with pytest.raises(CreditedChequeError, match="REM-2027-001"):
-        end(app)
-    end(app, PaymentReversal.BOUNCED)
+        cancel_first_payment(app)
+    cancel_first_payment(app, PaymentReversal.BOUNCED)
 
 
 @pytest.mark.parametrize(
     ("ending", "word"), [(PaymentReversal.BOUNCED, "Impayé"), (PaymentReversal.REFUNDED, "Remboursé")]
 )
-def test_a_payment_shows_the_day_on_which_it_went_back(
-    app: Application, brume: int, ending: PaymentReversal, word: str
+def test_a_reversed_payment_shows_the_date_of_its_reversal(
+    app: Application, brume_due_id: int, ending: PaymentReversal, word: str
 ) -> None:
-    pay(app, brume, 600, THIRD, method=PaymentMethod.CHEQUE)
+    pay(app, brume_due_id, 600, MAY_3, method=PaymentMethod.CHEQUE)
     (row,) = app.dues.payments()
     day = date(2027, 5, 8)
     app.dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason=word, ending=ending, ended_on=day))
     assert describe_payment_cancellation(app.dues.payments()[0]) == f"{word} le 08/05/2027"
 
 
-def test_a_payment_comes_back_unpaid_after_a_part_was_refunded(app: Application, brume: int) -> None:
-    accept_first_proposals(app, *import_bank_lines(app, CAME.replace("600", "700")))
+def test_a_payment_can_bounce_after_a_partial_refund(app: Application, brume_due_id: int) -> None:
+    accept_first_proposals(app, *import_bank_lines(app, DEBIT_LINE.replace("600", "700")))
     accept_first_proposals(app, *import_bank_lines(app, "05/05/2027;VIR REMBOURSEMENT ATELIER BRUME;100,00;"))
-    (row,) = import_bank_lines(app, WENT[PaymentReversal.BOUNCED].replace("600", "700"))
+
+    (row,) = import_bank_lines(app, REVERSAL_LINES[PaymentReversal.BOUNCED].replace("600", "700"))
     assert [share.amount for share in row.proposals[0].shares] == [-600, -100]
     assert_undoable(app, lambda: accept_first_proposals(app, row))
-    assert (balances(app), lacks(app)) == ((-100, 2100), {})
+    assert (get_bank_and_owed(app), get_closing_issues(app)) == ((-100, 2100), {})
+
     with pytest.raises(UserError):
         app.service(BankService).unmatch(row.id - 1)
+
     app.service(BankService).unmatch(row.id)
-    assert balances(app) == (600, 1500)
+    assert get_bank_and_owed(app) == (600, 1500)
 
 
 @pytest.mark.parametrize("is_typed", [False, True])
-def test_a_payer_who_is_no_member_is_found_by_name_both_ways(app: Application, brume: int, is_typed: bool) -> None:
-    pay(app, None, 100, THIRD, payer="Inconnu SA")
+def test_a_non_member_payer_is_found_by_name_for_a_payment_and_its_refund(
+    app: Application, brume_due_id: int, is_typed: bool
+) -> None:
+    pay(app, None, 100, MAY_3, payer="Inconnu SA")
     if is_typed:
         (row,) = app.dues.payments()
-        app.dues.refund_credit(RefundCredit(id=row.id, version=row.version, amount=Decimal(100), refunded_on=THIRD))
+        app.dues.refund_credit(RefundCredit(id=row.id, version=row.version, amount=Decimal(100), refunded_on=MAY_3))
+
     rows = import_bank_lines(
         app, "03/05/2027;VIR INCONNU SA;;100,00", "08/05/2027;VIR REMBOURSEMENT INCONNU SA;100,00;"
     )
     assert not any(clue.verdict == "against" for row in rows for clue in row.proposals[0].clues)
+
     for row in rows:
         accept_first_proposals(app, row)
-    assert (balances(app), lacks(app)) == ((0, 2100), {})
+    assert (get_bank_and_owed(app), get_closing_issues(app)) == ((0, 2100), {})
 
 
 @pytest.mark.parametrize("is_typed", [False, True])
-def test_unlocking_puts_late_lines_on_their_days_with_what_they_recorded(
-    app: Application, brume: int, is_typed: bool
+def test_unlocking_moves_late_lines_and_their_payments_back_to_their_bank_dates(
+    app: Application, brume_due_id: int, is_typed: bool
 ) -> None:
     if is_typed:
-        pay(app, brume, 600, THIRD)
+        pay(app, brume_due_id, 600, MAY_3)
     app.closing.lock(LOCKED.last_on)
-    accept_first_proposals(app, *import_bank_lines(app, CAME))
-    accept_first_proposals(app, *import_bank_lines(app, WENT[PaymentReversal.BOUNCED]))
+    accept_first_proposals(app, *import_bank_lines(app, DEBIT_LINE))
+    accept_first_proposals(app, *import_bank_lines(app, REVERSAL_LINES[PaymentReversal.BOUNCED]))
+
     app.closing.unlock(UnlockAccounts(first_on=YEAR.first_on, reason="Le relevé de mai"))
-    assert [balances(app, until(day)) for day in (2, 3, 7, 8)] == [(0, 2100), *[(600, 1500)] * 2, (0, 2100)]
-    assert lacks(app, LOCKED) == {}
+    assert [get_bank_and_owed(app, period_until_may(day)) for day in (2, 3, 7, 8)] == [
+        (0, 2100),
+        *[(600, 1500)] * 2,
+        (0, 2100),
+    ]
+    assert get_closing_issues(app, LOCKED) == {}
 
 
-def test_a_deposit_slip_that_was_typed_afterwards_takes_the_day_of_its_line_and_stays_once_a_cheque_is_unpaid(
-    app: Application, brume: int
+def test_a_slip_typed_late_takes_its_lines_date_and_cannot_be_undone_after_a_bounce(
+    app: Application, brume_due_id: int
 ) -> None:
-    deposit_slip = app.dues.create_deposit_slip([pay(app, brume, 600, THIRD, method=PaymentMethod.CHEQUE)])
+    deposit_slip = app.dues.create_deposit_slip([pay(app, brume_due_id, 600, MAY_3, method=PaymentMethod.CHEQUE)])
+
     (row,) = import_bank_lines(app, "05/05/2027;REMISE CHEQUES;;600,00")
     assert_undoable(app, lambda: accept_first_proposals(app, row))
+
     app.service(BankService).unmatch(row.id)
     assert app.dues.deposit_slips()[0].deposited_on == app.today
+
     accept_first_proposals(app, row)
-    accept_first_proposals(app, *import_bank_lines(app, WENT[PaymentReversal.BOUNCED]))
-    assert [balances(app, until(day)) for day in (4, 5, 8)] == [(0, 1500), (600, 1500), (0, 2100)]
+    accept_first_proposals(app, *import_bank_lines(app, REVERSAL_LINES[PaymentReversal.BOUNCED]))
+    assert [get_bank_and_owed(app, period_until_may(day)) for day in (4, 5, 8)] == [(0, 1500), (600, 1500), (0, 2100)]
     assert [cheque.unpaid_on for cheque in app.closing.accounts(YEAR).cheques] == [date(2027, 5, 8)]
+
     app.service(BankService).unmatch(row.id)
     with pytest.raises(DepositSlipFinalError, match="a rejeté le chèque"):
         app.dues.undo_deposit_slip(deposit_slip.id)
 
 
-def test_what_was_refunded_on_the_day_typed_is_credit_from_the_day_of_the_bank(app: Application, brume: int) -> None:
-    payment_id = pay(app, brume, 700, keep_credit=True)
+def test_a_refunded_surplus_is_in_the_bank_from_the_date_of_the_matched_line(
+    app: Application, brume_due_id: int
+) -> None:
+    payment_id = pay(app, brume_due_id, 700, keep_credit=True)
     app.dues.refund_credit(RefundCredit(id=payment_id, version=1, amount=Decimal(100), refunded_on=app.today))
     match_bank_line(
         app, import_bank_lines(app, BRUME.replace("600", "700"))[0].id, MatchKind.PAYMENT, transaction_id=payment_id
     )
-    assert (balances(app, until(3)), balances(app)) == ((700, 1500), (600, 1500))
+    assert (get_bank_and_owed(app, period_until_may(3)), get_bank_and_owed(app)) == ((700, 1500), (600, 1500))
 
 
-def test_switching_statements_off_keeps_the_accounts_and_drops_their_checks(app: Application, brume: int) -> None:
+def test_switching_statements_off_keeps_the_accounts_and_drops_their_checks(
+    app: Application, brume_due_id: int
+) -> None:
     import_bank_lines(app, BRUME)
     before = app.closing.accounts(YEAR)
     assert ClosingIssueKind.LINES in {gap.lack for gap in before.gaps}
     assert AccountingDocumentKind.LINES in build_accounting_tables(before)
-    assert held(app) == [brume]
+    assert list_held_due_ids(app) == [brume_due_id]
+
     app.association.set_feature_enabled("bank", is_enabled=False)
     after = app.closing.accounts(YEAR)
     assert (after.entries, after.figures, after.totals) == (before.entries, before.figures, before.totals)
-    assert (lacks(app), held(app)) == ({}, [])
+    assert (get_closing_issues(app), list_held_due_ids(app)) == ({}, [])
     assert AccountingDocumentKind.LINES not in build_accounting_tables(after)
 
 
-def test_a_payment_cancelled_while_statements_are_off_still_releases_its_line(app: Application, brume: int) -> None:
+def test_a_payment_cancelled_while_statements_are_off_still_releases_its_line(
+    app: Application, brume_due_id: int
+) -> None:
     accept_first_proposals(app, *import_bank_lines(app, BRUME))
     app.association.set_feature_enabled("bank", is_enabled=False)
     (payment,) = app.dues.payments()
     app.dues.cancel_payment(CancelPayment(id=payment.id, version=payment.version, reason="Erreur"))
     assert len(app.service(BankService).unmatched_dates()) == 1
-    assert balances(app) == (0, 2100)
+    assert get_bank_and_owed(app) == (0, 2100)
 
 
-def account_id(app: Application, kind: AccountKind = AccountKind.BANK) -> int:
+def get_account_id(app: Application, kind: AccountKind = AccountKind.BANK) -> int:
     return next(account.id for account in app.ledger.accounts() if account.kind is kind)
 
 
 def spend(app: Application, amount: int, label: str) -> int:
     split = SplitDraft(Decimal(-amount), category_id=classed(app, 0, CategoryKey.RENT).counterpart.category_id)
-    command = SaveTransaction(account_id=account_id(app), paid_on=THIRD, description=label, splits=(split,))
+    command = SaveTransaction(account_id=get_account_id(app), paid_on=MAY_3, description=label, splits=(split,))
     return app.ledger.save_transaction(command)
 
 
@@ -420,27 +483,31 @@ def test_a_typed_expense_is_ticked_by_its_line_and_cannot_then_disagree_with_it(
     expense_id = spend(app, 820, "Loyer")
     (row,) = import_bank_lines(app, "05/05/2027;PRLV SCI LOYER;820,00;")
     assert (row.is_certain, row.proposals[0].shares[0].transaction_id) == (True, expense_id)
+
     assert_undoable(app, lambda: accept_first_proposals(app, row))
     (expense,) = app.ledger.transactions(TransactionFilter())
     assert expense.is_cleared
+
     split = SplitDraft(Decimal(-82), category_id=expense.splits[0].category_id)
     with pytest.raises(BankMatchConflictError, match="05/05/2027"):
         app.ledger.save_transaction(
             SaveTransaction(
-                id=expense_id, version=expense.version, account_id=account_id(app), paid_on=THIRD, splits=(split,)
+                id=expense_id, version=expense.version, account_id=get_account_id(app), paid_on=MAY_3, splits=(split,)
             )
         )
+
     assert_undoable(app, lambda: app.ledger.delete_transactions([expense_id]))
     assert len(app.service(BankService).unmatched_dates()) == 1
 
 
 def test_a_transfer_keeps_the_other_accounts_tick_and_match_when_its_label_changes(app: Application) -> None:
     cash_id = next(row.id for row in app.ledger.accounts() if row.name == "Caisse")
-    splits = (SplitDraft(Decimal(-300), account_id=account_id(app)),)
-    of_bank = TransactionFilter(account_id=account_id(app))
-    transfer_id = app.ledger.save_transaction(SaveTransaction(account_id=cash_id, paid_on=THIRD, splits=splits))
+    splits = (SplitDraft(Decimal(-300), account_id=get_account_id(app)),)
+    bank_filter = TransactionFilter(account_id=get_account_id(app))
+    transfer_id = app.ledger.save_transaction(SaveTransaction(account_id=cash_id, paid_on=MAY_3, splits=splits))
     accept_first_proposals(app, *import_bank_lines(app, "05/05/2027;VERSEMENT ESPECES;;300,00"))
-    (row,) = app.ledger.transactions(of_bank)
+
+    (row,) = app.ledger.transactions(bank_filter)
     app.ledger.save_transaction(
         SaveTransaction(
             id=transfer_id,
@@ -451,7 +518,8 @@ def test_a_transfer_keeps_the_other_accounts_tick_and_match_when_its_label_chang
             description="Buvette",
         )
     )
-    (row,) = app.ledger.transactions(of_bank)
+
+    (row,) = app.ledger.transactions(bank_filter)
     assert (row.description, row.is_cleared, len(app.service(BankService).unmatched_dates())) == ("Buvette", True, 0)
 
 
@@ -463,44 +531,51 @@ def test_a_line_pays_a_bill(app: Application) -> None:
             description="Buffet",
             amount=Decimal(-420),
             category_id=category_id,
-            called_on=THIRD,
+            called_on=MAY_3,
         )
     )
+
     (row,) = import_bank_lines(app, "05/05/2027;VIR EMIS TRAITEUR MORVAN;420,00;")
     assert_undoable(app, lambda: accept_first_proposals(app, row))
     (paid,) = app.ledger.transactions(TransactionFilter())
     assert (paid.amount, paid.splits[0].receivable_id) == (-420, row.proposals[0].shares[0].receivable_id or 0)
 
 
-def test_cash_taken_to_the_bank_leaves_the_cash_box(app: Application, brume: int) -> None:
-    pay(app, brume, 600, THIRD, method=PaymentMethod.CASH)
+def test_cash_taken_to_the_bank_leaves_the_cash_box(app: Application, brume_due_id: int) -> None:
+    pay(app, brume_due_id, 600, MAY_3, method=PaymentMethod.CASH)
     accept_first_proposals(app, *import_bank_lines(app, "05/05/2027;VERSEMENT ESPECES;;600,00"))
-    assert by_account(app) == {"Banque": 600}
+    assert get_balances_by_account(app) == {"Banque": 600}
 
 
 @pytest.mark.parametrize("is_typed", [False, True])
-def test_a_deposit_is_a_slip_and_something_else(app: Application, brume: int, is_typed: bool) -> None:
-    app.dues.create_deposit_slip([pay(app, brume, 600, THIRD, method=PaymentMethod.CHEQUE)])
+def test_a_deposit_line_matches_a_slip_plus_another_amount(app: Application, brume_due_id: int, is_typed: bool) -> None:
+    app.dues.create_deposit_slip([pay(app, brume_due_id, 600, MAY_3, method=PaymentMethod.CHEQUE)])
     if is_typed:
-        pay(app, None, 35, THIRD, method=PaymentMethod.CHEQUE, payer="Inconnu")
-    before = by_account(app)
+        pay(app, None, 35, MAY_3, method=PaymentMethod.CHEQUE, payer="Inconnu")
+    before = get_balances_by_account(app)
+
     (row,) = import_bank_lines(app, f"{app.today:%d/%m/%Y};REMISE CHEQUES;;635,00")
     assert [bool(share.transaction_id) for share in row.proposals[0].shares] == [True, is_typed]
+
     accept_first_proposals(app, row)
-    assert by_account(app) == {"Banque": 635}
+    assert get_balances_by_account(app) == {"Banque": 635}
+
     app.service(BankService).unmatch(row.id)
-    assert by_account(app) == before
+    assert get_balances_by_account(app) == before
 
 
 @pytest.mark.parametrize("is_locked", [False, True])
-def test_a_payment_moves_to_the_account_whose_line_confirms_it(app: Application, brume: int, is_locked: bool) -> None:
-    pay(app, brume, 600, THIRD)
+def test_a_payment_moves_to_the_account_whose_line_confirms_it(
+    app: Application, brume_due_id: int, is_locked: bool
+) -> None:
+    pay(app, brume_due_id, 600, MAY_3)
     savings_id = app.ledger.save_account(SaveAccount(name="Livret", kind=AccountKind.SAVINGS))
     if is_locked:
         app.closing.lock(LOCKED.last_on)
+
     take(app, f"Date;Libellé;Débit;Crédit\n{BRUME}\n", account_id=savings_id, answers={"days": "dmy"})
     assert_undoable(app, lambda: accept_first_proposals(app, *app.service(BankService).unmatched_lines()))
-    assert (by_account(app), by_account(app, LOCKED.last_on)) == (
+    assert (get_balances_by_account(app), get_balances_by_account(app, LOCKED.last_on)) == (
         {"Livret": 600},
         {"Banque" if is_locked else "Livret": 600},
     )
@@ -508,32 +583,38 @@ def test_a_payment_moves_to_the_account_whose_line_confirms_it(app: Application,
 
 def test_both_sides_of_a_transfer_confirm_one_transaction(app: Application) -> None:
     savings_id = app.ledger.save_account(SaveAccount(name="Livret", kind=AccountKind.SAVINGS))
-    (out,) = import_bank_lines(app, "13/05/2027;VIR VERS LIVRET;400,00;")
-    accept_first_proposals(app, out)
+    (outgoing,) = import_bank_lines(app, "13/05/2027;VIR VERS LIVRET;400,00;")
+    accept_first_proposals(app, outgoing)
     take(app, "Date;Libellé;Débit;Crédit\n14/05/2027;VIR INTERNE;;400,00\n", account_id=savings_id)
     accept_first_proposals(app, *app.service(BankService).unmatched_lines())
     assert [row.shares[0].counterpart.name for row in app.service(BankService).matched_lines()] == ["Livret", "Banque"]
-    app.service(BankService).unmatch(out.id)
-    assert by_account(app) == {"Banque": -400, "Livret": 400}
-    app.service(BankService).unmatch(out.id + 1)
-    assert by_account(app) == {}
+
+    app.service(BankService).unmatch(outgoing.id)
+    assert get_balances_by_account(app) == {"Banque": -400, "Livret": 400}
+
+    app.service(BankService).unmatch(outgoing.id + 1)
+    assert get_balances_by_account(app) == {}
 
 
 @pytest.mark.parametrize("name", ["", "Crédit Mutuel"])
-def test_the_first_statement_is_of_the_only_bank_and_opens_it_until_it_is_removed(app: Application, name: str) -> None:
+def test_the_first_statement_sets_the_opening_balance_of_the_only_bank_account_until_removed(
+    app: Application, name: str
+) -> None:
     if name:
         app.ledger.save_account(SaveAccount(name=name, kind=AccountKind.BANK))
     count = len(app.ledger.accounts())
+
     take(app, APRIL)
-    assert (len(app.ledger.accounts()), by_account(app)) == (count, {name or "Banque": Decimal("2653.78")})
-    app.service(BankService).remove_statement(app.service(BankService).statements(account_id(app))[0].id)
-    assert (len(app.ledger.accounts()), by_account(app)) == (count, {})
+    assert (len(app.ledger.accounts()), get_balances_by_account(app)) == (count, {name or "Banque": Decimal("2653.78")})
+
+    app.service(BankService).remove_statement(app.service(BankService).statements(get_account_id(app))[0].id)
+    assert (len(app.ledger.accounts()), get_balances_by_account(app)) == (count, {})
 
 
-def test_a_payment_on_its_way_when_the_first_statement_starts_still_counts(app: Application, brume: int) -> None:
-    pay(app, brume, 600, THIRD, method=PaymentMethod.DEBIT)
+def test_a_payment_on_its_way_when_the_first_statement_starts_still_counts(app: Application, brume_due_id: int) -> None:
+    pay(app, brume_due_id, 600, MAY_3, method=PaymentMethod.DEBIT)
     take(
         app, "Date;Libellé;Montant;Solde\n13/05/2027;VIR ATELIER BRUME;600,00;1600,00\n14/05/2027;FRAIS;-1,00;1599,00\n"
     )
     accept_first_proposals(app, *app.service(BankService).unmatched_lines())
-    assert by_account(app) == {"Banque": 1599}
+    assert get_balances_by_account(app) == {"Banque": 1599}

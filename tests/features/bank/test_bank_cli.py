@@ -1,4 +1,4 @@
-"""``secretariat bank``: statements without a window."""
+"""Test the ``secretariat bank`` commands."""
 
 from __future__ import annotations
 
@@ -16,13 +16,17 @@ def test_statements_are_imported_listed_and_checked(run: Run, demo: Path, tmp_pa
     march.write_text(LISTS["Crédit mutuel"], encoding="cp1252")
     unclear = tmp_path / "autre.csv"
     unclear.write_text("Date;Texte;Somme\n02/03/2026;VIR;12,00\n", encoding="utf-8")
-    (tried,) = json.loads(run("--db", demo, "bank", "import", march, "--dry-run", "--json").out)
-    assert (tried["is_written"], tried["statements"][0]["total"]) == (False, "1653.78")
-    done = run("--db", demo, "bank", "import", unclear, march)
-    assert (done.code, "4 nouvelles lignes" in done.out, "--sign in" in done.err) == (1, True, True)
+
+    (dry_run,) = json.loads(run("--db", demo, "bank", "import", march, "--dry-run", "--json").out)
+    assert (dry_run["is_written"], dry_run["statements"][0]["total"]) == (False, "1653.78")
+
+    imported = run("--db", demo, "bank", "import", unclear, march)
+    assert (imported.code, "4 nouvelles lignes" in imported.out, "--sign in" in imported.err) == (1, True, True)
+
     rows = json.loads(run("--db", demo, "bank", "list", "--year", "2026", "--json").out)
     assert [row["amount"] for row in rows] == ["480.00", "-47.88", "-12.90", "1234.56"]
     assert "ALIZE" in run("--db", demo, "bank", "list").out
+
     assert "Le solde sera vérifié" in run("--db", demo, "bank", "check").out
     assert "à rapprocher" in run("--db", demo, "finance", "report", "--year", "2026").err
     assert json.loads(run("--db", demo, "bank", "check", "--json").out)["accounts"][0]["balance"] == "2653.78"
@@ -43,22 +47,28 @@ def test_lines_are_accepted_matched_classed_and_ignored(run: Run, demo: Path, tm
         )
     )
 
-    def bank(*arguments: object) -> Any:
+    def run_bank_json(*arguments: object) -> Any:
         return json.loads(run("--db", demo, "bank", *arguments, "--json").out)
 
-    bank("import", file)
-    sure, other, fees, rent, trial = bank("waiting")
-    assert sure["proposals"][0]["certain"] == "reference"
+    run_bank_json("import", file)
+    certain, other, fees, rent, trial = run_bank_json("waiting")
+    assert certain["proposals"][0]["certain"] == "reference"
     assert "Référence reconnue" in run("--db", demo, "bank", "waiting").out
-    assert bank("accept") == {"accepted": [sure["id"]], "total": first["balance"], "waiting": 4}
-    assert bank("match", other["id"], "--dues", second["reference"])["shares"][0]["number"] == second["reference"]
+
+    assert run_bank_json("accept") == {"accepted": [certain["id"]], "total": first["balance"], "waiting": 4}
+    assert (
+        run_bank_json("match", other["id"], "--dues", second["reference"])["shares"][0]["number"] == second["reference"]
+    )
     assert "bank waiting" in run("--db", demo, "bank", "match", rent["id"]).err
-    assert bank("match", fees["id"])["shares"][0]["heading"] == "fees"
+    assert run_bank_json("match", fees["id"])["shares"][0]["heading"] == "fees"
+
     assert "Loyer" in run("--db", demo, "bank", "class", rent["id"], "other", "--label", "Loyer").out
-    assert bank("explained")[-1]["shares"][0]["counterpart"] == "Loyers et salles"
+    assert run_bank_json("explained")[-1]["shares"][0]["counterpart"] == "Loyers et salles"
     assert "Assurance" in run("--db", demo, "bank", "class", trial["id"], "inconnue").err
-    bank("ignore", trial["id"])
-    kinds = [row["shares"][0]["kind"] for row in bank("explained")]
+
+    run_bank_json("ignore", trial["id"])
+    kinds = [row["shares"][0]["kind"] for row in run_bank_json("explained")]
     assert kinds == ["payment", "payment", "classed", "classed", "ignored"]
+
     assert run("--db", demo, "bank", "reopen", trial["id"]).code == 0
-    assert [row["id"] for row in bank("waiting")] == [trial["id"]]
+    assert [row["id"] for row in run_bank_json("waiting")] == [trial["id"]]

@@ -1,4 +1,4 @@
-"""Two seats on a server accept the same lines, the second while the first has written all and not yet committed."""
+"""Test two workstations that accept the same lines, the second before the first has committed."""
 
 from __future__ import annotations
 
@@ -18,20 +18,20 @@ from tests.helpers.workstations import other_workstation
 
 
 @pytest.mark.parametrize("target", [pytest.param("postgresql", marks=pytest.mark.postgresql)], indirect=True)
-def test_the_second_seat_waits_for_the_first_and_is_told_who_was_quicker(
+def test_the_second_workstation_waits_for_the_first_and_its_error_names_the_first_user(
     app: Application, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     prepare_with_dues(app)
     rows = import_bank_lines(app, BRUME, CAILLOU)
     second = list[Future[Decimal]]()
 
-    def before_the_commit(unit: WriteUnit) -> None:
+    def start_second_before_commit(unit: WriteUnit) -> None:
         second.append(pool.submit(accept_first_proposals, other, *rows))
         while not unit.session.scalar(text("SELECT count(*) FROM pg_locks WHERE NOT granted")):
             assert not second[0].done(), "it did not wait"
 
     with other_workstation(app) as other, ThreadPoolExecutor() as pool:
-        monkeypatch.setattr(app.store, "commit_validators", (*app.store.commit_validators, before_the_commit))
+        monkeypatch.setattr(app.store, "commit_validators", (*app.store.commit_validators, start_second_before_commit))
         assert accept_first_proposals(app, *rows) == 900
         with pytest.raises(AlreadyMatchedError, match="Camille Morel"):
             second[0].result()

@@ -1,4 +1,4 @@
-"""The treasurer reads the financial report, types the budget and attaches the report to the assembly."""
+"""Test the financial report page: its figures, its budget and attaching the report to the assembly."""
 
 from __future__ import annotations
 
@@ -29,9 +29,11 @@ from tests.helpers.ui.windows import open_on_blank_page, settle
 
 @pytest.fixture
 def page(window: MainWindow, tmp_path: Path, clock: FixedClock) -> FinancialReportPage:
-    app = Application(Store.create(file := tmp_path / "club.secretariat", clock=clock))
+    file = tmp_path / "club.secretariat"
+    app = Application(Store.create(file, clock=clock))
     enter_club_year(app)
     app.close_without_backup()
+
     open_on_blank_page(window, str(file))
     window.go_to(FinancialReportRoute(2025))
     settle(window)
@@ -48,32 +50,39 @@ def test_switching_the_basis_changes_the_result_and_the_explanation(
     window: MainWindow, page: FinancialReportPage
 ) -> None:
     assert find_cell(page, "Résultat (excédent) · 2025-2026").text().startswith("342,30")
+
     dialog = window.show_settings("accounting")
     settle(window)
     dialog.section("accounting").counts_unpaid.click()
     settle(window)
     dialog.accept()
     settle(window)
+
     assert find_cell(page, "Résultat (excédent) · 2025-2026").text().startswith("422,30")
     assert "même impayées" in page.basis_text.text()
 
 
-def test_what_is_owed_opens_its_list_and_a_figures_filter_ends_when_the_page_is_left(
+def test_a_category_figure_filters_the_transactions_until_the_page_is_left(
     window: MainWindow, page: FinancialReportPage
 ) -> None:
     assert not any("2024-2025" in cell.accessibleName() for cell in page.results.cells.values())
+
     find_cell(page, "Cotisations · 2025-2026").click()
     settle(window)
     book = window.current_page()
     assert book.transactions.filter.category_id is not None
+
     window.go_to(FinancialReportRoute(2025))
     window.subtabs.buttons[0].click()
     settle(window)
     assert (window.current_page(), book.transactions.filter.category_id) == (book, None)
-    window.go_to(FinancialReportRoute(2025))
-    settle(window)
+
+
+def test_clicking_the_amount_owed_opens_the_list_of_unpaid_dues(window: MainWindow, page: FinancialReportPage) -> None:
     page.balances.cells[1, 0, 0].click()
     settle(window)
+
+    book = window.current_page()
     assert [(row.label, row.balance) for row in book.current_list.rows] == [("Cotisation 2025-2026", 40)] * 2
 
 
@@ -89,11 +98,13 @@ def test_the_report_of_a_year_that_the_assembly_does_not_approve_is_attached_onl
     app.store.role = Role.MONEY
     page.show_year(year + 1)
     settle(window)
+
     for answer in (False, True):
         window.context.ask = lambda _parent, _title, text, answer=answer, **_options: questions.append(text) or answer
-        page.attach_to_assembly()
+        page.attach_button.click()
         settle(window)
         assert any(document.digest for document in app.meetings.detail(meeting_id).documents) is answer
+
     assert f"approuve les comptes de {year}-{year + 1}" in questions[0]
 
 
@@ -101,12 +112,14 @@ def test_enter_saves_a_budget_and_goes_down_the_column(window: MainWindow, page:
     window.activateWindow()
     page.all_button.click()
     first, second = (find_cell(page, f"{name} · Budget 2026-2027") for name in ("Cotisations", "Dons"))
+
     first.setFocus()
     QTest.keyClicks(first, "300")
     QTest.keyClick(first, Qt.Key.Key_Return)
     QTest.keyClicks(page.focusWidget(), "5")
     settle(window)
     assert (page.focusWidget(), second.text()) == (second, "5")
+
     QTest.keyClicks(second, "0x")
     QTest.keyClick(second, Qt.Key.Key_Return)
     settle(window)
@@ -115,7 +128,7 @@ def test_enter_saves_a_budget_and_goes_down_the_column(window: MainWindow, page:
     assert find_cell(page, "Total des recettes · Budget 2026-2027").text().startswith("300,00")
 
 
-def test_the_report_fills_the_accounts_that_the_assembly_expects_and_is_updated_there(
+def test_attaching_the_report_fills_the_assemblys_accounts_document_and_can_update_it(
     window: MainWindow, page: FinancialReportPage
 ) -> None:
     app = window.context.opened
@@ -126,15 +139,18 @@ def test_the_report_fills_the_accounts_that_the_assembly_expects_and_is_updated_
         app.meetings.save_document(SaveDocument(meeting_id=meeting_id, title=title))
     page.show_year(app.reports.reporting_year(meeting_id))
     settle(window)
+
     digests = set()
     for label in ("Joindre", "Mettre à jour"):
         assert page.attach_button.text().startswith(label)
-        page.attach_to_assembly()
+        page.attach_button.click()
         settle(window)
         assert page.attach_button.text().startswith("Joint à")
         auditors, accounts = app.meetings.detail(meeting_id).documents
         assert (auditors.digest, accounts.file_name.startswith("Rapport financier")) == (None, True)
         digests.add(accounts.digest)
+
+        # A new expense makes the attached report out of date.
         record(app, "-10", CategoryKey.RENT)
         settle(window)
     assert len(digests) == 2
@@ -142,6 +158,7 @@ def test_the_report_fills_the_accounts_that_the_assembly_expects_and_is_updated_
 
 def test_a_negative_cash_box_is_shown_above_the_report(window: MainWindow, page: FinancialReportPage) -> None:
     assert not page.warnings.isVisible()
+
     record(window.context.opened, "-5000", CategoryKey.SUPPLIES, method=PaymentMethod.CASH)
     settle(window)
     assert page.warnings.isVisible()
@@ -160,6 +177,7 @@ def test_a_new_closing_date_reaches_the_open_pages(window: MainWindow, page: Fin
     dialog = window.show_settings("closing")
     settle(window)
     section = dialog.section("closing")
+
     section.month.set_value(12)
     section.save()
     assert list(section.form.invalid_keys()) == ["transition"]
@@ -183,7 +201,9 @@ def test_a_new_closing_date_reaches_the_open_pages(window: MainWindow, page: Fin
     assert window.current_page().transactions.filter.first_on == date(window.context.today().year, 1, 1)
 
 
-def test_keeping_a_paid_season_puts_its_month_back_in_the_form(window: MainWindow, page: FinancialReportPage) -> None:
+def test_declining_to_move_a_paid_season_restores_its_start_month_in_the_form(
+    window: MainWindow, page: FinancialReportPage
+) -> None:
     questions = []
     window.context.choose = lambda _parent, question: questions.append(question.text) or False
     dialog = window.show_settings("association")

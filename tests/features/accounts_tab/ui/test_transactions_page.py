@@ -72,7 +72,7 @@ def add_alice(book: BookDriver) -> None:
 
 
 @pytest.mark.quick
-def test_an_expense_takes_five_fields_and_enter_then_is_corrected_deleted_and_undone(book: BookDriver) -> None:
+def test_an_expense_is_entered_by_keyboard_corrected_deleted_and_restored_by_undo(book: BookDriver) -> None:
     book.user.press("Ctrl+N")
     for text in ("12/03", "600", "Location", "Loy", "B"):
         book.user.type(text)
@@ -82,11 +82,14 @@ def test_an_expense_takes_five_fields_and_enter_then_is_corrected_deleted_and_un
     ]
     assert book.balances() == "−600 · 0"
     assert (book.form.value("paid_on"), book.form.value("amount")) == (date(2027, 3, 12), None)
+
     book.user.press("Esc", "F2")
     book.save(amount="650")
     assert book.lines("expense") == ["650"]
+
     book.user.press("Del")
     assert book.lines("expense") == []
+
     book.user.press("Ctrl+Z")
     assert book.lines("expense") == ["650"]
 
@@ -96,31 +99,39 @@ def test_opening_balances_are_asked_for_until_given_and_are_one_undo_step(book: 
     book.save()
     assert book.form.invalid_keys() == ("balance_1",)
     assert book.form.fields["balance_1"].control.hasFocus()
+
     book.form.focus("opened_on")
     for text in ("01/09/2026", "1200", "45", "3000"):
         book.user.type(text)
         book.user.press("Return")
     assert (book.balances(), book.page.opening_strip.isVisible()) == ("1200 · 3000 · 45", False)
     assert {row.opened_on for row in book.app.ledger.accounts()} == {date(2026, 9, 1), None}
+
     book.user.press("Ctrl+Z")
     assert (book.balances(), book.page.opening_strip.isVisible()) == ("0 · 0", True)
 
 
-def test_ticks_give_the_balance_of_the_statement_and_each_side_of_a_transfer_has_its_own(book: BookDriver) -> None:
+def test_ticking_updates_the_cleared_balance_and_each_side_of_a_transfer_is_ticked_separately(book: BookDriver) -> None:
     add_rent(book, 600)
     book.record(book.page.transfer_button, amount="300")
     assert book.lines("label", "category", "account", "income")[0] == "Dépôt d’espèces Dépôt de 300 Caisse → Banque –"
+
     show_book(book.window, TransactionsRoute(TransactionFilter(account_id=1)))
     assert book.footer().startswith("Solde vérifié : 0 · Entrées : 300 · Sorties : 600")
+
     book.select("Dépôt")
     book.user.press("Space")
     assert book.footer().startswith("Solde vérifié : 300 ")
+
     table = book.page.transactions.list.table
     model = book.page.transactions.list.model
     book.user.click(table.viewport(), table.visualRect(model.index(1, model.columnCount() - 1)).center())
     assert book.footer().startswith("Solde vérifié : −300 ")
+
     book.user.press("Ctrl+Z")
     assert [book.page.transactions.is_ticked(row) for row in model.shown_rows()] == [True, False]
+
+    # The transfer was ticked on the bank's side only.
     cash_id = next(row.id for row in book.page.book.accounts if row.name == "Caisse")
     show_book(book.window, TransactionsRoute(TransactionFilter(account_id=cash_id)))
     assert book.footer().startswith("Solde vérifié : 0 ")
@@ -132,24 +143,29 @@ def test_a_members_money_pays_her_dues_only_if_chosen_and_the_rest_needs_a_categ
     form = fill_payment(book.window, "100", name="martin alice")
     form.name.accept_text()
     form.update_hints()
+
     assert "40" in form.fields[form.name].message
     assert form.read_entry().split_own_amount(form.cache).parts == {}
+
     form.income.is_whole.click()
     assert form.income.field.message == "60,00\xa0€"
     form.submit()
     assert form.income.field.state == "error"
+
     save_payment(book.window, category="Dons")
     assert book.lines("label", "category", "income") == ["Alice Martin Cotisations, Dons 100"]
     assert (book.page.book.owed, book.balances()) == ((), "0 · 0 · 100")
     assert book.app.dues.undeposited_cheques().total == 100
 
 
-def test_a_cheque_needs_a_name_which_may_be_anybodys(book: BookDriver) -> None:
+def test_a_cheque_requires_a_payer_name_and_accepts_one_without_a_record(book: BookDriver) -> None:
     book.click(book.page.income_button)
     form = fill_payment(book.window, "200", category="Dons", method="cheque")
+
     form.submit()
     assert form.fields[form.name].state == "error"
     assert "chèque" in form.fields[form.name].message
+
     save_payment(book.window, name="Jeanne Moreau", number="123")
     (row,) = book.app.ledger.transactions(TransactionFilter())
     assert (row.party_id, row.name, row.cheque_number, row.account) == (
@@ -160,20 +176,23 @@ def test_a_cheque_needs_a_name_which_may_be_anybodys(book: BookDriver) -> None:
     )
 
 
-def test_a_claim_is_paid_from_its_list_and_an_expense_of_its_amount_offers_it(book: BookDriver) -> None:
+def test_a_claim_is_offered_in_the_expense_form_and_paid_from_the_receivables_list(book: BookDriver) -> None:
     show_book(book.window, NewReceivableRoute())
     book.save(amount="36", party_id="Paul", description="Essence", category_id="Déplacements")
     assert book.footer() == "1 ligne · À recevoir : 0 · À payer : 36"
+
     book.click(book.page.expense_button)
     book.fill(amount="36")
     assert book.form.fields["receivable_id"].isVisible()
     book.page.transactions.pane.form().discard_and_close()
+
     show_book(book.window, ReceivablesRoute())
     book.select("Essence")
     book.user.press("Return", "Ctrl+Return")
     assert book.lines("label") == []
     show_book(book.window)
     assert book.lines("label", "category", "expense") == ["Essence · Paul Déplacements 36"]
+
     book.run_action("Essence", "Modifier")
     book.save(amount="30")
     assert [row.balance for row in book.page.book.owed] == [-6]
@@ -189,6 +208,7 @@ def test_an_expense_is_split_for_an_event_with_a_new_category_and_a_receipt(
     scan.write_bytes(b"scan")
     book.window.context.ask_open = lambda *_given: scan
     monkeypatch.setattr(QDesktopServices, "openUrl", lambda url: not opened.append(url))
+
     book.click(book.page.expense_button)
     form = book.form
     book.fill(amount="100", category_id="+")
@@ -197,15 +217,19 @@ def test_an_expense_is_split_for_an_event_with_a_new_category_and_a_receipt(
     form.more.click()
     form.split_button.click()
     form.fields["receipt"].control.click()
+
     book.save(category_1="Réceptions", amount_1="130", event_id="Concert")
     assert form.invalid_keys() == ("amount",)
+
     book.save(amount_1="30")
     (row,) = book.app.ledger.transactions(TransactionFilter(event_id=event_id))
     assert [(split.destination, split.amount) for split in row.splits] == [("Partitions", -70), ("Réceptions", -30)]
+
     book.run_action("Partitions", "Modifier")
     book.save(description="Courses")
     (corrected,) = book.app.ledger.transactions(TransactionFilter(event_id=event_id))
     assert (corrected.splits, corrected.description) == (row.splits, "Courses")
+
     book.run_action("Courses", "Ouvrir le justificatif")
     assert Path(opened[0].toLocalFile()).read_bytes() == b"scan"
 
@@ -215,33 +239,40 @@ def test_an_expense_of_an_event_takes_the_usual_five_fields_and_names_its_event(
     chosen = TransactionFilter(event_id=book.app.events.create_event(event))
     book.window.resize(1366, 700)
     settle(book.window)
+
     show_book(book.window, NewTransactionRoute(chosen, "Concert"))
     assert "Concert" in labels(book.form)
     assert not book.page.transactions.pane.form().record.visibleRegion().isEmpty()
+
     for text in ("12/03", "58", "Buffet", "Loy", "B"):
         book.user.type(text)
         book.user.press("Return")
     assert len(book.app.ledger.transactions(chosen)) == 1
+
     book.user.press("Esc")
     book.select("Buffet")
     assert "Concert" in labels(book.page.transactions.inspector)
 
 
-def test_a_figure_of_the_report_lists_what_makes_it_and_its_chip_can_be_removed(book: BookDriver) -> None:
+def test_a_report_figure_lists_its_transactions_under_removable_filter_chips(book: BookDriver) -> None:
     add_alice(book)
     add_rent(book, 15)
     add_rent(book, 7, on=date(2026, 5, 1))
     assert book.lines("expense") == ["15"]
+
     year = {"first_on": date(2026, 9, 1), "last_on": date(2027, 8, 31)}
     result = TransactionFilter(**year, basis=AccountingBasis.ACCRUAL, figure=BookFigure.RESULT)
     show_book(book.window, TransactionsRoute(result, "Résultat"))
     assert book.footer() == "2 lignes · Recettes : 40 · Dépenses : 15 · Différence : 25"
+
     chips = book.page.transactions.list.chips
     chips.chip("other").removed.emit()
     settle(book.window)
     assert (book.footer(), chips.chip("other").isVisible()) == ("1 ligne · Total : 15", False)
+
     show_book(book.window, TransactionsRoute(TransactionFilter(**year, account_id=1, figure=BookFigure.BALANCE)))
     assert book.footer() == "2 lignes · Solde final : −22"
+
     chips.chip("year").removed.emit()
     settle(book.window)
     assert book.lines("expense") == ["15", "7"]
@@ -252,7 +283,7 @@ def test_an_expense_of_another_year_is_shown_once_saved(book: BookDriver) -> Non
     assert book.lines("date") == ["10/08/2026"]
 
 
-def test_the_vat_held_is_paid_from_the_list_of_what_is_owed(book: BookDriver) -> None:
+def test_collected_vat_is_paid_from_the_receivables_list(book: BookDriver) -> None:
     services = get_category_id(book, CategoryKey.SERVICES)
     sale = SaveReceivable(
         called_on=TODAY, amount=Decimal(100), category_id=services, description="Stage", counterparty="X"
@@ -262,23 +293,29 @@ def test_the_vat_held_is_paid_from_the_list_of_what_is_owed(book: BookDriver) ->
         unit.add(
             ReceivableAdjustment(receivable_id=sale_id, kind=AdjustmentKind.VAT, amount=Decimal(20), noted_on=TODAY)
         )
+
     show_book(book.window, ReceivablesRoute())
     book.run_action("Stage", "Saisir un paiement")
     save_payment(book.window, method="transfer")
+
     book.run_action("TVA", "Saisir un paiement")
     book.save()
     assert (book.lines("label"), book.balances()) == ([], "100 · 0")
 
 
-def test_an_account_is_closed_only_when_empty_and_a_hidden_category_is_not_offered(book: BookDriver) -> None:
+def test_an_account_is_closed_only_when_empty_and_the_form_omits_closed_accounts_and_hidden_categories(
+    book: BookDriver,
+) -> None:
     show_book(book.window, AccountListRoute())
     for name, balance in (("Livret A", "50"), ("Livret B", "0")):
         book.user.press("Ctrl+N")
         book.save(name=name, opening_balance=balance, opened_on="01/01")
         book.run_action(name, "Clôturer")
     assert [row.name for row in book.page.book.accounts if row.is_closed] == ["Livret B"]
+
     show_book(book.window, FinanceCategoriesRoute())
     book.run_action("Assurance", "Masquer")
+
     show_book(book.window, NewTransactionRoute(kind=CategoryKind.EXPENSE))
     assert book.form.fields["category_id"].control.findText("Assurance") == -1
     assert book.form.fields["account_id"].control.findText("Livret B") == -1
@@ -287,12 +324,15 @@ def test_an_account_is_closed_only_when_empty_and_a_hidden_category_is_not_offer
 def test_conversion_notes_show_on_the_home_page_and_above_the_list_until_read(book: BookDriver) -> None:
     with book.app.store.write("Note") as unit:
         unit.add(ConversionNote(code="cash_deposit", subject="VERSEMENT", dated_on=TODAY, amount=Decimal(80)))
+
     book.window.go_to(HomeRoute())
     settle(book.window)
     assert "Vérifier la conversion" in labels(book.window.current_page())
+
     show_book(book.window, ConversionNotesRoute())
     dialog = book.window.findChild(ConversionNotesDialog)
     assert ("VERSEMENT" in dialog.text.toPlainText(), book.page.notes_strip.isVisible()) == (True, True)
+
     book.click(dialog.read_button)
     assert not book.page.notes_strip.isVisible()
 
@@ -307,34 +347,40 @@ def test_the_search_finds_the_forms_the_balances_and_a_transaction_by_its_label(
         "note de frais": "Note de frais ou facture à payer",
         "gymnase": "Location du gymnase",
     }
+
     for query, title in expected.items():
         book.window.find_everywhere(query)
         book.user.wait(600)
         assert book.window.search_palette.results_view.sections[0].hits[0].title.text == title
+
     add_rent(book, 5)
     book.user.press("Return")
     assert book.lines("label") == ["Location du gymnase"]
 
 
-def test_with_the_tab_hidden_a_route_says_so_and_the_keys_follow_the_tabs_shown(book: BookDriver) -> None:
+def test_with_the_tab_disabled_shortcuts_skip_it_and_its_route_shows_a_notice(book: BookDriver) -> None:
     book.user.press("Ctrl+1", "Ctrl+4")
     assert book.window.page_key == "transactions"
+
     book.app.association.set_feature_enabled("accounts_tab", False)
     settle(book.window)
     book.user.press("Ctrl+4")
     assert book.window.header.tab("events").isChecked()
+
     book.window.go_to(TransactionsRoute())
     assert "désactivée" in labels(book.window.overlay.notice)
 
 
-def test_the_foot_sets_an_early_renewal_apart_as_the_report_does(book: BookDriver) -> None:
+def test_the_footer_shows_an_early_renewal_as_received_in_advance_like_the_report(book: BookDriver) -> None:
     add_alice(book)
     book.app.dues.enrol(year=2027)
     for due in book.app.ledger.receivables(ReceivableFilter()):
         settle_debt(book.app, due.id, "40", TODAY, party_id=due.party_id, is_another=True)
     add_rent(book, 10)
+
     assert book.footer() == "3 lignes · Recettes : 40 · Dépenses : 10 · Différence : 30 · Reçu d’avance : 40"
     assert book.app.ledger.report(2026).result == 30
+
     with on_day(book.app, date(2027, 9, 5)):
         add_rent(book, 15, on=book.app.today)
         book.window.go_to(TransactionsRoute(TransactionFilter(first_on=date(2027, 9, 1))))
@@ -345,11 +391,12 @@ def test_the_foot_sets_an_early_renewal_apart_as_the_report_does(book: BookDrive
         assert book.app.ledger.report(2027).result == 25
 
 
-def test_dues_of_the_next_season_are_not_to_receive_before_it_starts(book: BookDriver) -> None:
+def test_dues_of_the_next_season_are_not_listed_as_receivable_before_it_starts(book: BookDriver) -> None:
     add_alice(book)
     season = book.app.association.period()
     book.app.dues.enrol(year=season.year + 1)
     settle(book.window)
+
     show_book(book.window, ReceivablesRoute())
     assert len(book.lines("label")) == 1
 
@@ -359,6 +406,7 @@ def test_a_refund_by_cheque_lowers_its_expense_and_awaits_a_slip(book: BookDrive
     book.run_action("Salle", "Enregistrer un remboursement")
     book.save(amount="140", account_id="Chèques", cheque_number="123")
     assert book.form.invalid_keys() == ("amount",)
+
     book.save(amount="40")
     report = book.app.ledger.report()
     assert (report.income, report.expenses, book.app.dues.undeposited_cheques().total) == (0, 60, 40)
@@ -369,10 +417,12 @@ def test_the_same_refund_is_recorded_again_once_confirmed(book: BookDriver) -> N
     rent = book.select("Salle").transaction
     questions: list[str] = []
     book.window.context.ask = lambda _parent, title, *_more, **_options: not questions.append(title)
+
     for _time in range(2):
         book.page.transactions.start_refund(rent)
         settle(book.window)
         book.save(amount="10")
+
     assert (len(questions), book.app.ledger.report().expenses) == (1, 80)
 
 
@@ -380,6 +430,7 @@ def test_a_claim_holds_its_receipt_and_is_waived(book: BookDriver, home: Path) -
     scan = home / "ticket.jpg"
     scan.write_bytes(b"scan")
     book.window.context.ask_open = lambda *_given: scan
+
     show_book(book.window, NewReceivableRoute())
     book.form.fields["receipt"].control.click()
     book.fill(amount="36", party_id="Paul", description="Essence")
@@ -387,8 +438,10 @@ def test_a_claim_holds_its_receipt_and_is_waived(book: BookDriver, home: Path) -
     book.user.type("dep")
     picker = book.form.fields["category_id"].control
     assert (picker.currentText(), picker.findText("Impayés abandonnés")) == ("Déplacements", -1)
+
     book.save()
     assert book.app.ledger.receipt(book.select("Essence").id, is_receivable=True).content == b"scan"
+
     book.run_action("Essence", "Transformer en don")
     book.save()
     show_book(book.window)
@@ -424,11 +477,12 @@ def test_the_panel_of_a_due_shows_its_last_button(book: BookDriver) -> None:
     assert more.visibleRegion().boundingRect() == more.rect()
 
 
-def test_a_means_is_named_in_the_picker_then_reimbursed_from_its_balance(book: BookDriver) -> None:
+def test_a_named_means_is_created_in_the_picker_then_reimbursed_from_its_balance(book: BookDriver) -> None:
     picker = PaymentMeansPicker(book.window.context)
     picker.setParent(book.window)
     picker.show()
     picker.set_value(PaymentMethod.VOUCHER)
+
     for name in ("Bon CAF", "Pass’Sport"):
         picker.add_button.click()
         dialog = next(dialog for dialog in book.window.findChildren(NewPaymentMeansDialog) if dialog.isVisible())
@@ -436,10 +490,12 @@ def test_a_means_is_named_in_the_picker_then_reimbursed_from_its_balance(book: B
         dialog.submit()
         settle(book.window)
         assert picker.named.currentText() == name
+
     split = SplitDraft(Decimal(50), category_id=get_category_id(book, CategoryKey.SALES))
     income = SaveTransaction(paid_on=TODAY, splits=(split,), method=picker.value(), account_id=picker.account_id())
     book.app.ledger.save_transaction(income)
     settle(book.window)
+
     next(link for link in book.window.findChildren(QAbstractButton) if link.text() == "Remboursé…").click()
     settle(book.window)
     book.save(amount="50")
@@ -447,30 +503,35 @@ def test_a_means_is_named_in_the_picker_then_reimbursed_from_its_balance(book: B
     assert book.page.transactions.filter.account_id is None
 
 
-def test_the_picker_shows_the_whole_name_of_a_means(book: BookDriver) -> None:
+def test_the_picker_is_wide_enough_for_the_name_of_a_means(book: BookDriver) -> None:
     picker = PaymentMeansPicker(book.window.context, stretch=False)
     picker.setParent(book.window)
     picker.set_value(PaymentMethod.VOUCHER)
     picker.show()
     settle(book.window)
+
     picker.named.set_options([(1, "Chèques-vacances")])
     picker.named.show()
     settle(book.window)
     picker.adjustSize()
     settle(book.window)
+
     arrow_width = picker.named.height()
     assert picker.named.width() >= picker.named.fontMetrics().horizontalAdvance("Chèques-vacances") + arrow_width
 
 
-def test_the_refunds_of_an_expense_never_add_up_to_more_than_it(book: BookDriver) -> None:
+def test_refunds_cannot_exceed_their_expense(book: BookDriver) -> None:
     add_rent(book, 100)
     rent = book.select("Salle").transaction
+
     for amount in ("70", "31"):
         book.page.transactions.start_refund(rent)
         settle(book.window)
         book.save(amount=amount)
     assert "30,00" in book.form.fields["amount"].message
+
     book.save(amount="30")
+
     book.run_action("Remboursement", "Modifier")
     book.save(amount="71")
     assert (book.form.invalid_keys(), book.app.ledger.report().expenses) == (("amount",), 0)
@@ -482,18 +543,22 @@ def test_an_income_is_split_for_an_event_with_a_new_category(book: BookDriver) -
     book.click(book.page.income_button)
     income = fill_payment(book.window, "100", method="cash").income
     assert not income.event_choice.isVisible()
+
     income.more.click()
     income.event_choice.set_value(event_id)
+
     income.new_category.click()
     category_form = income.window().findChild(FormDialog).form
     category_form.set_values({"name": "Buvette"})
     category_form.submitted.emit()
     settle(book.window)
+
     income.split_link.click()
     settle(book.window)
     book.window.activateWindow()
     assert book.form.fields["category_1"].isVisible()
     book.save(category_1="Dons", amount_1="30")
+
     (row,) = book.app.ledger.transactions(TransactionFilter(event_id=event_id))
     assert ([(split.destination, split.amount) for split in row.splits], row.share) == (
         [("Buvette", 70), ("Dons", 30)],
@@ -519,17 +584,22 @@ def test_a_repeated_expense_that_is_declined_stays_in_the_form(
     for text in ("12/03", "600", "Location", "Loy", "B"):
         book.user.type(text)
         book.user.press("Return")
+
     book.save(amount="600", description="Location")
     assert "une seconde fois" in labels(book.page)
     assert (book.lines("expense"), book.form.value("amount")) == (["600"], 600)
 
 
-def test_income_is_beside_expense_and_a_single_match_is_selected(book: BookDriver) -> None:
+def test_the_income_button_is_beside_the_expense_button(book: BookDriver) -> None:
     book.window.resize(1366, 768)
+    page = book.page
+    assert 0 < page.expense_button.x() - page.income_button.geometry().right() < 20
+
+
+def test_a_search_with_a_single_match_selects_it(book: BookDriver) -> None:
     add_rent(book, 10, "Stade")
     add_rent(book, 20, "Gymnase")
     page = book.page
-    assert 0 < page.expense_button.x() - page.income_button.geometry().right() < 20
 
     for text in ("Stade", "Gymnase"):
         page.transactions.list.search.setText(text)

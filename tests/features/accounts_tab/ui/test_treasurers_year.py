@@ -53,12 +53,15 @@ def test_a_year_typed_in_a_new_club_gives_the_figures_counted_by_hand(
     page = book.page = show_book(window)
     book.record(page.opening_button, balance_1="1200", balance_2="45", savings="3000")
 
+    # Dues and a ticket are paid. Guy pays more than his due, and the rest is a gift.
     show_book(window, ReceivablesRoute())
     for name, (_rate, amount, method) in (*MEMBERS.items(), ("Luc", ("", "12", "cheque"))):
         if amount:
             book.run_action(name, "Saisir un paiement")
             save_payment(window, amount, method=method, category="Dons" if name == "Guy" else "")
     assert book.balances() == "1200 · 3000 · 110 · 257"
+
+    # The cheques are deposited, and one of them bounces.
     book.click(next(link for link in page.balances.findChildren(QPushButton) if link.text() == "Déposer les chèques"))
     user.press("Ctrl+P")
     close_dialogs(window)
@@ -68,11 +71,14 @@ def test_a_year_typed_in_a_new_club_gives_the_figures_counted_by_hand(
     book.run_action("Ana", "Déclarer le chèque impayé")
     book.save(fee="15")
 
+    # An expense claim is entered and paid.
     show_book(window, NewReceivableRoute())
     book.save(amount="36", party_id="Paul", description="Essence", category_id="Déplacements")
     book.run_action("Essence", "Saisir un paiement")
     book.save()
     assert book.footer().endswith("À recevoir : 80 · À payer : 0")
+
+    # Other income, expenses and transfers follow.
     for amount, category, method, account in (
         ("310", "Événements", "cash", "Caisse"),
         ("500", "Subventions", "transfer", "Banque"),
@@ -91,9 +97,12 @@ def test_a_year_typed_in_a_new_club_gives_the_figures_counted_by_hand(
 
     assert book.balances() == "1053,60 · 3472 · 61,70"
     assert book.footer().endswith("Recettes : 1164 · Dépenses : 821,70 · Différence : 342,30")
+
     assert {"Ana Roy · Impayé", "Bea Roy"} <= set(book.lines("label"))
     (slip,) = app.dues.deposit_slips()
     assert f"Bea Roy Remise {slip.number}" in book.lines("label", "account")
+
+    # Two lines are ticked as seen on the bank statement.
     for text in ("Remise de 257", "Dépôt d’espèces"):
         book.select(text)
         user.press("Space")
@@ -101,6 +110,7 @@ def test_a_year_typed_in_a_new_club_gives_the_figures_counted_by_hand(
     assert book.select("Bea").transaction.is_cleared
     page.transactions.list.select_filter("unticked")
     assert set(book.lines("account")) == {"Banque", "Livret d’épargne", "Banque → Livret d’épargne"}
+
     report = app.ledger.report()
     assert (report.income, report.expenses, report.owed) == (1164, Decimal("821.70"), 80)
     assert app.ledger.report(basis=AccountingBasis.ACCRUAL).result == Decimal("422.30")
