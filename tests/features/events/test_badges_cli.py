@@ -1,10 +1,12 @@
-"""``badges`` and ``certificates``, on a training that is over."""
+"""Test the ``badges`` and ``certificates`` commands on a training that is over."""
 
 from __future__ import annotations
 
 import json
 from datetime import date, datetime
 from pathlib import Path
+
+import pytest
 
 from secretariat.application import Application
 from secretariat.db.store import Store
@@ -15,21 +17,45 @@ from tests.helpers.cli.runner import Run
 from tests.helpers.services.events import PARIS, draft
 
 
-def test_badges_and_certificates_are_written_or_refused_in_one_sentence(run: Run, tmp_path: Path) -> None:
-    file = tmp_path / "a.secretariat"
-    target = tmp_path / "papier.pdf"
+@pytest.fixture
+def file(tmp_path: Path) -> Path:
+    return tmp_path / "a.secretariat"
+
+
+@pytest.fixture
+def training_ids(file: Path) -> tuple[int, int]:
+    """Create two past trainings: one that somebody attended, and one without a registration."""
     app = Application(Store.create(file))
     app.association.create_association(CreateAssociation(name="Arvenne Numérique"))
+
     details = draft(on=date(2020, 6, 2), kind=EventKind.TRAINING)
-    at = datetime(2020, 5, 1, tzinfo=PARIS)
-    came = BulkRegistration(name="Zoé Aubert", state=RegistrationState.PRESENT, registered_at=at)
-    held, empty = app.events.add_events_in_bulk(
-        [BulkEvent(details=details, registrations=(came,)), BulkEvent(details=details)]
+    registered_at = datetime(2020, 5, 1, tzinfo=PARIS)
+    attendee = BulkRegistration(name="Zoé Aubert", state=RegistrationState.PRESENT, registered_at=registered_at)
+    attended, empty = app.events.add_events_in_bulk(
+        [BulkEvent(details=details, registrations=(attendee,)), BulkEvent(details=details)]
     )
+
     app.close_without_backup()
+    return attended, empty
+
+
+def test_an_empty_or_unknown_event_is_refused_in_one_line(
+    run: Run, file: Path, training_ids: tuple[int, int], tmp_path: Path
+) -> None:
+    _attended, empty = training_ids
+    target = tmp_path / "papier.pdf"
+
     for command, event in (("badges", empty), ("certificates", empty), ("badges", 99)):
         refused = run("--db", file, command, event, target)
         assert (refused.code, len(refused.err.splitlines()), target.exists()) == (1, 1, False)
-    output = json.loads(run("--db", file, "badges", held, target, "--blank", 2, "--start", 7, "--json").out)
+
+
+def test_badges_and_certificates_are_written_for_an_attended_training(
+    run: Run, file: Path, training_ids: tuple[int, int], tmp_path: Path
+) -> None:
+    attended, _empty = training_ids
+    target = tmp_path / "papier.pdf"
+
+    output = json.loads(run("--db", file, "badges", attended, target, "--blank", 2, "--start", 7, "--json").out)
     assert output == {"file": str(target), "badges": 3, "pages": 2}
-    assert json.loads(run("--db", file, "certificates", held, target, "--json").out)["certificates"] == 1
+    assert json.loads(run("--db", file, "certificates", attended, target, "--json").out)["certificates"] == 1

@@ -1,4 +1,4 @@
-"""An event can be meant for the members of one activity."""
+"""Test events that are meant for the members of one activity."""
 
 from collections.abc import Iterator
 from contextlib import closing
@@ -39,12 +39,16 @@ def practice(app: Application) -> int:
     return app.events.create_event(draft("Entraînement", date(2027, 6, 24), activity_id=team.activity_id))
 
 
-def test_the_sheet_lists_only_the_group(app: Application, practice: int, tmp_path: Path) -> None:
+def test_the_attendance_sheet_lists_only_the_members_of_the_activity(
+    app: Application, practice: int, tmp_path: Path
+) -> None:
     add_person(app, "Maël Roux", activity_ids=(app.events.detail(practice).activity_id,))
     add_person(app, "Zoé Blanc")
     target = tmp_path / "feuille.pdf"
+
     app.events.write_attendance_sheet(practice, target)
     printed = " ".join(texts(target.read_bytes()))
+
     assert "Maël" in printed
     assert "Zoé" not in printed
 
@@ -53,6 +57,7 @@ def test_an_activity_is_deleted_only_once_no_event_uses_it(app: Application, pra
     with pytest.raises(UserError, match=r"événements.*U11"):
         offer_activities(app, 2026)
     assert [activity.name for activity in app.events.activities(2026)] == ["U11"]
+
     app.events.delete_event(practice)
     offer_activities(app, 2026)
     assert app.events.activities(2026) == ()
@@ -64,7 +69,7 @@ def test_an_event_keeps_an_activity_that_the_next_season_drops(app: Application,
     assert app.events.detail(practice).activity == "U11"
 
 
-def test_the_invitation_goes_to_the_group(app: Application, practice: int) -> None:
+def test_the_invitation_goes_only_to_the_members_of_the_activity(app: Application, practice: int) -> None:
     add_person(app, "Maël Roux", activity_ids=(app.events.detail(practice).activity_id,))
     add_person(app, "Zoé Blanc")
     addressees = app.event_letters.prepare_mailing(practice).addressees

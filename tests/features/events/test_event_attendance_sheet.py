@@ -1,4 +1,4 @@
-"""The sheet that people sign at an event."""
+"""Test the attendance sheet that people sign at an event."""
 
 from __future__ import annotations
 
@@ -36,21 +36,22 @@ def load_attendance(app: Application, event_id: int) -> AttendanceSheetContent:
         )
 
 
-def test_people_find_themselves_by_their_family_name(app: Application, person: tuple[int, int]) -> None:
-    """Those of the directory and guests alike."""
+def test_the_sheet_sorts_contacts_and_guests_by_last_name(app: Application, person: tuple[int, int]) -> None:
     event_id = app.events.create_event(draft())
     for name in ("Amélie Zola", "Zoé Aubert", "Jean de La Fontaine", "Marc LEROY"):
         register(app, event_id, name)
     app.events.register(RegisterParticipant(event_id=event_id, person_id=person[0], organisation_id=person[1]))
+
     names = [row.name for row in load_attendance(app, event_id).rows]
     assert names == ["Zoé Aubert", "Jean de La Fontaine", "Marc LEROY", "Yasmine Toumi", "Amélie Zola"]
 
 
-def test_the_sheet_says_who_came_and_what_each_pays(app: Application, clock: FixedClock) -> None:
+def test_the_sheet_shows_who_arrived_and_the_price_of_each_participant(app: Application, clock: FixedClock) -> None:
     event_id = app.events.create_event(draft(guest_price=Decimal(15)))
     register(app, event_id, "Zoé Aubert")
     clock.instant = app.events.detail(event_id).row.starts_at
     app.events.add_walk_in(RegisterParticipant(event_id=event_id, name="jean-paul d'arc"))
+
     sheet = load_attendance(app, event_id)
     assert sorted((row.name, row.detail.replace("\u00a0", " "), bool(row.note)) for row in sheet.rows) == [
         ("Jean-Paul d'Arc", "15,00 €", True),
@@ -77,29 +78,32 @@ def test_there_is_a_column_to_sign_for_each_day_and_for_each_half_day_of_a_train
     end = datetime.combine(date(2027, 6, 15), time(9)) + timedelta(hours=hours)
     changes: dict[str, Any] = {"starts": time(9), "ends_on": end.date(), "ends": end.time()}
     event_id = app.events.create_event(draft(on=date(2027, 6, 15), kind=kind, **changes))
+
     titles = load_attendance(app, event_id).signing
     assert len(titles) == columns
     assert all(len(title.splitlines()[0]) <= 12 for title in titles), "five columns have room for no more"
 
 
-def test_a_sheet_is_printed_before_anybody_registered(app: Application, tmp_path: Path) -> None:
-    """With a page of lines to fill in by hand."""
+def test_the_sheet_of_an_event_without_registrations_has_one_page(app: Application, tmp_path: Path) -> None:
     event_id = app.events.create_event(draft())
     target = tmp_path / "feuille.pdf"
     assert app.events.write_attendance_sheet(event_id, target) == 1
     assert "Petit déjeuner IA" in " ".join(texts(target.read_bytes()))
 
 
-def test_three_lines_in_a_name_still_make_a_sheet(app: Application, tmp_path: Path) -> None:
+def test_the_sheet_is_written_when_a_stored_name_has_line_breaks(app: Application, tmp_path: Path) -> None:
     """Whatever stands in a file that was taken over, the paper is written."""
     event_id = app.events.create_event(draft())
     app.events.register(
         RegisterParticipant(event_id=event_id, name="Paul\nMartin", organisation_name="Quai\nLibre\nDioptrix")
     )
+
+    # Registering removes line breaks, so they are written directly, as an older file may hold them.
     with app.store.write("Old") as unit:
         from secretariat.features.events.models import Registration
 
         row = unit.get(Registration, app.events.registrations(event_id)[0].id)
         assert (row.name, row.organisation_name) == ("Paul Martin", "Quai Libre Dioptrix")
         row.organisation_name = "Quai Libre\nJulie Petit, Atelier\nMarc Fontanel, Dioptrix"
+
     assert app.events.write_attendance_sheet(event_id, tmp_path / "feuille.pdf") == 1

@@ -42,7 +42,7 @@ def create_meal(app: Application, price: int = 20, **fields: object) -> int:
     return meal
 
 
-def change(app: Application, meal: int, price: int = 20, **fields: object) -> None:
+def edit_meal(app: Application, meal: int, price: int = 20, **fields: object) -> None:
     app.events.edit_event(edited(app, meal, guest_price=Decimal(price), **fields))
 
 
@@ -65,26 +65,30 @@ def read_messages(app: Application, meal: int, kind: str) -> dict[str, str]:
 
 def send_confirmations(app: Application, meal: int) -> None:
     text = app.event_letters.prepare_mailing(meal, "registration")
-    queue_mailing(app, text, {one.party_id: (Channel.EMAIL,) for one in text.addressees}, enclosures=(), held_s=0)
+    queue_mailing(
+        app, text, {addressee.party_id: (Channel.EMAIL,) for addressee in text.addressees}, enclosures=(), held_s=0
+    )
     assert read_messages(app, meal, "registration") == {}
 
 
 @pytest.mark.both_databases
 def test_unpaid_places_follow_a_new_price_with_a_notice(app: Application) -> None:
     meal = create_meal(app, 0)
-    seen = list[Changes]()
-    app.store.changes.subscribe(seen.append)
-    assert_undoable(app, lambda: change(app, meal, 20))
+    published_changes = list[Changes]()
+    app.store.changes.subscribe(published_changes.append)
+
+    assert_undoable(app, lambda: edit_meal(app, meal, 20))
     assert list_balances(app, meal) == [20, 20]
-    assert "2 places passent de 0,00 € à 40,00 €" in " ".join(" ".join(seen[0].notices).split())
+    assert "2 places passent de 0,00 € à 40,00 €" in " ".join(" ".join(published_changes[0].notices).split())
 
 
 @pytest.mark.parametrize(("agrees", "balance"), [(False, 0), (True, -5)])
-def test_a_paid_place_changes_only_on_a_yes(app: Application, agrees: bool, balance: int) -> None:
+def test_a_paid_place_follows_a_new_price_only_if_the_user_agrees(app: Application, agrees: bool, balance: int) -> None:
     meal = create_meal(app)
     pay(app, app.events.registrations(meal)[0], 20)
+
     with answering(lambda question: agrees and "Anne Roy" in question.text):
-        change(app, meal, 15)
+        edit_meal(app, meal, 15)
     assert list_balances(app, meal) == [balance, 15]
 
 
@@ -93,17 +97,19 @@ def test_a_price_set_by_hand_stays_even_after_it_equalled_the_rate(app: Applicat
     anne, luc = app.events.registrations(meal)
     edit_place(app, anne, price=Decimal(10))
     edit_place(app, luc, price=Decimal(20), note="Sans sel")
-    change(app, meal, 10)
-    change(app, meal, 30)
+
+    edit_meal(app, meal, 10)
+    edit_meal(app, meal, 30)
     assert list_balances(app, meal) == [10, 30]
 
 
-def test_a_place_priced_by_an_order_stays(app: Application) -> None:
+def test_a_place_priced_by_an_online_order_ignores_a_new_price(app: Application) -> None:
     meal = create_meal(app, 90)
     command = build_list_import(meal, HELLOASSO, TWELVE_TICKETS[1])
     app.tickets.import_participants(replace(command, records_payments=False))
+
     with answering(lambda _question: True):
-        change(app, meal, 30)
+        edit_meal(app, meal, 30)
     assert sorted(row.price for row in app.events.registrations(meal)) == [30, 30, 90]
 
 
@@ -112,17 +118,20 @@ def test_a_place_offered_on_the_attendance_list_stays_free(app: Application) -> 
     add_person(app, "Anne Roy")
     meal = app.events.create_event(draft(member_price=Decimal(20)))
     app.events.save_attendance(meal, [replace(line, is_present=True) for line in app.events.attendance_list(meal)])
-    change(app, meal, member_price=Decimal(25))
+
+    edit_meal(app, meal, member_price=Decimal(25))
     assert list_balances(app, meal) == [0]
 
 
-def test_a_place_of_an_older_file_follows_only_from_the_former_rate(app: Application) -> None:
+def test_a_place_without_a_price_source_follows_a_new_price_only_if_it_had_the_former_one(app: Application) -> None:
     meal = create_meal(app)
     edit_place(app, app.events.registrations(meal)[0], price=Decimal(0))
+
     with app.store.write("Upgrade") as unit:
         for place in unit.session.query(Registration).all():
             place.price_source = None
-    change(app, meal, 30)
+
+    edit_meal(app, meal, 30)
     assert list_balances(app, meal) == [0, 30]
 
 
@@ -134,13 +143,15 @@ def test_the_following_sessions_take_a_new_price_and_a_new_option(app: Applicati
     edit_place(app, app.events.registrations(later.id)[0], options={"Vin": "Oui"})
 
     with answering(lambda _question: True):
-        change(app, meal, 30)
+        edit_meal(app, meal, 30)
         for options in ((TicketType("Vin", Decimal(4)),), ()):  # an option that is no longer sold stays owed
             app.tickets.set_ticket_types(SetTicketTypes(event_id=meal, ticket_types=options, late_pay_as_guests=False))
             assert list_balances(app, later.id) == [34]
 
 
-def test_who_paid_and_got_no_place_is_owed_a_refund_after_the_event(app: Application, clock: FixedClock) -> None:
+def test_a_paid_participant_left_on_the_waiting_list_is_owed_a_refund_after_the_event(
+    app: Application, clock: FixedClock
+) -> None:
     meal = create_meal(app, 90, capacity=2)
     app.tickets.import_participants(build_list_import(meal, HELLOASSO, TWELVE_TICKETS[1]))
     assert app.events.refunds_due() == ()
@@ -155,18 +166,20 @@ def test_who_paid_and_got_no_place_is_owed_a_refund_after_the_event(app: Applica
 
 def test_a_change_of_date_tells_the_waiting_list_that_it_still_waits(app: Application) -> None:
     meal = create_meal(app, capacity=1)
-    change(app, meal, starts_on=date(2027, 6, 17), ends_on=date(2027, 6, 17))
+    edit_meal(app, meal, starts_on=date(2027, 6, 17), ends_on=date(2027, 6, 17))
     messages = read_messages(app, meal, "event_change")
     assert "reste confirmée" in messages["Anne Roy"]
     assert "Vous êtes toujours en liste d’attente." in messages["Luc Blin"]
     assert "votre place" not in messages["Luc Blin"]
 
     text = app.event_letters.prepare_mailing(meal, "event_change")
-    assert [one.name for one in text.addressees if text.build_attachments(one, ["date"])] == ["Anne Roy"]
-    assert [one.name for one in text.addressees if "attente" in one.detail] == ["Luc Blin"]
+    assert [addressee.name for addressee in text.addressees if text.build_attachments(addressee, ["date"])] == [
+        "Anne Roy"
+    ]
+    assert [addressee.name for addressee in text.addressees if "attente" in addressee.detail] == ["Luc Blin"]
 
 
-def test_a_cancellation_names_the_refund(app: Application) -> None:
+def test_a_cancellation_message_mentions_a_refund_only_to_those_who_paid(app: Application) -> None:
     meal = create_meal(app)
     pay(app, app.events.registrations(meal)[0], 20)
     app.events.cancel_event(meal)
@@ -176,18 +189,18 @@ def test_a_cancellation_names_the_refund(app: Application) -> None:
 
 
 @pytest.mark.both_databases
-def test_who_leaves_the_waiting_list_is_to_be_confirmed_again(app: Application) -> None:
+def test_a_participant_promoted_from_the_waiting_list_needs_a_new_confirmation(app: Application) -> None:
     meal = create_meal(app, capacity=1)
     send_confirmations(app, meal)
     app.events.mark_registration(app.events.registrations(meal)[0].id, RegistrationState.CONFIRMED)
-    change(app, meal, capacity=2)
+    edit_meal(app, meal, capacity=2)
     assert list(read_messages(app, meal, "registration")) == ["Luc Blin"]
 
 
 def test_a_message_with_the_former_date_no_longer_counts_as_sent(app: Application) -> None:
     meal = create_meal(app)
     send_confirmations(app, meal)
-    change(app, meal, starts_on=date(2027, 6, 17), ends_on=date(2027, 6, 17))
+    edit_meal(app, meal, starts_on=date(2027, 6, 17), ends_on=date(2027, 6, 17))
     assert len(read_messages(app, meal, "registration")) == 2
     app.undo()
     assert read_messages(app, meal, "registration") == {}
@@ -198,7 +211,8 @@ def test_the_calendar_sequence_rises_through_undo_and_redo(app: Application, tmp
     meal = create_meal(app)
     target = tmp_path / "agenda.ics"
     numbers = []
-    for action in (lambda: app.events.cancel_event(meal), app.undo, app.redo, app.undo, lambda: change(app, meal)):
+
+    for action in (lambda: app.events.cancel_event(meal), app.undo, app.redo, app.undo, lambda: edit_meal(app, meal)):
         action()
         app.events.export_calendar(target, DAY, DAY)
         numbers += re.findall(r"SEQUENCE:(\d+)", target.read_text(encoding="utf-8"))

@@ -1,4 +1,4 @@
-"""What follows from an action at the desk of an event is told; cards and numbers name their bearers."""
+"""Test check-in at an event: promotions from the waiting list, absences, cards and member numbers."""
 
 from __future__ import annotations
 
@@ -42,20 +42,23 @@ LAST_YEAR = date(2026, 12, 31)
 
 
 @pytest.fixture
-def keyed(app: Application) -> Application:
+def app_with_card_key(app: Application) -> Application:
     with app.store.write("Association") as unit:
         unit.add(Association(name="Arvenne Numérique", card_key=KEY))
     return app
 
 
-def registration(app: Application, event_id: int, name: str) -> int:
+def find_registration_id(app: Application, event_id: int, name: str) -> int:
     return next(row.id for row in app.events.registrations(event_id) if row.name == name)
 
 
-def test_who_receives_a_freed_place_is_told_with_the_telephone(app: Application, person: tuple[int, int]) -> None:
+def test_cancelling_or_excusing_returns_the_promoted_participant_with_phone_and_email(
+    app: Application, person: tuple[int, int]
+) -> None:
     yasmine, company = person
     with app.store.write("Numbers") as unit:
         unit.load(Party, company).phone = "+33545000000"
+
     event_id = app.events.create_event(draft(on=TODAY + timedelta(days=7), capacity=2))
     alice, bruno = (register(app, event_id, name) for name in ("Alice Aubert", "Bruno Berger"))
     waiting = app.events.register(RegisterParticipant(event_id=event_id, person_id=yasmine, organisation_id=company))
@@ -66,56 +69,66 @@ def test_who_receives_a_freed_place_is_told_with_the_telephone(app: Application,
         (RegistrationState.WAITING, 1),
         (RegistrationState.WAITING, 2),
     ]
+
     (promoted,) = app.events.cancel_registration(alice).promoted
     assert (promoted.name, promoted.phone, promoted.email) == ("Yasmine Toumi", "+33545000000", "")
+
     with app.store.write("Numbers") as unit:
         unit.load(Party, yasmine).mobile = "+33612345678"
     (promoted,) = app.events.mark_registration(bruno, RegistrationState.EXCUSED).promoted
     assert (promoted.name, promoted.phone, promoted.email) == ("David Delmas", "", "david@delmas.example")
+
+    # The excused participant comes back to a full event.
     back = app.events.mark_registration(bruno, RegistrationState.REGISTERED)
     assert (back.state, back.rank, back.promoted) == (RegistrationState.WAITING, 1, ())
 
 
-def test_who_receives_an_added_place_is_told(app: Application, full: int) -> None:
-    assert [registration.name for registration in app.events.edit_event(edited(app, full, capacity=None))] == [
-        "Xavier",
-        "Wendy",
-    ]
+def test_removing_the_capacity_returns_the_promoted_participants(app: Application, full: int) -> None:
+    promoted = app.events.edit_event(edited(app, full, capacity=None))
+    assert [registration.name for registration in promoted] == ["Xavier", "Wendy"]
 
 
 def test_nobody_is_given_a_place_once_the_event_has_begun(app: Application, clock: FixedClock, full: int) -> None:
     clock.instant = datetime(2027, 6, 8, 8, 30, tzinfo=PARIS)
     before = states(app, full)
-    assert app.events.mark_registration(registration(app, full, "Zoé"), RegistrationState.ABSENT).promoted == ()
-    assert app.events.cancel_registration(registration(app, full, "Yves")).promoted == ()
+
+    zoe_id = find_registration_id(app, full, "Zoé")
+    assert app.events.mark_registration(zoe_id, RegistrationState.ABSENT).promoted == ()
+    assert app.events.cancel_registration(find_registration_id(app, full, "Yves")).promoted == ()
     assert app.events.edit_event(edited(app, full, capacity=9)) == ()
+
     after = states(app, full)
     assert [after[name] for name in ("Xavier", "Wendy")] == [before[name] for name in ("Xavier", "Wendy")]
 
 
-def test_who_had_no_place_when_it_began_is_not_absent_and_owes_nothing(
+def test_absence_is_refused_before_the_event_and_for_the_waiting_list(
     app: Application, full: int, clock: FixedClock
 ) -> None:
-    """An absence noted before the day freed the place and was charged all the same."""
-    early, waiting = (registration(app, full, name) for name in ("Zoé", "Wendy"))
+    early, waiting = (find_registration_id(app, full, name) for name in ("Zoé", "Wendy"))
     with pytest.raises(InvalidRegistrationStateError):
         app.events.mark_registration(early, RegistrationState.ABSENT)
+
     clock.instant = app.events.detail(full).row.starts_at
     with pytest.raises(InvalidRegistrationStateError):
         app.events.mark_registration(waiting, RegistrationState.ABSENT)
     app.events.mark_registration(early, RegistrationState.ABSENT)
 
 
-def test_who_is_noted_after_the_event_has_no_hour_of_arrival(app: Application, clock: FixedClock, full: int) -> None:
+def test_a_check_in_after_the_event_has_no_arrival_time(app: Application, clock: FixedClock, full: int) -> None:
     clock.instant = datetime(2027, 6, 10, 4, 53, tzinfo=PARIS)
-    assert assert_undoable(app, lambda: app.events.check_in(registration(app, full, "Zoé"))).arrived_at is None
+    zoe_id = find_registration_id(app, full, "Zoé")
+
+    assert assert_undoable(app, lambda: app.events.check_in(zoe_id)).arrived_at is None
     assert app.events.add_walk_in(RegisterParticipant(event_id=full, name="Olivier Perrot")).arrived_at is None
+
     with pytest.raises(ParticipantAlreadyPresentError):
-        app.events.check_in(registration(app, full, "Zoé"))
+        app.events.check_in(zoe_id)
     assert app.events.detail(full).row.counts.present == 2
 
 
-def test_a_member_pays_the_price_of_members_under_its_own_name(app: Application, member_without_contacts: int) -> None:
+def test_an_organisation_registered_under_its_own_name_pays_the_member_price(
+    app: Application, member_without_contacts: int
+) -> None:
     event_id = app.events.create_event(draft(member_price=Decimal(450), guest_price=Decimal(600)))
     app.events.register(RegisterParticipant(event_id=event_id, name="les niaoulis"))
     (row,) = app.events.registrations(event_id)
@@ -125,42 +138,53 @@ def test_a_member_pays_the_price_of_members_under_its_own_name(app: Application,
 @pytest.mark.parametrize(
     "text", [build_card_code(KEY, "0042", THIS_YEAR), build_card_code(KEY, "0042-01", THIS_YEAR), "42", "0042"]
 )
-def test_a_card_or_a_number_names_who_is_registered_for_it(
-    keyed: Application, person: tuple[int, int], text: str
+def test_a_card_or_member_number_identifies_its_holder_and_her_registration(
+    app_with_card_key: Application, person: tuple[int, int], text: str
 ) -> None:
-    event_id = keyed.events.create_event(draft())
-    bearer = keyed.events.identify_card_holder(event_id, text)
-    assert bearer is not None
-    assert [(row.person_id, row.organisation_id) for row in bearer.people] == [person]
-    assert bearer.registration_ids == ()
-    keyed.events.register(RegisterParticipant(event_id=event_id, person_id=person[0], organisation_id=person[1]))
-    bearer = keyed.events.identify_card_holder(event_id, text)
-    assert bearer is not None
-    assert bearer.registration_ids == (registration(keyed, event_id, "Yasmine Toumi"),)
+    event_id = app_with_card_key.events.create_event(draft())
+    holder = app_with_card_key.events.identify_card_holder(event_id, text)
+    assert holder is not None
+    assert [(row.person_id, row.organisation_id) for row in holder.people] == [person]
+    assert holder.registration_ids == ()
+
+    app_with_card_key.events.register(
+        RegisterParticipant(event_id=event_id, person_id=person[0], organisation_id=person[1])
+    )
+    holder = app_with_card_key.events.identify_card_holder(event_id, text)
+    assert holder is not None
+    assert holder.registration_ids == (find_registration_id(app_with_card_key, event_id, "Yasmine Toumi"),)
 
 
-def test_a_card_that_is_not_valid_is_refused_at_an_event(keyed: Application, person: tuple[int, int]) -> None:
-    event_id = keyed.events.create_event(draft())
+def test_an_expired_card_a_forged_card_and_a_proxy_code_are_rejected(
+    app_with_card_key: Application, person: tuple[int, int]
+) -> None:
+    event_id = app_with_card_key.events.create_event(draft())
     for code in (
         build_card_code(KEY, "0042", date(2025, 12, 31)),
         build_card_code("forged", "0042", THIS_YEAR),
         build_proxy_code(KEY, "2027-AGO-01", "0042"),
     ):
         with pytest.raises(CodeRejectedError):
-            keyed.events.identify_card_holder(event_id, code)
-    long_ago = keyed.events.create_event(draft(on=LAST_YEAR))
-    assert keyed.events.identify_card_holder(long_ago, build_card_code(KEY, "0042", LAST_YEAR)) is not None, (
-        "it was valid on that day"
-    )
-    january = keyed.events.create_event(draft(on=date(2027, 1, 15)))
-    assert keyed.events.identify_card_holder(january, build_card_code(KEY, "0042", LAST_YEAR)) is not None
+            app_with_card_key.events.identify_card_holder(event_id, code)
 
 
-def test_a_number_that_nobody_has_registers_nobody(keyed: Application) -> None:
-    event_id = keyed.events.create_event(draft())
+def test_last_years_card_is_accepted_for_an_event_of_last_year_or_january(
+    app_with_card_key: Application, person: tuple[int, int]
+) -> None:
+    long_ago = app_with_card_key.events.create_event(draft(on=LAST_YEAR))
+    assert (
+        app_with_card_key.events.identify_card_holder(long_ago, build_card_code(KEY, "0042", LAST_YEAR)) is not None
+    ), "it was valid on that day"
+
+    january = app_with_card_key.events.create_event(draft(on=date(2027, 1, 15)))
+    assert app_with_card_key.events.identify_card_holder(january, build_card_code(KEY, "0042", LAST_YEAR)) is not None
+
+
+def test_an_unknown_member_number_is_neither_found_nor_accepted_as_a_name(app_with_card_key: Application) -> None:
+    event_id = app_with_card_key.events.create_event(draft())
     with pytest.raises(NotFoundError):
-        keyed.events.identify_card_holder(event_id, "33")
-    assert keyed.events.identify_card_holder(event_id, "Martin") is None
+        app_with_card_key.events.identify_card_holder(event_id, "33")
+    assert app_with_card_key.events.identify_card_holder(event_id, "Martin") is None
     with pytest.raises(ValidationError):
         RegisterParticipant(event_id=event_id, name="33")
 

@@ -1,4 +1,4 @@
-"""``events copy``."""
+"""Test the ``events copy`` command."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ YEAR = read_system_date().year + 2
 
 @pytest.fixture
 def file(tmp_path: Path) -> Path:
-    """One breakfast, in the June of a year to come."""
+    """Create a file with one breakfast, in June of a future year."""
     app = bootstrap.new_association(tmp_path / "s.secretariat", Settings())
     app.association.create_association(CreateAssociation(name="Arvenne Numérique"))
     add_events(app, build_event(date(YEAR, 6, 17), "Petit déjeuner RGPD", EventKind.BREAKFAST))
@@ -29,7 +29,7 @@ def file(tmp_path: Path) -> Path:
     return tmp_path / "s.secretariat"
 
 
-def test_an_event_is_copied_to_a_day_once_however_often_it_is_asked(run: Run, file: Path) -> None:
+def test_copying_an_event_warns_of_a_holiday_and_refuses_a_second_copy_on_that_day(run: Run, file: Path) -> None:
     copy = ("--db", file, "events", "copy", 1, "--on", f"14/07/{YEAR}")
     assert "férié" in run(*copy, "--dry-run").out
     assert [line["date"] for line in json.loads(run(*copy, "--json").out)] == [f"{YEAR}-07-14"]
@@ -49,8 +49,8 @@ def test_an_event_is_copied_to_next_season_on_its_weekday(run: Run, file: Path) 
 
 
 @pytest.mark.parametrize(
-    "wrong", [("9", "--next-season"), ("1", "--weekly"), ("1", "--weekly", "--until", "01/01/2020")]
+    "arguments", [("9", "--next-season"), ("1", "--weekly"), ("1", "--weekly", "--until", "01/01/2020")]
 )
-def test_what_cannot_be_copied_is_one_sentence(run: Run, file: Path, wrong: tuple[str, ...]) -> None:
-    result = run("--db", file, "events", "copy", *wrong)
+def test_invalid_copy_arguments_are_refused_in_one_line(run: Run, file: Path, arguments: tuple[str, ...]) -> None:
+    result = run("--db", file, "events", "copy", *arguments)
     assert (result.code, len(result.err.splitlines())) == (1, 1)

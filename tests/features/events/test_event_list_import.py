@@ -1,4 +1,4 @@
-"""Files of ticket sites, spreadsheets and pasted texts become the right people at the right price."""
+"""Test importing participants from ticket sites, spreadsheets and pasted text."""
 
 from __future__ import annotations
 
@@ -43,9 +43,9 @@ from tests.helpers.tables import assert_undoable, dump_tables
 pytestmark = [pytest.mark.gate, pytest.mark.both_databases]
 
 WAITING = RegistrationState.WAITING
-GONE = RegistrationState.CANCELLED
+CANCELLED = RegistrationState.CANCELLED
 PRESENT = RegistrationState.PRESENT
-DONE = "Eventbrite Completed,EUR"
+COMPLETED_IN_EUR = "Eventbrite Completed,EUR"
 UNNAMED = ",".join(["Info Requested"] * 3)
 MAIL = """Bonjour Camille,
 nous viendrons à trois le 22 : Nadia Nasri,
@@ -58,38 +58,36 @@ SOPHIE@caillou.example
 """
 
 
-def rows_of(app: Application, kind: type) -> list:
+def load_all_rows(app: Application, kind: type) -> list:
     with app.store.read() as unit:
         rows = unit.session.query(kind).order_by(kind.id).all()
         unit.session.expunge_all()
         return rows
 
 
-def take_twice(app: Application, command: ImportParticipants) -> None:
-    """Take a list as one action that is undone whole; taken again, without its answers, it changes nothing."""
-    members = len(rows_of(app, Membership))
+def import_twice(app: Application, command: ImportParticipants) -> None:
+    """Import a list and check that it can be undone, then that importing it again without answers changes nothing."""
+    members = len(load_all_rows(app, Membership))
     assert_undoable(app, lambda: app.tickets.import_participants(command))
+
     before = dump_tables(app.store)
-    last = app.history(limit=1)[0].id
+    last_entry_id = app.history(limit=1)[0].id
     assert app.tickets.import_participants(replace(command, answers=ParticipantImportAnswers())).plan.ticked == ()
-    assert (dump_tables(app.store), app.history(limit=1)[0].id, len(rows_of(app, Membership))) == (
-        before,
-        last,
-        members,
-    )
+    assert dump_tables(app.store) == before
+    assert app.history(limit=1)[0].id == last_entry_id
+    assert len(load_all_rows(app, Membership)) == members
 
 
-def choosing(app: Application, command: ImportParticipants, figure: int) -> ImportParticipants:
-    """Return the command with choice ``figure`` (from 1) selected for every ambiguous line."""
-    asked = [step for step in plan_list_import(app, command).steps if step.action is ParticipantImportAction.CHOOSE]
-    keys = {step.id: step.choices[figure - 1].key for step in asked}
-    return replace(
-        command,
-        answers=ParticipantImportAnswers(twice=keys) if asked[0].is_twice else ParticipantImportAnswers(chosen=keys),
-    )
+def choose_for_ambiguous_lines(app: Application, command: ImportParticipants, choice_number: int) -> ImportParticipants:
+    """Return the command with choice ``choice_number`` (from 1) selected for every ambiguous line."""
+    steps = [step for step in plan_list_import(app, command).steps if step.action is ParticipantImportAction.CHOOSE]
+    keys = {step.id: step.choices[choice_number - 1].key for step in steps}
+    if steps[0].is_twice:
+        return replace(command, answers=ParticipantImportAnswers(twice=keys))
+    return replace(command, answers=ParticipantImportAnswers(chosen=keys))
 
 
-def test_a_file_of_helloasso_tells_what_each_ticket_will_do(app: Application) -> None:
+def test_the_plan_of_a_helloasso_file_shows_the_match_and_action_of_each_ticket(app: Application) -> None:
     import_plan = plan_list_import(app, build_list_import(prepare_workshop(app), HELLOASSO, *TWELVE_TICKETS))
     assert describe_steps(import_plan) == [
         ("Lucas Perrin", "Nouveau contact", "Inscrire"),  # his firm was not late yet on the day of the order
@@ -108,11 +106,15 @@ def test_a_file_of_helloasso_tells_what_each_ticket_will_do(app: Application) ->
     assert (len(import_plan.ticked), import_plan.taken, import_plan.added) == (8, 0, 8)
 
 
-def test_tickets_become_the_right_people_at_the_right_price_once(app: Application, tmp_path: Path) -> None:
+def test_importing_helloasso_tickets_registers_each_person_once_at_the_price_paid(
+    app: Application, tmp_path: Path
+) -> None:
     event_id = prepare_workshop(app)
     debts = app.dues.debts()
     file = app.tickets.read_participant_file(write_ticket_file(tmp_path, HELLOASSO, *TWELVE_TICKETS))
-    take_twice(app, choosing(app, ImportParticipants(event_id=event_id, file=file), 2))
+
+    import_twice(app, choose_for_ambiguous_lines(app, ImportParticipants(event_id=event_id, file=file), 2))
+
     rows = registrations_by_name(app, event_id)
     assert {name: (row.organisation_name, row.price, row.paid) for name, row in rows.items()} == {
         "Julien Marchand": ("Corail Interactive", 45, 45),
@@ -126,9 +128,11 @@ def test_tickets_become_the_right_people_at_the_right_price_once(app: Applicatio
         "Zoé Lenoir": ("", 10, 10),
     }
     assert (rows["Julien Marchand"].options, rows["Zoé Lenoir"].tariff) == ((("Repas", "végétarien"),), "Étudiant")
-    assert rows["Céline Weber"].email == "celine@cobalt.example", "and not that of who ordered"
-    new = rows_of(app, Contact)[-1]
+    assert rows["Céline Weber"].email == "celine@cobalt.example", "not the buyer's address"
+
+    new = load_all_rows(app, Contact)[-1]
     assert (new.person_id, new.email) == (rows["Lucas Perrin"].person_id, "lucas@ailleurs.example")
+
     assert not app.events.refunds_due()
     assert app.dues.debts() == debts
     assert plan_list_import(app, ImportParticipants(event_id=event_id, file=file)).unchanged_since == date(2027, 6, 1)
@@ -139,10 +143,10 @@ def test_both_exports_of_eventbrite_are_read(app: Application) -> None:
     old = build_list_import(
         event_id,
         EVENTBRITE,
-        f"11,5/27/27 22:28,Nadia,Nasri,nadia@cobalt.example,3,,Member,501,,{DONE},47.50,2.50,2.5,0,Attending,Lyon,",
-        f"11,5/27/27 22:28,Julien,Marchand,nadia@cobalt.example,1,,Member,502,,{DONE},45.00,0,0,0,Attending,,",
-        f"11,5/27/27 22:28,{UNNAMED},1,,Guest,503,,{DONE},90.00,0,0,0,Attending,,",
-        f"12,5/28/27 09:00,Sam,Ortiz,sam@courriel.example,1,,Guest,504,,{DONE},90.00,0,0,0,Not Attending,,",
+        f"11,5/27/27 22:28,Nadia,Nasri,nadia@cobalt.example,3,,Member,501,,{COMPLETED_IN_EUR},47.50,2.50,2.5,0,Attending,Lyon,",
+        f"11,5/27/27 22:28,Julien,Marchand,nadia@cobalt.example,1,,Member,502,,{COMPLETED_IN_EUR},45.00,0,0,0,Attending,,",
+        f"11,5/27/27 22:28,{UNNAMED},1,,Guest,503,,{COMPLETED_IN_EUR},90.00,0,0,0,Attending,,",
+        f"12,5/28/27 09:00,Sam,Ortiz,sam@courriel.example,1,,Guest,504,,{COMPLETED_IN_EUR},90.00,0,0,0,Not Attending,,",
     )
     new = build_list_import(
         event_id,
@@ -152,8 +156,10 @@ def test_both_exports_of_eventbrite_are_read(app: Application) -> None:
         "22,2027-05-29 12:00:00,Yves,Lebrun,y@a.example,Lyon,Dîner de gala,2,2027-06-20,"
         "1,,Guest,EUR,90.00,Yves,Lebrun,y@a.example,,9002",
     )
+
     for command in (old, new):
-        take_twice(app, command)
+        import_twice(app, command)
+
     rows = registrations_by_name(app, event_id)
     assert {name: (row.organisation_name, row.price, row.left, row.options) for name, row in rows.items()} == {
         "Nadia Nasri": ("Cobalt Sécurité", 45, 0, ()),
@@ -168,8 +174,11 @@ def test_a_workbook_and_the_answers_of_a_form_are_read(app: Application, tmp_pat
     event_id = prepare_workshop(app)
     cells = [["NASRI", "Nadia", "", "oui", "sans gluten"], ["Martin", "Paul\nÉmile", "Atelier du Marais", "", ""]]
     write_table(tmp_path / "a.xlsx", ["Nom", "Prénom", "Société", "Payé", "Régime"], cells, title="Inscrits")
-    take_twice(app, ImportParticipants(event_id=event_id, file=app.tickets.read_participant_file(tmp_path / "a.xlsx")))
-    take_twice(
+    import_twice(
+        app, ImportParticipants(event_id=event_id, file=app.tickets.read_participant_file(tmp_path / "a.xlsx"))
+    )
+
+    import_twice(
         app,
         build_list_import(
             event_id,
@@ -178,6 +187,7 @@ def test_a_workbook_and_the_answers_of_a_form_are_read(app: Application, tmp_pat
             "27/05/2027 11:00:00,yves@a.example,Yves Lebrun,Non,1",
         ),
     )
+
     assert {
         name: (row.price, row.paid, dict(row.options)) for name, row in registrations_by_name(app, event_id).items()
     } == {
@@ -188,7 +198,7 @@ def test_a_workbook_and_the_answers_of_a_form_are_read(app: Application, tmp_pat
     }
 
 
-def test_a_pasted_message_gives_its_people_and_leaves_the_rest(app: Application) -> None:
+def test_importing_a_pasted_email_extracts_the_people_and_ignores_the_other_text(app: Application) -> None:
     command = ImportParticipants(event_id=prepare_workshop(app), text=MAIL)
     import_plan = plan_list_import(app, command)
     assert [
@@ -202,7 +212,8 @@ def test_a_pasted_message_gives_its_people_and_leaves_the_rest(app: Application)
         ("Paul Martin", "Invité", "Paul Martin, Atelier du Marais"),
         ("Sophie Évrard", "E-mail", "SOPHIE@caillou.example"),
     ]
-    take_twice(app, command)
+
+    import_twice(app, command)
     assert [row.price for row in app.events.registrations(command.event_id)] == [45, 45, 45, 45, 90, 45]
 
 
@@ -217,6 +228,7 @@ def test_a_later_file_brings_only_what_changed_and_a_refund_frees_its_place(app:
         ParticipantImportAction.REGISTER,
         ParticipantImportAction.WAIT,
     ], "the oldest order first"
+
     changed = nadia.replace("Validé", "Remboursé"), zoe.replace(";;;;;", ";;;sans porc;;")
     later = build_list_import(event_id, HELLOASSO, yves, *changed, TWELVE_TICKETS[4])
     assert [description[2] for description in describe_steps(plan_list_import(app, later))] == [
@@ -225,16 +237,23 @@ def test_a_later_file_brings_only_what_changed_and_a_refund_frees_its_place(app:
         "Déjà en liste d’attente",
         "Désinscrire",
     ]
+
     assert [registration.name for registration in app.tickets.import_participants(later).promoted] == ["Yves Lebrun"]
     rows = registrations_by_name(app, event_id)
-    assert (rows["Nadia Nasri"].state, rows["Nadia Nasri"].paid, rows["Olivier Perrot"].state) == (GONE, 0, WAITING)
+    assert (rows["Nadia Nasri"].state, rows["Nadia Nasri"].paid, rows["Olivier Perrot"].state) == (
+        CANCELLED,
+        0,
+        WAITING,
+    )
     assert app.tickets.import_participants(later).plan.ticked == ()
 
 
 @pytest.mark.parametrize(
-    ("figure", "paid"), [(1, {"Nadia Nasri": 45, "Accompagnant de Nadia Nasri": 45}), (2, {"Nadia Nasri": 90})]
+    ("choice_number", "paid"), [(1, {"Nadia Nasri": 45, "Accompagnant de Nadia Nasri": 45}), (2, {"Nadia Nasri": 90})]
 )
-def test_a_name_on_two_paid_tickets_is_asked_about(app: Application, figure: int, paid: dict[str, int]) -> None:
+def test_a_name_on_two_paid_tickets_is_a_companion_or_a_double_payment_as_the_user_chooses(
+    app: Application, choice_number: int, paid: dict[str, int]
+) -> None:
     event_id = prepare_workshop(app)
     both = (ticket(1, "Nadia Nasri", "nadia@cobalt.example", number=number) for number in (1, 2))
     command = build_list_import(event_id, HELLOASSO, *both)
@@ -242,14 +261,15 @@ def test_a_name_on_two_paid_tickets_is_asked_about(app: Application, figure: int
         ParticipantImportAction.REGISTER,
         ParticipantImportAction.CHOOSE,
     ]
-    take_twice(app, choosing(app, command, figure))
+
+    import_twice(app, choose_for_ambiguous_lines(app, command, choice_number))
     assert {name: row.paid for name, row in registrations_by_name(app, event_id).items()} == paid
     assert plan_list_import(app, command).count(ParticipantImportAction.ALREADY) == 2, (
         "the answer is not asked for again"
     )
 
 
-def test_what_was_decided_by_hand_outlasts_the_file(app: Application) -> None:
+def test_an_import_keeps_manual_registrations_and_restores_a_cancelled_one_only_if_ticked(app: Application) -> None:
     event_id = prepare_workshop(app)
     for name in ("Anne Petit", "Zoé Lenoir"):
         app.events.register(RegisterParticipant(event_id=event_id, name=name))
@@ -257,9 +277,11 @@ def test_what_was_decided_by_hand_outlasts_the_file(app: Application) -> None:
     app.tickets.import_participants(command)
     rows = registrations_by_name(app, event_id)
     assert (rows["Anne Petit"].state, rows["Zoé Lenoir"].paid, len(rows)) == (RegistrationState.REGISTERED, 10, 3)
+
     app.events.cancel_registration(rows["Olivier Perrot"].id)
     import_plan = plan_list_import(app, command)
     assert (import_plan.steps[0].action, import_plan.ticked) == (ParticipantImportAction.WITHDRAWN, ())
+
     app.tickets.import_participants(
         replace(command, answers=ParticipantImportAnswers(ticked={import_plan.steps[0].id: True}))
     )
@@ -271,27 +293,32 @@ def test_an_order_that_was_refunded_and_made_again_keeps_one_place(app: Applicat
     event_id = prepare_workshop(app)
     first, second = (ticket(order, "Nadia Nasri", "nadia@cobalt.example") for order in (1, 2))
     app.tickets.import_participants(build_list_import(event_id, HELLOASSO, first))
-    take_twice(app, build_list_import(event_id, HELLOASSO, first.replace("Validé", "Remboursé"), second))
+
+    import_twice(app, build_list_import(event_id, HELLOASSO, first.replace("Validé", "Remboursé"), second))
     (row,) = app.events.registrations(event_id)
     assert (row.state, row.ticket, row.paid, app.events.refunds_due()) == (RegistrationState.REGISTERED, "2", 45, ())
 
 
-def test_after_the_event_a_list_says_who_was_there_but_a_ticket_does_not(app: Application, clock: FixedClock) -> None:
+def test_after_the_event_a_pasted_list_marks_people_present_but_a_ticket_file_does_not(
+    app: Application, clock: FixedClock
+) -> None:
     event_id = prepare_workshop(app, capacity=1)
     tickets = build_list_import(event_id, HELLOASSO, TWELVE_TICKETS[5])
     app.tickets.import_participants(tickets)
+
     clock.instant = datetime(2027, 6, 15, 9, tzinfo=PARIS)
     assert (
         plan_list_import(app, ImportParticipants(event_id=event_id, text="Paul Martin")).steps[0].action
         is ParticipantImportAction.WAIT
     ), "it is running"
+
     clock.instant = datetime(2027, 6, 16, 9, tzinfo=PARIS)
     assert plan_list_import(app, tickets).ticked == ()
-    take_twice(app, ImportParticipants(event_id=event_id, text="nasri nadia\nPaul Martin"))
+    import_twice(app, ImportParticipants(event_id=event_id, text="nasri nadia\nPaul Martin"))
     assert [(row.state, row.arrived_at) for row in app.events.registrations(event_id)] == [(PRESENT, None)] * 2
 
 
-def test_a_file_whose_headers_tell_nothing_is_read_as_its_columns_are_said(app: Application) -> None:
+def test_a_file_without_known_headers_is_read_with_the_column_roles_that_the_user_gives(app: Application) -> None:
     command = build_list_import(
         prepare_workshop(app), "Nadia Nasri;Cobalt;nadia@cobalt.example", "Paul Martin;Marais;paul@a.example"
     )
@@ -300,6 +327,7 @@ def test_a_file_whose_headers_tell_nothing_is_read_as_its_columns_are_said(app: 
         False,
         (ParticipantColumn.NAME, ParticipantColumn.NOTHING, ParticipantColumn.EMAIL),
     )
+
     mapped_command = replace(
         command,
         file=replace(
@@ -313,7 +341,7 @@ def test_a_file_whose_headers_tell_nothing_is_read_as_its_columns_are_said(app: 
 
 
 @pytest.mark.parametrize("target", ["sqlite"], indirect=True)
-def test_no_sign_and_no_negation_of_a_file_is_dropped(app: Application) -> None:
+def test_negative_amounts_and_negated_statuses_are_respected(app: Application) -> None:
     event_id = prepare_workshop(app)
     lines = (
         ticket(1, "Zoé Lenoir", "", "-45,00"),
@@ -323,10 +351,12 @@ def test_no_sign_and_no_negation_of_a_file_is_dropped(app: Application) -> None:
         ticket(5, "Paul Martin", "", status="Contesté"),
         ticket(6, "Marc Fontanel", "", status="Non remboursé"),
     )
-    take_twice(app, build_list_import(event_id, HELLOASSO, *lines))
-    take_twice(
+
+    import_twice(app, build_list_import(event_id, HELLOASSO, *lines))
+    import_twice(
         app, build_list_import(event_id, "Nom;Prénom;Montant;Payé", "Joubert;Samuel;90;non", "Toumi;Yasmine;90;oui")
     )
+
     assert {name: row.paid for name, row in registrations_by_name(app, event_id).items()} == {
         "Anne Petit": 30,
         "Luc Roy": 0,
@@ -338,7 +368,7 @@ def test_no_sign_and_no_negation_of_a_file_is_dropped(app: Application) -> None:
 
 
 @pytest.mark.parametrize("target", ["sqlite"], indirect=True)
-def test_a_ticket_that_was_not_scanned_did_not_come(app: Application, clock: FixedClock) -> None:
+def test_after_the_event_only_a_scanned_ticket_marks_its_holder_present(app: Application, clock: FixedClock) -> None:
     event_id = prepare_workshop(app)
     clock.instant = datetime(2027, 6, 16, 9, tzinfo=PARIS)
     lines = (ticket(1, "Luc Roy", "", status="Scanné"), ticket(2, "Zoé Lenoir", "", status="Non scanné"))
@@ -356,46 +386,59 @@ def test_a_ticket_for_guests_that_was_sold_below_their_price_leaves_nothing_to_p
     assert describe_steps(plan_list_import(app, command)) == [("Luc Roy", "Invité", "Inscrire")]
 
 
-def test_an_amount_that_is_none_and_a_cancelled_event_are_refused(app: Application) -> None:
+def test_an_unreadable_amount_refuses_the_whole_list(app: Application) -> None:
     event_id = prepare_workshop(app)
     with pytest.raises(InvalidParticipantListError, match="la ligne 3"):
         app.tickets.import_participants(
             build_list_import(event_id, HELLOASSO, TWELVE_TICKETS[1], ticket(3, "Paul Martin", "", "quarante"))
         )
     assert app.events.registrations(event_id) == ()
+
+
+def test_importing_into_a_cancelled_event_is_refused(app: Application) -> None:
+    event_id = prepare_workshop(app)
     app.events.cancel_event(event_id)
     with pytest.raises(RegistrationsClosedError):
         app.tickets.import_participants(ImportParticipants(event_id=event_id, text="Paul Martin"))
 
 
-def test_tickets_are_no_list_of_members_and_find_their_event(app: Application, tmp_path: Path) -> None:
+def test_the_event_of_a_ticket_file_is_guessed_from_the_file_name(app: Application, tmp_path: Path) -> None:
     event_id = prepare_workshop(app)
     sooner = app.events.create_event(draft("Visite", date(2027, 6, 3)))
     for name, first in (("export-facture.csv", event_id), ("billets 2027-06-15.csv", event_id), ("a.csv", sooner)):
         file = write_ticket_file(tmp_path, HELLOASSO, *TWELVE_TICKETS, name=name)
         assert app.tickets.guess_events_for_file(file)[0].id == first
+
+
+def test_the_member_import_refuses_a_ticket_file(app: Application, tmp_path: Path) -> None:
+    prepare_workshop(app)
+    file = write_ticket_file(tmp_path, HELLOASSO, *TWELVE_TICKETS, name="a.csv")
     with pytest.raises(TicketListError):
         app.imports.import_file(file)
 
 
-def test_a_long_list_asks_no_more_of_the_database_than_a_short_one(app: Application) -> None:
+def test_a_long_list_takes_no_more_sql_statements_than_a_short_one(app: Application) -> None:
     prepare_workshop(app)
-    asked: list[object] = []
-    sql_event.listen(app.store.engine, "before_cursor_execute", lambda *given: asked.append(given[2]))
-    counts = []
+    statements: list[object] = []
+    sql_event.listen(app.store.engine, "before_cursor_execute", lambda *arguments: statements.append(arguments[2]))
+
+    statement_counts = []
     for count in (3, 3, 300):
         event_id = app.events.create_event(draft(on=date(2027, 6, 15)))
-        names = ("".join("bcdfghjklm"[int(digit)] + "a" for digit in f"{count + at}") for at in range(count))
+        # Each digit of a number becomes a syllable, which gives distinct names.
+        names = ("".join("bcdfghjklm"[int(digit)] + "a" for digit in f"{count + index}") for index in range(count))
         command = build_list_import(
-            event_id, HELLOASSO, *(ticket(at + 1, f"Zoé {name}", "") for at, name in enumerate(names))
+            event_id, HELLOASSO, *(ticket(index + 1, f"Zoé {name}", "") for index, name in enumerate(names))
         )
-        asked.clear()
+
+        statements.clear()
         assert len(app.tickets.import_participants(command).added_ids) == count
-        counts.append(len(asked))
-    assert counts[1] == counts[2]
+        statement_counts.append(len(statements))
+
+    assert statement_counts[1] == statement_counts[2]
 
 
-def test_the_foot_of_a_sheet_is_nobody(app: Application) -> None:
+def test_the_total_rows_of_a_sheet_are_not_read_as_participants(app: Application) -> None:
     event_id = prepare_workshop(app)
     rows = (
         "Nom;Prénom;Société;Payé",
@@ -408,16 +451,18 @@ def test_the_foot_of_a_sheet_is_nobody(app: Application) -> None:
         "Nombre de participants;12;;",
         "Reste à payer;;;5",
     )
+
     pasted = (
         ImportParticipants(event_id=event_id, text="\n".join(lines).replace(";", "\t")) for lines in (rows, rows[1:])
     )
     for command in (build_list_import(event_id, *rows), *pasted):
         assert [step.name for step in plan_list_import(app, command).steps] == ["Paul Somme"]
+
     firms = build_list_import(event_id, rows[0], "Total Énergies;;;90", "NB Conseil;;;90")
     assert len(plan_list_import(app, firms).steps) == 2
 
 
-def test_fees_that_the_buyer_paid_to_the_site_are_not_received(app: Application) -> None:
+def test_fees_that_the_buyer_paid_to_the_site_are_not_counted_as_received(app: Application) -> None:
     import_plan = plan_list_import(
         app,
         build_list_import(
@@ -446,20 +491,21 @@ def test_a_negative_line_takes_back_its_options_too(app: Application) -> None:
 
 
 @pytest.mark.parametrize("target", ["sqlite"], indirect=True)
-@pytest.mark.parametrize("comes", ["with its sale", "in a later whole file", "alone"])
+@pytest.mark.parametrize("refund_arrives", ["with its sale", "in a later whole file", "alone"])
 @pytest.mark.parametrize(
-    ("sold", "back", "left"), [("45,00", "-15,00", 30), ("45,00", "-30,00", 15), ("90,00", "-45,00", 45)]
+    ("sold", "refunded", "left"), [("45,00", "-15,00", 30), ("45,00", "-30,00", 15), ("90,00", "-45,00", 45)]
 )
-def test_a_part_that_is_given_back_is_noted_once_and_costs_nobody_the_place(
-    app: Application, comes: str, sold: str, back: str, left: int
+def test_a_partial_refund_is_recorded_once_and_keeps_the_registration(
+    app: Application, refund_arrives: str, sold: str, refunded: str, left: int
 ) -> None:
     event_id = prepare_workshop(app)
-    sale, refund = (ticket(1, "Sophie Évrard", "sophie@caillou.example", amount) for amount in (sold, back))
+    sale, refund = (ticket(1, "Sophie Évrard", "sophie@caillou.example", amount) for amount in (sold, refunded))
     whole = build_list_import(event_id, HELLOASSO, sale, refund)
     alone = build_list_import(event_id, HELLOASSO, refund)
-    if comes != "with its sale":
+    if refund_arrives != "with its sale":
         app.tickets.import_participants(build_list_import(event_id, HELLOASSO, sale))
-    take_twice(app, alone if comes == "alone" else whole)
+
+    import_twice(app, alone if refund_arrives == "alone" else whole)
     row = registrations_by_name(app, event_id)["Sophie Évrard"]
     assert (row.state, row.price, row.paid) == (RegistrationState.REGISTERED, left, left)
     assert plan_list_import(app, whole).ticked == plan_list_import(app, alone).ticked == ()
@@ -467,33 +513,38 @@ def test_a_part_that_is_given_back_is_noted_once_and_costs_nobody_the_place(
 
 @pytest.mark.parametrize("target", ["sqlite"], indirect=True)
 @pytest.mark.parametrize("way", ["register", "add_walk_in"])
-def test_who_withdrew_and_comes_after_all_has_paid_once(app: Application, way: str) -> None:
+def test_a_participant_who_cancelled_and_registers_again_keeps_her_payment_and_options(
+    app: Application, way: str
+) -> None:
     event_id = prepare_workshop(app)
     app.tickets.import_participants(
         build_list_import(event_id, HELLOASSO, ticket(1, "Zoé Lenoir", "", "90,00", lunch="18,00"))
     )
     before = registrations_by_name(app, event_id)["Zoé Lenoir"]
+
     app.events.cancel_registration(before.id)
     assert_undoable(app, lambda: getattr(app.events, way)(RegisterParticipant(event_id=event_id, name="Zoé Lenoir")))
     (row,) = app.events.detail(event_id).registrations
     assert (row.paid, row.left, row.options) == (108, 0, before.options)
 
 
-def test_a_ticket_whose_day_is_none_is_read_all_the_same(app: Application) -> None:
+def test_a_ticket_with_an_invalid_order_date_is_still_read(app: Application) -> None:
     command = build_list_import(prepare_workshop(app), "Nom;Date de la commande", "Luc Roy;0/05/2027 14:25")
     assert len(plan_list_import(app, command).steps) == 1
 
 
 @pytest.mark.parametrize("target", ["sqlite"], indirect=True)
 @pytest.mark.parametrize("has_withdrawn", [False, True])
-def test_refunds_are_noted_as_they_were_made_in_any_order_of_rows(app: Application, has_withdrawn: bool) -> None:
+def test_refunds_are_recorded_once_each_whatever_the_order_of_rows(app: Application, has_withdrawn: bool) -> None:
     event_id = prepare_workshop(app)
     sale, first, second = (ticket(1, "Zoé Lenoir", "", amount) for amount in ("90,00", "-15,00", "-20,00"))
     app.tickets.import_participants(build_list_import(event_id, HELLOASSO, sale))
     if has_withdrawn:
         app.events.cancel_registration(registrations_by_name(app, event_id)["Zoé Lenoir"].id)
+
     for lines in ((first, sale), (second, first, sale), (second,), (first, second, first, sale)):
         app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *lines))
+
     (row,) = app.events.detail(event_id).registrations
     assert ([payment.amount for payment in row.payments], row.price) == (
         [90, -15, -20, -15],

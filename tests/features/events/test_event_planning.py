@@ -40,18 +40,18 @@ AUTUMN = date(2027, 11, 4)
 
 
 @pytest.fixture(autouse=True)
-def _described(app: Application) -> None:
+def _create_association(app: Application) -> None:
     app.association.create_association(CreateAssociation(name="Arvenne Numérique"))
 
 
-def once(event_id: int) -> DuplicateEvents:
+def build_autumn_copy(event_id: int) -> DuplicateEvents:
     return DuplicateEvents(copies=((event_id, AUTUMN),), title="Copie")
 
 
-def test_a_copy_has_what_the_event_offers_and_nothing_of_its_people(app: Application) -> None:
+def test_a_copy_keeps_the_details_of_the_event_but_not_its_link_or_registrations(app: Application) -> None:
     club = app.committees.save_committee(SaveCommittee(kind=CommitteeKind.CLUB, name="Club RH"))
     app.events.save_kind(SaveEventKind(name="Matinale"))
-    model = app.events.create_event(
+    original_id = app.events.create_event(
         build_event(
             date(2027, 6, 10),
             "Paie",
@@ -64,37 +64,41 @@ def test_a_copy_has_what_the_event_offers_and_nothing_of_its_people(app: Applica
             kind_id=app.events.kinds()[0].kind_id,
         )
     )
-    app.events.register(RegisterParticipant(event_id=model, name="Hugo Delmas"))
+    app.events.register(RegisterParticipant(event_id=original_id, name="Hugo Delmas"))
     with app.store.write("Parts") as unit:
-        unit.add(EventOption(event_id=model, name="Repas", price=Decimal(18)))
-        unit.add(HalfDay(event_id=model, days_after=0, starts=time(8, 30), ends=time(10)))
-    assert_undoable(app, lambda: app.events.duplicate_events(once(model)))
+        unit.add(EventOption(event_id=original_id, name="Repas", price=Decimal(18)))
+        unit.add(HalfDay(event_id=original_id, days_after=0, starts=time(8, 30), ends=time(10)))
+
+    assert_undoable(app, lambda: app.events.duplicate_events(build_autumn_copy(original_id)))
+
     (row,) = app.events.rows(AUTUMN, AUTUMN)
     copy = app.events.detail(row.id)
     assert (row.starts_at.time(), row.ends_at.time()) == (time(8, 30), time(10)), "by the wall clock, in winter too"
     assert (row.kind_name, row.body, row.mode, row.host) == ("Matinale", "Club RH", EventMode.HYBRID, "Léa")
     assert (row.place, row.capacity, copy.member_price, copy.description) == ("Salle Lavande", 60, 25, "Café")
     assert (copy.link, copy.registrations, app.outbox.mailings()) == ("", (), ())
-    assert copy.uid != app.events.detail(model).uid
+    assert copy.uid != app.events.detail(original_id).uid
+
     with app.store.read() as read:
         option, session = (
             read.session.scalars(select(kind).filter_by(event_id=row.id)).one() for kind in (EventOption, HalfDay)
         )
         assert (option.name, option.price, session.starts, session.ends) == ("Repas", 18, time(8, 30), time(10))
+
     assert_undoable(app, lambda: app.events.delete_event(row.id))
 
 
 def test_an_event_that_was_copied_can_be_deleted(app: Application) -> None:
-    (model,) = add_events(app, build_event(MAY, "Paie"))
-    app.events.duplicate_events(once(model))
-    assert_undoable(app, lambda: app.events.delete_event(model))
+    (original_id,) = add_events(app, build_event(MAY, "Paie"))
+    app.events.duplicate_events(build_autumn_copy(original_id))
+    assert_undoable(app, lambda: app.events.delete_event(original_id))
 
 
 def test_duplicating_twice_creates_nothing_more(app: Application) -> None:
-    (model,) = add_events(app, build_event(MAY, "Paie"))
-    app.events.duplicate_events(once(model))
+    (original_id,) = add_events(app, build_event(MAY, "Paie"))
+    app.events.duplicate_events(build_autumn_copy(original_id))
     with pytest.raises(UserError, match="déjà"):
-        app.events.duplicate_events(once(model))
+        app.events.duplicate_events(build_autumn_copy(original_id))
 
 
 def test_a_weekly_series_is_one_action_and_keeps_its_hour_in_winter(app: Application) -> None:
@@ -124,7 +128,7 @@ def test_a_weekly_series_is_one_action_and_keeps_its_hour_in_winter(app: Applica
         ),
     ],
 )
-def test_a_series_follows_its_first_date(
+def test_a_series_takes_its_dates_and_its_frequency_label_from_its_first_date(
     first: date, frequency: Frequency, name: str, days: list[tuple[int, int]]
 ) -> None:
     assert [(day.month, day.day) for day in list_series_dates(first, frequency, date(2027, 4, 30))] == days
@@ -142,14 +146,14 @@ def test_next_season_keeps_the_rank_of_a_monthly_event_and_the_rhythm_of_a_weekl
     assert move_to_next_season(events) == [date(2028, 6, 13), date(2028, 6, 20), date(2028, 6, 27)]
 
 
-def test_public_holidays_are_those_of_the_place() -> None:
+def test_the_holiday_warning_depends_on_the_territory_and_postcode() -> None:
     good_friday = [date(2027, 3, 26)]
     assert format_holiday_warning(good_friday, Territory.METROPOLE, "79000") == ""
     assert "26/03/2027" in format_holiday_warning(good_friday, Territory.METROPOLE, "67000")
     assert "24/09/2027" in format_holiday_warning([date(2027, 9, 24)], Territory.CALEDONIE, "98800")
 
 
-def test_commission_is_a_kind_only_while_that_feature_is_on_or_an_event_has_it(app: Application) -> None:
+def test_the_commission_kind_is_listed_only_while_volunteering_is_on_or_an_event_uses_it(app: Application) -> None:
     def is_listed() -> bool:
         return "Commission" in [kind.name for kind in app.events.kinds()]
 
@@ -160,26 +164,31 @@ def test_commission_is_a_kind_only_while_that_feature_is_on_or_an_event_has_it(a
     assert is_listed()
 
 
-def test_events_follow_the_name_and_the_family_of_their_kind(app: Application) -> None:
+def test_events_follow_their_renamed_kind_and_only_an_unused_custom_kind_can_be_removed(app: Application) -> None:
     key = app.events.save_kind(SaveEventKind(name="Matinale"))
     add_events(
         app, build_event(MAY, "A", kind_id=app.events.kinds()[0].kind_id), build_event(MAY, "B", EventKind.BREAKFAST)
     )
+
     assert_undoable(
         app, lambda: app.events.save_kind(SaveEventKind(key=key, name="Séminaire", family=EventGroup.TRAINING))
     )
     app.events.save_kind(SaveEventKind(key="breakfast", name="Café", family=EventGroup.CLUB, is_offered=False))
+
     assert [(row.kind_name, row.kind, row.group) for row in app.events.rows(MAY, MAY)] == [
         ("Séminaire", EventKind.TRAINING, EventGroup.TRAINING),
         ("Café", EventKind.BREAKFAST, EventGroup.GATHERING),
     ]
     assert [kind.name for kind in app.events.kinds() if not kind.is_offered] == ["Café"]
-    for kept in (key, "fair"):
+
+    for protected_key in (key, "fair"):
         with pytest.raises(EventKindInUseError):
-            app.events.remove_kind(kept)
+            app.events.remove_kind(protected_key)
+
     for name in ("stages", " "):
         with pytest.raises(ValidationError):
             app.events.save_kind(SaveEventKind(name=name))
+
     unused = app.events.save_kind(SaveEventKind(name="Gala"))
     assert_undoable(app, lambda: app.events.remove_kind(unused))
 
@@ -202,10 +211,12 @@ def test_several_events_are_changed_in_one_step_or_not_at_all(app: Application) 
     club = app.committees.save_committee(SaveCommittee(kind=CommitteeKind.CLUB, name="Club RH"))
     ids = add_events(app, build_event(AUTUMN, "A"), build_event(AUTUMN, "B"))
     assert_undoable(app, lambda: app.events.assign_events_to_committee(ids, club))
+
     with pytest.raises(CommitteeInUseError, match="un événement, une élection"):
         app.committees.remove_committee(club)
     with pytest.raises(InvalidEventTransitionError):
         app.events.open_events(ids)
+
     app.events.register(RegisterParticipant(event_id=ids[1], name="Hugo Delmas"))
     assert_undoable(app, lambda: app.events.cancel_events(ids))
     with pytest.raises(EventHasRegistrationsError):

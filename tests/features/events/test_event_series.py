@@ -1,4 +1,4 @@
-"""A change to one date of a series can be extended to the following dates."""
+"""Test extending a change from one date of a series to the following dates."""
 
 import sqlite3
 from contextlib import closing
@@ -35,14 +35,17 @@ def series(app: Application) -> list[int]:
 def test_following_dates_take_only_what_changed_in_one_undo_step(app: Application, series: list[int]) -> None:
     app.events.edit_event(edited(app, series[2], title="Photo"))
     friday = date(2027, 10, 22)
+
     with answering(lambda _question: True):
         app.events.edit_event(edited(app, series[1], starts_on=friday, ends_on=friday, starts=time(9), place="Stade"))
+
     assert [(row.title, f"{row.starts_at:%d %H:%M}", row.ends_at.hour, row.place) for row in list_events(app)] == [
         ("U11", "14 08:30", 10, ""),
         ("U11", "22 09:00", 10, "Stade"),
         ("Photo", "29 09:00", 10, "Stade"),
         ("U11", "05 09:00", 10, "Stade"),
     ]
+
     app.undo()
     assert [row.starts_on.day for row in list_events(app)] == [14, 21, 28, 4]
 
@@ -78,7 +81,9 @@ def test_migration_groups_the_dates_that_one_action_wrote(tmp_path: Path, monkey
         for uid, values in differences.items():
             insert_raw_row(connection, "event", uid=uid, **values)
         insert_raw_row(connection, "registration", event_id=2)
+
     Store.open(file).close()
+
     with closing(sqlite3.connect(file)) as connection:
         series_by_uid = dict(connection.execute("SELECT uid, series_uid FROM event"))
         assert connection.execute("SELECT event_id FROM registration").fetchall() == [(2,)]
@@ -99,6 +104,7 @@ def test_a_moved_monthly_series_takes_the_rule_of_its_new_date(
     command = draft("Club", date(2027, 10, first), frequency=frequency, repeat_until=date(2027, 12, 31))
     event_id = app.events.create_event(command)
     new = date(2027, 10, days[0])
+
     with answering(lambda _question: True):
         app.events.edit_event(edited(app, event_id, starts_on=new, ends_on=new))
     assert [row.starts_on.day for row in list_events(app)] == days

@@ -1,4 +1,4 @@
-"""A place at an event: its name put right, its tariff and options, its money, and the line of the bank that is it."""
+"""Test registrations: correcting a name, ticket types, payments, and matching them with bank lines."""
 
 from __future__ import annotations
 
@@ -50,43 +50,54 @@ def edit(app: Application, row: RegistrationRow, **changes: Any) -> Registration
     return again(app, row)
 
 
-def refused(call: Any) -> list[str]:
+def list_invalid_fields(call: Any) -> list[str]:
     with pytest.raises(ValidationError) as error:
         call()
     return list(error.value.errors)
 
 
-def test_a_guest_whose_name_is_put_right_is_the_member_that_they_are(app: Application) -> None:
+def test_correcting_a_guests_name_links_the_registration_to_the_member(app: Application) -> None:
     event_id = prepare_workshop(app)
     app.events.register(RegisterParticipant(event_id=event_id, name="Nadya Nasry"))
     (row,) = app.events.registrations(event_id)
-    right = assert_undoable(app, lambda: edit(app, row, name="nadia nasri"))
-    assert (row.price, right.name, right.organisation_name, right.price) == (90, "Nadia Nasri", "Cobalt Sécurité", 45)
-    assert right.person_id is not None
-
-
-def test_a_known_name_changes_only_once_it_is_said_why(app: Application) -> None:
-    _event_id, row = listed(app, "Nadia Nasri\nSophie Évrard")
-    assert refused(lambda: edit(app, row, name="Nadia Nasry")) == ["renaming"]
-    spelt = edit(app, row, name="Nadia Nasry", renaming=RenameReason.MISSPELT)
-    assert (
-        [person.person_id for person in app.events.search_people("nadia nasry")] == [row.person_id] == [spelt.person_id]
+    corrected = assert_undoable(app, lambda: edit(app, row, name="nadia nasri"))
+    assert (row.price, corrected.name, corrected.organisation_name, corrected.price) == (
+        90,
+        "Nadia Nasri",
+        "Cobalt Sécurité",
+        45,
     )
+    assert corrected.person_id is not None
+
+
+def test_renaming_a_known_participant_requires_a_reason(app: Application) -> None:
+    _event_id, row = listed(app, "Nadia Nasri\nSophie Évrard")
+    assert list_invalid_fields(lambda: edit(app, row, name="Nadia Nasry")) == ["renaming"]
+
+    respelt = edit(app, row, name="Nadia Nasry", renaming=RenameReason.MISSPELT)
+    assert (
+        [person.person_id for person in app.events.search_people("nadia nasry")]
+        == [row.person_id]
+        == [respelt.person_id]
+    )
+
     twice = {"name": "Sophie Évrard", "organisation_name": "", "renaming": RenameReason.REPLACED}
-    assert refused(lambda: edit(app, spelt, **twice)) == ["name"]
-    other = edit(app, spelt, name="Céline Weber", renaming=RenameReason.REPLACED)
+    assert list_invalid_fields(lambda: edit(app, respelt, **twice)) == ["name"]
+    other = edit(app, respelt, name="Céline Weber", renaming=RenameReason.REPLACED)
     assert (other.person_id != row.person_id, other.email, other.price) == (True, "celine@cobalt.example", 45)
     assert app.events.search_people("nadia")[0].name == "Nadia Nasry", "who was replaced keeps her record"
+
     for wrong in ({"name": "12"}, {"email": "x@"}, {"price": Decimal(-1)}, {"price": Decimal("0.001")}):
-        assert refused(lambda wrong=wrong: edit(app, other, **wrong)) == list(wrong)
+        assert list_invalid_fields(lambda wrong=wrong: edit(app, other, **wrong)) == list(wrong)
 
 
-def test_a_tariff_stands_for_the_price_and_an_option_adds_to_it(app: Application) -> None:
+def test_a_tariff_replaces_the_price_and_an_option_adds_to_it(app: Application) -> None:
     event_id, row = listed(app, "Paul Martin")
     command = SetTicketTypes(event_id=event_id, ticket_types=TICKET_TYPES, late_pay_as_guests=True)
     assert_undoable(app, lambda: app.tickets.set_ticket_types(command))
     assert (app.events.detail(event_id).ticket_types, again(app, row).price) == (TICKET_TYPES, 90)
     assert edit(app, row, tariff="Étudiant", options={"Déjeuner": "Oui"}).price == 28
+
     cells = "Nom\tTarif\tDEJEUNER\nZoé Lenoir\tetudiant\tnon\nNadia Nasri\t\toui"
     app.tickets.import_participants(ImportParticipants(event_id=event_id, text=cells))
     assert {name: registration.price for name, registration in registrations_by_name(app, event_id).items()} == {
@@ -94,71 +105,90 @@ def test_a_tariff_stands_for_the_price_and_an_option_adds_to_it(app: Application
         "Zoé Lenoir": 10,
         "Nadia Nasri": 63,
     }
-    wrongs = {
-        TicketType("déjeuner"): "name_2",
-        TicketType("", Decimal(1)): "name_2",
-        TicketType("A", Decimal(-1)): "price_2",
-    }
-    for wrong, field in wrongs.items():
-        with pytest.raises(ValidationError) as error:
-            SetTicketTypes(event_id=event_id, ticket_types=(*TICKET_TYPES, wrong), late_pay_as_guests=True)
-        assert list(error.value.errors) == [field]
 
 
-@pytest.mark.parametrize(("is_minded", "price"), [(True, 90), (False, 45)])
-def test_a_member_who_is_late_pays_as_a_guest_if_so_decided(app: Application, is_minded: bool, price: int) -> None:
+@pytest.mark.parametrize(
+    ("invalid_type", "field"),
+    [
+        (TicketType("déjeuner"), "name_2"),
+        (TicketType("", Decimal(1)), "name_2"),
+        (TicketType("A", Decimal(-1)), "price_2"),
+    ],
+)
+def test_a_duplicate_unnamed_or_negative_ticket_type_is_rejected(invalid_type: TicketType, field: str) -> None:
+    with pytest.raises(ValidationError) as error:
+        SetTicketTypes(event_id=1, ticket_types=(*TICKET_TYPES, invalid_type), late_pay_as_guests=True)
+    assert list(error.value.errors) == [field]
+
+
+@pytest.mark.parametrize(("late_pay_as_guests", "price"), [(True, 90), (False, 45)])
+def test_a_member_who_is_late_pays_as_a_guest_if_so_decided(
+    app: Application, late_pay_as_guests: bool, price: int
+) -> None:
     event_id = prepare_workshop(app)
-    app.tickets.set_ticket_types(SetTicketTypes(event_id=event_id, ticket_types=(), late_pay_as_guests=is_minded))
+    app.tickets.set_ticket_types(
+        SetTicketTypes(event_id=event_id, ticket_types=(), late_pay_as_guests=late_pay_as_guests)
+    )
     placed = app.events.register(RegisterParticipant(event_id=event_id, name="Atelier Brume"))
-    assert (placed.is_late, app.events.registrations(event_id)[0].price) == (is_minded, price)
+    assert (placed.is_late, app.events.registrations(event_id)[0].price) == (late_pay_as_guests, price)
 
 
-def test_what_is_paid_given_back_and_kept_leaves_dues_alone(app: Application) -> None:
+def test_paying_refunding_and_keeping_ticket_money_leaves_dues_unchanged(app: Application) -> None:
     _event_id, row = listed(app, "Pauline Quéré")
     debts = app.dues.debts()
     assert pay(app, row, 50).left == 40
     assert app.events.check_in(row.id).left == 40
+
     app.events.cancel_registration(row.id)
     assert again(app, row).left == -50
-    assert refused(lambda: refund(app, row, 60)) == refused(lambda: pay(app, row, 0)) == ["amount"]
-    assert refused(lambda: pay(app, row, 5, paid_on=date(2027, 6, 2))) == ["paid_on"]
+    assert (
+        list_invalid_fields(lambda: refund(app, row, 60)) == list_invalid_fields(lambda: pay(app, row, 0)) == ["amount"]
+    )
+    assert list_invalid_fields(lambda: pay(app, row, 5, paid_on=date(2027, 6, 2))) == ["paid_on"]
     back = refund(app, row, 30)
+
     assert_undoable(app, lambda: app.tickets.keep_overpaid(row.id))
     assert (back.left, again(app, row).left, again(app, row).paid) == (-20, 0, 20)
     with pytest.raises(NoOverpaymentError):
         app.tickets.keep_overpaid(row.id)
+
     assert_undoable(app, lambda: app.tickets.delete_payment(back.payments[-1].id))
     assert (again(app, row).left, app.dues.debts()) == (-30, debts)
 
 
 @pytest.mark.parametrize("is_bank_first", [False, True])
-def test_an_order_of_helloasso_and_its_bank_line_are_the_same_money(app: Application, is_bank_first: bool) -> None:
+def test_a_helloasso_order_and_its_bank_line_make_one_payment_whichever_comes_first(
+    app: Application, is_bank_first: bool
+) -> None:
     event_id = prepare_workshop(app)
-    lines = TWELVE_TICKETS[8:9] if is_bank_first else TWELVE_TICKETS[5:7]
-    order = "Billetterie;6;27/05/2027;Validé;" + (
-        "zoe@courriel.example;10,00" if is_bank_first else "nadia@cobalt.example;108,00"
-    )
     if is_bank_first:
+        lines = TWELVE_TICKETS[8:9]
+        order = "Billetterie;6;27/05/2027;Validé;zoe@courriel.example;10,00"
         app.events.register(RegisterParticipant(event_id=event_id, name="Zoé Lenoir", email="zoe@courriel.example"))
         edit(app, registrations_by_name(app, event_id)["Zoé Lenoir"], price=Decimal(10))
     else:
+        lines = TWELVE_TICKETS[5:7]
+        order = "Billetterie;6;27/05/2027;Validé;nadia@cobalt.example;108,00"
         app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *lines))
+
     headers = "Type de campagne;Référence commande;Date de la commande;Statut de la commande;Email payeur;Montant tarif"
     app.service(BankService).import_file(encode_lines(headers, order), file_name="paiements.csv")
     if is_bank_first:
         (line,) = app.service(BankService).unmatched_lines()
         assert line.proposals[0].proof is MatchProof.TICKET
         accept_first_proposals(app, line)
+
     assert app.service(BankService).unmatched_lines() == ()
     import_plan = app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *lines)).plan
     assert {step.left for step in import_plan.steps} == {0}
     assert {(row.left, len(row.payments)) for row in app.events.registrations(event_id)} == {(0, 1)}
 
 
-def test_a_transfer_pays_the_places_that_it_names_until_it_is_decided_again(app: Application) -> None:
+def test_a_matched_transfer_pays_the_unpaid_places_until_it_is_unmatched(app: Application) -> None:
     event_id, row = listed(app, "Nadia Nasri\nCéline Weber")
     pay(app, row, 45, "transfer")
     debts = app.dues.debts()
+
     (line,) = import_bank_lines(app, "28/05/2027;VIR SEPA RECU COBALT SECURITE;;90,00")
     assert not line.is_certain
     accept_first_proposals(app, line)
@@ -166,15 +196,17 @@ def test_a_transfer_pays_the_places_that_it_names_until_it_is_decided_again(app:
         [45, 45],
         debts,
     )
+
     app.service(BankService).unmatch(line.id)
     assert [registration.paid for registration in app.events.registrations(event_id)] == [45, 0]
 
 
-def test_a_confirmation_goes_to_those_who_are_named_and_asks_only_what_is_left(app: Application) -> None:
+def test_a_confirmation_goes_to_the_chosen_registrations_and_asks_only_for_the_balance(app: Application) -> None:
     event_id = prepare_workshop(app)
     app.tickets.import_participants(ImportParticipants(event_id=event_id, text="Céline Weber"))
     added = app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *TWELVE_TICKETS[1:3])).added_ids
     ask_guest_price(app, event_id, "Pauline Quéré")
+
     letters = app.event_letters.prepare_mailing(event_id, REGISTRATION.name, added)
     asked = {
         letters.people[addressee.party_id].name: letters.build_extra_values(addressee)["price_due"]
@@ -183,35 +215,36 @@ def test_a_confirmation_goes_to_those_who_are_named_and_asks_only_what_is_left(a
     assert asked == {"Sophie Évrard": "", "Pauline Quéré": "45,00\u00a0€"}
 
 
-def test_a_letter_names_whose_place_it_is_and_tells_the_whole_price(app: Application) -> None:
+def test_a_letter_names_the_participant_and_gives_the_price_the_amount_paid_and_the_balance(app: Application) -> None:
     event_id = prepare_workshop(app, capacity=1)
     app.tickets.import_participants(build_list_import(event_id, HELLOASSO, TWELVE_TICKETS[2]))
     ask_guest_price(app, event_id, "Pauline Quéré")
     app.events.register(RegisterParticipant(event_id=event_id, name="Oscar Neuville", email="pauline@brume.example"))
 
-    def written(kind: str) -> list[str]:
+    def build_letter_texts(kind: str) -> list[str]:
         letters = app.event_letters.prepare_mailing(event_id, kind)
         return [
             str(letters.build_letter(addressee, by_email=True).parts).replace("\\xa0", " ")
             for addressee in letters.addressees
         ]
 
-    confirmed, waiting = written(REGISTRATION.name)
+    confirmed, waiting = build_letter_texts(REGISTRATION.name)
     assert "Oscar Neuville" in waiting
     assert "cher adhérent" not in waiting
     assert "Cette inscription est donc sur la liste d’attente" in waiting
     assert "90,00 €, dont 45,00 € déjà reçus. Il reste 45,00 € à payer. Merci de régler" in confirmed
-    assert "Pauline Quéré" in written(REMINDER.name)[0]
+    assert "Pauline Quéré" in build_letter_texts(REMINDER.name)[0]
 
 
 @pytest.mark.parametrize("target", ["sqlite"], indirect=True)
-def test_money_that_looks_noted_is_noted_once_it_is_said_to_be_another(app: Application) -> None:
+def test_a_payment_or_refund_that_looks_like_a_duplicate_needs_confirmation(app: Application) -> None:
     _event_id, row = listed(app, "Pauline Quéré")
     pay(app, row, 40)
     with pytest.raises(DuplicatePaymentError, match="01/06/2027"):
         pay(app, row, 40, "cheque")
     with pytest.raises(DuplicatePaymentError, match=r"de 90,00.€ à 50,00"):
         pay(app, row, 90, seen_balances={row.receivable_id: row.left})
+
     assert pay(app, row, 40, paid_on=date(2027, 5, 2)).left == 10
     with pytest.raises(DuplicatePaymentError):
         pay(app, row, 40, paid_on=date(2027, 5, 3))
@@ -219,6 +252,7 @@ def test_money_that_looks_noted_is_noted_once_it_is_said_to_be_another(app: Appl
     # The excess is an advance, which pays her company's overdue dues.
     debts = [debt for debt in app.ledger.receivables(ReceivableFilter()) if debt.party_id == row.organisation_id]
     assert sum(debt.amount - debt.balance for debt in debts) == 30
+
     with pytest.raises(DuplicatePaymentError, match="90"):
         refund(app, row, 30, paid=row.paid)
     refund(app, row, 30)
@@ -227,39 +261,42 @@ def test_money_that_looks_noted_is_noted_once_it_is_said_to_be_another(app: Appl
 
 
 @pytest.mark.parametrize("target", ["sqlite"], indirect=True)
-def test_a_payment_noted_by_hand_is_that_of_its_ticket(app: Application) -> None:
-    noted = {"Léa Durandal": (90, "card"), "Zoé Lenoir": (90, "cheque"), "Yves Moitié": (45, "card")}
-    event_id, _row = listed(app, "\n".join(noted))
+def test_an_imported_ticket_takes_over_the_card_payment_entered_by_hand(app: Application) -> None:
+    entered = {"Léa Durandal": (90, "card"), "Zoé Lenoir": (90, "cheque"), "Yves Moitié": (45, "card")}
+    event_id, _row = listed(app, "\n".join(entered))
     text = "Référence commande\tStatut de la commande\tNom\tNuméro de billet\tMontant tarif\tMoyen de paiement"
-    for at, (name, (amount, method)) in enumerate(noted.items()):
+    for index, (name, (amount, method)) in enumerate(entered.items()):
         pay(app, registrations_by_name(app, event_id)[name], amount, method)
-        text += f"\n12{at}\tValidé\t{name}\t45{at}\t{amount},00\tCarte bancaire"
+        text += f"\n12{index}\tValidé\t{name}\t45{index}\t{amount},00\tCarte bancaire"
+
     command = ImportParticipants(event_id=event_id, text=text)
     steps = assert_undoable(app, lambda: app.tickets.import_participants(command)).plan.steps
-    rows = [registrations_by_name(app, event_id)[name] for name in noted]
+    rows = [registrations_by_name(app, event_id)[name] for name in entered]
     assert [row.left for row in rows] == [step.left for step in steps] == [0, -90, 0]
     assert [(payment.ticket, payment.is_online) for payment in rows[0].payments] == [("450", True)]
     assert not app.tickets.import_participants(command).plan.ticked
 
 
-def test_the_places_of_a_locked_period_do_not_move(app: Application) -> None:
-    def printed() -> object:
+def test_ticket_payments_in_a_locked_period_cannot_change(app: Application) -> None:
+    def load_postings() -> object:
         with app.store.read() as unit:
             return [entry.postings for entry in load_entries(unit.session, AccountingBasis.ACCRUAL, last_on)]
 
     last_on = date(2027, 5, 31)
     event_id, row = listed(app, "Paul Martin")
-    (noted,) = pay(app, row, 90, "transfer", paid_on=last_on).payments
+    (entered,) = pay(app, row, 90, "transfer", paid_on=last_on).payments
     entry = app.history()[0].id
-    before = printed()
+    before = load_postings()
     app.closing.lock(last_on)
+
     for change in (
-        lambda: app.tickets.delete_payment(noted.id),
+        lambda: app.tickets.delete_payment(entered.id),
         lambda: app.undo(entry),
         lambda: pay(app, row, 5, paid_on=last_on),
     ):
         with pytest.raises(PeriodLockedError):
             change()
+
     app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *TWELVE_TICKETS))
     assert sum(registration.paid for registration in registrations_by_name(app, event_id).values()) > 90
-    assert printed() == before
+    assert load_postings() == before
