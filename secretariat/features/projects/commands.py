@@ -20,7 +20,9 @@ from secretariat.features.projects.rules import (
 )
 
 THRESHOLD_FIELDS = ("labelled_from", "reserves_from", "adjourned_from")
-_NEGATIVE = N_("Type an amount above zero, or leave the field empty.")
+_AMOUNT_NOT_POSITIVE = N_("Type an amount above zero, or leave the field empty.")
+_MAX_JOBS = 99_999
+_MAX_LEAD_DAYS = 120
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -50,11 +52,13 @@ class SaveProject:
         check.collapse_spaces("title", "call_title")
         check.require("title", N_("Give the project a title."))
         check.require("carrier_id", N_("Choose the member who leads the project."))
-        for name in ("budget", "asked"):
-            if (amount := getattr(self, name)) is not None and amount <= 0:
-                check.add_error(name, _NEGATIVE)
+
+        for name, amount in (("budget", self.budget), ("asked", self.asked)):
+            if amount is not None and amount <= 0:
+                check.add_error(name, _AMOUNT_NOT_POSITIVE)
         if self.budget is not None and self.asked is not None and self.asked > self.budget:
             check.add_error("asked", N_("The aid requested exceeds the project’s budget. Check both amounts."))
+
         check.check_years()
         check.finish()
 
@@ -113,10 +117,12 @@ class ScheduleProjectReview:
         if self.meeting_id is None:
             check.require("held_on", N_("Enter the date of the meeting."))
             check.require("starts", N_("Enter the start time of the meeting."))
+
         for member in self.members:
             if isinstance(member, str) and len(member.split()) < 2:
                 message = N_("Choose “{name}” in the list, or type the first name and the family name.")
                 check.add_error("members", message, name=member)
+
         check.check_years()
         check.finish()
 
@@ -177,13 +183,15 @@ class SaveFollowUp:
         check = FieldValidator(self)
         check.require("noted_on", N_("Enter the date of this update."))
         check.parse_choice("advance", ProjectProgress)
-        check.check_range("jobs", 0, 99_999)
+        check.check_range("jobs", 0, _MAX_JOBS)
+
         if self.aid is not None:
             check.require("aid_on", N_("Enter the date the funder notified the aid."))
             if self.aid <= 0:
-                check.add_error("aid", _NEGATIVE)
+                check.add_error("aid", _AMOUNT_NOT_POSITIVE)
         elif self.aid_on is not None:
             check.add_error("aid", N_("Enter the amount of the aid, or clear its date."))
+
         check.check_years()
         check.finish()
 
@@ -207,18 +215,32 @@ class SaveLabelRules:
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)
+        self._check_criteria(check)
+        self._check_thresholds(check)
+        for field in fields(ProjectLeadTimes):
+            check.check_range(field.name, 0, _MAX_LEAD_DAYS, is_required=True)
+        check.finish()
+
+    def _check_criteria(self, check: FieldValidator) -> None:
         seen = set[str]()
         for rank, (name, weight) in enumerate(self.criteria):
             key = normalize(collapse_spaces(name))
-            if key and not (weight and weight > 0):
+            if not key:
+                if weight is not None:
+                    check.add_error(f"name_{rank}", N_("Name the criterion, or clear its weight."))
+                continue
+
+            if weight is None or weight <= 0:
                 check.add_error(f"weight_{rank}", N_("Give the criterion a weight above zero."))
-            if weight is not None and not key:
-                check.add_error(f"name_{rank}", N_("Name the criterion, or clear its weight."))
             if key in seen:
                 check.add_error(f"name_{rank}", N_("This criterion appears twice. Keep only one."))
-            seen |= {key} - {""}
+            seen.add(key)
+
         if not 1 <= len(seen) <= MAX_CRITERIA:
             check.add_error("name_0", N_("A grid has one to {most} criteria."), most=MAX_CRITERIA)
+
+    def _check_thresholds(self, check: FieldValidator) -> None:
+        """Check that each threshold has at most two decimals and does not exceed the previous one."""
         upper_bound = Decimal(MAX_MARK)
         for name in THRESHOLD_FIELDS:
             threshold = getattr(self, name)
@@ -226,6 +248,3 @@ class SaveLabelRules:
                 check.add_error(name, N_("Enter a score from 0 to 5, no higher than the previous one."))
             else:
                 upper_bound = threshold
-        for field in fields(ProjectLeadTimes):
-            check.check_range(field.name, 0, 120, is_required=True)
-        check.finish()

@@ -24,13 +24,15 @@ def update_project_recusals(unit: WriteUnit) -> None:
 
     All members are rechecked when the meeting date changes or the roll is frozen, however their seats were entered.
     """
-    seats, jobs = (unit.find_changed_rows(kind, *kind.__table__.columns.keys()) for kind in (Mandate, Contact))
-    frozen = (after["meeting_id"] for _before, after in unit.find_changed_rows(Roll, "meeting_id").values())
-    meetings = {*unit.find_changed_rows(Meeting, "held_on"), *frozen}
+    changed_mandates = unit.find_changed_rows(Mandate, *Mandate.__table__.columns.keys())
+    changed_contacts = unit.find_changed_rows(Contact, *Contact.__table__.columns.keys())
+    frozen_ids = (after["meeting_id"] for _before, after in unit.find_changed_rows(Roll, "meeting_id").values())
+    changed_meeting_ids = {*unit.find_changed_rows(Meeting, "held_on"), *frozen_ids}
     parents = unit.find_changed_rows(Party, "parent_id")
     regrouped_ids = [party_id for party_id, (_before, after) in parents.items() if after["parent_id"]]
-    if unit.kind != "do" or not (seats or jobs or meetings or regrouped_ids):
+    if unit.kind != "do" or not (changed_mandates or changed_contacts or changed_meeting_ids or regrouped_ids):
         return
+
     session = unit.session
     query = select(Examination.project_id, Resolution).join(Resolution, Resolution.id == Examination.resolution_id)
     query = query.join(Meeting, Meeting.id == Resolution.meeting_id).where(Meeting.state.not_in(ENDED_MEETING_STATES))
@@ -40,8 +42,8 @@ def update_project_recusals(unit: WriteUnit) -> None:
         from secretariat.features.projects.resolutions import recuse_conflicted_members
 
         rows = (
-            *(session.get(Mandate, mandate_id) for mandate_id in seats),
-            *(session.get(Contact, contact_id) for contact_id in jobs),
+            *(session.get(Mandate, mandate_id) for mandate_id in changed_mandates),
+            *(session.get(Contact, contact_id) for contact_id in changed_contacts),
         )
         people = {row.person_id for row in rows if row is not None}
         groups = load_company_groups(session)
@@ -50,7 +52,8 @@ def update_project_recusals(unit: WriteUnit) -> None:
 
         for project_id, vote in pending_votes:
             checked_ids = people | load_company_people(session, company_ids, unit.get(Meeting, vote.meeting_id).held_on)
-            recuse_conflicted_members(unit, project_id, vote, None if vote.meeting_id in meetings else checked_ids)
+            only = None if vote.meeting_id in changed_meeting_ids else checked_ids
+            recuse_conflicted_members(unit, project_id, vote, only)
 
 
 def build_opinion_notices(unit: WriteUnit) -> Iterator[str]:
@@ -64,9 +67,11 @@ def build_opinion_notices(unit: WriteUnit) -> Iterator[str]:
     rejected = {vote.id: vote.meeting_id for vote in votes if vote and vote.state is ResolutionState.REJECTED}
     if not rejected or FEATURE.name not in load_enabled_features(unit.session):
         return
+
     examined = select(Examination.resolution_id).where(Examination.resolution_id.in_(rejected))
     if (vote_id := unit.session.scalar(examined.limit(1))) is None:
         return
+
     if unit.get(Meeting, rejected[vote_id]).state in ENDED_MEETING_STATES:
         yield _("The project no longer has an opinion. Add it to another meeting in “Labelled projects”.")
     else:

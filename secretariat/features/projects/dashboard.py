@@ -44,18 +44,16 @@ def iter_project_todos(all_projects: Iterable[ProjectRow], today: date) -> Itera
             to_notify[project.current_opinion.meeting_id].append(project)
         elif stage is ProjectStage.FOLLOWED and due_on is not None and due_on <= today and not project.has_news_request:
             to_follow_up.append(project)
-        elif stage in _TITLE_BY_STAGE and due_on is not None and (due_on - today).days <= _AHEAD_DAYS:
-            is_ready = stage is ProjectStage.SCHEDULED and project.note is not None
-            if today <= (project.closes_on or date.max) and not is_ready:
-                yield _build_project_todo(
-                    project, _(_TITLE_BY_STAGE[stage], title=project.title), project.carrier, due_on, today
-                )
+        elif due_on is not None and _needs_review_todo(project, due_on, today):
+            title = _(_TITLE_BY_STAGE[stage], title=project.title)
+            yield _build_project_todo(project, title, project.carrier, due_on, today)
+
     for projects in to_notify.values():
         first = min(projects, key=lambda row: row.closes_on or date.max)
         title = ngettext("Send {count} committee opinion", "Send {count} committee opinions", len(projects))
-        yield _build_project_todo(
-            first, title, _summarize_titles([row.title for row in projects]), first.closes_on or today, today
-        )
+        detail = _summarize_titles([row.title for row in projects])
+        yield _build_project_todo(first, title, detail, first.closes_on or today, today)
+
     if to_follow_up:
         yield TodoItem(
             key="project-news",
@@ -71,9 +69,18 @@ def iter_project_todos(all_projects: Iterable[ProjectRow], today: date) -> Itera
         )
 
 
+def _needs_review_todo(project: ProjectRow, due_on: date, today: date) -> bool:
+    if project.stage not in _TITLE_BY_STAGE or (due_on - today).days > _AHEAD_DAYS:
+        return False
+    is_ready = project.stage is ProjectStage.SCHEDULED and project.note is not None
+    return not is_ready and today <= (project.closes_on or date.max)
+
+
 def _summarize_titles(titles: Sequence[str]) -> str:
     """Return the first title and the count of the others, because only one title fits on the line."""
-    return _("{name} and {count} more", name=titles[0], count=len(titles) - 1) if titles[1:] else titles[0]
+    if len(titles) == 1:
+        return titles[0]
+    return _("{name} and {count} more", name=titles[0], count=len(titles) - 1)
 
 
 def _build_project_todo(project: ProjectRow, title: str, detail: str, due_on: date, today: date) -> TodoItem:

@@ -17,6 +17,7 @@ from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.demo import RAPPORTEUR_SEATS
 from secretariat.features.committees.demo_board import DemoBoard
+from secretariat.features.committees.rows import CommitteePersonChoice
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.meetings.demo.simulation import SECRETARY, LiveMeetingSimulator
@@ -36,13 +37,14 @@ from secretariat.features.projects.service import ProjectsService
 from secretariat.hookspecs.demo import DEMO_STEPS
 
 _FRANCS_PER_EURO = 120  # approximate
+_ATTENDEE_COUNT = 7
 
 
 class _SampleProject(NamedTuple):
     title: str
     summary: str
     budget_thousands: int
-    marks: tuple[str, ...] = ()
+    marks: tuple[str, ...] = ()  # one text per rapporteur, with one digit per criterion
     reasons: str = ""
     advice: str = ""
 
@@ -117,9 +119,9 @@ _NEW = _SampleProject("Données ouvertes des transports", "Publier les horaires 
 class _LabelCommitteeSimulator:
     app: Application
     body_id: int
-    rapporteurs: Sequence[Any]
+    rapporteurs: Sequence[CommitteePersonChoice]
     firms: Iterator[Any]
-    rate: int
+    rate: int  # units of the association's currency per euro
 
     @contextmanager
     def freeze_clock(self, day: date) -> Iterator[None]:
@@ -161,10 +163,7 @@ class _LabelCommitteeSimulator:
         for rank, sample in enumerate(projects):
             project_id = self.create_project(sample, call, closes_on, partner if rank == 1 else "")
             service.admit(project_id)
-            first, second = (self.rapporteurs[(rank + step) % len(self.rapporteurs)].person_id for step in (0, 1))
-            service.name_rapporteurs(NameRapporteurs(project_id=project_id, first_id=first, second_id=second))
-            for review, marks in zip(service.project(project_id).reviews, sample.marks, strict=False):
-                service.give_marks(SaveReviewScores(review_id=review.id, marks=tuple(map(int, marks))))
+            self._review_project(project_id, sample, rank)
             meeting_id = service.schedule(
                 ScheduleProjectReview(
                     project_id=project_id,
@@ -174,14 +173,28 @@ class _LabelCommitteeSimulator:
                     starts=time(10),
                 )
             )
+
             if sample.reasons:
                 opinion = service.project(project_id).proposal
                 assert opinion is not None
                 service.write_opinion(
                     WriteOpinion(project_id=project_id, opinion=opinion, reasons=sample.reasons, advice=sample.advice)
                 )
+
         assert meeting_id is not None
         return meeting_id
+
+    def _review_project(self, project_id: int, sample: _SampleProject, rank: int) -> None:
+        """Name two rapporteurs, who take turns by the project's ``rank``, and enter the marks that the sample has."""
+        service = self.app.service(ProjectsService)
+        first = self.rapporteurs[rank % len(self.rapporteurs)]
+        second = self.rapporteurs[(rank + 1) % len(self.rapporteurs)]
+        service.name_rapporteurs(
+            NameRapporteurs(project_id=project_id, first_id=first.person_id, second_id=second.person_id)
+        )
+
+        for review, marks in zip(service.project(project_id).reviews, sample.marks, strict=False):
+            service.give_marks(SaveReviewScores(review_id=review.id, marks=tuple(map(int, marks))))
 
     def hold_meeting(
         self, projects: Sequence[_SampleProject], call: str, held_on: date, closes_on: date, partner: str = ""
@@ -192,14 +205,10 @@ class _LabelCommitteeSimulator:
         with self.freeze_clock(previous_working_day(held_on - timedelta(days=22))):
             meeting_id = self.prepare_meeting(projects, call, held_on, closes_on, partner)
         app.meetings.convene(meeting_id, on=held_on - timedelta(days=10))
+
         meeting = LiveMeetingSimulator(app=app, meeting_id=meeting_id, held_on=held_on, zone=app.zone)
-        member_ids = [entry.party_id for entry in app.meetings.roll(meeting_id).entries]
-        required_ids = {person.person_id for person in self.rapporteurs} | {
-            recusal.party_id for vote in app.voting.resolutions(meeting_id) for recusal in vote.recused
-        }
-        meeting.check_in(
-            sorted(member_ids, key=lambda member_id: member_id not in required_ids)[:7], meeting.time_at(9, 55)
-        )
+        meeting.check_in(self._choose_attendees(meeting_id), meeting.time_at(9, 55))
+
         app.live_meeting.open_meeting(
             OpenLiveMeeting(
                 meeting_id=meeting_id,
@@ -209,12 +218,22 @@ class _LabelCommitteeSimulator:
                 at=meeting.time_at(10, 5),
             )
         )
+
         for rank, vote in enumerate(app.voting.resolutions(meeting_id)):
             meeting.vote(vote.id, meeting.time_at(10, 25) + timedelta(minutes=20 * rank), against=rank % 2)
         app.live_meeting.close_meeting(meeting_id, meeting.time_at(12, 0))
+
         meeting.write_minutes(chair.name)
         app.minute_book.finish(meeting_id, held_on + timedelta(days=3))
         return meeting_id
+
+    def _choose_attendees(self, meeting_id: int) -> list[int]:
+        """Return the ids of the members who attend: first the rapporteurs and those who must recuse themselves."""
+        member_ids = [entry.party_id for entry in self.app.meetings.roll(meeting_id).entries]
+        required_ids = {person.person_id for person in self.rapporteurs}
+        for vote in self.app.voting.resolutions(meeting_id):
+            required_ids.update(recusal.party_id for recusal in vote.recused)
+        return sorted(member_ids, key=lambda member_id: member_id not in required_ids)[:_ATTENDEE_COUNT]
 
     def send_notifications(self, meeting_id: int, held_on: date) -> None:
         """Issue a meeting's attestations and record the letters to the applicants as sent."""
@@ -235,24 +254,8 @@ def _compute_closing_date(held_on: date) -> date:
     return next_working_day(held_on + timedelta(days=10))
 
 
-def create_demo_projects(app: Application, board: DemoBoard, today: date, *, is_full_demo: bool) -> None:
-    """Give the label commission a quorum, and create its projects and meetings.
-
-    Only the full demo sends notifications; otherwise last month's opinions remain to be notified.
-    """
-    association = app.association.detail()
-    body_id = board.committees[CommitteeKind.COMMISSION]
-    since = date(today.year - 3, 9, 1)
-    rapporteurs = [board.people[rank] for rank in RAPPORTEUR_SEATS]
-    app.association.set_statute(
-        SetStatute(
-            meeting_kind=MeetingKind.COMMISSION,
-            name="quorum",
-            value="1/2",
-            article="art. 15",
-            effective_on=since,
-        )
-    )
+def _choose_firms(app: Application, board: DemoBoard, today: date) -> Iterator[Any]:
+    """Return active members who can be written to and are not on the board, spread over the list and repeated."""
     board_party_ids = {person.organisation_id for person in board.people}
     rows = [row for row in app.overview.rows(today) if row.state is State.ACTIVE and row.id not in board_party_ids]
     reachable_ids = {
@@ -262,11 +265,35 @@ def create_demo_projects(app: Application, board: DemoBoard, today: date, *, is_
     }
     firms = [row for row in rows if row.id in reachable_ids]
     step = max(1, len(firms) // 24)
+    return iter(firms[::step] * 3)
+
+
+def create_demo_projects(app: Application, board: DemoBoard, today: date, *, is_full_demo: bool) -> None:
+    """Give the label commission a quorum, and create its projects and meetings.
+
+    Only the full demo sends notifications; otherwise last month's opinions remain to be notified.
+    """
+    association = app.association.detail()
+    body_id = board.committees[CommitteeKind.COMMISSION]
+    since = date(today.year - 3, 9, 1)
+    rapporteurs = [board.people[rank] for rank in RAPPORTEUR_SEATS]
+
+    app.association.set_statute(
+        SetStatute(
+            meeting_kind=MeetingKind.COMMISSION,
+            name="quorum",
+            value="1/2",
+            article="art. 15",
+            effective_on=since,
+        )
+    )
+
+    # The last rapporteur's firm is a partner in a project, so that person is recused and reviews nothing.
     committee = _LabelCommitteeSimulator(
         app=app,
         body_id=body_id,
         rapporteurs=rapporteurs[:-1],
-        firms=iter(firms[::step] * 3),
+        firms=_choose_firms(app, board, today),
         rate=1 if association.currency == "EUR" else _FRANCS_PER_EURO,
     )
 
@@ -276,6 +303,7 @@ def create_demo_projects(app: Application, board: DemoBoard, today: date, *, is_
     former = find_working_date(-345)
     last = find_working_date(-26)
     coming = find_working_date(33)
+
     if is_full_demo:
         meeting_id = committee.hold_meeting(
             _FORMER, f"Innovation collaborative {former.year}", former, _compute_closing_date(former)
@@ -293,12 +321,14 @@ def create_demo_projects(app: Application, board: DemoBoard, today: date, *, is_
                 text="Quarante capteurs posés dans deux communes.",
             )
         )
+
     closes_on = _compute_closing_date(last if is_full_demo else today)
     meeting_id = committee.hold_meeting(
         _LAST, f"Territoires numériques {last.year}", last, closes_on, rapporteurs[-1].organisation
     )
     if is_full_demo:
         committee.send_notifications(meeting_id, last)
+
     with committee.freeze_clock(today - timedelta(days=6)):
         committee.prepare_meeting(_COMING, f"Transitions {coming.year}", coming, _compute_closing_date(coming))
     committee.create_project(_NEW, f"Transitions {coming.year}", _compute_closing_date(coming))

@@ -30,6 +30,7 @@ from secretariat.pdf.styles import MARGIN, TEXT_WIDTH
 from secretariat.pdf.table_layout import Align, PdfColumn
 from secretariat.pdf.writer import create_pdf
 
+ATTESTATION = "attestation"  # the key of the label certificate among a letter's enclosures
 _INSET = 8.0
 
 
@@ -49,7 +50,7 @@ class Attestation:
 
 def write_attestation(target: Target, attestation: Attestation) -> int:
     """Write the attestation as a PDF and return its page count. Raises ``PdfWriteError``."""
-    head = attestation.letterhead
+    letterhead = attestation.letterhead
     title = f"{attestation.title} · {attestation.number}"
     strips = [
         *paragraph(attestation.title, size=22.0, pitch=14.0, face=Face.BOLD, mark=TITLE),
@@ -58,19 +59,22 @@ def write_attestation(target: Target, attestation: Attestation) -> int:
         *paragraph(attestation.statement, size=11.0, pitch=5.6),
         gap(6.0),
     ]
+
     x = MARGIN + _INSET
     wide = TEXT_WIDTH - 2 * _INSET
     for rank, (name, text) in enumerate(attestation.facts):
         size = 11.0 if rank else 16.0
         strips += paragraph(name, x=x, wide=wide, size=8.5, pitch=4.4, keeps_with_next=True)
         strips += [*paragraph(text, x=x, wide=wide, size=size, pitch=size * 0.48, face=Face.SEMIBOLD), gap(3.5)]
+
     strips.append(gap(3.0))
     for text in attestation.terms:
         strips += [*paragraph(text, size=9.5, pitch=4.8), gap(1.5)]
-    with create_pdf(target, title=title, author=head.name) as pdf:
+
+    with create_pdf(target, title=title, author=letterhead.name) as pdf:
         strips += [gap(6.0), *paragraph(attestation.place_and_date, x=120.0, wide=70.0, keeps_with_next=True)]
         strips += build_signature_strips(pdf, attestation.signatories, signing_height=18.0)
-        return write_block_pages(pdf, head, title, (Block(tuple(strips)),))
+        return write_block_pages(pdf, letterhead, title, (Block(tuple(strips)),))
 
 
 def build_label_attestation(stationery: Stationery, project: ProjectRow) -> Attestation:
@@ -79,6 +83,7 @@ def build_label_attestation(stationery: Stationery, project: ProjectRow) -> Atte
     association = stationery.association
     assert label is not None
     assert label.opinion is not None
+
     facts = (
         (_("Project"), project.title),
         (_("Project leader"), project.carrier),
@@ -87,19 +92,22 @@ def build_label_attestation(stationery: Stationery, project: ProjectRow) -> Atte
         (_("Examined by"), _("{body}, meeting of {date}", body=label.body, date=format_date(label.given_on))),
         (_("Opinion"), _(label.opinion.label)),
     )
-    terms = [
-        _(
-            "The project leader may mention the label and use the association’s logo in the project’s documents, "
-            "unless the label is withdrawn."
-        ),
-    ]
+
+    terms = []
+    if label.opinion is Opinion.RESERVES:
+        terms.append(_("The project leader was notified of the committee’s reservations."))
     if project.call_title:
         only_this_call = _(
             "The label expresses the network’s support for this call only. Any other submission requires a new review."
         )
-        terms.insert(0, only_this_call)
-    if label.opinion is Opinion.RESERVES:
-        terms.insert(0, _("The project leader was notified of the committee’s reservations."))
+        terms.append(only_this_call)
+    terms.append(
+        _(
+            "The project leader may mention the label and use the association’s logo in the project’s documents, "
+            "unless the label is withdrawn."
+        )
+    )
+
     return Attestation(
         letterhead=build_letterhead(association, stationery.logo),
         title=_("Label certificate"),
@@ -107,7 +115,7 @@ def build_label_attestation(stationery: Stationery, project: ProjectRow) -> Atte
         statement=_(
             "The association {name} certifies that it awarded its label to this project.", name=association.name
         ),
-        facts=tuple(fact for fact in facts if fact[1]),
+        facts=tuple((title, text) for title, text in facts if text),
         terms=tuple(terms),
         place_and_date=_("{city}, {date}", city=association.city, date=format_date(label.issued_on or stationery.on)),
         signatories=tuple(
@@ -120,48 +128,17 @@ def build_label_attestation(stationery: Stationery, project: ProjectRow) -> Atte
 
 def build_score_document(stationery: Stationery, project: ProjectRow) -> SectionedSummaryContent:
     """Build the committee's document on a project: summary, marks, comments and recusals."""
-    grid = project.grid
-    currency = stationery.association.currency
-    names = [review.name for review in project.reviews] or [_("Rapporteur")] * RAPPORTEUR_COUNT
-    mark_sets = [review.marks for review in project.reviews] or [()] * RAPPORTEUR_COUNT
-    disputed_indexes = find_disputed_criteria(project.mark_sets)
-    rows = [
-        (
-            name,
-            str(weight),
-            *(str(marks[rank]) if marks else "" for marks in mark_sets),
-            _("To discuss") if rank in disputed_indexes else "",
-        )
-        for rank, (name, weight) in enumerate(grid.criteria)
-    ]
-    weights = str(sum(weight for _name, weight in grid.criteria))
-    scores = (projects_text.format_score(grid.compute_score(marks)) if marks else "" for marks in mark_sets)
-    rows.append((_("Score out of 5"), weights, *scores, ""))
-    columns = (
-        PdfColumn(title=_("Criterion"), width=3),
-        PdfColumn(title=_("Weight"), align=Align.RIGHT),
-        *(PdfColumn(title=name, width=2, align=Align.RIGHT) for name in names),
-        PdfColumn(title="", width=1.6),
-    )
-    facts = [(_("Partners"), format_list(project.partners))]
-    facts += [
-        (title, format_money(amount, currency))
-        for title, amount in ((_("Budget"), project.budget), (_("Aid requested"), project.asked))
-        if amount
-    ]
-    description = (*(_("{title}: {text}", title=title, text=text) for title, text in facts if text), project.summary)
     current = project.current_opinion
     parts = (
-        SummarySection(title=_("The project"), texts=tuple(filter(None, description))),
-        SummarySection(
-            title=_("Scoring grid"), columns=columns, rows=rows, leads=(projects_text.format_grid_proposal(project),)
-        ),
+        _build_description_section(project, stationery.association.currency),
+        _build_grid_section(project),
         *(SummarySection(title=review.name, texts=(review.comment,)) for review in project.reviews if review.comment),
         SummarySection(
             title=_("Who steps aside"),
             texts=tuple(map(projects_text.format_recusal, current.recused if current else ())),
         ),
     )
+
     return SectionedSummaryContent(
         letterhead=build_letterhead(stationery.association, stationery.logo),
         title=_("Project “{title}”", title=project.title),
@@ -170,6 +147,45 @@ def build_score_document(stationery: Stationery, project: ProjectRow) -> Section
             _("Confidential: for the committee only."),
         ),
         parts=parts,
+    )
+
+
+def _build_description_section(project: ProjectRow, currency: str) -> SummarySection:
+    facts = [(_("Partners"), format_list(project.partners))]
+    for title, amount in ((_("Budget"), project.budget), (_("Aid requested"), project.asked)):
+        if amount:
+            facts.append((title, format_money(amount, currency)))
+
+    texts = [_("{title}: {text}", title=title, text=text) for title, text in facts if text]
+    if project.summary:
+        texts.append(project.summary)
+    return SummarySection(title=_("The project"), texts=tuple(texts))
+
+
+def _build_grid_section(project: ProjectRow) -> SummarySection:
+    """Build the table of marks, with a column per rapporteur. Until they are named, their columns are blank."""
+    grid = project.grid
+    names = [review.name for review in project.reviews] or [_("Rapporteur")] * RAPPORTEUR_COUNT
+    mark_sets = [review.marks for review in project.reviews] or [()] * RAPPORTEUR_COUNT
+    disputed_indexes = find_disputed_criteria(project.mark_sets)
+
+    rows = []
+    for rank, (name, weight) in enumerate(grid.criteria):
+        cells = [str(marks[rank]) if marks else "" for marks in mark_sets]
+        rows.append((name, str(weight), *cells, _("To discuss") if rank in disputed_indexes else ""))
+
+    total_weight = sum(weight for _name, weight in grid.criteria)
+    scores = [projects_text.format_score(grid.compute_score(marks)) if marks else "" for marks in mark_sets]
+    rows.append((_("Score out of 5"), str(total_weight), *scores, ""))
+
+    columns = (
+        PdfColumn(title=_("Criterion"), width=3),
+        PdfColumn(title=_("Weight"), align=Align.RIGHT),
+        *(PdfColumn(title=name, width=2, align=Align.RIGHT) for name in names),
+        PdfColumn(title="", width=1.6),
+    )
+    return SummarySection(
+        title=_("Scoring grid"), columns=columns, rows=rows, leads=(projects_text.format_grid_proposal(project),)
     )
 
 
@@ -209,9 +225,6 @@ def build_confidentiality_undertaking(
     )
 
 
-ATTESTATION = "attestation"
-
-
 @dataclass(frozen=True, kw_only=True)
 class ProjectLeadLetters(LetterCorrespondence):
     """Hold letters to carriers; ``projects`` maps carrier ids to projects with a voted opinion."""
@@ -227,13 +240,15 @@ class ProjectLeadLetters(LetterCorrespondence):
             "project_call": project.call_title,
             "project_closing": format_date(project.closes_on) if project.closes_on else "",
         }
-        if current is None:  # its label was only noted
+
+        if current is None:  # The label was only noted, without a vote.
             assert project.granted_on is not None
             empty = dict.fromkeys(
                 ("opinion_reasons", "opinion_advice", "label_number", "has_reserves", "is_adjourned"), ""
             )
             opinion = _(Opinion.LABELLED.label).lower()
             return {**values, **empty, "committee_day": format_date(project.granted_on), "opinion": opinion}
+
         return {
             **values,
             "committee_day": format_date(current.given_on),
@@ -252,6 +267,7 @@ class ProjectLeadLetters(LetterCorrespondence):
         project = self.projects[addressee.party_id]
         if ATTESTATION not in keys or project.label is None or not project.label.number:
             return files
+
         pages = io.BytesIO()
         write_attestation(pages, build_label_attestation(self.stationery, project))
         name = _("Attestation {number}", number=project.label.number)

@@ -1,6 +1,7 @@
 """Add the projects, with their opinions, certificates and follow-up, to the full export."""
 
 from functools import partial
+from itertools import chain
 
 from secretariat.core.i18n import N_, _
 from secretariat.features.association.export_archive import FULL_EXPORT, ExportArchive
@@ -23,7 +24,7 @@ def _export_projects(archive: ExportArchive) -> None:
             N_("Project lead"): lambda row: row.carrier,
             N_("Partners"): lambda row: ", ".join(row.partners),
             N_("Date"): lambda row: row.received_on,
-            N_("State"): lambda row: format_project_state(row),
+            N_("State"): format_project_state,
             N_("Call for projects"): lambda row: row.call_title,
             N_("Budget"): lambda row: row.budget,
             N_("Amount asked"): lambda row: row.asked,
@@ -33,9 +34,10 @@ def _export_projects(archive: ExportArchive) -> None:
             N_("Reason"): lambda row: row.stop_reason,
         },
     )
+
     archive.add_rows(
         (folder, _("Opinions")),
-        [opinion for project in projects for opinion in project.opinions if opinion.is_given],
+        [opinion for opinion in chain.from_iterable(project.opinions for project in projects) if opinion.is_given],
         {
             N_("Project"): lambda row: row.title,
             N_("Date"): lambda row: row.given_on,
@@ -46,6 +48,7 @@ def _export_projects(archive: ExportArchive) -> None:
             N_("Advice"): lambda row: row.advice,
         },
     )
+
     archive.add_records(
         (folder, _("Follow-up")),
         {
@@ -57,10 +60,14 @@ def _export_projects(archive: ExportArchive) -> None:
         },
     )
 
-    titles = {review.id: project.title for project in projects for review in project.reviews}
+    reviews = []
+    titles = {}
+    for project in projects:
+        reviews += project.reviews
+        titles |= {review.id: project.title for review in project.reviews}
     archive.add_rows(
         (folder, _("Reviews")),
-        [review for project in projects for review in project.reviews],
+        reviews,
         {
             N_("Project"): lambda row: titles[row.id],
             N_("Name"): lambda row: row.name,

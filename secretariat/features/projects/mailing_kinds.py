@@ -20,11 +20,10 @@ if TYPE_CHECKING:
 
 def _iter_samples(app: Application, _template: TemplateType) -> Iterator[Correspondence]:
     service = app.service(ProjectsService)
-    voted = [
-        (row.id, opinion) for row in service.projects() if (opinion := row.current_opinion) and opinion.is_complete
-    ]
-    yield from (service.build_notifications(opinion.meeting_id) for _id, opinion in voted[:MAX_SAMPLE_RECORDS])
-    yield from (service.build_news_requests(project_id) for project_id, _opinion in voted[:MAX_SAMPLE_RECORDS])
+    opinions = [project.current_opinion for project in service.projects()]
+    samples = [opinion for opinion in opinions if opinion is not None and opinion.is_complete][:MAX_SAMPLE_RECORDS]
+    yield from (service.build_notifications(opinion.meeting_id) for opinion in samples)
+    yield from (service.build_news_requests(opinion.project_id) for opinion in samples)
 
 
 KINDS = tuple(

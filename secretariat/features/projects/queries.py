@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
-from typing import Any
+from typing import Any, NamedTuple, TypeVar
 
-from sqlalchemy import func, select
-from sqlalchemy.orm import Session
+from sqlalchemy import Select, func, select
+from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from secretariat.core.field_copying import copy_fields
 from secretariat.features.association.queries import load_territory
@@ -35,11 +36,20 @@ from secretariat.features.projects.rows import (
 )
 from secretariat.features.projects.rules import ProjectLeadTimes, ScoringGrid, compute_project_deadlines
 
+SelectT = TypeVar("SelectT", bound="Select[*tuple[Any, ...]]")
 
-def load_conflicted_people(session: Session, project: Project, on: date) -> dict[int, tuple[str, bool]]:
+
+class ProjectConflict(NamedTuple):
+    """Name the project's carrier or partner to which a person is linked."""
+
+    party_name: str
+    is_carrier: bool
+
+
+def load_conflicted_people(session: Session, project: Project, on: date) -> dict[int, ProjectConflict]:
     """Load the people who are, or belong to, a project's carrier, its partners or a company of their groups on a date.
 
-    Returns {person id: (name of the carrier or partner, whether it is the carrier)}.
+    Returns each one's conflict by person id.
     """
     partners = select(ProjectPartner.party_id).where(ProjectPartner.project_id == project.id)
     is_party = (Party.id == project.carrier_id) | Party.id.in_(partners)
@@ -51,7 +61,7 @@ def load_conflicted_people(session: Session, project: Project, on: date) -> dict
     for party_id in sorted(names, key=lambda id_: (id_ == project.carrier_id, id_)):
         company_ids = {party_id, *(id_ for id_, group in groups.items() if group == groups.get(party_id))}
         for person_id in load_company_people(session, company_ids, on):
-            conflicts[person_id] = (names[party_id], party_id == project.carrier_id)
+            conflicts[person_id] = ProjectConflict(names[party_id], is_carrier=party_id == project.carrier_id)
     return conflicts
 
 
@@ -113,15 +123,16 @@ def load_opinions(session: Session, *conditions: Any) -> tuple[OpinionRow, ...]:
     results = session.execute(query.where(*conditions).order_by(Examination.id)).all()
     if not results:
         return ()
-    recused = defaultdict(list)
-    recusals = select(Recusal.resolution_id, Party.name, Recusal.reason).join(Party, Party.id == Recusal.party_id)
-    recusals = recusals.where(Recusal.resolution_id.in_(select(Examination.resolution_id)))
-    for resolution_id, name, reason in session.execute(recusals.order_by(Party.sort_key)):
-        recused[resolution_id].append((name, reason))
-    references = [f"{meeting.reference}-{vote.number}" for _examination, vote, meeting, *_names in results]
-    sent = load_messages_by_document(session, references, max(result[2].held_on for result in results))
-    return tuple(
-        OpinionRow(
+
+    recused = _load_recusals(session)
+    references = [f"{result.Meeting.reference}-{result.Resolution.number}" for result in results]
+    sent = load_messages_by_document(session, references, max(result.Meeting.held_on for result in results))
+
+    opinions = []
+    for result, reference in zip(results, references, strict=True):
+        examination, vote, meeting, body, title, carrier_id, carrier = result
+        letter = sent.get(reference)
+        opinion = OpinionRow(
             id=examination.id,
             version=examination.version,
             project_id=examination.project_id,
@@ -137,7 +148,7 @@ def load_opinions(session: Session, *conditions: Any) -> tuple[OpinionRow, ...]:
             reference=reference,
             state=vote.state,
             figures=VoteFigures.from_json(vote.figures) if vote.figures and not vote.result_text else None,
-            recused=tuple(recused[vote.id]),
+            recused=tuple(recused.get(vote.id, ())),
             opinion=examination.opinion,
             reasons=examination.reasons,
             advice=examination.advice,
@@ -145,19 +156,32 @@ def load_opinions(session: Session, *conditions: Any) -> tuple[OpinionRow, ...]:
             is_amended=vote.text.split() != examination.text.split(),
             number=examination.number,
             issued_on=examination.issued_on,
-            mailing_id=sent[reference].mailing_id if reference in sent else None,
-            notified_on=sent[reference].sent_on if reference in sent else None,
+            mailing_id=letter.mailing_id if letter else None,
+            notified_on=letter.sent_on if letter else None,
         )
-        for (examination, vote, meeting, body, title, carrier_id, carrier), reference in zip(
-            results, references, strict=True
-        )
+        opinions.append(opinion)
+    return tuple(opinions)
+
+
+def _load_recusals(session: Session) -> dict[int, list[tuple[str, str]]]:
+    """Load the ``(name, reason)`` of each person recused from a vote on a project, by resolution id."""
+    query = (
+        select(Recusal.resolution_id, Party.name, Recusal.reason)
+        .join(Party, Party.id == Recusal.party_id)
+        .where(Recusal.resolution_id.in_(select(Examination.resolution_id)))
+        .order_by(Party.sort_key)
     )
+    recusals = defaultdict(list)
+    for resolution_id, name, reason in session.execute(query):
+        recusals[resolution_id].append((name, reason))
+    return recusals
 
 
 def load_examined_between(session: Session, first_on: date, last_on: date) -> tuple[ExaminedProjectRow, ...]:
     """Load the last outcome of each project examined between two dates inclusive; noted labels come last."""
     opinions = load_opinions(session, Meeting.held_on.between(first_on, last_on))
     rows = {opinion.project_id: copy_fields(ExaminedProjectRow, opinion) for opinion in opinions if opinion.is_given}
+
     query = select(Project, Party.name).join(Party, Party.id == Project.carrier_id)
     for project, carrier in session.execute(
         query.where(Project.granted_on.between(first_on, last_on)).order_by(Project.granted_on, Project.id)
@@ -190,46 +214,25 @@ def load_aids_between(session: Session, first_on: date, last_on: date) -> tuple[
 
 def load_projects(session: Session, project_id: int | None = None) -> tuple[ProjectRow, ...]:
     """Load all projects, or only one, latest closing date first."""
-
-    def filter_by_project(column: Any) -> tuple[Any, ...]:
-        return () if project_id is None else (column == project_id,)
-
-    query = (
-        select(Project, Party.name).join(Party, Party.id == Project.carrier_id).where(*filter_by_project(Project.id))
+    query = _filter_by_project(
+        select(Project, Party.name).join(Party, Party.id == Project.carrier_id), Project.id, project_id
     )
-    results = session.execute(
-        query.order_by(func.coalesce(Project.closes_on, Project.received_on).desc(), Project.id)
-    ).all()
+    query = query.order_by(func.coalesce(Project.closes_on, Project.received_on).desc(), Project.id)
+    results = session.execute(query).all()
     if not results:
         return ()
-    partners, reviews, opinions, follow_ups = (defaultdict[int, list[Any]](list) for _index in range(4))
-    partner_query = select(ProjectPartner, Party.name).outerjoin(Party, Party.id == ProjectPartner.party_id)
-    for partner, name in session.execute(
-        partner_query.where(*filter_by_project(ProjectPartner.project_id)).order_by(ProjectPartner.id)
-    ):
-        partners[partner.project_id].append((partner.party_id, name or partner.name))
-    review_query = (
-        select(Review, Party.name)
-        .join(Party, Party.id == Review.person_id)
-        .where(*filter_by_project(Review.project_id))
-    )
-    for review, name in session.execute(review_query.order_by(Review.id)):
-        reviews[review.project_id].append(copy_fields(ReviewRow, review, name=name, marks=tuple(review.marks or ())))
-    for opinion in load_opinions(session, *filter_by_project(Project.id)):
-        opinions[opinion.project_id].append(opinion)
-    for follow_up in session.scalars(
-        select(FollowUp).where(*filter_by_project(FollowUp.project_id)).order_by(FollowUp.noted_on, FollowUp.id)
-    ):
-        follow_ups[follow_up.project_id].append(copy_fields(FollowUpRow, follow_up))
+
+    partners = _load_partners(session, project_id)
+    reviews = _load_reviews(session, project_id)
+    opinions = _load_opinions_by_project(session, project_id)
+    follow_ups = _load_follow_ups(session, project_id)
     rules = load_label_rules(session)
     home_territory = load_territory(session)
 
     def build_row(project: Project, carrier: str) -> ProjectRow:
-        held_on = next(
-            (latest.given_on for latest in opinions[project.id][-1:] if latest.is_awaited or latest.is_voted), None
-        )
         deadlines = None
         if project.closes_on is not None:
+            held_on = _find_meeting_date(opinions[project.id])
             deadlines = compute_project_deadlines(project.closes_on, rules.delays, home_territory, held_on)
 
         return ProjectRow(
@@ -259,16 +262,65 @@ def load_projects(session: Session, project_id: int | None = None) -> tuple[Proj
             days=deadlines,
         )
 
-    rows = [build_row(project, carrier) for project, carrier in results]
-    sent = load_messages_by_document(
-        session,
-        [project_row.news_reference for project_row in rows if project_row.labelled_on],
-        rows[0].closes_on or rows[0].received_on,
-    )
-    projects = []
-    for project_row in rows:
-        if request := sent.get(project_row.news_reference):
-            projects.append(replace(project_row, has_news_request=True, asked_on=request.sent_on))
+    return _add_news_requests(session, [build_row(project, carrier) for project, carrier in results])
+
+
+def _filter_by_project(query: SelectT, column: InstrumentedAttribute[int], project_id: int | None) -> SelectT:
+    return query if project_id is None else query.where(column == project_id)
+
+
+def _load_partners(session: Session, project_id: int | None) -> defaultdict[int, list[tuple[int | None, str]]]:
+    """Load the ``(party id, name)`` of the partners, by project id. An outsider has no party id."""
+    query = select(ProjectPartner, Party.name).outerjoin(Party, Party.id == ProjectPartner.party_id)
+    query = _filter_by_project(query, ProjectPartner.project_id, project_id)
+    partners = defaultdict(list)
+    for partner, name in session.execute(query.order_by(ProjectPartner.id)):
+        partners[partner.project_id].append((partner.party_id, name or partner.name))
+    return partners
+
+
+def _load_reviews(session: Session, project_id: int | None) -> defaultdict[int, list[ReviewRow]]:
+    query = select(Review, Party.name).join(Party, Party.id == Review.person_id)
+    query = _filter_by_project(query, Review.project_id, project_id)
+    reviews = defaultdict(list)
+    for review, name in session.execute(query.order_by(Review.id)):
+        reviews[review.project_id].append(copy_fields(ReviewRow, review, name=name, marks=tuple(review.marks or ())))
+    return reviews
+
+
+def _load_opinions_by_project(session: Session, project_id: int | None) -> defaultdict[int, list[OpinionRow]]:
+    conditions = [] if project_id is None else [Project.id == project_id]
+    opinions = defaultdict(list)
+    for opinion in load_opinions(session, *conditions):
+        opinions[opinion.project_id].append(opinion)
+    return opinions
+
+
+def _load_follow_ups(session: Session, project_id: int | None) -> defaultdict[int, list[FollowUpRow]]:
+    query = _filter_by_project(select(FollowUp), FollowUp.project_id, project_id)
+    follow_ups = defaultdict(list)
+    for follow_up in session.scalars(query.order_by(FollowUp.noted_on, FollowUp.id)):
+        follow_ups[follow_up.project_id].append(copy_fields(FollowUpRow, follow_up))
+    return follow_ups
+
+
+def _find_meeting_date(opinions: Sequence[OpinionRow]) -> date | None:
+    """Return the date of the meeting of a project's last opinion, if that opinion was adopted or still may be."""
+    if not opinions:
+        return None
+    last = opinions[-1]
+    return last.given_on if last.is_awaited or last.is_voted else None
+
+
+def _add_news_requests(session: Session, projects: Sequence[ProjectRow]) -> tuple[ProjectRow, ...]:
+    """Return the projects, marking those whose next request for news is already written."""
+    references = [project.news_reference for project in projects if project.labelled_on]
+    sent = load_messages_by_document(session, references, projects[0].closes_on or projects[0].received_on)
+
+    rows = []
+    for project in projects:
+        if request := sent.get(project.news_reference):
+            rows.append(replace(project, has_news_request=True, asked_on=request.sent_on))
         else:
-            projects.append(project_row)
-    return tuple(projects)
+            rows.append(project)
+    return tuple(rows)

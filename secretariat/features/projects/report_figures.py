@@ -29,17 +29,18 @@ from secretariat.features.reports.text import format_bullets, format_entry
 def count_projects(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
     """Yield the numbers of projects examined and labelled in a period, and the funding notified."""
     opinions = load_examined_between(context.session, *span)
-    lines = [
-        (
-            FigureSourceLine(opinion.title, "project", opinion.project_id, opinion.given_on),
-            opinion.is_label,
-        )
-        for opinion in opinions
-    ]
-    labelled = [line for line, is_label in lines if is_label]
-    yield build_count_figure("presented", (line for line, _is_label in lines))
+    presented = []
+    labelled = []
+    for opinion in opinions:
+        line = FigureSourceLine(opinion.title, "project", opinion.project_id, opinion.given_on)
+        presented.append(line)
+        if opinion.is_label:
+            labelled.append(line)
+
+    yield build_count_figure("presented", presented)
     yield build_count_figure("labelled", labelled)
-    yield build_count_figure("label_rate", labelled, whole=len(lines))
+    yield build_count_figure("label_rate", labelled, whole=len(presented))
+
     aids = load_aids_between(context.session, *span)
     yield build_sum_figure(
         "aids",
@@ -55,6 +56,7 @@ def list_labelled_projects(context: ReportContext, span: AccountingPeriod) -> st
     opinions = load_examined_between(context.session, *span)
     withdrawn_ids = set(context.session.scalars(select(Project.id).where(Project.stop == ProjectStopReason.WITHDRAWN)))
     labelled = [opinion for opinion in opinions if opinion.is_label]
+
     entries = [
         format_entry(
             opinion.title,
@@ -66,13 +68,16 @@ def list_labelled_projects(context: ReportContext, span: AccountingPeriod) -> st
     ]
     if not entries:
         return ""
+    if len(labelled) == len(opinions):
+        return format_bullets(entries)
+
     summary = ngettext(
         "{count} project received the label, out of {total} examined.",
         "{count} projects received the label, out of {total} examined.",
         len(labelled),
         total=len(opinions),
     )
-    return "\n\n".join(([summary] if len(opinions) > len(labelled) else []) + [format_bullets(entries)])
+    return f"{summary}\n\n{format_bullets(entries)}"
 
 
 REPORT_CONTRIBUTION = ReportContribution(

@@ -22,27 +22,23 @@ from secretariat.features.projects.rows import ProjectRow
 from secretariat.features.projects.rules import Opinion
 
 
+class ProjectStageError(UserError):
+    """Raised when a project is not at the stage that an action requires."""
+
+
 def recuse_conflicted_members(
     unit: WriteUnit, project_id: int, vote: Resolution, only: Collection[int] | None = None
 ) -> None:
     """Recuse from a vote the committee members linked to the project, or ``only`` some of them."""
     meeting = unit.get(Meeting, vote.meeting_id)
     conflicts = load_conflicted_people(unit.session, unit.get(Project, project_id), meeting.held_on)
-    for person_id in sorted(
-        {seat.person_id for seat in load_meeting_mandates(unit.session, meeting)} & conflicts.keys()
-    ):
+    member_ids = {seat.person_id for seat in load_meeting_mandates(unit.session, meeting)}
+
+    for person_id in sorted(member_ids & conflicts.keys()):
         if (only is None or person_id in only) and find_recusal(unit.session, vote.id, person_id) is None:
-            unit.add(
-                Recusal(
-                    resolution_id=vote.id,
-                    party_id=person_id,
-                    reason=projects_text.format_conflict_reason(*conflicts[person_id]),
-                )
-            )
-
-
-class ProjectStageError(UserError):
-    """Raised when a project is not at the stage that an action requires."""
+            conflict = conflicts[person_id]
+            reason = projects_text.format_conflict_reason(conflict.party_name, conflict.is_carrier)
+            unit.add(Recusal(resolution_id=vote.id, party_id=person_id, reason=reason))
 
 
 def load_project(unit: ReadUnit, project_id: int) -> ProjectRow:
@@ -90,16 +86,21 @@ def sync_project_resolution(unit: WriteUnit, project_id: int) -> None:
     current = row.current_opinion
     if current is None or current.state is not ResolutionState.PENDING:
         return
+
     examination = unit.get(Examination, current.id)
     vote = unit.get(Resolution, current.resolution_id)
     if not current.is_amended:
-        examination.opinion = examination.opinion if examination.reasons else row.proposal
-        examination.text = vote.text = projects_text.format_opinion_resolution(
+        if not examination.reasons:
+            examination.opinion = row.proposal
+        vote.text = projects_text.format_opinion_resolution(
             row, examination.opinion, examination.reasons, examination.advice
         )
+        examination.text = vote.text
+
         vote.title = format_project_agenda_title(row)
         if vote.agenda_item_id is not None:
             item = unit.get(MeetingAgendaItem, vote.agenda_item_id)
             item.title = vote.title
             item.presenter = format_list([review.name for review in row.reviews])
+
     recuse_conflicted_members(unit, project_id, vote)

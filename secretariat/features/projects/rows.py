@@ -199,7 +199,8 @@ class ProjectRow:
     @property
     def proposal(self) -> Opinion | None:
         """Return the opinion that the mean score suggests, or None without a score."""
-        return None if (score := self.note) is None else self.grid.suggest_opinion(score)
+        score = self.note
+        return None if score is None else self.grid.suggest_opinion(score)
 
     @property
     def current_opinion(self) -> OpinionRow | None:
@@ -209,7 +210,8 @@ class ProjectRow:
     @property
     def label(self) -> OpinionRow | None:
         """Return the opinion that awarded the label, even if since withdrawn, or None."""
-        return current if (current := self.current_opinion) is not None and current.is_label else None
+        current = self.current_opinion
+        return current if current is not None and current.is_label else None
 
     @property
     def labelled_on(self) -> date | None:
@@ -222,13 +224,16 @@ class ProjectRow:
         current = self.current_opinion
         if self.stop is not None:
             return ProjectStage.CLOSED
+
         is_finished = bool(self.follow_ups) and self.follow_ups[-1].advance in FINAL_PROGRESS_STATES
         if self.granted_on is not None:
             return ProjectStage.CLOSED if is_finished else ProjectStage.FOLLOWED
+
         if current is None:
             if self.admitted_on is None:
                 return ProjectStage.RECEIVED
             return ProjectStage.REVIEW if self.note is None else ProjectStage.READY
+
         if not current.is_voted:
             return ProjectStage.SCHEDULED
         if not (current.is_given and current.notified_on):
@@ -252,8 +257,10 @@ class ProjectRow:
     @property
     def news_reference(self) -> str:
         """Return the outbox reference of the next request for news; empty without a label."""
+        if self.labelled_on is None:
+            return ""
         number = self.label.number if self.label is not None else f"LAB-P{self.id}"
-        return f"{number}-{len(self.follow_ups) + 1}" if self.labelled_on is not None else ""
+        return f"{number}-{len(self.follow_ups) + 1}"
 
     def awaits_number(self, meeting_id: int) -> bool:
         """Return whether this meeting awarded a complete label that has no certificate number yet."""
@@ -269,6 +276,7 @@ class ProjectRow:
             return current.given_on if self.note is not None or self.days is None else self.days.review_on
         if stage is ProjectStage.FOLLOWED or self.days is None:
             return self.follow_up_on
+
         return {
             ProjectStage.RECEIVED: self.days.file_on,
             ProjectStage.REVIEW: self.days.review_on,

@@ -14,6 +14,7 @@ from secretariat.core.date_parsing import add_months
 from secretariat.core.i18n import N_, TextChoices, _
 from secretariat.core.working_days import previous_working_day
 
+RAPPORTEUR_COUNT = 2
 MAX_MARK = 5
 DISPUTE_GAP = 2
 """Difference between the reviewers' marks from which a criterion must be discussed."""
@@ -49,10 +50,11 @@ class ScoringGrid:
 
     def suggest_opinion(self, score: Fraction) -> Opinion:
         """Return the best opinion whose threshold the score reaches."""
-        reached = (
-            opinion for opinion, threshold in zip(Opinion, self.floors, strict=False) if score * 100 >= threshold
-        )
-        return next(reached, Opinion.REFUSED)
+        # The opinions go from best to worst, and the last one has no threshold.
+        for opinion, threshold in zip(Opinion, self.floors, strict=False):
+            if score * 100 >= threshold:
+                return opinion
+        return Opinion.REFUSED
 
     def to_json(self) -> dict[str, Any]:
         return {"criteria": [list(criterion) for criterion in self.criteria], "floors": list(self.floors)}
@@ -77,11 +79,8 @@ def truncate_score(score: Fraction) -> Decimal:
     return Decimal(floor(score * 100)).scaleb(-2)
 
 
-RAPPORTEUR_COUNT = 2
-
-
 class Opinion(TextChoices):
-    """Committee's verdict on a project, from best to worst."""
+    """List the committee's verdicts on a project, from best to worst."""
 
     LABELLED = "labelled", N_("Labelled")
     RESERVES = "reserves", N_("Labelled with reservations")
@@ -93,7 +92,7 @@ LABEL_OPINIONS = frozenset({Opinion.LABELLED, Opinion.RESERVES})
 
 
 class ProjectStopReason(TextChoices):
-    """Reason, other than the committee's opinion, for which a project ends."""
+    """List the reasons, other than the committee's opinion, for which a project ends."""
 
     INADMISSIBLE = "inadmissible", N_("Not admissible")
     GIVEN_UP = "given_up", N_("Withdrawn by its leader")
@@ -102,7 +101,7 @@ class ProjectStopReason(TextChoices):
 
 
 class ProjectProgress(TextChoices):
-    """Progress of a labelled project, as reported by its carrier."""
+    """List the states of progress of a labelled project, as reported by its carrier."""
 
     AWAITING = "awaiting", N_("Awaiting the funder’s answer")
     RUNNING = "running", N_("Under way")
@@ -115,7 +114,7 @@ FINAL_PROGRESS_STATES = frozenset({ProjectProgress.FINISHED, ProjectProgress.UNF
 
 
 class ProjectStage(TextChoices):
-    """Workflow stage of a project (NET-32); derived, never stored."""
+    """List the stages of a project's workflow (NET-32), which are derived and never stored."""
 
     RECEIVED = "received", N_("Application to check")
     REVIEW = "review", N_("Under review")
@@ -165,7 +164,7 @@ def compute_project_deadlines(
 
 
 def format_label_number(year: int, rank: int) -> str:
-    """Format a label's certificate number, such as ``LAB-2027-004`` (NET-36)."""
+    """Format the number of a label's certificate within a calendar year, such as ``LAB-2027-004`` (NET-36)."""
     return f"LAB-{year:04d}-{rank:03d}"
 
 

@@ -29,10 +29,12 @@ from secretariat.hookspecs.search import (
 @SEARCH_SOURCES.implement(FEATURE, order=60)
 def iter_project_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
     """Yield a search entry for each project, which is also found by its lead organisation."""
-    projects = select(Project.id, Project.title, Project.summary, Project.call_title, Party.name)
-    for id_, title, summary, call, carrier in session.execute(
-        projects.join(Party, Party.id == Project.carrier_id).order_by(Project.id.desc())
-    ):
+    query = (
+        select(Project.id, Project.title, Project.summary, Project.call_title, Party.name)
+        .join(Party, Party.id == Project.carrier_id)
+        .order_by(Project.id.desc())
+    )
+    for id_, title, summary, call, carrier in session.execute(query):
         yield build_work_entry(ProjectRoute(id_), title, _("Project"), carrier, summary, join_details(carrier, call))
 
 
