@@ -1,4 +1,4 @@
-"""Where the statutes are silent the law applies, and what they say is applied (decision 046)."""
+"""Test that the law applies where the statutes are silent, and their rules where they are not (decision 046)."""
 
 from __future__ import annotations
 
@@ -58,8 +58,8 @@ from tests.helpers.tables import assert_undoable
 
 pytestmark = pytest.mark.gate
 
-# How papers give a rule. That the statutes set no quorum is no rule, and neither is the law's majority.
-RULES = re.compile(
+# Phrases by which a document cites a rule. Neither the absence of a quorum nor the legal majority counts as one.
+RULE_PHRASES = re.compile(
     r"art\.|article|au plus par|à jour de|jours? francs?|quinze jours|deux tiers|la moitié|suffrages exprimés|"
     r"prépondérante|seconde assemblée|Quorum\.|Majorité\.|n’est pas compté|selon les statuts|des statuts",
 )
@@ -82,64 +82,71 @@ def record_answers(app: Application, text: str, since: date = SINCE) -> None:
             app.statutes.record_answer(command)
 
 
-def letter(app: Application, meeting_id: int) -> str:
+def read_convocation(app: Application, meeting_id: int) -> str:
     text = app.meetings.convocation_letters(meeting_id, is_erratum=False, with_candidates=False)
     pages = BytesIO()
     text.write_pages(pages, text.addressees[:1], ())
     return " ".join(extract_pdf_text(pages.getvalue()).split())
 
 
-def item(app: Application, meeting_id: int, title: str) -> int:
+def add_voted_item(app: Application, meeting_id: int, title: str) -> int:
     """Add an agenda item with a resolution and return the resolution's id."""
     added = app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title=title, ballot=Ballot.OPEN))
     return add_resolution(app, meeting_id, title, agenda_item_id=added, text="L’assemblée l’approuve.")
 
 
-def sit(app: Application, clock: FixedClock, meeting_id: int, *party_ids: int) -> None:
+def open_meeting(app: Application, clock: FixedClock, meeting_id: int, *party_ids: int) -> None:
     clock.instant = at(18, 30)
     for party_id in party_ids:
         app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting_id, party_id=party_id))
     app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=meeting_id, chair_id=party_ids[0], secretary="Paul Roy"))
 
 
-def test_an_association_that_records_nothing_meets_by_the_law_and_no_paper_gives_it_a_rule(
+def test_no_document_cites_a_rule_when_none_is_recorded(
     app: Application, clock: FixedClock, no_rules: MeetingSample
 ) -> None:
     meeting = no_rules.meeting_id
     members = no_rules.members
-    resolution = item(app, meeting, "Budget")
+    resolution = add_voted_item(app, meeting, "Budget")
+
     text = app.meetings.convocation_letters(meeting, is_erratum=False, with_candidates=False)
-    documents = {"convocation and proxy form": letter(app, meeting)}
+    documents = {"convocation and proxy form": read_convocation(app, meeting)}
     documents |= {
         f"message to {addressee.name}": " ".join(proofread_letter(text, addressee, 1))
         for addressee in text.addressees
         if addressee.email
     }
     documents["roll"] = " ".join(str(entry.reasons) for entry in app.meetings.roll(meeting).entries)
+
     convoke(app, meeting, party_ids=[members[name] for name in ("Abeille", "Brume", "Tramontane", "Doyenne", "Amie")])
     mark_convocations_sent(app, meeting)
     for giver in ("Abeille", "Tramontane", "Doyenne", "Perdue"):
         app.proxies.record(RecordProxy(meeting_id=meeting, giver_id=members[giver], holder_id=members["Brume"]))
-    sit(app, clock, meeting, members["Brume"])
+    open_meeting(app, clock, meeting, members["Brume"])
     assert app.live_meeting.snapshot(meeting).votes_of(members["Brume"]) == 5, (
         "she has not paid, and holds four proxies"
     )
+
     app.voting.open_vote(resolution)
     VotingSample(app=app, meeting=meeting, people=members, resolution=resolution).vote(2, 1, 2)
     assert app.voting.proclaim(resolution).is_adopted
     app.live_meeting.close_meeting(meeting)
-    prints = {
-        "attendance sheet": lambda to: app.minutes.print_attendance_sheet(meeting, to),
-        "minutes": lambda to: app.minute_book.print_minutes(meeting, to),
-        "extract": lambda to: app.minute_book.print_extract(meeting, [1], to),
-        "decisions": lambda to: app.minutes.print_decisions(meeting, to),
-        "voting papers": lambda to: app.minutes.print_resolution_ballots(meeting, to, [1]),
+
+    printers = {
+        "attendance sheet": lambda target: app.minutes.print_attendance_sheet(meeting, target),
+        "minutes": lambda target: app.minute_book.print_minutes(meeting, target),
+        "extract": lambda target: app.minute_book.print_extract(meeting, [1], target),
+        "decisions": lambda target: app.minutes.print_decisions(meeting, target),
+        "voting papers": lambda target: app.minutes.print_resolution_ballots(meeting, target, [1]),
     }
-    for name, write in prints.items():
+    for name, write in printers.items():
         write(pages := BytesIO())
         documents[name] = " ".join(extract_pdf_text(pages.getvalue()).split())
+
     assert "plus de voix pour que de voix contre" in documents["minutes"]
-    assert {name: RULES.findall(content) for name, content in documents.items() if RULES.search(content)} == {}
+    assert {
+        name: RULE_PHRASES.findall(content) for name, content in documents.items() if RULE_PHRASES.search(content)
+    } == {}
 
 
 @pytest.mark.parametrize("name", TEXTS)
@@ -148,48 +155,54 @@ def test_real_statutes_are_recorded_and_read_back(app: Application, name: str) -
     app.association.create_association(CreateAssociation(name="Amis"))
     record_answers(app, name)
     read = app.statutes.interview().answers
+
     for command in parse_answers(TEXTS[name]):
         for key, filled in command.lines.items():
             line = QUESTIONS_BY_KEY[command.question].line(key)
             assert format_sentence(line, read[command.question].lines[key]) == format_sentence(line, filled)
 
 
-def test_a_notice_that_nobody_recorded_is_advice(app: Application, no_rules: MeetingSample) -> None:
+def test_notice_period_is_only_advice_when_none_is_recorded(app: Application, no_rules: MeetingSample) -> None:
     near = build_assembly(held_on=app.today + timedelta(days=3), proxies_due_on=None, proxies_due_at=None)
     soon = app.meetings.detail(app.meetings.save_meeting(near))
     assert format_sending_title(soon.sending) == "À envoyer dès que possible"
     assert "délai raisonnable" in format_sending_deadline(soon.sending, soon.held_on)
     assert not any(deadline.breaks_rule for deadline in app.planning.plan(soon.id).deadlines)
-    text = app.meetings.convocation_letters(soon.id)
-    assert (text.format_status(()), "conseillé" in text.subtitle) == (("Délai d’envoi conseillé dépassé", "warn"), True)
+
+    letters = app.meetings.convocation_letters(soon.id)
+    assert letters.format_status(()) == ("Délai d’envoi conseillé dépassé", "warn")
+    assert "conseillé" in letters.subtitle
 
 
-def test_minutes_call_the_statutes_silent_only_once_somebody_said_so(
+def test_minutes_call_the_statutes_silent_only_once_that_is_recorded(
     app: Application, clock: FixedClock, no_rules: MeetingSample
 ) -> None:
-    sit(app, clock, no_rules.meeting_id, no_rules.members["Brume"])
+    open_meeting(app, clock, no_rules.meeting_id, no_rules.members["Brume"])
     assert "statuts" not in generate_minutes(app, no_rules.meeting_id)
+
     app.statutes.record_answer(AnswerQuestion(question="quorum", effective_on=SINCE))
     assert "Les statuts ne fixent pas de quorum" in generate_minutes(app, no_rules.meeting_id)
+
     voted = SetStatute(meeting_kind=MeetingKind.ORDINARY, name="quorum", value="1/2", effective_on=app.today)
     app.association.set_statute(voted)
     assert "Les statuts ne fixent pas de quorum" in generate_minutes(app, no_rules.meeting_id)
 
 
 @pytest.mark.parametrize(("days", "expected"), [(30, []), (8, [False])])
-def test_a_convocation_written_into_the_minutes_is_held_against_the_notice(
+def test_external_convocation_is_checked_against_the_notice_period(
     app: Application, clock: FixedClock, days: int, expected: list[bool]
 ) -> None:
     set_language("fr")
     sample = prepare(app)
-    sit(app, clock, meeting := sample.meeting_id, sample.members["Abeille"], sample.members["Doyenne"])
+    meeting = sample.meeting_id
+    open_meeting(app, clock, meeting, sample.members["Abeille"], sample.members["Doyenne"])
     app.minutes.record_external_convocation(
         RecordExternalConvocation(meeting_id=meeting, sent_on=HELD_ON - timedelta(days), channel=None)
     )
     assert [check.is_required for check in app.minutes.checks(meeting) if "délai" in check.text] == expected
 
 
-def test_who_is_imported_without_a_day_stood_for_the_member_before_the_import(app: Application) -> None:
+def test_representative_imported_without_a_date_represents_the_member_at_earlier_meetings(app: Application) -> None:
     app.association.create_association(CreateAssociation(name="Amis"))
     app.imports.import_file(FILES / "membres.csv")
     past = build_assembly(held_on=app.today - timedelta(days=90), proxies_due_on=None, proxies_due_at=None)
@@ -197,7 +210,7 @@ def test_who_is_imported_without_a_day_stood_for_the_member_before_the_import(ap
     assert "Lucie Vannier" in {elector.representative for elector in electors}
 
 
-def test_who_was_sent_a_link_comes_in_and_counts_where_the_statutes_are_silent(
+def test_remote_member_counts_for_the_quorum_when_the_statutes_are_silent(
     app: Application, clock: FixedClock, no_rules: MeetingSample
 ) -> None:
     record_answers(app, "quorum | 12 | le quart au moins")
@@ -210,10 +223,10 @@ def test_who_was_sent_a_link_comes_in_and_counts_where_the_statutes_are_silent(
     assert (quorum.remote, quorum.counted) == (1, 1)
 
 
-def test_who_came_by_the_link_is_added_to_the_minutes_afterwards(
+def test_remote_arrival_can_be_added_from_the_minutes(
     app: Application, clock: FixedClock, no_rules: MeetingSample
 ) -> None:
-    sit(app, clock, no_rules.meeting_id, no_rules.members["Abeille"])
+    open_meeting(app, clock, no_rules.meeting_id, no_rules.members["Abeille"])
     clock.instant = at(20, 0)
     app.live_meeting.close_meeting(no_rules.meeting_id)
     app.minutes.correct_movement(
@@ -230,11 +243,11 @@ def test_who_came_by_the_link_is_added_to_the_minutes_afterwards(
     ) == 1
 
 
-def test_the_convocation_says_what_was_recorded(app: Application, no_rules: MeetingSample) -> None:
+def test_convocation_states_the_recorded_rules(app: Application, no_rules: MeetingSample) -> None:
     record_answers(app, TEXTS["S-03"] + "notice.clause | 1 | Le consentement est recherché.")
     meeting = app.meetings.save_meeting(build_assembly(kind=MeetingKind.EXTRAORDINARY))
-    item(app, meeting, "Dissolution de l’association")
-    printed = letter(app, meeting)
+    add_voted_item(app, meeting, "Dissolution de l’association")
+    printed = read_convocation(app, meeting)
     for sentence in (
         "un cinquième des membres à jour de leur cotisation, présents ou représentés, ou ayant voté à l’avance, entre"
         " 20 et 200 (art. 19",
@@ -251,10 +264,10 @@ def test_a_dissolution_has_its_own_quorum_beside_a_change_of_the_statutes(
 ) -> None:
     record_answers(app, "S-02")
     meeting = app.meetings.save_meeting(build_assembly(kind=MeetingKind.EXTRAORDINARY))
-    change, end = (item(app, meeting, title) for title in ("Modification des statuts", "Dissolution"))
-    sit(app, clock, meeting, no_rules.members["Abeille"], no_rules.members["Tramontane"])
+    change, dissolution = (add_voted_item(app, meeting, title) for title in ("Modification des statuts", "Dissolution"))
+    open_meeting(app, clock, meeting, no_rules.members["Abeille"], no_rules.members["Tramontane"])
     with pytest.raises(NoQuorumError, match=r"2 .* 3"):
-        app.voting.open_vote(end)
+        app.voting.open_vote(dissolution)
     app.voting.open_vote(change)
 
 
@@ -264,24 +277,27 @@ def test_the_majority_of_a_dissolution_is_not_that_of_the_other_items(
 ) -> None:
     record_answers(app, "S-03")
     meeting = app.meetings.save_meeting(build_assembly(kind=MeetingKind.EXTRAORDINARY))
-    item(app, meeting, "Dissolution")
+    add_voted_item(app, meeting, "Dissolution")
     sale = app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Vente", ballot=Ballot.OPEN))
-    assert re.search("trois quarts au moins.*pour dissoudre.*et deux tiers au moins.*autres", letter(app, meeting))
+    assert re.search(
+        "trois quarts au moins.*pour dissoudre.*et deux tiers au moins.*autres", read_convocation(app, meeting)
+    )
+
     if is_convened:
         convoke(app, meeting)
     add_resolution(app, meeting, "Vente", agenda_item_id=sale)
     assert [str(resolution.rule.fraction) for resolution in app.voting.resolutions(meeting)] == ["3/4", "2/3"]
 
 
-def test_a_change_of_the_statutes_is_voted_by_its_rules_or_kept_for_another_assembly(
+def test_change_of_statutes_has_its_own_rules_and_a_reserved_subject_is_refused(
     app: Application, no_rules: MeetingSample
 ) -> None:
     record_answers(app, "S-09")
-    item(app, no_rules.meeting_id, "Modification des statuts")
+    add_voted_item(app, no_rules.meeting_id, "Modification des statuts")
     (change,) = app.voting.resolutions(no_rules.meeting_id)
     assert (str(change.rule.fraction), change.method) == ("2/3", VoteProcedure.SECRET)
     with pytest.raises(ReservedSubjectError):
-        item(app, no_rules.meeting_id, "Dissolution")
+        add_voted_item(app, no_rules.meeting_id, "Dissolution")
     assert len(app.meetings.detail(no_rules.meeting_id).agenda) == 4
 
 
@@ -289,7 +305,7 @@ def test_a_resolution_takes_the_majority_of_the_subject_that_its_item_is_given(
     app: Application, no_rules: MeetingSample
 ) -> None:
     record_answers(app, "S-09")
-    item(app, no_rules.meeting_id, "Changement de nom")
+    add_voted_item(app, no_rules.meeting_id, "Changement de nom")
     (before,) = app.voting.resolutions(no_rules.meeting_id)
     for subject, fraction in ((AgendaSubject.STATUTES, Fraction(2, 3)), (AgendaSubject.OTHER, before.rule.fraction)):
         app.meetings.save_agenda_item(
@@ -318,14 +334,18 @@ def test_a_second_assembly_has_a_reduced_quorum_and_the_proxies_of_the_first(
     app.proxies.record(RecordProxy(meeting_id=first, giver_id=members["Perdue"], holder_id=members["Abeille"]))
     with app.store.write("No quorum") as unit:
         unit.get(Meeting, first).state = MeetingState.QUORUM_FAILED
+
     second = app.planning.call_second_meeting(CallSecondMeeting(meeting_id=first, held_on=HELD_ON + timedelta(days=20)))
     assert [app.meetings.roll(meeting_id).quorum.threshold for meeting_id in (first, second)] == [4, 2]
     assert app.planning.plan(second).proxy_count == 1
-    printed = letter(app, second)
+
+    printed = read_convocation(app, second)
     assert "un tiers des membres inscrits, présents ou représentés (art. 2 des statuts), soit 2 sur 5" in printed
 
 
-def test_rarer_sentences_are_applied(app: Application, no_rules: MeetingSample) -> None:
+def test_rules_on_date_votes_channel_age_and_unannounced_items_are_applied(
+    app: Application, no_rules: MeetingSample
+) -> None:
     meeting = no_rules.meeting_id
     board = app.committees.save_committee(SaveCommittee(name="CA", kind=CommitteeKind.BOARD))
     person = app.committees.person_choices()[0].person_id
@@ -337,24 +357,28 @@ def test_rarer_sentences_are_applied(app: Application, no_rules: MeetingSample) 
         "convener.unannounced | 1 | peut être voté\nconvener.within | 1 | 4 mois\nvotes | 1 | une voix\n"
         "notice.channel | 1 | par lettre seulement\nboard.age | 1 | 16 ans",
     )
+
     assert app.meetings.detail(meeting).latest_on == date(2027, 4, 30)
     assert app.meetings.roll(meeting).quorum.vote_count == 5
     assert Channel.EMAIL not in {recipient.channel for recipient in app.meetings.convocation_draft(meeting).recipients}
+
     election = app.voting.save_election(SaveElection(meeting_id=meeting, body_id=board, seats=1))
     app.voting.save_candidate(SaveCandidate(election_id=election, person_id=person))
     assert "not yet {age} years old" in dict(app.voting.elections(meeting)[0].candidates[0].warnings)
+
     app.meetings.convene(meeting)
-    item(app, meeting, "Achat d’un local")
-    assert not any(item.is_late for item in (*app.meetings.detail(meeting).agenda, *app.voting.resolutions(meeting)))
+    add_voted_item(app, meeting, "Achat d’un local")
+    assert not any(row.is_late for row in (*app.meetings.detail(meeting).agenda, *app.voting.resolutions(meeting)))
 
 
-def test_an_answer_is_one_step_and_moves_the_meetings_that_are_not_convened(
+def test_answer_is_undoable_and_applies_only_to_meetings_not_yet_convened(
     app: Application, no_rules: MeetingSample
 ) -> None:
     convened = app.meetings.save_meeting(build_assembly(held_on=date(2027, 6, 24)))
     for meeting in (no_rules.meeting_id, convened):
-        item(app, meeting, "Budget")
+        add_voted_item(app, meeting, "Budget")
     app.meetings.convene(convened)
+
     (command,) = (answer for answer in parse_answers("majority | 14 | la majorité des deux tiers") if answer.lines)
     assert_undoable(app, lambda: app.statutes.record_answer(command))
     rules = [app.voting.resolutions(meeting_id)[0].rule for meeting_id in (no_rules.meeting_id, convened)]
@@ -366,27 +390,34 @@ def test_votes_in_advance_may_be_for_elections_only(app: Application, clock: Fix
     assert not evoting.examine(build_vote_file("N°;Rapport moral", "1;Pour")).boxes_to_record
 
 
-def test_the_seats_of_the_board_found_it(app: Application, no_rules: MeetingSample) -> None:
+def test_answer_about_the_seats_creates_the_board(app: Application, no_rules: MeetingSample) -> None:
     record_answers(app, "board | 5 | Le conseil compte ; 6 membres au moins ; 12 au plus ; pour 2 ans ; par moitié")
     (board,) = (committee for committee in app.committees.committees() if committee.kind is CommitteeKind.BOARD)
     assert (board.min_seats, board.seats, board.term_months, board.lots) == (6, 12, 24, 2)
 
 
-def test_answers_follow_their_day_and_never_pass_others(app: Application, no_rules: MeetingSample) -> None:
+def test_effective_date_of_an_answer_can_change_but_not_past_another_answer(
+    app: Application, no_rules: MeetingSample
+) -> None:
     record_answers(app, "cap | 1 | 1 pouvoir")
     record_answers(app, "cap | 1 | 3 pouvoirs", date(2026, 1, 1))
     with pytest.raises(EffectiveDateConflictError):
         app.statutes.change_effective_date(date(2026, 1, 1), date(2019, 1, 1))
+
     assert_undoable(app, lambda: app.statutes.change_effective_date(date(2026, 1, 1), date(2024, 3, 14)))
     assert app.association.statutes(MeetingKind.ORDINARY, date(2025, 1, 1)).max_proxies == 3
+
     assert_undoable(app, lambda: app.statutes.delete_answer("cap", date(2024, 3, 14)))
     assert app.association.statutes(MeetingKind.ORDINARY, date(2025, 1, 1)).max_proxies == 1
 
 
-def test_a_scan_is_kept_and_told_and_what_is_no_pdf_is_refused(app: Application, no_rules: MeetingSample) -> None:
+def test_scanned_statutes_are_kept_without_text_and_a_non_pdf_is_refused(
+    app: Application, no_rules: MeetingSample
+) -> None:
     with pytest.raises(UnreadablePdfError, match=r"Statuts\.docx"):
         app.statutes.attach_pdf(b"PK\x03\x04", "Statuts.docx", SINCE)
     assert app.statutes.text() is None
+
     app.statutes.attach_pdf(statutes_pdf(is_scan=True), "Statuts.pdf", SINCE)
     text = app.statutes.text()
     assert text is not None

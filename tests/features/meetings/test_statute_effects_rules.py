@@ -1,4 +1,4 @@
-"""What the answers of the interview give for the next assembly."""
+"""Test the effects that the answers of the statutes interview have on the next assembly."""
 
 from __future__ import annotations
 
@@ -15,23 +15,24 @@ from secretariat.features.meetings.statutes.text import StatutesScenario, comput
 pytestmark = pytest.mark.quick
 
 
-def test_a_quarter_of_the_members_is_taken_of_all_of_them_and_not_of_those_who_vote() -> None:
+def test_share_needed_to_request_an_assembly_is_taken_of_all_members_not_only_voters() -> None:
     day = date(2027, 6, 17)
     rules = replace(resolve_statutes((), next(iter(MeetingKind)), day), request_share=Fraction(1, 4))
     roll = [
         RollEntry(
-            membership_id=at,
-            party_id=at,
-            number=str(at),
+            membership_id=index,
+            party_id=index,
+            number=str(index),
             name="",
             sort_key="",
             representative="",
             college="",
-            votes=int(at < 12),
-            may_vote=at < 12,
+            votes=int(index < 12),
+            may_vote=index < 12,
         )
-        for at in range(20)
+        for index in range(20)
     ]
+
     case = StatutesScenario(
         held_on=day,
         territory=Territory.METROPOLE,
@@ -42,4 +43,5 @@ def test_a_quarter_of_the_members_is_taken_of_all_of_them_and_not_of_those_who_v
         extraordinary_roll=roll,
         board_count=0,
     )
+
     assert compute_statute_effects(case)["convener"].detail.split()[0] == "5"

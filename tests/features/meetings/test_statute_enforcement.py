@@ -1,4 +1,4 @@
-"""Rules of the statutes that a sitting applies: video, deadlines, the chair, both parts of a mixed assembly."""
+"""Test the statute rules that a meeting applies: video, deadlines, the chair, and the parts of a mixed assembly."""
 
 from __future__ import annotations
 
@@ -57,15 +57,14 @@ def test_nobody_takes_part_by_video_where_the_statutes_do_not_provide_for_it(
     app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=people["Hugo"]))
 
 
-def test_the_days_of_the_statutes_close_the_desk_where_the_meeting_says_nothing(
-    app: Application, clock: FixedClock
-) -> None:
+def test_proxy_deadline_comes_from_the_statutes_when_the_meeting_sets_none(app: Application, clock: FixedClock) -> None:
     meeting, people = prepare_board(app)
     set_rule(app, "proxies_days", 2)
     command = RecordProxy(meeting_id=meeting, giver_id=people["Hugo"], holder_id=people["Léa"])
     clock.instant = at(10, 0) - timedelta(days=1)
     with pytest.raises(InvalidProxyError, match="Hugo"):
         app.proxies.record(command)
+
     clock.instant = at(10, 0) - timedelta(days=2)
     app.proxies.record(command)
 
@@ -77,11 +76,12 @@ def test_a_resolution_is_voted_electronically_only_where_the_statutes_provide_fo
         app.voting.set_method(resolution, VoteProcedure.ELECTRONIC)
     with pytest.raises(VotingNotAllowedError):
         add_resolution(app, meeting, "Charte", method=VoteProcedure.ELECTRONIC)
+
     set_rule(app, "electronic_vote_allowed", True)
     app.voting.set_method(resolution, VoteProcedure.ELECTRONIC)
 
 
-def test_another_chair_moves_no_blank_pouvoir(app: Application, clock: FixedClock) -> None:
+def test_blank_proxy_stays_with_the_first_chair_when_the_chair_changes(app: Application, clock: FixedClock) -> None:
     sample = prepare(app)
     meeting = sample.meeting_id
     members = sample.members
@@ -91,6 +91,7 @@ def test_another_chair_moves_no_blank_pouvoir(app: Application, clock: FixedCloc
     for name in ("Abeille", "Tramontane"):
         app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=members[name]))
     app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=meeting, chair_id=members["Abeille"]))
+
     clock.instant = at(19, 0)
     app.live_meeting.change_officers(OpenLiveMeeting(meeting_id=meeting, chair_id=members["Tramontane"]))
     for hour in (at(18, 40), at(19, 0)):
@@ -104,6 +105,7 @@ def test_the_extraordinary_part_keeps_the_rules_of_its_convocation(app: Applicat
         SaveMeeting(kind=MeetingKind.MIXED, held_on=date(2027, 6, 24), starts=at(18, 0).time(), room="Siège")
     )
     app.meetings.convene(meeting)
+
     app.association.set_statute(
         SetStatute(
             meeting_kind=MeetingKind.EXTRAORDINARY,
@@ -113,16 +115,18 @@ def test_the_extraordinary_part_keeps_the_rules_of_its_convocation(app: Applicat
             effective_on=date(2021, 1, 1),
         )
     )
+
     with app.store.read() as unit:
         rules = load_statutes_for_part(unit.session, unit.get(Meeting, meeting), AssemblyPart.EXTRAORDINARY)
     assert str(rules.quorum) == "2/3"
 
 
-def test_a_candidacy_is_late_by_the_days_of_the_statutes(app: Application) -> None:
+def test_candidacy_received_after_the_deadline_of_the_statutes_gets_a_warning(app: Application) -> None:
     sample = prepare(app)
     body = app.committees.save_committee(SaveCommittee(name="CA", kind=CommitteeKind.BOARD))
     election = app.voting.save_election(SaveElection(meeting_id=sample.meeting_id, body_id=body, seats=2))
     people = {choice.organisation_id: choice.person_id for choice in app.committees.person_choices()}
+
     for name, day in (("Abeille", 10), ("Tramontane", 11)):
         app.voting.save_candidate(
             SaveCandidate(
@@ -132,6 +136,7 @@ def test_a_candidacy_is_late_by_the_days_of_the_statutes(app: Application) -> No
                 received_on=date(2027, 6, day),
             )
         )
+
     late = [
         candidate.organisation
         for candidate in app.voting.election(election).candidates
@@ -140,24 +145,26 @@ def test_a_candidacy_is_late_by_the_days_of_the_statutes(app: Application) -> No
     assert late == ["Tramontane"]
 
 
-def test_a_paper_without_a_date_has_the_day_it_came_in_the_zone_of_the_meeting(
+def test_undated_proxy_takes_its_day_of_receipt_in_the_time_zone_of_the_meeting(
     app: Application, clock: FixedClock
 ) -> None:
     meeting, people = prepare_board(app)
     with app.store.write("Zone") as unit:
         unit.get(Meeting, meeting).time_zone = "Pacific/Noumea"
+
     morning = datetime(2027, 6, 10, 8, 0, tzinfo=NOUMEA)  # still the 9th in UTC
     clock.instant = morning
     app.proxies.record(
         RecordProxy(meeting_id=meeting, giver_id=people["Hugo"], holder_id=people["Léa"], dated_on=date(2027, 6, 9))
     )
     app.proxies.record(RecordProxy(meeting_id=meeting, giver_id=people["Hugo"], holder_id=people["Inès"]))
+
     statuses = [row.standing for row in app.proxies.detail(meeting).rows]
     assert sorted(statuses) == [ProxyStatus.EXPECTED, ProxyStatus.REPLACED]
 
 
 @pytest.mark.parametrize("leaves", list(HolderDeparturePolicy))
-def test_who_goes_out_before_the_opening_keeps_the_pouvoirs(leaves: HolderDeparturePolicy) -> None:
+def test_holder_who_steps_out_before_the_opening_keeps_the_proxies(leaves: HolderDeparturePolicy) -> None:
     opening = at(15, 0)
     proxy = ReceivedProxy(id=1, giver_id=10, holder_id=2, received_at=opening - timedelta(days=2))
     stays = [
@@ -170,11 +177,14 @@ def test_who_goes_out_before_the_opening_keeps_the_pouvoirs(leaves: HolderDepart
         stays={2: stays},
         opened_at=opening,
     )
+
     (judged,) = evaluate_proxies([proxy], context, opening)
     assert judged.counts
 
 
-def test_absences_without_excuse_are_said_before_the_next_board(app: Application, clock: FixedClock) -> None:
+def test_unexcused_absences_at_the_limit_give_a_warning_before_the_next_board_meeting(
+    app: Application, clock: FixedClock
+) -> None:
     meeting, people = prepare_board(app)
     set_rule(app, "absences_limit", 1)
     clock.instant = at(15, 0)
@@ -186,6 +196,7 @@ def test_absences_without_excuse_are_said_before_the_next_board(app: Application
         RecordPresence(meeting_id=meeting, party_id=people["Noé"], presence=AttendanceStatus.EXCUSED)
     )
     app.live_meeting.close_meeting(meeting)
+
     later = app.meetings.save_meeting(
         SaveMeeting(kind=MeetingKind.BOARD, held_on=date(2027, 9, 16), starts=at(15, 0).time(), room="Siège")
     )
@@ -195,15 +206,17 @@ def test_absences_without_excuse_are_said_before_the_next_board(app: Application
         "Réunions manquées sans excuse par Hugo Delmas\u00a0: 1 sur 1 (17/06/2027)."
         " Nombre d’absences qui fait perdre le poste selon les statuts\u00a0: 1 (art. 9)."
     )
+
     assert app.meetings.absences(date(2027, 6, 16)) == ()
     (row,) = app.meetings.absences(date(2027, 6, 17))
     assert (row.person, row.missed_on, row.held_count, row.limit) == ("Hugo Delmas", (date(2027, 6, 17),), 1, 1)
+
     set_rule(app, "absences_limit", 2)
     assert app.meetings.list_warnings(later) == ()
     assert app.meetings.absences(date(2027, 6, 17)) == ()
 
 
-def test_an_assembly_held_without_convocation_is_named_as_keeping_its_rules(
+def test_assembly_held_without_a_convocation_is_reported_as_keeping_its_rules(
     app: Application, clock: FixedClock
 ) -> None:
     prepare_evoting(app, clock).open_meeting(1, 2)

@@ -1,7 +1,8 @@
-"""Statutes, notice, quorum and membership years against the tables of the domain reference."""
+"""Test the rules of statutes, notice periods, quorums and membership years against reference tables."""
 
 from __future__ import annotations
 
+import json
 from dataclasses import dataclass
 from datetime import date, timedelta
 from fractions import Fraction
@@ -85,7 +86,7 @@ def test_a_convocation_sent_in_time_leaves_all_days_of_notice(
     assert between >= (days if mode is NoticeMode.CLEAR else days - 1)
 
 
-def test_the_second_meeting_waits_for_its_days() -> None:
+def test_earliest_second_meeting_follows_the_gap_and_the_way_of_counting_days() -> None:
     assert compute_earliest_second_meeting_date(date(2027, 3, 23), 1, NoticeMode.CLEAR) == date(2027, 3, 25)
     assert compute_earliest_second_meeting_date(date(2027, 3, 23), 7, NoticeMode.CLEAR) == date(2027, 3, 31)
     assert compute_earliest_second_meeting_date(date(2027, 6, 17), 15, NoticeMode.CALENDAR) == date(2027, 7, 2)
@@ -139,7 +140,7 @@ def test_kinds_of_meetings_have_their_own_rules_and_defaults() -> None:
     assert (board.notice_days, board.requires_up_to_date) == (8, False)
 
 
-def test_a_mixed_meeting_borrows_what_is_not_said_of_it_from_the_ordinary_one() -> None:
+def test_mixed_assembly_falls_back_on_the_rules_of_the_ordinary_one() -> None:
     rules = [
         Rule("notice_days", 21, date(2026, 1, 1)),
         Rule("quorum", "1/2", date(2020, 1, 1), MeetingKind.MIXED),
@@ -164,8 +165,6 @@ def test_a_mixed_meeting_borrows_what_is_not_said_of_it_from_the_ordinary_one() 
     )
 )
 def test_rules_copied_into_a_meeting_come_back_unchanged(statutes: Statutes) -> None:
-    import json
-
     assert Statutes.from_json(json.loads(json.dumps(statutes.to_json()))) == statutes
 
 
@@ -197,7 +196,7 @@ def test_membership_years_are_named_by_the_years_they_touch() -> None:
 
 
 @given(st.sampled_from(MembershipYearKind), st.integers(1, 12), DAYS, DAYS)
-def test_membership_years_follow_each_other_without_a_hole(
+def test_membership_years_follow_each_other_without_a_gap(
     kind: MembershipYearKind, start_month: int, joined_on: date, on: date
 ) -> None:
     on = max(on, joined_on)

@@ -1,4 +1,4 @@
-"""Guards against a take-over: admissions by the board, seniority, the weights of colleges, what is shown beforehand."""
+"""Test the safeguards against a takeover: admission by the board, seniority, college weights and warnings."""
 
 from __future__ import annotations
 
@@ -42,13 +42,14 @@ def newcomer(**changes: object) -> AddMember:
     return AddMember(**values)  # type: ignore[arg-type]
 
 
-def test_where_the_board_admits_nobody_is_active_without_its_decision(app: Application) -> None:
+def test_member_cannot_become_active_without_the_required_board_decision(app: Application) -> None:
     sample = prepare(app)
     set_rule(app, "admissions_by_board", True)
     with pytest.raises(NotAdmittedError):
         app.members.add_member(newcomer())
     with pytest.raises(NotAdmittedError):
         app.members.change_state(ChangeState(party_id=sample.members["Bocage"], state=State.ACTIVE, since=TODAY))
+
     app.members.change_state(
         ChangeState(party_id=sample.members["Bocage"], state=State.ACTIVE, since=TODAY, decided_by="CA du 1er juin")
     )
@@ -59,11 +60,12 @@ def test_where_the_board_admits_nobody_is_active_without_its_decision(app: Appli
     app.members.add_member(newcomer(name="Candidate", state=State.CANDIDATE))
 
 
-def test_the_roll_asks_for_the_decision_and_a_later_one_counts_from_its_day(app: Application) -> None:
+def test_member_votes_only_if_admitted_by_the_day_of_the_assembly(app: Application) -> None:
     sample = prepare(app)
     abeille = sample.members["Abeille"]
     set_rule(app, "admissions_by_board", True)
     assert lines(app, sample.meeting_id)["Abeille Data"].endswith("admission pas encore validée par le conseil")
+
     version = app.members.member(abeille).version
     assert_undoable(
         app,
@@ -72,12 +74,13 @@ def test_the_roll_asks_for_the_decision_and_a_later_one_counts_from_its_day(app:
         ),
     )
     assert lines(app, sample.meeting_id)["Abeille Data"] != "votes"
+
     version = app.members.member(abeille).version
     app.members.edit_member(EditMember(party_id=abeille, version=version, admitted_on=date(2027, 6, 17)))
     assert lines(app, sample.meeting_id)["Abeille Data"] == "votes"
 
 
-def test_who_comes_back_is_admitted_on_the_day_given(app: Application) -> None:
+def test_readmitted_member_gets_the_given_admission_date(app: Application) -> None:
     sample = prepare(app)
     party = sample.members["Abeille"]
     app.members.change_state(ChangeState(party_id=party, state=State.RESIGNED, since=date(2027, 5, 2)))
@@ -89,7 +92,7 @@ def test_who_comes_back_is_admitted_on_the_day_given(app: Application) -> None:
     assert membership.admitted_on == date(2027, 5, 20)
 
 
-def test_the_months_of_the_statutes_bar_a_recent_member(app: Application) -> None:
+def test_recent_member_has_no_vote_under_a_seniority_rule(app: Application) -> None:
     sample = prepare(app)
     party = sample.members["Abeille"]
     set_rule(app, "voting_seniority_months", 6)
@@ -108,7 +111,7 @@ def test_a_frozen_roll_keeps_the_weights_of_its_colleges(app: Application) -> No
         assert unit.session.scalar(select(Roll.college_weights)) == {"Entreprises": "3/5", "Territoires": "2/5"}
 
 
-def test_colleges_never_share_more_than_the_whole(app: Application) -> None:
+def test_college_weights_cannot_exceed_100_percent(app: Application) -> None:
     prepare(app)
     college = assert_undoable(app, lambda: app.members.save_college(SaveCollege(name="A", weight="0,6")))
     with pytest.raises(CollegeWeightsExceededError):
@@ -119,7 +122,7 @@ def test_colleges_never_share_more_than_the_whole(app: Application) -> None:
     assert set(refused.value.errors) == {"weight"}
 
 
-def test_what_to_look_at_before_the_assembly_is_said(app: Application) -> None:
+def test_proxies_concentrated_on_one_holder_give_a_warning(app: Application) -> None:
     sample = prepare(app)
     set_rule(app, "proxies_watch", "1/3")
     ids = sample.members
@@ -127,6 +130,7 @@ def test_what_to_look_at_before_the_assembly_is_said(app: Application) -> None:
         version = app.members.member(ids[name]).version
         app.members.edit_member(EditMember(party_id=ids[name], version=version, joined_on=date(2019, 1, 1)))
     before = len(app.meetings.list_warnings(sample.meeting_id))
+
     with app.store.write("Pouvoirs") as unit:
         for giver in ("Tramontane", "Perdue"):
             unit.add(
@@ -137,20 +141,24 @@ def test_what_to_look_at_before_the_assembly_is_said(app: Application) -> None:
                     received_at=app.clock.now(),
                 )
             )
+
     warnings = app.meetings.list_warnings(sample.meeting_id)
     assert len(warnings) == before + 1
-    assert warnings[-1][1] == {"name": "Claire Aubert", "count": 2, "votes": 2, "total": 4}
+    _message, values = warnings[-1]
+    assert values == {"name": "Claire Aubert", "count": 2, "votes": 2, "total": 4}
 
 
-def test_one_decision_admits_many_in_one_step_that_is_undone_at_once(app: Application) -> None:
+def test_several_members_are_admitted_in_one_undoable_step(app: Application) -> None:
     sample = prepare(app)
     set_rule(app, "admissions_by_board", True)
     first = app.members.add_member(newcomer(name="Nouvelle Vague", state=State.CANDIDATE, joined_on=None))
     second = app.members.add_member(newcomer(name="Écume", state=State.PROSPECT, joined_on=None))
     abeille = sample.members["Abeille"]
+
     command = AdmitMembers(party_ids=(first, second, abeille), admitted_on=TODAY, admitted_by=" CA du  1er juin ")
-    described = app.members.preview_admission(command)
-    assert (described.admitted_count, described.completed_count, described.known_count) == (2, 1, 0)
+    preview = app.members.preview_admission(command)
+    assert (preview.admitted_count, preview.completed_count, preview.known_count) == (2, 1, 0)
+
     assert assert_undoable(app, lambda: app.members.admit_members(command)) == 3
     for party_id in (first, second, abeille):
         membership = app.members.member(party_id).membership
@@ -160,9 +168,11 @@ def test_one_decision_admits_many_in_one_step_that_is_undone_at_once(app: Applic
             "CA du 1er juin",
             TODAY,
         )
+
     later = AdmitMembers(party_ids=(first, abeille), admitted_on=TODAY, admitted_by="AG")
     assert app.members.preview_admission(later).known_count == 2
     assert app.members.admit_members(later) == 0
+
     app.undo()
     assert [app.members.member(party_id).membership.state for party_id in (first, second)] == [  # type: ignore[union-attr]
         State.CANDIDATE,
@@ -172,29 +182,32 @@ def test_one_decision_admits_many_in_one_step_that_is_undone_at_once(app: Applic
 
 def test_nobody_is_admitted_after_leaving_or_before_the_candidacy(app: Application) -> None:
     sample = prepare(app)
-    gone = sample.members["Abeille"]
-    app.members.change_state(ChangeState(party_id=gone, state=State.RESIGNED, since=date(2027, 5, 2)))
+    resigned = sample.members["Abeille"]
+    app.members.change_state(ChangeState(party_id=resigned, state=State.RESIGNED, since=date(2027, 5, 2)))
     candidate = app.members.add_member(newcomer(name="Écume", state=State.CANDIDATE, joined_on=None))
-    for party_ids, on, name in (((gone, candidate), TODAY, "Abeille"), ((candidate,), date(2027, 5, 31), "Écume")):
+
+    for party_ids, on, name in (((resigned, candidate), TODAY, "Abeille"), ((candidate,), date(2027, 5, 31), "Écume")):
         command = AdmitMembers(party_ids=party_ids, admitted_on=on, admitted_by="CA")
         assert [name in reason for reason in app.members.preview_admission(command).refused] == [True]
         with pytest.raises(WrongStateError, match=name):
             app.members.admit_members(command)
     with pytest.raises(WrongStateError):
         app.members.admit_members(AdmitMembers(party_ids=(candidate,), admitted_on=date(2027, 6, 2), admitted_by="CA"))
+
     with pytest.raises(ValidationError) as refused:
         AdmitMembers(party_ids=(), admitted_on=None, admitted_by=" ")
     assert set(refused.value.errors) == {"party_ids", "admitted_on", "admitted_by"}
 
 
-def test_no_bulk_change_and_no_return_goes_round_the_decision_of_the_board(app: Application) -> None:
+def test_bulk_change_and_readmission_also_need_the_board_decision(app: Application) -> None:
     sample = prepare(app)
     set_rule(app, "admissions_by_board", True)
     candidate = app.members.add_member(newcomer(name="Écume", state=State.CANDIDATE, joined_on=None))
     with pytest.raises(NotAdmittedError):
         app.members.bulk_change(BulkChange(party_ids=(candidate,), state=State.ACTIVE, since=TODAY))
     app.members.bulk_change(BulkChange(party_ids=(candidate,), state=State.ACTIVE, since=TODAY, decided_by="CA"))
-    gone = sample.members["Abeille"]
-    app.members.change_state(ChangeState(party_id=gone, state=State.RESIGNED, since=date(2027, 5, 2)))
+
+    resigned = sample.members["Abeille"]
+    app.members.change_state(ChangeState(party_id=resigned, state=State.RESIGNED, since=date(2027, 5, 2)))
     with pytest.raises(NotAdmittedError):
-        app.members.readmit(Readmit(party_id=gone, category_id=COMPANIES, joined_on=TODAY))
+        app.members.readmit(Readmit(party_id=resigned, category_id=COMPANIES, joined_on=TODAY))

@@ -1,4 +1,4 @@
-"""What is shown to the secretary before an assembly that could be taken over."""
+"""Test the warnings shown before an assembly that could be taken over."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ pytestmark = pytest.mark.quick
 LONG_AGO = date(2020, 1, 1)
 
 
-def watched(count: int, recent: int = 0, proxies: dict[int, int] | None = None, **rules: object) -> list[Reason]:
+def find_warnings(count: int, recent: int = 0, proxies: dict[int, int] | None = None, **rules: object) -> list[Reason]:
     voters = [voter(rank) for rank in range(1, count + 1)]
     statutes = usual_statutes(**rules)  # type: ignore[arg-type]
     roll = build_electoral_roll(voters, reference_on=DAY, requires_up_to_date=True)
@@ -27,12 +27,12 @@ def watched(count: int, recent: int = 0, proxies: dict[int, int] | None = None, 
     return list(find_takeover_warnings(roll, statutes, held_on=DAY, joined=joined, proxies=proxies or {}))
 
 
-def test_a_surge_of_admissions_is_shown_from_the_share_of_the_statutes_on() -> None:
-    assert watched(100, recent=9) == []
-    ((message, values),) = watched(100, recent=10)
+def test_surge_of_admissions_gives_a_warning_from_the_threshold_of_the_statutes() -> None:
+    assert find_warnings(100, recent=9) == []
+    ((message, values),) = find_warnings(100, recent=10)
     assert message.startswith("Voters who joined since")
     assert values == {"date": "17/03/2027", "count": 10, "total": 100}
-    assert watched(100, recent=100, admissions_watch=None) == []
+    assert find_warnings(100, recent=100, admissions_watch=None) == []
 
 
 @pytest.mark.parametrize(("joined_on", "is_recent"), [(date(2027, 3, 17), False), (date(2027, 3, 18), True)])
@@ -42,17 +42,17 @@ def test_a_voter_is_recent_under_three_months_before_the_meeting(joined_on: date
     assert bool(warnings) == is_recent
 
 
-def test_proxies_in_one_hand_are_shown_with_the_name_and_the_votes() -> None:
+def test_warning_about_concentrated_proxies_gives_the_holder_and_the_votes() -> None:
     proxies = dict.fromkeys(range(2, 6), 1)
-    assert watched(100, proxies=proxies) == []
-    ((message, values),) = watched(100, proxies={**proxies, 6: 1})
+    assert find_warnings(100, proxies=proxies) == []
+    ((message, values),) = find_warnings(100, proxies={**proxies, 6: 1})
     assert message.startswith("Proxies in the hands of")
     assert values == {"name": "Société 1", "count": 5, "votes": 5, "total": 100}
-    assert watched(100, proxies={**proxies, 6: 1}, proxies_watch=None) == []
+    assert find_warnings(100, proxies={**proxies, 6: 1}, proxies_watch=None) == []
 
 
-def test_a_proxy_of_somebody_without_a_vote_weighs_nothing() -> None:
-    assert watched(10, proxies={99: 1}, proxies_watch=Fraction(1, 100)) == []
+def test_proxy_of_a_non_voter_does_not_count_towards_the_warning() -> None:
+    assert find_warnings(10, proxies={99: 1}, proxies_watch=Fraction(1, 100)) == []
 
 
 def test_members_awaiting_the_board_are_counted() -> None:
@@ -69,8 +69,8 @@ def test_members_awaiting_the_board_are_counted() -> None:
 
 
 @given(st.integers(1, 60), st.data())
-def test_the_share_is_compared_exactly(count: int, data: st.DataObject) -> None:
+def test_share_of_recent_members_is_compared_exactly_with_the_threshold(count: int, data: st.DataObject) -> None:
     recent = data.draw(st.integers(0, count))
     share = Fraction(data.draw(st.integers(1, 20)), 20)
-    result = watched(count, recent=recent, admissions_watch=share)
+    result = find_warnings(count, recent=recent, admissions_watch=share)
     assert bool(result) == (recent > 0 and Fraction(recent, count) >= share)

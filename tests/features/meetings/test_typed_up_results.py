@@ -1,4 +1,4 @@
-"""Type up the votes, elections and topics of a meeting that was not run live."""
+"""Test typing up the votes, elections and topics of a meeting that was not run live."""
 
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime, time, timedelta
@@ -88,6 +88,7 @@ def _begin_minutes(app: Application) -> tuple[int, list[int], int, int]:
         app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title=title, details=text))
         for title, text in (("Budget", BUDGET_TEXT), ("Élection du conseil", ""))
     )
+
     present = RecordPresence(meeting_id=meeting, presence=AttendanceStatus.PRESENT, party_id=people[0])
     app.meetings.record_presences(people, present)
     app.meetings.admit_voters(meeting, people)
@@ -96,10 +97,11 @@ def _begin_minutes(app: Application) -> tuple[int, list[int], int, int]:
     return meeting, people, budget, election
 
 
-def test_signing_needs_every_result_but_no_convocation_or_secretary(assembly: Assembly) -> None:
+def test_finishing_needs_every_result_but_no_convocation_or_secretary(assembly: Assembly) -> None:
     assert len(assembly.list_required()) == 2
     with pytest.raises(UserError, match="Budget"):
         assembly.app.minute_book.finish(assembly.id)
+
     assembly.vote({}, outcome=ResolutionState.REJECTED)
     assembly.app.minutes.skip_topic(assembly.election)
     assembly.app.minute_book.finish(assembly.id)
@@ -111,6 +113,7 @@ def test_a_new_version_changes_a_count_the_attendance_and_the_elected(assembly: 
     assembly.vote({"for_count": 8})
     election = assembly.elect(StatedCandidate(person=assembly.people[0]))
     app.minute_book.finish(assembly.id)
+
     app.minute_book.correct(assembly.id)
     app.meetings.record_presence(
         RecordPresence(meeting_id=assembly.id, presence=AttendanceStatus.EXCUSED, party_id=assembly.people[-1])
@@ -118,6 +121,7 @@ def test_a_new_version_changes_a_count_the_attendance_and_the_elected(assembly: 
     assembly.vote({"for_count": 7})
     assembly.elect(StatedCandidate(person=assembly.people[1]), election_id=election)
     assert app.minute_book.finish(assembly.id).version_number == 2
+
     assert "par 7 voix" in assembly.text()
     assert "9 membres présents" in assembly.text()
     assert [row.person for row in app.committees.mandates()] == ["Anne Bubert"]
@@ -134,6 +138,7 @@ def test_a_stated_result_decides_where_the_votes_for_are_unknown(assembly: Assem
     assert assembly.vote({"against_count": 2}, outcome=ResolutionState.ADOPTED).state is ResolutionState.ADOPTED
     assert "aucune voix" not in assembly.text()
     assert "Résolution **adoptée** (2 voix contre)." in assembly.text()
+
     facts = assembly.app.minutes.facts(assembly.id)
     statement = build_votes_csv("AG", facts.held_on, list_vote_lines(facts.resolutions, ()))
     assert statement is not None
@@ -148,7 +153,7 @@ def test_a_stated_result_decides_where_the_votes_for_are_unknown(assembly: Assem
         ({"for_count": 0, "against_count": 6}, {}, "aucune voix pour et 6", "rejetée (aucune voix pour et 6 contre)"),
     ],
 )
-def test_no_vote_for_is_printed_only_if_zero_was_typed(
+def test_zero_votes_for_are_printed_only_if_zero_was_typed(
     assembly: Assembly, counts: dict[str, int], fields: dict[str, Any], sentence: str, summary: str
 ) -> None:
     fact = assembly.vote(counts, **fields)
@@ -183,8 +188,10 @@ def test_correcting_an_election_corrects_the_mandates(assembly: Assembly) -> Non
     first, second = (StatedCandidate(person=person) for person in assembly.people[:2])
     election = assembly.elect(first, second, stated=StatedResult(is_unanimous=True))
     assert "unanimité" in assembly.text()
+
     assembly.elect(first, replace(second, is_elected=False), StatedCandidate(person="Zoé Neuve"), election_id=election)
     assert {row.person for row in assembly.app.committees.mandates()} == {"Anne Aubert", "Zoé Neuve"}
+
     assembly.app.minutes.remove_topic(assembly.election)
     assert not assembly.app.committees.mandates()
 
@@ -193,6 +200,7 @@ def test_an_election_keeps_its_two_rounds_and_refuses_too_many_votes(assembly: A
     first, second = assembly.people[:2]
     with pytest.raises(UserError, match="11 voix"):
         assembly.elect(StatedCandidate(person=first, votes=(11,)))
+
     assembly.elect(
         StatedCandidate(person=first, votes=(5, 6)),
         StatedCandidate(person=second, votes=(5, 4), is_elected=False),
@@ -235,9 +243,11 @@ def test_renaming_an_item_asks_for_its_type_and_applies_its_majority(assembly: A
     app = assembly.app
     app.association.set_statute(SetStatute(meeting_kind=MeetingKind.EXTRAORDINARY, name="majority", value="2/3"))
     assembly.vote({"for_count": 6, "against_count": 4})
+
     command = SaveAgendaItem(meeting_id=assembly.id, item_id=assembly.budget, title="Statuts", details="Article 5.")
     with answering(lambda _question: keeps_type):
         app.minutes.write_topic(command)
+
     (resolution,) = app.voting.resolutions(assembly.id)
     assert (resolution.title, resolution.text) == ("Statuts", "Article 5.")
     assert resolution.state is (ResolutionState.ADOPTED if keeps_type else ResolutionState.REJECTED)
@@ -258,10 +268,12 @@ def test_a_vote_follows_a_later_correction_of_the_attendance(assembly: Assembly)
         SaveResolution(meeting_id=assembly.id, agenda_item_id=assembly.budget, title="Budget", rule=rule)
     )
     assert assembly.vote({"for_count": 5, "against_count": 4}).state is ResolutionState.REJECTED
+
     absent = RecordPresence(meeting_id=assembly.id, presence=AttendanceStatus.ABSENT, party_id=assembly.people[-1])
     app.meetings.record_presence(absent)
     assert app.voting.resolutions(assembly.id)[0].state is ResolutionState.ADOPTED
     assert not any("résolution" in text for text in assembly.list_required())
+
     app.meetings.record_presence(replace(absent, party_id=assembly.people[-2]))
     assert any("résolution" in text for text in assembly.list_required())
 
@@ -270,6 +282,7 @@ def test_an_election_is_checked_again_after_a_correction_of_the_attendance(assem
     assembly.vote({}, unanimous=True)
     assembly.elect(StatedCandidate(person=assembly.people[0]), for_count=10)
     assert assembly.list_required() == []
+
     assembly.app.meetings.record_presence(
         RecordPresence(meeting_id=assembly.id, presence=AttendanceStatus.ABSENT, party_id=assembly.people[-1])
     )
@@ -283,10 +296,12 @@ def test_a_vote_without_figures_is_checked_against_the_quorum_of_its_item(assemb
     app.minutes.write_topic(SaveAgendaItem(meeting_id=assembly.id, item_id=assembly.budget, title="Statuts"))
     absent = RecordPresence(meeting_id=assembly.id, presence=AttendanceStatus.ABSENT, party_id=assembly.people[-1])
     app.meetings.record_presences(assembly.people[6:], absent)
+
     counted = assembly.vote({"for_count": 6}).quorum
     assert counted is not None
     assert not counted.is_reached
     text = assembly.text()
+
     assert assembly.vote({}, unanimous=True).quorum == counted
     assert assembly.text() == text.replace(" (6 voix)", "")
     assert any("quorum" in check.text and not check.is_met for check in app.minutes.checks(assembly.id))
@@ -302,6 +317,7 @@ def test_a_rejected_list_is_a_result_until_the_attendance_reverses_it(assembly: 
     assembly.elect(StatedCandidate(person=assembly.people[0]), for_count=5, against_count=4)
     assert "n’élit pas au conseil d’administration Anne Aubert (5 voix pour et 4 contre)." in assembly.text()
     assert assembly.list_required() == []
+
     app.meetings.record_presence(
         RecordPresence(meeting_id=assembly.id, presence=AttendanceStatus.ABSENT, party_id=assembly.people[-1])
     )

@@ -81,7 +81,7 @@ def test_a_board_declares_only_what_it_decides(
     assert (app.minute_book.post_meeting_tasks(meeting_id).deadline is not None) is is_declared
 
 
-def test_the_type_kept_for_an_item_stands_for_its_vote_only(app: Application, assembly: PaperAssembly) -> None:
+def test_type_confirmed_for_an_item_applies_only_to_its_own_vote(app: Application, assembly: PaperAssembly) -> None:
     with answering(lambda _question: True):
         item_id = assembly.add_item("Avenir", STUDY, Ballot.OPEN)
     assembly.vote(item_id, STUDY)
@@ -90,7 +90,7 @@ def test_the_type_kept_for_an_item_stands_for_its_vote_only(app: Application, as
     assert app.minute_book.post_meeting_tasks(assembly.id).amending == (3,)
 
 
-def test_the_type_kept_for_a_renamed_item_stands(app: Application, assembly: PaperAssembly) -> None:
+def test_type_confirmed_for_a_renamed_item_is_kept(app: Application, assembly: PaperAssembly) -> None:
     item_id = assembly.add_item("Avenir")
     version = app.meetings.detail(assembly.id).agenda[-1].version
     renamed = SaveAgendaItem(meeting_id=assembly.id, item_id=item_id, version=version, title="Impression des statuts")

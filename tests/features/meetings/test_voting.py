@@ -1,4 +1,4 @@
-"""Votes of a sitting: opened with a quorum, counted against the votes present, proclaimed with figures that stay."""
+"""Test the votes of a live meeting: opening with a quorum, counting, and proclaiming final figures."""
 
 from __future__ import annotations
 
@@ -51,6 +51,7 @@ def test_a_vote_is_opened_counted_and_proclaimed_and_each_step_undone(app: Appli
     assert_undoable(app, lambda: board.vote(12, 4, 1))
     assert_undoable(app, lambda: board.vote(11, 5, 1))
     figures = assert_undoable(app, lambda: app.voting.proclaim(board.resolution))
+
     (row,) = app.voting.resolutions(board.meeting)
     assert row.figures == figures
     assert row.state is ResolutionState.ADOPTED
@@ -60,7 +61,7 @@ def test_a_vote_is_opened_counted_and_proclaimed_and_each_step_undone(app: Appli
     assert figures.tally == VoteTally(for_count=11, against_count=5, abstention_count=1)
 
 
-def test_the_votes_of_each_resolution_are_those_of_its_moment(app: Application, clock: FixedClock) -> None:
+def test_each_resolution_counts_the_votes_present_at_its_time(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     ids = [board.resolution, *(add_resolution(app, board.meeting, f"Point {rank}") for rank in range(2, 6))]
     seen = []
@@ -73,9 +74,11 @@ def test_the_votes_of_each_resolution_are_those_of_its_moment(app: Application, 
         assert figures.is_unanimous
 
     decide(0)
+
     clock.instant = at(15, 20)
     app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=board.people["Hugo"]))
     decide(1)
+
     clock.instant = at(15, 48)
     app.live_meeting.check_out(
         MeetingCheckOut(meeting_id=board.meeting, party_id=board.people["Karim"], holder_id=board.people["Léa"])
@@ -84,28 +87,30 @@ def test_the_votes_of_each_resolution_are_those_of_its_moment(app: Application, 
     proxy = app.voting.resolutions(board.meeting)[2].figures
     assert proxy is not None
     assert proxy.ways[VoteChannel.PROXY].votes == 1
+
     clock.instant = at(16, 10)
     app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=board.people["Léa"]))
     decide(3)
+
     assert [votes for votes, _people in seen] == [17, 16, 16, 14]
 
 
-def test_what_was_voted_is_found_by_its_title_before_what_only_names_it(app: Application, clock: FixedClock) -> None:
+def test_search_ranks_an_exact_resolution_title_before_longer_ones(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     for title in ("Dépassement du budget 2028 et report", "Dépassement du budget 2028 et report"):
         add_resolution(app, board.meeting, title)
     app.voting.open_vote(board.resolution)
     vote_all_for(app, board.resolution)
     app.voting.proclaim(board.resolution)
-    answers = [
-        answer for answer in app.search.find("budget 2028").results if answer.entry.state
-    ]  # not the draft's sentences
+
+    # Filtering on the state leaves out the sentences of the draft minutes.
+    answers = [answer for answer in app.search.find("budget 2028").results if answer.entry.state]
     assert [answer.line.text for answer in answers] == ["Budget 2028", "Dépassement du budget 2028 et report"]
     assert answers[0].group is SearchGroup.DECISIONS
     assert answers[0].detail.text.startswith("Adoptée")
 
 
-def test_no_vote_is_opened_outside_the_sitting(app: Application, clock: FixedClock) -> None:
+def test_vote_cannot_be_opened_before_the_meeting_is(app: Application, clock: FixedClock) -> None:
     meeting, _people = prepare_board(app)
     resolution = add_resolution(app, meeting)
     with pytest.raises(MeetingNotInSessionError):
@@ -114,7 +119,7 @@ def test_no_vote_is_opened_outside_the_sitting(app: Application, clock: FixedClo
     assert first_resolution.state is ResolutionState.PENDING
 
 
-def test_no_vote_is_opened_while_the_sitting_is_suspended(app: Application, clock: FixedClock) -> None:
+def test_vote_cannot_be_opened_while_the_meeting_is_paused(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     clock.instant += timedelta(minutes=5)
     app.live_meeting.pause(board.meeting)
@@ -129,20 +134,23 @@ def test_no_vote_is_opened_or_proclaimed_without_a_quorum(app: Application, cloc
     for name in list(board.people)[8:]:
         app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=board.people[name]))
     board.vote(8)
+
     with pytest.raises(NoQuorumError) as error:
         app.voting.proclaim(board.resolution)
     assert error.value.values == {"counted": 8, "threshold": 9}
+
     assert_undoable(app, lambda: app.voting.mark_not_put_to_vote(board.resolution, "Le quorum n’est plus atteint"))
     other = add_resolution(app, board.meeting, "Autre")
     with pytest.raises(NoQuorumError):
         app.voting.open_vote(other)
 
 
-def test_a_vote_is_opened_in_the_sitting_so_far(app: Application, clock: FixedClock) -> None:
+def test_vote_times_must_lie_between_the_opening_and_now_and_be_in_order(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     for wrong in (at(14, 59), at(15, 1)):
         with pytest.raises(InvalidVoteTimeError):
             app.voting.open_vote(board.resolution, wrong)
+
     clock.instant += timedelta(minutes=2)
     app.voting.open_vote(board.resolution)
     board.vote(17)
@@ -170,6 +178,7 @@ def test_counts_never_exceed_the_votes_present(app: Application, clock: FixedClo
     board.vote(18)
     with pytest.raises(TooManyVotesError):
         app.voting.proclaim(board.resolution, explanation="Erreur")
+
     board.vote(1, way=VoteChannel.REMOTE)
     with pytest.raises(TooManyVotesError):
         app.voting.proclaim(board.resolution, explanation="Erreur")
@@ -185,15 +194,17 @@ def test_votes_that_are_not_counted_need_an_explanation_and_are_no_abstentions(
     assert (detail.votes_present, detail.difference, detail.needs_explanation) == (17, 2, True)
     assert detail.decision is not None
     assert detail.decision.is_adopted
+
     with pytest.raises(VoteCountMismatchError) as error:
         app.voting.proclaim(board.resolution)
     assert error.value.values == {"missing": 2}
+
     figures = app.voting.proclaim(board.resolution, explanation="Deux administrateurs sont sortis un instant")
     assert (figures.difference, figures.tally.abstention_count) == (2, 0)
     assert figures.explanation.startswith("Deux")
 
 
-def test_one_vote_that_is_not_counted_is_said_in_the_singular(app: Application, clock: FixedClock) -> None:
+def test_message_about_one_uncounted_vote_is_singular(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     app.voting.open_vote(board.resolution)
     board.vote(16)
@@ -207,6 +218,7 @@ def test_a_tie_is_rejected(app: Application, clock: FixedClock) -> None:
     board.vote(8, 8, 1)
     with pytest.raises(NoCastingVoteError):
         app.voting.proclaim(board.resolution, casting=BallotChoice.FOR)
+
     figures = app.voting.proclaim(board.resolution)
     assert (figures.is_tie, figures.is_adopted, figures.verdict) == (True, False, Verdict.TIE)
     assert app.voting.resolutions(board.meeting)[0].state is ResolutionState.REJECTED
@@ -220,11 +232,12 @@ def test_the_chair_decides_a_tie_where_the_statutes_say_so(app: Application, clo
     assert app.voting.vote_detail(board.resolution, BallotChoice.FOR).obstacle is None
     with pytest.raises(UnsettledTieError):
         app.voting.proclaim(board.resolution)
+
     figures = app.voting.proclaim(board.resolution, casting=BallotChoice.FOR)
     assert (figures.is_adopted, figures.casting) == (True, BallotChoice.FOR)
 
 
-def test_a_chair_who_has_left_decides_no_tie(app: Application, clock: FixedClock) -> None:
+def test_chair_who_has_left_has_no_casting_vote(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock, casting_vote=True)
     clock.instant += timedelta(minutes=5)
     app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=board.people["Alix"]))
@@ -237,7 +250,7 @@ def test_a_chair_who_has_left_decides_no_tie(app: Application, clock: FixedClock
     assert app.voting.proclaim(board.resolution).verdict is Verdict.TIE
 
 
-def test_a_chair_who_steps_aside_decides_no_tie(app: Application, clock: FixedClock) -> None:
+def test_recused_chair_has_no_casting_vote(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock, casting_vote=True)
     app.voting.recuse(board.resolution, board.people["Alix"])
     app.voting.open_vote(board.resolution)
@@ -248,7 +261,7 @@ def test_a_chair_who_steps_aside_decides_no_tie(app: Application, clock: FixedCl
     assert (figures.verdict, figures.is_adopted, figures.rule.has_casting_vote) == (Verdict.TIE, False, False)
 
 
-def test_the_chair_s_own_vote_by_name_decides(app: Application, clock: FixedClock) -> None:
+def test_tied_roll_call_is_decided_by_the_vote_of_the_chair(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock, casting_vote=True)
     open_vote_by(board)
     people = list(board.people.values())
@@ -257,11 +270,12 @@ def test_the_chair_s_own_vote_by_name_decides(app: Application, clock: FixedCloc
     }
     choices[people[16]] = BallotChoice.ABSTENTION
     app.voting.record_named_votes(RecordNamedVotes(resolution_id=board.resolution, choices=choices))
+
     figures = app.voting.proclaim(board.resolution)
     assert (figures.is_adopted, figures.verdict, figures.casting) == (True, Verdict.CASTING_FOR, BallotChoice.FOR)
 
 
-def test_a_roll_call_keeps_names_and_goes_for_those_represented(app: Application, clock: FixedClock) -> None:
+def test_roll_call_records_names_and_a_holder_also_votes_for_the_giver(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     clock.instant += timedelta(minutes=1)
     app.live_meeting.check_out(
@@ -270,6 +284,7 @@ def test_a_roll_call_keeps_names_and_goes_for_those_represented(app: Application
     open_vote_by(board)
     with pytest.raises(VoteStateError):
         board.vote(17)
+
     léa, karim, hugo = (board.people[name] for name in ("Léa", "Karim", "Hugo"))
     record = RecordNamedVotes(
         resolution_id=board.resolution, choices={léa: BallotChoice.AGAINST, hugo: BallotChoice.FOR}
@@ -281,21 +296,24 @@ def test_a_roll_call_keeps_names_and_goes_for_those_represented(app: Application
         VoteChannel.PROXY,
         léa,
     )
+
     split = RecordNamedVotes(
         resolution_id=board.resolution, choices={léa: BallotChoice.FOR, karim: BallotChoice.AGAINST}
     )
     app.voting.record_named_votes(split)
     detail = app.voting.vote_detail(board.resolution)
     assert detail.tally == VoteTally(for_count=2, against_count=1)
-    # Who has voted and leaves before the result has still voted.
+
+    # A member who votes and leaves before the result still counts.
     clock.instant += timedelta(minutes=1)
     app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=hugo))
     assert app.voting.vote_detail(board.resolution).votes_present == 17
+
     assert_undoable(app, lambda: vote_all_for(app, board.resolution))
     assert app.voting.proclaim(board.resolution).is_unanimous
 
 
-def test_who_is_away_has_no_vote_to_cast(app: Application, clock: FixedClock) -> None:
+def test_absent_member_cannot_vote(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     clock.instant += timedelta(minutes=1)
     hugo = board.people["Hugo"]
@@ -317,25 +335,29 @@ def test_a_secret_ballot_keeps_who_voted_and_never_how(app: Application, clock: 
         app.voting.record_named_votes(
             RecordNamedVotes(resolution_id=board.resolution, choices={everybody[0]: BallotChoice.FOR})
         )
+
     assert_undoable(app, lambda: app.voting.mark_voted(MarkVoted(resolution_id=board.resolution, party_ids=everybody)))
     with pytest.raises(AlreadyVotedError):
         app.voting.mark_voted(MarkVoted(resolution_id=board.resolution, party_ids=everybody[:1]))
+
     board.vote(9, 6, 0, 1, 1)
     figures = app.voting.proclaim(board.resolution)
     assert figures.tally.total == 17
     detail = app.voting.vote_detail(board.resolution)
     assert detail.voted_votes == 17
     assert all(row.has_voted and row.choice is None for row in detail.voters)
+
     with app.store.read() as unit:
         assert unit.session.query(NamedVote).count() == 0
 
 
-def test_a_vote_by_names_becomes_secret_only_once_they_are_taken_back(app: Application, clock: FixedClock) -> None:
+def test_roll_call_becomes_secret_only_once_its_named_votes_are_undone(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     open_vote_by(board)
     vote_all_for(app, board.resolution)
     with pytest.raises(VoteStateError):
         app.voting.set_method(board.resolution, VoteProcedure.SECRET)
+
     app.undo()
     assert_undoable(app, lambda: app.voting.set_method(board.resolution, VoteProcedure.SECRET))
     with app.store.read() as unit:
@@ -350,32 +372,38 @@ def test_more_votes_in_the_box_than_voters_marked_need_an_explanation(app: Appli
     board.vote(17)
     with pytest.raises(VoteCountMismatchError):
         app.voting.proclaim(board.resolution)
+
     mark = MarkVoted(resolution_id=board.resolution, party_ids=people[:1])
     assert_undoable(app, lambda: app.voting.unmark_voted(mark))
     app.voting.mark_voted(MarkVoted(resolution_id=board.resolution, party_ids=(people[0], people[16])))
     assert app.voting.proclaim(board.resolution).is_unanimous
 
 
-def test_who_steps_aside_is_out_of_the_voters_and_of_the_base(app: Application, clock: FixedClock) -> None:
+def test_recused_member_is_left_out_of_the_voters_and_of_the_base(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock, majority_base="present_and_represented")
     clock.instant += timedelta(minutes=1)
     hugo = board.people["Hugo"]
     léa = board.people["Léa"]
     app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=board.people["Karim"], holder_id=léa))
+
     assert_undoable(app, lambda: app.voting.recuse(board.resolution, hugo, "Dirigeant du fournisseur"))
     with pytest.raises(AlreadyRecusedError):
         app.voting.recuse(board.resolution, hugo)
-    # With the holder aside, the pouvoir held is not cast on this resolution.
+
+    # The proxy of a recused holder is not cast on this resolution.
     assert_undoable(app, lambda: app.voting.recuse(board.resolution, léa, "Épouse du fournisseur"))
     app.voting.open_vote(board.resolution)
     assert app.voting.vote_detail(board.resolution).votes_present == 14
+
     board.vote(8, 6)
     figures = app.voting.proclaim(board.resolution)
     assert (figures.base_count, figures.needed, figures.is_adopted) == (14, 8, True)
     assert {voter.name for voter in figures.recused} == {"Hugo Delmas", "Léa Guérin"}
 
 
-def test_only_a_voter_who_has_not_voted_steps_aside(app: Application, clock: FixedClock) -> None:
+def test_recused_member_cannot_vote_and_a_member_who_voted_cannot_be_recused(
+    app: Application, clock: FixedClock
+) -> None:
     board = board_in_session(app, clock)
     open_vote_by(board)
     hugo = board.people["Hugo"]
@@ -385,9 +413,11 @@ def test_only_a_voter_who_has_not_voted_steps_aside(app: Application, clock: Fix
         app.voting.record_named_votes(
             RecordNamedVotes(resolution_id=board.resolution, choices={hugo: BallotChoice.FOR})
         )
+
     app.voting.record_named_votes(RecordNamedVotes(resolution_id=board.resolution, choices={inès: BallotChoice.FOR}))
     with pytest.raises(AlreadyVotedError):
         app.voting.recuse(board.resolution, inès)
+
     assert_undoable(app, lambda: app.voting.unrecuse(board.resolution, hugo))
     with pytest.raises(NotAVoterError):
         app.voting.unrecuse(board.resolution, hugo)
@@ -398,10 +428,12 @@ def test_figures_never_change_when_the_statutes_do(app: Application, clock: Fixe
     app.voting.open_vote(board.resolution)
     board.vote(11, 6)
     before = app.voting.proclaim(board.resolution)
+
     set_rule(app, "majority", "3/4")
     set_rule(app, "quorum", "1/10")
     clock.instant += timedelta(hours=1)
     app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=board.people["Hugo"]))
+
     row = app.voting.resolutions(board.meeting)[0]
     assert row.figures == before
     assert row.rule.fraction == Fraction(1, 2)
@@ -423,16 +455,18 @@ def test_a_result_is_proclaimed_once(app: Application, clock: FixedClock) -> Non
             again()
 
 
-def test_the_rule_of_a_resolution_may_be_its_own(app: Application, clock: FixedClock) -> None:
+def test_resolution_keeps_its_own_majority_rule_when_edited(app: Application, clock: FixedClock) -> None:
     meeting, _people = prepare_board(app)
     rule = MajorityRule(fraction=Fraction(2, 3), base=MajorityBase.ROLL, is_strict=False, article="art. 14")
     resolution = add_resolution(app, meeting, rule=rule)
     assert app.voting.resolutions(meeting)[0].rule == rule
     version = app.voting.resolutions(meeting)[0].version
+
     app.voting.save_resolution(
         SaveResolution(meeting_id=meeting, title="Autre titre", resolution_id=resolution, version=version)
     )
     assert app.voting.resolutions(meeting)[0].rule == rule
+
     with other_workstation(app) as other, pytest.raises(StaleRecordError):
         other.voting.save_resolution(
             SaveResolution(meeting_id=meeting, title="Encore", resolution_id=resolution, version=version)
@@ -440,12 +474,12 @@ def test_the_rule_of_a_resolution_may_be_its_own(app: Application, clock: FixedC
 
 
 @pytest.mark.parametrize("fraction", [Fraction(0), Fraction(3, 2)])
-def test_a_majority_is_a_fraction_of_one(fraction: Fraction) -> None:
+def test_majority_of_zero_or_above_one_is_invalid(fraction: Fraction) -> None:
     with pytest.raises(ValidationError):
         SaveResolution(meeting_id=1, title="X", rule=MajorityRule(fraction=fraction))
 
 
-def test_requests_that_make_no_sense_are_refused() -> None:
+def test_invalid_voting_commands_are_refused() -> None:
     with pytest.raises(ValidationError):
         SaveResolution(meeting_id=1, title=" ")
     with pytest.raises(ValidationError):
@@ -463,20 +497,21 @@ def test_requests_that_make_no_sense_are_refused() -> None:
         MarkVoted(party_ids=(1,))
 
 
-def test_advance_votes_are_not_typed(app: Application, clock: FixedClock) -> None:
+def test_electronic_votes_cannot_be_typed_as_counts(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     app.voting.open_vote(board.resolution)
     with pytest.raises(VoteStateError):
         board.vote(1, way=VoteChannel.ELECTRONIC)
 
 
-def test_a_pouvoir_counts_once_whoever_votes(app: Application, clock: FixedClock) -> None:
+def test_giver_cannot_vote_after_the_holder_has_cast_the_proxy(app: Application, clock: FixedClock) -> None:
     meeting, people = prepare_board(app)
     resolution = add_resolution(app, meeting)
     app.proxies.record(RecordProxy(meeting_id=meeting, giver_id=people["Hugo"], holder_id=people["Léa"]))
     check_in_all_and_open(app, clock, meeting, {name: id_ for name, id_ in people.items() if name != "Hugo"})
     app.voting.open_vote(resolution)
     marks = MarkVoted(resolution_id=resolution, party_ids=(people["Léa"],))
+
     app.voting.mark_voted(marks)
     assert app.voting.vote_detail(resolution).voted_votes == 2
     with pytest.raises(AlreadyVotedError):
