@@ -1,4 +1,4 @@
-"""Lines of the bank become payments, or find the ones that were typed; nothing is recorded twice or by half."""
+"""Test that matching bank lines creates payments or finds typed ones, never twice and never in part."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ from tests.helpers.workstations import other_workstation
 
 pytestmark = pytest.mark.both_databases
 
-MAY = date(2027, 5, 3)
+MAY_3 = date(2027, 5, 3)
 
 
 @pytest.fixture
@@ -39,7 +39,7 @@ def members(app: Application) -> dict[str, int]:
     return prepare_with_dues(app)
 
 
-def owed(app: Application, on: date | None = None) -> dict[str, Decimal]:
+def get_balances_by_name(app: Application, on: date | None = None) -> dict[str, Decimal]:
     return {due.name: due.balance for due in app.dues.debts(on)}
 
 
@@ -47,39 +47,43 @@ def match_line(app: Application, row: ReconciliationLineRow, *shares: BankLineSh
     app.service(BankService).match([MatchLine(line_id=row.id, shares=shares)])
 
 
-def pays(party_id: int, amount: int) -> BankLineShare:
+def build_payment_share(party_id: int, amount: int) -> BankLineShare:
     return BankLineShare(MatchKind.PAYMENT, Decimal(amount), party_id)
 
 
-def typed(app: Application, party_id: int, cheque: str = "") -> int:
+def record_payment_of_600(app: Application, party_id: int, cheque: str = "") -> int:
     method = PaymentMethod.CHEQUE if cheque else PaymentMethod.TRANSFER
     return app.dues.record_payment(
-        RecordPayment(party_id=party_id, paid_on=MAY, amount=Decimal(600), method=method, cheque_number=cheque)
+        RecordPayment(party_id=party_id, paid_on=MAY_3, amount=Decimal(600), method=method, cheque_number=cheque)
     )
 
 
-def test_the_certain_lines_are_one_step_that_undo_takes_back_and_redo_makes_again(
-    app: Application, members: object
-) -> None:
+def test_accepting_certain_lines_is_one_step_for_undo_and_redo(app: Application, members: object) -> None:
     rows = import_bank_lines(app, BRUME, CAILLOU)
     assert all(row.is_certain for row in rows)
+
     assert accept_first_proposals(app, *rows) == 900
-    assert (owed(app), app.service(BankService).unmatched_lines()) == ({"Nacelle": 1200}, ())
+    assert (get_balances_by_name(app), app.service(BankService).unmatched_lines()) == ({"Nacelle": 1200}, ())
     assert [(payment.paid_on.day, payment.allocated_to) for payment in app.dues.payments()] == [
         (4, "COT-2027-0002"),
         (3, "COT-2027-0001"),
     ]
+
     app.undo()
-    assert (sum(owed(app).values()), app.service(BankService).unmatched_lines()) == (2100, rows)
+    assert (sum(get_balances_by_name(app).values()), app.service(BankService).unmatched_lines()) == (2100, rows)
     assert all(payment.cancelled_on for payment in app.dues.payments())
+
     app.redo()
-    assert (owed(app), app.service(BankService).unmatched_lines()) == ({"Nacelle": 1200}, ())
+    assert (get_balances_by_name(app), app.service(BankService).unmatched_lines()) == ({"Nacelle": 1200}, ())
 
 
-def test_a_batch_of_which_one_due_was_paid_meanwhile_records_nothing(app: Application, members: dict[str, int]) -> None:
+def test_a_batch_records_nothing_if_one_of_its_dues_was_paid_meanwhile(
+    app: Application, members: dict[str, int]
+) -> None:
     rows = import_bank_lines(app, CAILLOU, BRUME)
-    typed(app, members["Brume"])
+    record_payment_of_600(app, members["Brume"])
     before = dump_tables(app.store)
+
     with pytest.raises(ValidationError, match="entre-temps"):
         accept_first_proposals(app, *rows)
     assert dump_tables(app.store) == before
@@ -88,46 +92,54 @@ def test_a_batch_of_which_one_due_was_paid_meanwhile_records_nothing(app: Applic
 def test_a_payment_that_was_typed_before_is_matched_and_not_recorded_again(
     app: Application, members: dict[str, int]
 ) -> None:
-    payment_id = typed(app, members["Brume"])
+    payment_id = record_payment_of_600(app, members["Brume"])
     before = app.dues.payments()
     (row,) = import_bank_lines(app, BRUME)
     assert (row.is_certain, row.proposals[0].shares[0].transaction_id) == (True, payment_id)
     assert_undoable(app, lambda: accept_first_proposals(app, row))
     assert [payment.number for payment in app.dues.payments()] == [before[0].number]
+
     (other,) = import_bank_lines(app, BRUME.replace("03/05", "05/05"))
     with pytest.raises(AlreadyMatchedError, match="PAI-2027-0001"):
         match_line(app, other, *row.proposals[0].shares)
 
 
-def test_a_payment_that_was_cancelled_meanwhile_explains_no_line(app: Application, members: dict[str, int]) -> None:
-    payment_id = typed(app, members["Brume"])
+def test_a_payment_cancelled_meanwhile_cannot_be_matched(app: Application, members: dict[str, int]) -> None:
+    payment_id = record_payment_of_600(app, members["Brume"])
     (row,) = import_bank_lines(app, BRUME)
     app.dues.cancel_payment(CancelPayment(id=payment_id, version=app.dues.payments()[0].version, reason="Erreur"))
+
     with pytest.raises(ValidationError, match="annulé"):
         accept_first_proposals(app, row)
     assert app.service(BankService).unmatched_lines()[0].proposals[0].shares[0].receivable_id
 
 
-def test_a_line_is_shared_among_members_and_a_heading_and_its_payer_is_remembered(
+def test_a_line_is_split_among_members_and_a_category_and_its_payer_is_remembered(
     app: Application, members: dict[str, int]
 ) -> None:
     (row,) = import_bank_lines(app, "03/05/2027;VIR CASSIN PARTICIPATIONS;;948,00")
     match_line(
         app,
         row,
-        pays(members["Nacelle"], 600),
-        pays(members["Caillou"], 300),
+        build_payment_share(members["Nacelle"], 600),
+        build_payment_share(members["Caillou"], 300),
         classed(app, Decimal(48), CategoryKey.EVENTS),
     )
     (payment,) = app.dues.payments()
-    assert (payment.party_id, payment.amount, owed(app)) == (None, 900, {"Atelier Brume": 600, "Nacelle": 600})
+    assert (payment.party_id, payment.amount, get_balances_by_name(app)) == (
+        None,
+        900,
+        {"Atelier Brume": 600, "Nacelle": 600},
+    )
+
     (again,) = import_bank_lines(app, "20/05/2027;VIR CASSIN PARTICIPATIONS;;600,00")
     assert again.proposals[0].shares[0].party_id == members["Nacelle"]
+
     assert_undoable(app, lambda: app.service(BankService).forget(row.id))
     assert app.service(BankService).unmatched_lines()[0].proposals[0].score < again.proposals[0].score
 
 
-def test_what_one_member_pays_too_much_is_its_credit(app: Application, members: dict[str, int]) -> None:
+def test_an_overpayment_becomes_the_members_credit(app: Application, members: dict[str, int]) -> None:
     accept_first_proposals(app, *import_bank_lines(app, "03/05/2027;VIR ATELIER BRUME;;650,00"))
     assert app.dues.payment_draft(members["Brume"]).credit == 50
 
@@ -136,39 +148,45 @@ def test_shares_that_do_not_fit_are_refused(app: Application, members: dict[str,
     (row,) = import_bank_lines(app, "03/05/2027;VIR CASSIN;;1000,00")
     brume = members["Brume"]
     caillou = members["Caillou"]
-    other = BankLineShare(MatchKind.PAYMENT, Decimal(1000), transaction_id=typed(app, members["Nacelle"]))
+    other = BankLineShare(
+        MatchKind.PAYMENT, Decimal(1000), transaction_id=record_payment_of_600(app, members["Nacelle"])
+    )
     before = dump_tables(app.store)
-    for shares, sentence in (
-        ((pays(brume, 600),), "400,00"),
-        ((pays(brume, 600), pays(caillou, 400)), "Caillou & Fils ne doit que 300,00"),
-        ((pays(brume, 1100), pays(caillou, -100)), "ne peut pas payer une cotisation"),
+
+    for shares, message in (
+        ((build_payment_share(brume, 600),), "400,00"),
+        ((build_payment_share(brume, 600), build_payment_share(caillou, 400)), "Caillou & Fils ne doit que 300,00"),
+        ((build_payment_share(brume, 1100), build_payment_share(caillou, -100)), "ne peut pas payer une cotisation"),
         ((BankLineShare(MatchKind.CLASSED, Decimal(1000)),), "chaque montant"),
         ((other,), "a un montant différent"),
     ):
-        with pytest.raises(ValidationError, match=sentence):
+        with pytest.raises(ValidationError, match=message):
             match_line(app, row, *shares)
+
     with pytest.raises(NotFoundError):
-        app.service(BankService).match([MatchLine(line_id=row.id + 1, shares=(pays(brume, 600),))])
+        app.service(BankService).match([MatchLine(line_id=row.id + 1, shares=(build_payment_share(brume, 600),))])
     assert dump_tables(app.store) == before
 
 
-def test_a_cheque_that_comes_back_is_owed_again_from_the_day_of_the_bank(
-    app: Application, members: dict[str, int]
-) -> None:
-    typed(app, members["Brume"], "5177729")
+def test_a_bounced_cheque_is_owed_again_from_the_date_of_its_line(app: Application, members: dict[str, int]) -> None:
+    record_payment_of_600(app, members["Brume"], "5177729")
     (row,) = import_bank_lines(app, "19/05/2027;CHQ IMPAYE 5177729 SANS PROVISION;600,00;")
     assert_undoable(app, lambda: accept_first_proposals(app, row))
-    assert ["Atelier Brume" in owed(app, date(2027, 5, day)) for day in (18, 19)] == [False, True]
+    assert ["Atelier Brume" in get_balances_by_name(app, date(2027, 5, day)) for day in (18, 19)] == [False, True]
 
 
-def test_a_payment_made_twice_is_given_back_and_its_line_then_stays(app: Application, members: dict[str, int]) -> None:
+def test_a_refunded_duplicate_payment_cannot_be_unmatched_but_its_refund_can(
+    app: Application, members: dict[str, int]
+) -> None:
     accept_first_proposals(app, *import_bank_lines(app, BRUME))
-    (twice,) = import_bank_lines(app, BRUME.replace("03/05", "10/05"))
-    accept_first_proposals(app, twice)
+    (duplicate,) = import_bank_lines(app, BRUME.replace("03/05", "10/05"))
+    accept_first_proposals(app, duplicate)
     accept_first_proposals(app, *import_bank_lines(app, "20/05/2027;VIR EMIS ATELIER BRUME REMBOURSEMENT;600,00;"))
-    assert (app.dues.payment_draft(members["Brume"]).credit, "Atelier Brume" in owed(app)) == (0, False)
+    assert (app.dues.payment_draft(members["Brume"]).credit, "Atelier Brume" in get_balances_by_name(app)) == (0, False)
+
     with pytest.raises(PaymentReversedError, match="20/05/2027"):
-        app.service(BankService).unmatch(twice.id)
+        app.service(BankService).unmatch(duplicate.id)
+
     assert_undoable(
         app, lambda: app.service(BankService).unmatch(max(row.id for row in app.service(BankService).matched_lines()))
     )
@@ -176,57 +194,65 @@ def test_a_payment_made_twice_is_given_back_and_its_line_then_stays(app: Applica
     assert app.dues.payment_draft(members["Brume"]).credit == 600
 
 
-def test_an_ignored_line_stays_and_any_line_can_be_decided_again(app: Application, members: object) -> None:
-    brume, odd = import_bank_lines(app, BRUME, "09/05/2027;ECRITURE TECHNIQUE;0,01;")
+def test_an_ignored_line_is_listed_as_matched_and_only_a_matched_line_can_be_unmatched(
+    app: Application, members: object
+) -> None:
+    brume, technical = import_bank_lines(app, BRUME, "09/05/2027;ECRITURE TECHNIQUE;0,01;")
     with pytest.raises(LineNotMatchedError):
         app.service(BankService).unmatch(brume.id)
-    assert_undoable(app, lambda: match_line(app, odd, BankLineShare(MatchKind.IGNORED, odd.line.amount)))
+
+    assert_undoable(app, lambda: match_line(app, technical, BankLineShare(MatchKind.IGNORED, technical.line.amount)))
     accept_first_proposals(app, brume)
     (account,) = app.service(BankService).detail().accounts
     assert [(row.shares[0].kind, row.matched_by) for row in account.matched] == [
         (MatchKind.PAYMENT, "Camille Morel"),
         (MatchKind.IGNORED, "Camille Morel"),
     ]
+
     assert_undoable(app, lambda: app.service(BankService).unmatch(brume.id))
-    assert (owed(app)["Atelier Brume"], app.service(BankService).unmatched_lines()) == (600, (brume,))
+    assert (get_balances_by_name(app)["Atelier Brume"], app.service(BankService).unmatched_lines()) == (600, (brume,))
 
 
-def test_of_two_seats_that_accept_the_same_lines_at_once_one_is_told(app: Application, members: object) -> None:
+def test_one_of_two_workstations_accepting_the_same_lines_at_once_gets_an_error(
+    app: Application, members: object
+) -> None:
     rows = import_bank_lines(app, BRUME, CAILLOU)
+
     with other_workstation(app) as other, ThreadPoolExecutor() as pool:
-        errors = [
-            future.exception()
-            for future in [pool.submit(accept_first_proposals, workstation, *rows) for workstation in (app, other)]
-        ]
+        futures = [pool.submit(accept_first_proposals, workstation, *rows) for workstation in (app, other)]
+        errors = [future.exception() for future in futures]
+
     (error,) = filter(None, errors)
     assert isinstance(error, AlreadyMatchedError)
     assert ("Basile Cordier" if errors[0] else "Camille Morel") in str(error)
     assert len(app.dues.payments()) == 2
 
 
-def test_a_line_that_waits_holds_the_reminder_of_its_member_back(app: Application, members: dict[str, int]) -> None:
+def test_an_unmatched_line_holds_back_the_reminder_of_its_member(app: Application, members: dict[str, int]) -> None:
     (row,) = import_bank_lines(app, "03/05/2027;VIR ATELIER BRUME;;600,00")
 
-    def held() -> list[int]:
+    def list_held_due_ids() -> list[int]:
         return [
             debt.id
             for debt in app.dues.debts_detail().rows
             if debt.held and debt.held.hold is ReminderHoldReason.AT_BANK
         ]
 
-    assert held() == [members["Brume"]]
+    assert list_held_due_ids() == [members["Brume"]]
+
     with app.store.write("Address") as unit:
         unit.get(Party, members["Brume"]).email = "compta@brume.example"
-    (written,) = app.dues_letters.prepare_reminders([members["Brume"]]).addressees
-    assert written.exclusion_reason == ReminderHold(ReminderHoldReason.AT_BANK, MAY).reason
+    (addressee,) = app.dues_letters.prepare_reminders([members["Brume"]]).addressees
+    assert addressee.exclusion_reason == ReminderHold(ReminderHoldReason.AT_BANK, MAY_3).reason
+
     match_line(app, row, classed(app, row.line.amount, CategoryKey.GIFTS))
-    assert held() == []
+    assert list_held_due_ids() == []
 
 
-def test_for_a_member_whom_the_user_names_what_was_typed_comes_before_a_new_payment(
+def test_proposals_for_a_chosen_member_put_her_typed_payment_before_a_new_one(
     app: Application, members: dict[str, int]
 ) -> None:
-    payment_id = typed(app, members["Nacelle"])
+    payment_id = record_payment_of_600(app, members["Nacelle"])
     (row,) = import_bank_lines(app, "04/05/2027;VIR FIDUCIAIRE;;600,00")
     proposals = app.service(BankService).proposals_for(row.id, members["Nacelle"])
     assert [(proposal.shares[0].transaction_id, proposal.shares[0].left) for proposal in proposals] == [
@@ -235,21 +261,22 @@ def test_for_a_member_whom_the_user_names_what_was_typed_comes_before_a_new_paym
     ]
 
 
-def test_a_deposit_slip_is_one_line_of_the_bank_and_only_one(app: Application, members: dict[str, int]) -> None:
+def test_a_deposit_slip_matches_only_one_line(app: Application, members: dict[str, int]) -> None:
     with app.store.write("Slip") as unit:
         unit.add(
             DepositSlip(
-                number="REM-2027-001", account_id=1, paid_on=MAY, booked_on=MAY, cheque_count=2, amount=Decimal(900)
+                number="REM-2027-001", account_id=1, paid_on=MAY_3, booked_on=MAY_3, cheque_count=2, amount=Decimal(900)
             )
         )
     first, second = import_bank_lines(app, *(f"0{day}/05/2027;REMISE CHEQUES REM-2027-001;;900,00" for day in (5, 6)))
     assert (first.is_certain, second.proposals) == (True, ())
+
     assert_undoable(app, lambda: accept_first_proposals(app, first))
     with pytest.raises(AlreadyMatchedError):
         match_line(app, second, *first.proposals[0].shares)
 
 
-def test_an_order_of_helloasso_becomes_member_due_and_payment_and_its_transfer_explains_itself(
+def test_a_helloasso_order_becomes_a_member_a_due_and_a_payment_and_its_payout_is_certain(
     app: Application, tmp_path: Path
 ) -> None:
     prepare(app)
@@ -261,20 +288,27 @@ def test_an_order_of_helloasso_becomes_member_due_and_payment_and_its_transfer_e
         "Montant tarif\n1;14/05/2027 14:25;Validé;Aubert;Léo;claire@abeille.example;Cotisation;60,00\n",
         encoding="utf-8",
     )
+
     app.service(BankService).import_file(orders)
     assert (
         app.service(BankService).unmatched_lines()[0].proposals,
         app.service(BankService).detail().accounts[0].online_totals.paid_out,
     ) == ((), 0)
+
     app.imports.import_file(orders)
     rows = import_bank_lines(app, "25/05/2027;VIR SEPA RECU HELLOASSO;;60,00")
     assert [row.is_certain for row in rows] == [True, True]
+
     accept_first_proposals(app, *rows)
     (payment,) = app.dues.payments()
     assert (payment.name, payment.allocated_to, payment.credit) == ("Léo Aubert", "COT-2027-0004", 0)
     assert app.service(BankService).detail().accounts[1].online_totals.paid_out == 60
+
     app.undo()
-    assert (owed(app)["Léo Aubert"], [row.is_certain for row in app.service(BankService).unmatched_lines()]) == (
+    assert (
+        get_balances_by_name(app)["Léo Aubert"],
+        [row.is_certain for row in app.service(BankService).unmatched_lines()],
+    ) == (
         60,
         [True, True],
     )
@@ -288,4 +322,4 @@ def test_an_account_in_another_currency_is_shown_in_it_and_pays_no_dues(
     row = app.service(BankService).unmatched_lines()[0]
     assert (row.proposals, format_bank_amount(row.line.amount, row.currency)) == ((), "600,00\u00a0CHF")
     with pytest.raises(ValidationError, match="autre monnaie"):
-        match_line(app, row, pays(members["Brume"], 600))
+        match_line(app, row, build_payment_share(members["Brume"], 600))

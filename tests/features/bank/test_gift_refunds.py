@@ -1,4 +1,4 @@
-"""A bank line that gives a gift back is tied to that gift."""
+"""Test that a bank line that refunds a gift is linked to that gift."""
 
 from datetime import date
 from decimal import Decimal
@@ -21,17 +21,19 @@ GIVEN_ON = date(2027, 3, 1)
 @pytest.mark.parametrize(
     ("name", "answer", "is_flagged"), [("DRATZKOW OMBELINE", False, True), ("1234", True, True), ("1234", False, False)]
 )
-def test_a_line_that_names_the_donor_or_is_confirmed_flags_the_receipt(
+def test_a_refund_line_flags_the_tax_receipt_if_it_names_the_donor_or_the_user_confirms(
     app: Application, name: str, answer: bool, is_flagged: bool
 ) -> None:
     prepare(app)
     confirm_entitlement(app)
     issue(app, give(app, "50", GIVEN_ON, method=PaymentMethod.TRANSFER), GIVEN_ON)
     (line,) = import_bank_lines(app, f"03/05/2027;VIR EMIS {name};-50,00;")
+
     with answering(lambda _question: answer):
         class_line(app, line, CategoryKey.GIFTS)
     gifts = app.service(GiftsService)
     assert (gifts.book().total, gifts.receipts()[0].must_be_cancelled) == (0, is_flagged)
+
     app.undo()
     assert (gifts.book().total, gifts.receipts()[0].must_be_cancelled) == (50, False)
 
@@ -43,5 +45,6 @@ def test_a_typed_refund_is_confirmed_by_its_line(app: Application, method: Payme
     app.ledger.record_refund(
         RecordRefund(transaction_id=gift_id, amount=Decimal(20), refunded_on=date(2027, 5, 2), account_id=1)
     )
+
     accept_first_proposals(app, *import_bank_lines(app, "03/05/2027;VIR EMIS DRATZKOW OMBELINE;-20,00;"))
     assert sum(account.balance for account in app.ledger.accounts()) == 30

@@ -1,4 +1,4 @@
-"""An order of HelloAsso becomes member, due and payment, and is given back when a later file says so."""
+"""Test how HelloAsso orders become members, dues and payments, and how a later file refunds them."""
 
 from __future__ import annotations
 
@@ -32,12 +32,13 @@ Raison sociale;Campagne;Moyen de paiement
 @pytest.fixture
 def orders(app: Application, tmp_path: Path) -> Path:
     prepare_with_dues(app)
-    (file := tmp_path / "paiements.csv").write_text(ORDERS, encoding="utf-8")
+    file = tmp_path / "paiements.csv"
+    file.write_text(ORDERS, encoding="utf-8")
     app.service(BankService).import_file(file)
     return file
 
 
-def join(app: Application, orders: Path) -> None:
+def import_unknown_payers(app: Application, orders: Path) -> None:
     payers = tuple(row.line.email for row in app.service(BankService).detail().accounts[0].unknown_payer_lines)
     source = app.imports.read_source(orders, payers=payers)
     report = app.imports.preview(source)
@@ -46,20 +47,22 @@ def join(app: Application, orders: Path) -> None:
 
 
 def test_a_firm_without_a_headcount_is_called_in_the_bracket_that_it_paid(app: Application, orders: Path) -> None:
-    join(app, orders)
+    import_unknown_payers(app, orders)
     assert app.dues.payments() == (), "the money is the bank's to record"
+
     row = app.service(BankService).unmatched_lines()[1]
     assert (row.proposals[0].shares[0].is_called, row.is_certain) == (True, False)
     accept_first_proposals(app, row)
     (due,) = (row for row in app.dues.headcount_detail().rows if row.name == "Sureau SAS")
     assert (due.price, due.known, app.dues.payments()[0].credit) == (300, None, 0)
+
     app.dues.record_headcounts(RecordHeadcounts(counts={due.id: 12}))
     app.dues.correct_calls(AdjustDuesToHeadcounts(changes={due.due_id: Decimal(300)}))
     (due,) = (row for row in app.dues.headcount_detail().rows if row.name == "Sureau SAS")
     assert (due.price, due.change, due.outcome.name) == (600, 300, "CORRECTED")
 
 
-def test_an_order_is_the_same_once_it_was_paid_out(app: Application, orders: Path) -> None:
+def test_an_order_is_not_imported_again_once_paid_out(app: Application, orders: Path) -> None:
     later = ORDERS.replace(";Non;", ";Oui;").replace("Adhésion 2027", "Adhésions")
     assert app.service(BankService).import_file(later.encode()).added_count == 0
     assert app.service(BankService).import_file(ORDERS.replace("\n4;", "\n5;").encode()).added_count == 1, (
@@ -67,17 +70,19 @@ def test_an_order_is_the_same_once_it_was_paid_out(app: Application, orders: Pat
     )
 
 
-def test_a_known_order_that_a_later_file_calls_refunded_is_money_out_once(app: Application, orders: Path) -> None:
+def test_a_known_order_marked_refunded_in_a_later_file_adds_one_refund_line(app: Application, orders: Path) -> None:
     accept_first_proposals(app, app.service(BankService).unmatched_lines()[0])
     later = ORDERS.replace("12:00;Payé", "12:00;Remboursé").replace("Refusé", "Remboursé").encode()
     assert [app.service(BankService).import_file(later).added_count for _twice in range(2)] == [1, 0]
+
     (row,) = (row for row in app.service(BankService).unmatched_lines() if row.line.amount < 0)
     assert (row.line.amount, row.proposals[0].shares[0].kind) == (-600, MatchKind.REFUND)
+
     accept_first_proposals(app, row)
     assert [due.balance for due in app.dues.debts() if "Brume" in due.name] == [600]
 
 
-def payment_export(campaign_type: str, *, extra_gift: int = 0, price: int = 600) -> bytes:
+def build_payment_export(campaign_type: str, *, extra_gift: int = 0, price: int = 600) -> bytes:
     """Return a HelloAsso export with one payment by Atelier Brume, which owes 600."""
     return (
         "Référence commande;Montant total;Date du paiement;Statut du paiement;Nom payeur;Prénom payeur;Email payeur;"
@@ -88,17 +93,17 @@ def payment_export(campaign_type: str, *, extra_gift: int = 0, price: int = 600)
 
 
 @pytest.mark.parametrize(
-    ("campaign_type", "heading"),
+    ("campaign_type", "category_key"),
     [("Billetterie", CategoryKey.EVENTS), ("Don", CategoryKey.GIFTS), ("Boutique", CategoryKey.SALES)],
 )
 def test_a_payment_of_another_type_than_membership_is_not_proposed_as_dues(
-    app: Application, campaign_type: str, heading: CategoryKey
+    app: Application, campaign_type: str, category_key: CategoryKey
 ) -> None:
     prepare_with_dues(app)
-    app.service(BankService).import_file(payment_export(campaign_type))
+    app.service(BankService).import_file(build_payment_export(campaign_type))
     (row,) = app.service(BankService).unmatched_lines()
-    assert [share.category_key for proposal in row.proposals for share in proposal.shares] == [heading]
-    assert row.is_certain == (heading is CategoryKey.GIFTS)
+    assert [share.category_key for proposal in row.proposals for share in proposal.shares] == [category_key]
+    assert row.is_certain == (category_key is CategoryKey.GIFTS)
 
 
 @pytest.mark.parametrize(("extra_gift", "gift_shares"), [(0, []), (20, [(CategoryKey.GIFTS, 20)])])
@@ -106,7 +111,7 @@ def test_a_membership_payment_settles_dues_and_its_extra_gift_is_a_gift(
     app: Application, extra_gift: int, gift_shares: list[tuple[CategoryKey, int]]
 ) -> None:
     prepare_with_dues(app)
-    app.service(BankService).import_file(payment_export("Adhésion", extra_gift=extra_gift))
+    app.service(BankService).import_file(build_payment_export("Adhésion", extra_gift=extra_gift))
     dues, *others = app.service(BankService).unmatched_lines()[0].proposals[0].shares
     assert (dues.kind, dues.amount, dues.left) == (MatchKind.PAYMENT, 600, 0)
     assert [(share.category_key, share.amount) for share in others] == gift_shares
@@ -114,23 +119,26 @@ def test_a_membership_payment_settles_dues_and_its_extra_gift_is_a_gift(
 
 def test_a_payment_imported_without_its_type_is_not_imported_twice(app: Application) -> None:
     prepare_with_dues(app)
-    without_reference = (payment_export(kind).replace(b"\n1;", b"\n;") for kind in ("", "Don"))
+    without_reference = (build_payment_export(kind).replace(b"\n1;", b"\n;") for kind in ("", "Don"))
     assert [app.service(BankService).import_file(export).added_count for export in without_reference] == [1, 0]
 
 
 def test_an_extra_gift_is_not_dues_even_when_the_total_is_what_is_owed(app: Application) -> None:
     prepare_with_dues(app)
-    app.service(BankService).import_file(payment_export("Adhésion", price=580, extra_gift=20))
+    app.service(BankService).import_file(build_payment_export("Adhésion", price=580, extra_gift=20))
     (row,) = app.service(BankService).unmatched_lines()
     assert [(share.category_key, share.amount) for share in row.proposals[0].shares] == [
         (None, 580),
         (CategoryKey.GIFTS, 20),
     ]
+
     accept_first_proposals(app, row)
     assert [due.balance for due in app.dues.debts() if "Brume" in due.name] == [20]
 
 
-def test_the_preview_does_not_deny_the_payment_of_a_firm_without_a_headcount(app: Application) -> None:
+def test_a_firm_without_a_headcount_keeps_its_payment_as_credit_and_is_warned_only_of_the_headcount(
+    app: Application,
+) -> None:
     prepare_with_dues(app)
     members = (
         "Référence commande;Date de la commande;Statut de la commande;Raison sociale;Moyen de paiement;Montant tarif\n"
@@ -138,6 +146,7 @@ def test_the_preview_does_not_deny_the_payment_of_a_firm_without_a_headcount(app
     )
     source = app.imports.read_source(members.encode())
     (line,) = app.imports.preview(source).lines
+
     app.imports.run(ImportMembers(source=source, mapping=replace(source.mapping, records_dues=True)))
     assert [payment.credit for payment in app.dues.payments()] == [300]
     assert line.warnings == ("Le nombre de salariés manque. Saisissez-le sur la fiche de l’adhérent.",)

@@ -73,7 +73,7 @@ def test_a_line_pays_the_season_that_it_names_or_else_that_of_its_date(
     assert club.balances(club.anne) == {2026: 0, year: 0}
 
 
-def test_an_old_line_leaves_the_due_of_the_running_season(app: Application, club: RenewingClub) -> None:
+def test_an_old_line_does_not_pay_the_due_of_the_current_season(app: Application, club: RenewingClub) -> None:
     app.dues.enrol([club.anne])
     accept_first_proposals(app, *import_bank_lines(app, "15/11/2027;VIR ANNE ROYER;;40,00"))
     assert club.balances(club.anne) == {2026: 0, 2027: 0, 2028: 40}
@@ -150,11 +150,11 @@ def test_matched_money_cannot_be_moved_after_its_line(app: Application) -> None:
 
 
 @pytest.mark.parametrize("last_day", ["30/08/2027", "30/12/2027"])
-def test_money_counted_after_the_statement_or_the_year_is_never_green(app: Application, last_day: str) -> None:
+def test_money_booked_after_its_statement_or_year_gives_a_balance_warning(app: Application, last_day: str) -> None:
     rent_id = match_april_rent(app, last_day)
     assert describe_balance_check(app.service(BankService).detail().accounts[0])[0] == "ok"
 
-    # Earlier versions could date it so.
+    # Earlier versions could book a matched transaction after its line.
     with app.store.engine.begin() as connection:
         connection.execute(update(Transaction).filter_by(id=rent_id).values(booked_on=NOVEMBER))
 
@@ -196,7 +196,9 @@ def assert_offers_to_move_back(row: ReconciliationLineRow, transaction_id: int) 
 
 @pytest.mark.parametrize("label", ["CB TRAITEUR DUPONT", "CHEQUE 1234567"])
 @pytest.mark.parametrize("day", ["15/11/2027", "15/08/2028"])
-def test_an_expense_left_at_its_day_of_typing_is_proposed(app: Application, day: str, label: str) -> None:
+def test_an_expense_dated_on_the_day_it_was_typed_is_proposed_for_an_older_line(
+    app: Application, day: str, label: str
+) -> None:
     expense_id = record(app, "-95", CategoryKey.EVENT_COSTS, app.today, description="Traiteur Dupont")
     (row,) = import_bank_lines(app, f"{day};{label};95,00;")
     assert_offers_to_move_back(row, expense_id)
@@ -205,7 +207,9 @@ def test_an_expense_left_at_its_day_of_typing_is_proposed(app: Application, day:
     assert [app.ledger.report(year).accounts[0].closing for year in (2027, 2028)] == [-95, -95]
 
 
-def test_a_slip_left_at_its_day_of_typing_is_proposed(app: Application, club: RenewingClub) -> None:
+def test_a_slip_dated_on_the_day_it_was_typed_is_proposed_for_an_older_line(
+    app: Application, club: RenewingClub
+) -> None:
     slip = app.dues.create_deposit_slip([pay(app, club.anne, date(2027, 11, 2), PaymentMethod.CHEQUE)])
     (row,) = import_bank_lines(app, "15/11/2027;REMISE CHEQUES 0001;;40,00")
     assert_offers_to_move_back(row, slip.id)
@@ -214,7 +218,9 @@ def test_a_slip_left_at_its_day_of_typing_is_proposed(app: Application, club: Re
     assert [app.ledger.report(year).accounts[0].closing for year in (2027, 2028)] == [40, 40]
 
 
-def test_a_payment_left_at_its_day_of_typing_is_proposed(app: Application, club: RenewingClub) -> None:
+def test_a_payment_dated_on_the_day_it_was_typed_is_proposed_for_an_older_line(
+    app: Application, club: RenewingClub
+) -> None:
     payment_id = pay(app, club.anne, app.today, PaymentMethod.TRANSFER, reference="2027-2028")
     (row,) = import_bank_lines(app, "15/11/2027;VIR ANNE ROYER;;40,00")
     assert_offers_to_move_back(row, payment_id)

@@ -1,4 +1,4 @@
-"""Test what HelloAsso's list of payments tells besides the money."""
+"""Test the details that HelloAsso's list of payments gives besides the amounts."""
 
 from collections import Counter
 from datetime import date
@@ -55,7 +55,7 @@ def test_a_refused_payment_is_kept_once_until_it_is_paid(app: Application) -> No
             assert unit.session.scalars(select(RefusedPayment.amount)).all() == expected
 
 
-def test_gifts_and_payouts_that_skip_a_payment_are_certain(app: Application) -> None:
+def test_gifts_and_payouts_are_certain_even_if_payments_are_paid_out_in_another_order(app: Application) -> None:
     import_payments(
         app,
         build_gift(1, 20, "15/01/2026", payout="10/02/2026"),

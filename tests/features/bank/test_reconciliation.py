@@ -1,4 +1,4 @@
-"""The ledger is compared with the statement, and ordinary lines get the right first proposal."""
+"""Test comparing the ledger with the statement, and the first proposal for ordinary lines."""
 
 from __future__ import annotations
 
@@ -59,6 +59,7 @@ def test_a_cheque_not_yet_cashed_is_named_and_the_balances_agree(app: Applicatio
     rows = import_statement(app, FEE)
     record(app, "-75", CategoryKey.RENT, MAY, method=PaymentMethod.CHEQUE, description="Salle")
     assert read_verdict(app) == ("", {ClosingIssueKind.LINES: -20})
+
     accept_first_proposals(app, *rows)
     reconciliation = app.service(BankService).detail().accounts[0].reconciliation
     assert [(item.name, item.amount) for item in reconciliation.outstanding] == [("Salle", -75)]
@@ -75,14 +76,16 @@ def test_an_ignored_line_leaves_a_difference(app: Application) -> None:
 
 
 @pytest.mark.both_databases
-def test_a_payout_takes_the_typed_card_payments_that_add_up_to_it(app: Application, members: dict[str, int]) -> None:
+def test_a_payout_matches_the_typed_card_payments_that_add_up_to_it(app: Application, members: dict[str, int]) -> None:
     type_card_payments(app, members)
     accept_first_proposals(app, *import_statement(app, PAYOUT))
     assert [row.balance for row in app.ledger.accounts() if row.balance] == [1940]
     assert read_verdict(app) == ("warn", {ClosingIssueKind.UNSEEN: 50})
 
 
-def test_card_payments_left_in_the_bank_are_never_green(app: Application, members: dict[str, int]) -> None:
+def test_card_payments_left_in_the_bank_account_give_a_balance_warning(
+    app: Application, members: dict[str, int]
+) -> None:
     type_card_payments(app, members)
     with answering(lambda _question: True):
         accept_first_proposals(app, *import_statement(app, PAYOUT))
@@ -92,6 +95,7 @@ def test_card_payments_left_in_the_bank_are_never_green(app: Application, member
 def test_a_payout_before_its_payments_warns_until_they_are_entered(app: Application) -> None:
     accept_first_proposals(app, *import_statement(app, PAYOUT))
     assert read_verdict(app) == ("ok", {ClosingIssueKind.NEGATIVE_ONLINE: -900})
+
     (online,) = (row for row in app.ledger.accounts() if row.kind is AccountKind.ONLINE)
     record(app, "900", CategoryKey.SALES, MAY, account_id=online.id)
     assert read_verdict(app) == ("ok", {})
@@ -136,7 +140,7 @@ def test_a_payout_equal_to_a_due_is_proposed_to_no_member(app: Application) -> N
     assert [proposal.shares[0].account_kind for proposal in row.proposals] == [AccountKind.ONLINE]
 
 
-def test_quiet_days_around_the_statements_are_not_missing(app: Application) -> None:
+def test_days_around_a_statement_are_reported_missing_only_if_money_may_have_moved(app: Application) -> None:
     april = AccountingPeriod(date(2027, 4, 1), date(2027, 4, 30))
     take(app, f"{HEADERS}28/04/2027;FRAIS;10,00;;990,00\n")
 
