@@ -26,32 +26,35 @@ def build_report_worksheets(
 
     ``members`` maps each ``member_id`` to its (name, area).
     """
-    headers = (
-        _("Day"),
-        _("Event"),
-        _("Kind"),
-        _("Person"),
-        _("Organisation"),
-        _("Member"),
-        _("Province") if report.has_provinces else _("Département"),
-    )
-    rows = [
-        (
-            entry.event.held_on,
-            entry.event.title,
-            entry.event.kind_name,
-            entry.name,
-            entry.organisation_name,
-            *members[entry.member_id],
-        )
-        for entry in participations
-    ]
     cards = [_build_card_worksheet(report, card) for card in ReportCard if report.get_card_figures(card)]
-    kept = range(len(headers)) if report.member_kind.has_organisations else (0, 1, 2, 3, 5)  # no organisation or area
-    raw_data = WorksheetData(
-        _("Raw data"), [headers[index] for index in kept], [[row[index] for index in kept] for row in rows]
-    )
-    return [*cards, raw_data, _build_sentences_worksheet(report)]
+    return [
+        *cards,
+        _build_participations_worksheet(report, participations, members),
+        _build_sentences_worksheet(report),
+    ]
+
+
+def _build_participations_worksheet(
+    report: AnnualReport, participations: Sequence[EventParticipation], members: Mapping[int | None, tuple[str, str]]
+) -> WorksheetData:
+    """List the participations; an association of persons gets no organisation and no area."""
+    has_organisations = report.member_kind.has_organisations
+    headers = [_("Day"), _("Event"), _("Kind"), _("Person")]
+    if has_organisations:
+        headers += [_("Organisation"), _("Member"), _("Province") if report.has_provinces else _("Département")]
+    else:
+        headers.append(_("Member"))
+
+    rows = []
+    for entry in participations:
+        member_name, area = members[entry.member_id]
+        cells: list[Value] = [entry.event.held_on, entry.event.title, entry.event.kind_name, entry.name]
+        if has_organisations:
+            cells += [entry.organisation_name, member_name, area]
+        else:
+            cells.append(member_name)
+        rows.append(cells)
+    return WorksheetData(_("Raw data"), headers, rows)
 
 
 def get_unit_symbol(unit: FigureUnit, currency: str) -> str:
@@ -68,18 +71,19 @@ def _build_card_worksheet(report: AnnualReport, card: ReportCard) -> WorksheetDa
         secondary_values = [
             Decimal(per_mille) / 10 for per_mille in compute_per_mille_shares([figure.value for figure in figures])
         ]
-    headers = ["", report.label, report.compared_label, _("Change (%)"), _("Unit"), secondary_title, _("Definition")]
+
+    title = reports_text.format_card_title(report, card)
+    headers = [title, report.label, report.compared_label, _("Change (%)"), _("Unit"), secondary_title, _("Definition")]
     rows = [
         [*_build_cells(report, figure), secondary, reports_text.format_figure_definition(report, figure)]
         for figure, secondary in zip(figures, secondary_values, strict=True)
     ]
-    headers[0] = reports_text.format_card_title(report, card)
+
+    # A column without a header or without any value is left out.
     used = [
         index for index in range(len(headers)) if headers[index] and any(row[index] not in (None, "") for row in rows)
     ]
-    return WorksheetData(
-        headers[0], [headers[index] for index in used], [[row[index] for index in used] for row in rows]
-    )
+    return WorksheetData(title, [headers[index] for index in used], [[row[index] for index in used] for row in rows])
 
 
 def _build_cells(report: AnnualReport, figure: IndicatorFigure) -> list[Value]:
@@ -102,6 +106,7 @@ def _build_sentences_worksheet(report: AnnualReport) -> WorksheetData:
         rows.append(
             (_("Raw data"), _("This is the current data, including corrections made since the report was frozen."))
         )
+
     rows += [
         (reports_text.format_card_title(report, card), sentence.text)
         for card, sentence in report.sentences.items()

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
-from typing import Any
+from typing import Any, NamedTuple
 
 from PySide6.QtCore import QSize, Qt, QTimer
 from PySide6.QtGui import QHideEvent, QPixmap
@@ -51,18 +51,21 @@ class ReportPhotoLine(QWidget):
         super().__init__()
         self._context = context
         self._photo = photo
+
         pixmap = QPixmap()
-        thumbnail = QLabel()
         pixmap.loadFromData(photo.content)
+        thumbnail = QLabel()
         thumbnail.setPixmap(
             pixmap.scaled(_THUMBNAIL, Qt.AspectRatioMode.KeepAspectRatio, Qt.TransformationMode.SmoothTransformation)
         )
         thumbnail.setFixedSize(_THUMBNAIL)
+
         self.caption = make_placeholder_edit(_("Photo caption"))
         self.caption.setText(photo.caption)
         self.caption.setReadOnly(not is_editable)
         restrict(Permission.COMMON, self.caption)
         self.caption.editingFinished.connect(self.save_caption)
+
         self.remove_button = icon_button("trash", _("Remove the photo"), on=self._remove)
         self.setLayout(row(thumbnail, (self.caption, 1), self.remove_button))
         self.remove_button.setVisible(is_editable)
@@ -86,10 +89,19 @@ class ReportPhotoLine(QWidget):
         act(self._context, lambda _progress: delete())
 
 
+class _FieldContents(NamedTuple):
+    """Hold what the title and text fields show, with the draft name that identifies the chapter."""
+
+    draft_name: str
+    title: str
+    text: str
+
+
 class ReportChapterEditor(QWidget):
     """List a report's chapters and edit one of them.
 
-    Typed text is kept as a workstation draft until it is saved, so that a refusal or a crash loses nothing.
+    Typed text is kept as a workstation draft until it is saved, so that a refusal or a crash loses nothing. A draft
+    holds the typed ``title`` and ``text``, and in ``over_title`` and ``over_text`` the stored ones that they replace.
     """
 
     _report: AnnualReport | None = None  # a class default, because Qt hides a widget that is being collected
@@ -101,11 +113,12 @@ class ReportChapterEditor(QWidget):
         self._chapters: tuple[ReportChapterRow, ...] = ()
         self._key = PRESIDENT_CHAPTER
         self._wanted_key = ""  # selected as soon as it is listed
-        self._shown: tuple[str, str, str] | None = None  # draft name, title and text held by the fields
+        self._shown: _FieldContents | None = None
         self._submitted: dict[str, tuple[str, str]] = {}  # title and text being saved, by draft name
-        self._conflicts: set[str] = set()
+        self._conflicts: set[str] = set()  # draft names of the chapters that a colleague has changed
         self._shown_listing = ""
         self._is_filling = False
+
         self._timer = QTimer(self, singleShot=True, interval=_AUTOSAVE_DELAY_MS)
         self._timer.timeout.connect(self._save_drafts)
         self.photo_lines: dict[int, ReportPhotoLine] = {}
@@ -117,11 +130,13 @@ class ReportChapterEditor(QWidget):
         self.chapter_list.setSpacing(4)
         self.chapter_list.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.chapter_list.selectionModel().currentChanged.connect(self._on_chapter_chosen)
+
         self.add_button = button(_("Add a chapter"), icon="plus", on=self.add_chapter)
         self.up_button = icon_button("up", _("Move the chapter up"), on=lambda: self._move(-1), needs=Permission.COMMON)
         self.down_button = icon_button(
             "down", _("Move the chapter down"), on=lambda: self._move(1), needs=Permission.COMMON
         )
+
         panel = Panel("surface", margins=(12,), spacing=8)
         panel.add((self.chapter_list, 1), row(self.add_button, None, self.up_button, self.down_button, spacing=2))
         panel.setFixedWidth(max(290, panel.minimumSizeHint().width()))
@@ -133,26 +148,32 @@ class ReportChapterEditor(QWidget):
         self.included = QCheckBox(_("Include in the report"))
         self.included.clicked.connect(self._save_inclusion)
         self.delete_button = icon_button("trash", _("Delete the chapter"), on=self._delete)
+
         self.text = with_accessible_name(RichTextEdit(), _("Chapter text"))
         self.text.setMinimumHeight(90)
         self.text.edited.connect(self._on_edited)
         self.title.returnPressed.connect(self.text.setFocus)
+
         self.photo_button = button(_("Add a photo…"), "link", icon="plus", compact=True, on=self._add_photo)
         toolbar = RichTextToolbar(self.text)
         for tool in toolbar.findChildren(QToolButton):
             tool.setFocusPolicy(Qt.FocusPolicy.TabFocus)
         self._tools = wrap_layout(row((toolbar, 1), self.photo_button))
+
         self.keep_button = button(_("Keep my text"), compact=True, on=lambda: self._end_conflict(keeps_mine=True))
         discard_button = button(_("Use their text"), compact=True, on=lambda: self._end_conflict(keeps_mine=False))
         warning = label(_("Somebody else has changed this chapter."), tone="warn", wrap=True)
         self.conflict_bar = wrap_layout(row((warning, 1), self.keep_button, discard_button))
+
         self._note = label("", "small", wrap=True)
         self.listing = with_accessible_name(RichTextEdit(), _("Added automatically"))
         self.listing.setReadOnly(True)
         self._photos = column(spacing=6)
+
         form = Panel("surface", margins=(16, 12, 16, 12), spacing=8)
         form.add(row((self.title, 1), self.included, self.delete_button, spacing=12), self.conflict_bar, self._tools)
         form.add((self.text, 1), self._note, (self.listing, 2), self._photos)
+
         for widget in (self.conflict_bar, self.listing, self.delete_button):
             widget.hide()
         restrict(Permission.COMMON, self.title, self.included, self._tools)
@@ -174,19 +195,22 @@ class ReportChapterEditor(QWidget):
             self.save_pending()
         self._report = report
         self._chapters = chapters
+
         keys = [chapter.key for chapter in chapters]
-        is_new = self._wanted_key in keys
-        if is_new:
+        is_just_added = self._wanted_key in keys
+        if is_just_added:
             self._key = self._wanted_key
             self._wanted_key = ""
         elif self._key not in keys:
             self._key = keys[0]
+
         self._is_filling = True
         self.chapter_list.set_texts([self._format_list_entry(report, chapter) for chapter in chapters])
         self.chapter_list.setCurrentRow(keys.index(self._key))
         self._is_filling = False
         self._show_chapter()
-        if is_new:
+
+        if is_just_added:
             self.title.setFocus()
         if not self._timer.isActive():
             self._save_drafts()  # left by an earlier run
@@ -214,36 +238,55 @@ class ReportChapterEditor(QWidget):
     def _show_chapter(self) -> None:
         assert self._report is not None
         chapter = self._get_chapter()
-        name = self._get_draft_name(self._key)
-        is_draft = self._report.frozen_on is None
-        draft = self._context.drafts.get(name) if is_draft else None
-        title, text = (str(draft["title"]), str(draft["text"])) if draft else (chapter.title, chapter.text)
-        if self._shown != (name, title, text):  # refilling would move the cursor
-            self._shown = (name, title, text)
-            self.title.setText(title or chapter.default_title)
-            self.text.set_markdown(text)
+        is_editable = self._report.frozen_on is None
+        self._fill_fields(chapter, is_editable=is_editable)
+        self._update_controls(chapter, is_editable=is_editable)
+        self._show_listing(self._report, chapter)
+        self._show_photos(chapter, is_editable=is_editable)
+
+    def _fill_fields(self, chapter: ReportChapterRow, *, is_editable: bool) -> None:
+        """Show the chapter's unsaved draft if there is one, else its stored title and text."""
+        name = self._get_draft_name(chapter.key)
+        draft = self._context.drafts.get(name) if is_editable else None
+        if draft:
+            contents = _FieldContents(name, str(draft["title"]), str(draft["text"]))
+        else:
+            contents = _FieldContents(name, chapter.title, chapter.text)
+
+        if self._shown != contents:  # refilling would move the cursor
+            self._shown = contents
+            self.title.setText(contents.title or chapter.default_title)
+            self.text.set_markdown(contents.text)
         elif not self.title.hasFocus():
-            self.title.setText(title or chapter.default_title)
+            self.title.setText(contents.title or chapter.default_title)
+
+    def _update_controls(self, chapter: ReportChapterRow, *, is_editable: bool) -> None:
         is_automatic = chapter.key != PRESIDENT_CHAPTER and not is_own_chapter(chapter.key)
         placeholder = _("Your introduction (optional)") if is_automatic else _("Type or paste your text here.")
-        self.text.setPlaceholderText(placeholder if is_draft else "")
+        self.text.setPlaceholderText(placeholder if is_editable else "")
         for field in (self.title, self.text):  # setReadOnly would keep the former background
-            set_prop(field, readOnly=not (is_draft and self._context.can_write(Permission.COMMON)))
+            set_prop(field, readOnly=not (is_editable and self._context.can_write(Permission.COMMON)))
+
         self.included.setChecked(chapter.is_included)
-        self.included.setEnabled(is_draft)
-        self.add_button.setEnabled(is_draft)
-        self.up_button.setEnabled(is_draft and chapter is not self._chapters[0])
-        self.down_button.setEnabled(is_draft and chapter is not self._chapters[-1])
-        self.delete_button.setVisible(is_draft and is_own_chapter(chapter.key))
-        self._tools.setVisible(is_draft)
-        self.conflict_bar.setVisible(is_draft and name in self._conflicts)
-        listing = format_chapter_listing(self._report, self._chapters, chapter)
+        self.included.setEnabled(is_editable)
+        self.add_button.setEnabled(is_editable)
+        self.up_button.setEnabled(is_editable and chapter is not self._chapters[0])
+        self.down_button.setEnabled(is_editable and chapter is not self._chapters[-1])
+
+        self.delete_button.setVisible(is_editable and is_own_chapter(chapter.key))
+        self._tools.setVisible(is_editable)
+        self.conflict_bar.setVisible(is_editable and self._get_draft_name(chapter.key) in self._conflicts)
+
+    def _show_listing(self, report: AnnualReport, chapter: ReportChapterRow) -> None:
+        """Show what the program adds to the chapter, and the note above it."""
+        listing = format_chapter_listing(report, self._chapters, chapter)
         if listing != self._shown_listing:
             self._shown_listing = listing
             self.listing.set_markdown(listing)
         self.listing.setVisible(bool(listing))
-        if not is_draft:
-            note = _("The {year} report is frozen. Choose “Create a new version” to edit it.", year=self._report.label)
+
+        if report.frozen_on is not None:
+            note = _("The {year} report is frozen. Choose “Create a new version” to edit it.", year=report.label)
         elif listing:
             note = _("Added automatically after your text:")
         else:
@@ -260,6 +303,7 @@ class ReportChapterEditor(QWidget):
             }
             for line in self.photo_lines.values():
                 self._photos.addWidget(line)
+
         for photo in chapter.photos:
             self.photo_lines[photo.id].show_photo(photo)
 
@@ -268,13 +312,17 @@ class ReportChapterEditor(QWidget):
     def _on_edited(self) -> None:
         if self._report is None or self._report.frozen_on is not None:
             return
+
         chapter = self._get_chapter()
         name = self._get_draft_name(self._key)
         title = collapse_spaces(self.title.text())
-        title = "" if title == chapter.default_title else title
+        if title == chapter.default_title:
+            title = ""
         text = self.text.markdown()
-        if self._shown != (name, title, text):
-            self._shown = (name, title, text)
+
+        contents = _FieldContents(name, title, text)
+        if self._shown != contents:
+            self._shown = contents
             draft = self._context.drafts.get(name) or {"over_title": chapter.title, "over_text": chapter.text}
             self._context.drafts.save(name, draft | {"title": title, "text": text})
             self._timer.start()
@@ -290,10 +338,13 @@ class ReportChapterEditor(QWidget):
         self._timer.stop()
         if self._report is None or self._report.frozen_on is not None or self._context.app is None:
             return
+
         for chapter in self._chapters:
             name = self._get_draft_name(chapter.key)
-            if (draft := self._context.drafts.get(name)) is None or name in self._conflicts:
+            draft = self._context.drafts.get(name)
+            if draft is None or name in self._conflicts:
                 continue
+
             title = str(draft["title"])
             text = str(draft["text"])
             if self._submitted.get(name) != (title, text):
@@ -306,6 +357,11 @@ class ReportChapterEditor(QWidget):
         service = self._context.opened.reports
         typed = (command.title, command.text)
         self._submitted[name] = typed
+
+        def forget_submission() -> None:
+            if self._submitted.get(name) == typed:  # otherwise a later text is being saved
+                del self._submitted[name]
+
         job = act(
             self._context,
             lambda _progress: service.save_chapter(command),
@@ -314,7 +370,7 @@ class ReportChapterEditor(QWidget):
             owner=self,
             is_quiet=True,
         )
-        job.ended.connect(lambda: self._submitted.pop(name) if self._submitted.get(name) == typed else None)
+        job.ended.connect(forget_submission)
 
     def _on_saved(self, name: str, command: SaveReportChapter) -> None:
         if (draft := self._context.drafts.get(name)) is not None:
@@ -322,6 +378,7 @@ class ReportChapterEditor(QWidget):
                 self._context.drafts.discard(name)
             else:
                 self._context.drafts.save(name, draft | {"over_title": command.title, "over_text": command.text})
+
         chapters = list(self._chapters)
         for index, chapter in enumerate(chapters):
             if self._get_draft_name(chapter.key) == name:
@@ -373,7 +430,8 @@ class ReportChapterEditor(QWidget):
 
     @needs(Permission.COMMON)
     def _move(self, step: int) -> None:
-        if 0 <= (index := self.chapter_list.currentRow() + step) < len(self._chapters):
+        index = self.chapter_list.currentRow() + step
+        if 0 <= index < len(self._chapters):
             self._run(self._context.opened.reports.swap_chapters, self._key, self._chapters[index].key)
 
     @needs(Permission.COMMON)

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
+from typing import NamedTuple
 
 from PySide6.QtCore import Signal
 from PySide6.QtGui import QFontMetrics
@@ -51,17 +52,34 @@ _LINK_TARGETS: dict[str, tuple[str, Callable[[int], Route]]] = {
     SourceLineKind.MAILING: (N_("See the mailing"), MailingRoute),
     SourceLineKind.ACTION: (N_("See the tasks"), lambda _id: AllTasksRoute()),
 }
-_AMOUNTS = {FigureUnit.MONEY: (N_("Sum"), 104), FigureUnit.MINUTES: (N_("Duration"), 84)}
-_COUNTS = {
-    **dict.fromkeys(("jobs", "job", "size"), (N_("Headcount"), 84)),
-    **dict.fromkeys(("participations", "events", "kind", "month", "firm", "presence"), (N_("People who attended"), 84)),
-    **dict.fromkeys(("came", "area", "comers", "people", "organisations"), (N_("Participations"), 116)),
+_EMPTY_PAGE_INDEX = 0
+
+
+class _NumberColumn(NamedTuple):
+    title: str
+    width: int
+
+
+_AMOUNT_COLUMNS_BY_UNIT = {
+    FigureUnit.MONEY: _NumberColumn(N_("Sum"), 104),
+    FigureUnit.MINUTES: _NumberColumn(N_("Duration"), 84),
 }
+_AMOUNT_COLUMNS_BY_INDICATOR = {
+    **dict.fromkeys(("jobs", "job", "size"), _NumberColumn(N_("Headcount"), 84)),
+    **dict.fromkeys(
+        ("participations", "events", "kind", "month", "firm", "presence"), _NumberColumn(N_("People who attended"), 84)
+    ),
+    **dict.fromkeys(("came", "area", "comers", "people", "organisations"), _NumberColumn(N_("Participations"), 116)),
+}
+_DEFAULT_AMOUNT_COLUMN = _NumberColumn(N_("How many"), 84)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DrillDownRow:
-    """Hold a row of the panel, which links to a record or to the figure ``key``."""
+    """Hold a row of the panel, which links to a record or to the figure ``key``.
+
+    ``amount`` and ``other`` are the texts of its two number columns; ``value`` and ``other_value`` are their numbers.
+    """
 
     id: object
     label: str
@@ -77,17 +95,16 @@ class DrillDownRow:
 
 @dataclass(frozen=True, slots=True)
 class _ColumnLayout:
-    """Describe a list's columns: an optional date, and the (title, width) of each number."""
+    """Describe a list's columns: an optional date, the name, and up to two numbers."""
 
     has_days: bool = False
-    amount: tuple[str, int] | None = None
-    other: tuple[str, int] | None = None
+    amount: _NumberColumn | None = None
+    other: _NumberColumn | None = None
 
     def build_columns(self) -> list[TableColumn]:
-        columns = [TableColumn(key="label", title=lambda: _("Name"), width=90, stretch=1, tip=lambda item: item.label)]
+        columns = []
         if self.has_days:
-            columns.insert(
-                0,
+            columns.append(
                 TableColumn(
                     key="on",
                     title=lambda: _("Day"),
@@ -95,25 +112,21 @@ class _ColumnLayout:
                     width=80,
                     value=lambda item: item.on,
                     text=lambda item: format_short_day_month(item.on) if item.on else "",
-                ),
-            )
-        if (amount := self.amount) is not None:
-            columns.append(
-                TableColumn(
-                    key="amount", title=lambda: amount[0], kind="number", width=amount[1], value=lambda item: item.value
                 )
             )
-        if (other := self.other) is not None:
-            columns.append(
-                TableColumn(
-                    key="other",
-                    title=lambda: other[0],
-                    kind="number",
-                    width=other[1],
-                    value=lambda item: item.other_value,
-                )
-            )
+        columns.append(
+            TableColumn(key="label", title=lambda: _("Name"), width=90, stretch=1, tip=lambda item: item.label)
+        )
+
+        if self.amount is not None:
+            columns.append(_build_number_column("amount", self.amount, lambda item: item.value))
+        if self.other is not None:
+            columns.append(_build_number_column("other", self.other, lambda item: item.other_value))
         return columns
+
+
+def _build_number_column(key: str, spec: _NumberColumn, get_value: Callable[[DrillDownRow], object]) -> TableColumn:
+    return TableColumn(key=key, title=lambda: spec.title, kind="number", width=spec.width, value=get_value)
 
 
 class DrillDownPanel(Panel):
@@ -131,19 +144,20 @@ class DrillDownPanel(Panel):
         self._tables: dict[_ColumnLayout, RowTableView] = {}
         self.table: RowTableView | None = None
         self.setFixedWidth(_WIDTH)
+
         self._overline = label("", "small")
         self.title = ElidedLabel("", "title")
         self.subtitle = label("", wrap=True)
         self.definition = label("", "small", wrap=True)
         self.today = label("", "medium", tone="warn", wrap=True)
         close = icon_button("x", _("Close the panel"), on=self.closed.emit, key="Esc")
+
         self._stack = QStackedWidget()
         self.empty = EmptyState("list", "", has_help=False)
         self._stack.addWidget(make_centred_panel(self.empty))
-        self.open_button = button(
-            "", icon="right", on=lambda: self._open_row(self.table.select_action_row() if self.table else None)
-        )
+        self.open_button = button("", icon="right", on=self._open_selected_row)
         self.export = button(_("Export"), icon="download", on=self._export)
+
         self._text_layout = column(
             self.title, self.subtitle, self.today, self.definition, spacing=3, margins=(16, 0, 16, 8)
         )
@@ -163,57 +177,54 @@ class DrillDownPanel(Panel):
         if key == CHANGED:
             self._show_changed(detail)
             return bool(detail.changed)
+
         if key.startswith(ALL_FIGURES_PREFIX):
             card = ReportCard(key.removeprefix(ALL_FIGURES_PREFIX))
-            if report.get_card_figures(card):
-                self._show_all(report, card)
-            return bool(report.get_card_figures(card))
-        today = detail.today.get(key)
-        figure = report.get(key) or (today and replace(today, value=0, before=None))
-        if figure is not None:
-            self._show_figure(detail, figure, today or replace(figure, value=0))
-        return figure is not None
+            if not report.get_card_figures(card):
+                return False
+            self._show_all(report, card)
+            return True
 
-    def _show_figure(self, detail: ReportDetail, figure: IndicatorFigure, today: IndicatorFigure) -> None:
+        figure = report.get(key)
+        if figure is None:
+            # A figure that appeared after the report was frozen is shown as zero.
+            current = detail.today.get(key)
+            if current is None:
+                return False
+            figure = replace(current, value=0, before=None)
+        self._show_figure(detail, figure)
+        return True
+
+    def _show_figure(self, detail: ReportDetail, figure: IndicatorFigure) -> None:
         report = detail.report
-        unit = figure.indicator.line_unit
         value = reports_text.format_figure_value(report, figure)
-        lines = detail.lines.get(figure.key, ())
-        about = (
+        indicator_label = reports_text.format_figure_label(report, replace(figure, name=""))
+        subtitle = join_details(
             figure.name,
             reports_text.format_figure_basis(report, figure),
             reports_text.format_compared_value_with_year(report, figure),
         )
-        recounted = reports_text.format_figure_value(report, today) if detail.today.get(figure.key) else NOTHING
-        recount_notice = _("The current figure is {figure}. The list shows the current data.", figure=recounted)
-        indicator_label = reports_text.format_figure_label(report, replace(figure, name=""))
         self._set_header(
             _("Details of this figure"),
             _("{name}: {figures}", name=indicator_label, figures=value),
-            join_details(*about),
+            subtitle,
             reports_text.format_figure_definition(report, figure),
-            recount_notice if figure.key in detail.changed else "",
+            _format_recount_notice(detail, figure.key),
         )
-        title, width = _AMOUNTS.get(unit) or _COUNTS.get(figure.key.partition(":")[0], (N_("How many"), 84))
-        whole_width = width if unit is FigureUnit.MONEY else 56
-        shape = _ColumnLayout(
-            any(item.on for item in lines),
-            (_(title), width) if any(item.amount is not None for item in lines) else None,
-            (_("Out of"), whole_width) if any(item.whole for item in lines) else None,
-        )
-        name = join_texts(reports_text.format_figure_label(report, figure), report.label)
+
         if get_indicator_key(figure.key) not in detail.counted_keys:
             self.empty.set_texts(_("The details are no longer available"), "")
-        self._show_rows(
-            shape, name, [_build_row(index, item, unit, report.currency) for index, item in enumerate(lines)]
-        )
+        lines = detail.lines.get(figure.key, ())
+        rows = [_build_row(rank, line, figure.indicator.line_unit, report.currency) for rank, line in enumerate(lines)]
+        name = join_texts(reports_text.format_figure_label(report, figure), report.label)
+        self._show_rows(_choose_columns(figure, lines), name, rows)
 
     def _show_all(self, report: AnnualReport, card: ReportCard) -> None:
         figures = report.get_card_figures(card)
         title = reports_text.format_card_title(report, card)
         definition = reports_text.format_figure_definition(report, figures[0])
         self._set_header(_("Full list"), title, "", definition)
-        is_compared = any(item.before is not None for item in figures)
+
         rows = [
             DrillDownRow(
                 id=item.key,
@@ -226,35 +237,28 @@ class DrillDownPanel(Panel):
             )
             for item in figures
         ]
-        shape = _ColumnLayout(False, (report.label, 72), (_("Change (%)"), 92) if is_compared else None)
-        self._show_rows(shape, join_texts(title, report.label), rows)
+
+        is_compared = any(item.before is not None for item in figures)
+        change_column = _NumberColumn(_("Change (%)"), 92) if is_compared else None
+        columns = _ColumnLayout(amount=_NumberColumn(report.label, 72), other=change_column)
+        self._show_rows(columns, join_texts(title, report.label), rows)
 
     def _show_changed(self, detail: ReportDetail) -> None:
         report = detail.report
-        rows = []
-        frozen, current = ({entry.key: entry for entry in source.figures} for source in (report, detail.today))
-        for key in detail.changed:
-            figure = frozen.get(key) or current[key]
-            was, old = _build_text_and_number(report, frozen.get(key))
-            now, new = _build_text_and_number(report, current.get(key))
-            indicator_label = reports_text.format_figure_label(report, replace(figure, name=""))
-            name = f"{figure.name} · {indicator_label.lower()}" if figure.name else indicator_label
-            rows.append(DrillDownRow(id=key, key=key, label=name, amount=was, value=old, other=now, other_value=new))
+        frozen = {figure.key: figure for figure in report.figures}
+        current = {figure.key: figure for figure in detail.today.figures}
+        rows = [_build_changed_row(report, frozen.get(key), current.get(key)) for key in detail.changed]
+
         self._set_header(
             _("Changes since the report was frozen"),
             reports_text.format_changed_figure_count(len(rows)),
             _("A frozen report does not change. Choose “Create a new version” to update it."),
         )
-        metrics = QFontMetrics(theme.current().font("body"))
-        frozen_width, today_width = (
-            max([least, *(metrics.horizontalAdvance(text) + _CELL_PADDING for text in texts)])
-            for least, texts in ((72, [item.amount for item in rows]), (104, [item.other for item in rows]))
+        columns = _ColumnLayout(
+            amount=_NumberColumn(_("When frozen"), _measure_column([item.amount for item in rows], minimum=72)),
+            other=_NumberColumn(_("Today"), _measure_column([item.other for item in rows], minimum=104)),
         )
-        self._show_rows(
-            _ColumnLayout(False, (_("When frozen"), frozen_width), (_("Today"), today_width)),
-            self.title.whole_text(),
-            rows,
-        )
+        self._show_rows(columns, self.title.whole_text(), rows)
 
     def _set_header(self, overline: str, title: str, subtitle: str, definition: str = "", today: str = "") -> None:
         self._overline.setText(overline)
@@ -265,45 +269,115 @@ class DrillDownPanel(Panel):
             text_label.setMinimumHeight(0)  # otherwise the label is never measured smaller than before
             text_label.setFixedHeight(text_label.heightForWidth(_WIDTH - 32) if text else 0)
 
-    def _show_rows(self, shape: _ColumnLayout, name: str, rows: list[DrillDownRow]) -> None:
+    def _show_rows(self, columns: _ColumnLayout, name: str, rows: list[DrillDownRow]) -> None:
         had_focus = self.table is not None and self.table.hasFocus()
         self.open_button.setVisible(any(item.lead or item.key for item in rows))
         self.export.setEnabled(bool(rows))
         if not rows:
             self.table = None
-            self._stack.setCurrentIndex(0)
+            self._stack.setCurrentIndex(_EMPTY_PAGE_INDEX)
             return
-        if shape not in self._tables:
-            new_table = self._tables[shape] = RowTableView(RowTableModel(shape.build_columns()), row_height=36)
-            new_table.activated_row.connect(self._open_row)
-            self._stack.addWidget(new_table)
-        table = self.table = self._tables[shape]
-        is_other = table.accessibleName() != name
+
+        table = self._get_or_create_table(columns)
+        self.table = table
+        is_another_list = table.accessibleName() != name
         table.set_title(name)
         table.rows_model().replace(rows)
-        if is_other or table.current_row() is None:
+        if is_another_list or table.current_row() is None:
             table.selectRow(0)
             table.scrollToTop()
+
         self._stack.setCurrentWidget(table)
         self.setTabOrder(self.open_button, table)
         self.setTabOrder(table, self.open_button)
         self.setTabOrder(self.open_button, self.export)
-        lead = next((item.lead for item in rows if item.lead), None)
-        self.open_button.setText(_(self._links[lead][0]) if lead else _("Show the underlying rows"))
+
+        if lead := next((item.lead for item in rows if item.lead), None):
+            link_text, _build_route = self._links[lead]
+            self.open_button.setText(_(link_text))
+        else:
+            self.open_button.setText(_("Show the underlying rows"))
         if had_focus:
             table.setFocus()
 
+    def _get_or_create_table(self, columns: _ColumnLayout) -> RowTableView:
+        if columns not in self._tables:
+            table = RowTableView(RowTableModel(columns.build_columns()), row_height=36)
+            table.activated_row.connect(self._open_row)
+            self._stack.addWidget(table)
+            self._tables[columns] = table
+        return self._tables[columns]
+
+    def _open_selected_row(self) -> None:
+        if self.table is not None:
+            self._open_row(self.table.select_action_row())
+
     def _open_row(self, item: DrillDownRow | None) -> None:
-        if item is not None and item.key:
+        if item is None:
+            return
+
+        if item.key:
             self.key_requested.emit(item.key)
-        elif item is not None and item.lead is not None and item.lead_id is not None:
-            self._context.go_to(self._links[item.lead][1](item.lead_id))
-        elif item is not None:
+        elif item.lead is not None and item.lead_id is not None:
+            _link_text, build_route = self._links[item.lead]
+            self._context.go_to(build_route(item.lead_id))
+        else:
             self._context.notify(_("This line has no record to open."), kind="refused")
 
     def _export(self) -> None:
         if self.table is not None:
             export_list_to_file(self._context, self, build_exportable_list(self.table))
+
+
+def _format_recount_notice(detail: ReportDetail, key: str) -> str:
+    """Give the current value of a figure that changed since the report was frozen; empty if it did not."""
+    if key not in detail.changed:
+        return ""
+    current = detail.today.get(key)
+    value = reports_text.format_figure_value(detail.report, current) if current else NOTHING
+    return _("The current figure is {figure}. The list shows the current data.", figure=value)
+
+
+def _choose_columns(figure: IndicatorFigure, lines: Sequence[FigureSourceLine]) -> _ColumnLayout:
+    """Choose the columns that at least one of a figure's source lines fills."""
+    unit = figure.indicator.line_unit
+    if unit in _AMOUNT_COLUMNS_BY_UNIT:
+        title, width = _AMOUNT_COLUMNS_BY_UNIT[unit]
+    else:
+        title, width = _AMOUNT_COLUMNS_BY_INDICATOR.get(get_indicator_key(figure.key), _DEFAULT_AMOUNT_COLUMN)
+    whole_width = width if unit is FigureUnit.MONEY else 56
+
+    return _ColumnLayout(
+        has_days=any(line.on for line in lines),
+        amount=_NumberColumn(_(title), width) if any(line.amount is not None for line in lines) else None,
+        other=_NumberColumn(_("Out of"), whole_width) if any(line.whole for line in lines) else None,
+    )
+
+
+def _measure_column(texts: Sequence[str], *, minimum: int) -> int:
+    metrics = QFontMetrics(theme.current().font("body"))
+    return max([minimum, *(metrics.horizontalAdvance(text) + _CELL_PADDING for text in texts)])
+
+
+def _build_changed_row(
+    report: AnnualReport, frozen: IndicatorFigure | None, current: IndicatorFigure | None
+) -> DrillDownRow:
+    """Build the row that compares a frozen figure with its current value; one of the two may be missing."""
+    figure = frozen or current
+    assert figure is not None
+    indicator_label = reports_text.format_figure_label(report, replace(figure, name=""))
+
+    frozen_text, frozen_value = _build_text_and_number(report, frozen)
+    current_text, current_value = _build_text_and_number(report, current)
+    return DrillDownRow(
+        id=figure.key,
+        key=figure.key,
+        label=f"{figure.name} · {indicator_label.lower()}" if figure.name else indicator_label,
+        amount=frozen_text,
+        value=frozen_value,
+        other=current_text,
+        other_value=current_value,
+    )
 
 
 def _build_text_and_number(report: AnnualReport, figure: IndicatorFigure | None) -> tuple[str, int | Decimal | None]:
@@ -314,21 +388,17 @@ def _build_text_and_number(report: AnnualReport, figure: IndicatorFigure | None)
 
 
 def _build_row(rank: int, source_line: FigureSourceLine, unit: FigureUnit, currency: str) -> DrillDownRow:
-    (amount, value), (whole, whole_value) = (
-        (
-            "" if number is None else reports_text.format_figure_amount(number, None, unit, currency),
-            reports_text.convert_figure_value(number, None, unit, currency),
-        )
-        for number in (source_line.amount, source_line.whole)
-    )
+    def format_number(number: int | None) -> str:
+        return "" if number is None else reports_text.format_figure_amount(number, None, unit, currency)
+
     return DrillDownRow(
         id=rank,
         label=source_line.label,
         on=source_line.on,
-        amount=amount,
-        value=value,
-        other=whole,
-        other_value=whole_value,
+        amount=format_number(source_line.amount),
+        value=reports_text.convert_figure_value(source_line.amount, None, unit, currency),
+        other=format_number(source_line.whole),
+        other_value=reports_text.convert_figure_value(source_line.whole, None, unit, currency),
         lead=source_line.lead,
         lead_id=source_line.lead_id,
     )

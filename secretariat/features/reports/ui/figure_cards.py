@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from functools import cached_property, partial
+from functools import cached_property
 
 from PySide6.QtCore import QEvent, QObject, QSize, Qt, QTimer, Signal
 from PySide6.QtGui import QKeyEvent, QResizeEvent, QTextCursor
@@ -49,6 +49,15 @@ from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.labelled_search_combo_fields import FieldMessage
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
 
+ALL_FIGURES_PREFIX = "all:"
+"""Prefix that, followed by a card, forms the key of the list of all its figures."""
+_MAX_LINES = {ReportCard.FIRMS: 4}
+_DEFAULT_MAX_LINES = 12
+_MIN_WIDTH_FOR_TWO_COLUMNS = 820
+_TILES_PER_COLUMN = 3
+_INITIAL_CARDS = (ReportCard.KINDS, ReportCard.AREAS, ReportCard.FIRMS, ReportCard.COMERS)
+_NEVER_CAME_KEY = "comers:0"
+
 
 class ReportSentenceField(QWidget):
     """Edit a report sentence. Enter, Escape or leaving the field saves it."""
@@ -65,11 +74,13 @@ class ReportSentenceField(QWidget):
         self.text.setTabChangesFocus(True)
         self.text.setFixedHeight(self.text.fontMetrics().lineSpacing() * 3 + 22)
         self.foot = FieldMessage()
+
         self.propose_button = button(
             _("Restore the suggested text"), "link", icon="refresh", compact=True, on=self.proposal_requested.emit
         )
         cancel = button(_("Discard the draft"), compact=True, on=self.cancelled.emit)
         save = button(_("Save"), "primary", compact=True, on=self.save_requested.emit)
+
         self.setLayout(column(self.text, self.foot, row(self.propose_button, None), row(None, cancel, save), spacing=6))
         self.show_error("")
         for widget in (self.text, self.propose_button, cancel, save):
@@ -84,14 +95,22 @@ class ReportSentenceField(QWidget):
         """Save on Enter, and detect when the user leaves the editor by Escape or by moving the focus."""
         if event.type() == QEvent.Type.FocusOut:
             QTimer.singleShot(0, self, self._check_focus_lost)
-        elif isinstance(event, QKeyEvent) and event.type() in (QEvent.Type.KeyPress, QEvent.Type.ShortcutOverride):
-            is_enter = watched is self.text and event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter)
-            if is_enter or event.key() == Qt.Key.Key_Escape:
-                event.accept()
-                if event.type() == QEvent.Type.KeyPress:
-                    (self.save_requested if is_enter else self.exited).emit()
-                return True
-        return False
+            return False
+        if not isinstance(event, QKeyEvent) or event.type() not in (QEvent.Type.KeyPress, QEvent.Type.ShortcutOverride):
+            return False
+
+        if watched is self.text and event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
+            signal = self.save_requested
+        elif event.key() == Qt.Key.Key_Escape:
+            signal = self.exited
+        else:
+            return False
+
+        # Accepting the override keeps the key from the window's shortcuts; it then comes back as a key press.
+        event.accept()
+        if event.type() == QEvent.Type.KeyPress:
+            signal.emit()
+        return True
 
     def _check_focus_lost(self) -> None:
         focus = QApplication.focusWidget()
@@ -112,7 +131,9 @@ class ReportSentenceBox(QWidget):
         self._sentence = CardSentence("")
         self.is_open = False
         self.is_frozen = False
-        self._base_text = self._last_seen_text = ""  # stored text when editing began, and as of the last conflict
+        self._base_text = ""  # the stored text when editing began
+        self._last_seen_text = ""  # the stored text as of the last conflict
+
         self.text_label = label("", wrap=True)
         self.text_label.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
         self.pencil = icon_button("edit", _("Edit the comment"), on=self.start_editing, key="F2")
@@ -120,6 +141,7 @@ class ReportSentenceBox(QWidget):
         rule.setFixedHeight(1)
         self.outdated_warning = label("", "small", tone="warn", wrap=True)
         self.outdated_warning.hide()
+
         self._main_layout = column(
             rule, row((self.text_label, 1), self.pencil), self.outdated_warning, spacing=6, margins=(6, 0, 0, 0)
         )
@@ -130,11 +152,13 @@ class ReportSentenceBox(QWidget):
         """Return the sentence editor, building it on first use."""
         field = ReportSentenceField(self)
         self._main_layout.addWidget(field)
+
         after: QWidget = self.pencil
         for widget in field.findChildren(QWidget):
             if widget.focusPolicy() & Qt.FocusPolicy.TabFocus and widget.focusProxy() is None:
                 QWidget.setTabOrder(after, widget)
                 after = widget
+
         field.save_requested.connect(self.save)
         field.exited.connect(self._on_exited)
         field.cancelled.connect(self._discard_and_close)
@@ -146,23 +170,25 @@ class ReportSentenceBox(QWidget):
         """Show the report's sentence for this card, and resume editing if a draft exists."""
         if self.is_open and (report.year != self._year or report.frozen_on is not None):
             self._close()
+
         self._year_label = report.label
         self._year = report.year
         self.is_frozen = report.frozen_on is not None
         self._sentence = report.sentences.get(self._card, CardSentence(""))
-        self.text_label.setText(self._sentence.text or ("" if self.is_frozen else _("No comment.")))
+
+        placeholder = "" if self.is_frozen else _("No comment.")
+        self.text_label.setText(self._sentence.text or placeholder)
         set_prop(self.text_label, role="" if self._sentence.text else "faint")
         self.setVisible(bool(self.text_label.text()))
+
         needs_review = has_outdated_numbers(report, self._card)
+        warning = ""
         if needs_review:
-            warning = _(
-                "The figures have changed. Suggested text: {sentence}",
-                sentence=suggest_card_sentence(report, self._card),
-            )
-        else:
-            warning = ""
+            suggestion = suggest_card_sentence(report, self._card)
+            warning = _("The figures have changed. Suggested text: {sentence}", sentence=suggestion)
         self.outdated_warning.setText(warning)
         self.outdated_warning.setVisible(needs_review)
+
         self.pencil.setVisible(not self.is_frozen and not self.is_open)
         if not self.is_open and not self.is_frozen and self._context.drafts.get(self._get_draft_key()):
             self._open_editor()
@@ -185,6 +211,7 @@ class ReportSentenceBox(QWidget):
         if collapse_spaces(field.text.toPlainText()) == self._sentence.text:
             self._discard_and_close()
             return
+
         try:
             command = SaveReportSentence(
                 year=self._year, card=self._card, text=field.text.toPlainText(), over=self._last_seen_text
@@ -192,6 +219,7 @@ class ReportSentenceBox(QWidget):
         except UserError as error:
             field.show_error(str(error))
             return
+
         name = self._get_draft_key()
         submit_form_command(
             self._context,
@@ -238,6 +266,7 @@ class ReportSentenceBox(QWidget):
         self.field.text.setPlainText(str(draft.get("text", self._sentence.text)))
         self.field.text.moveCursor(QTextCursor.MoveOperation.End)
         self.field.show_error("")
+
         self.is_open = True
         self.field.show()
         if self.pencil.hasFocus():
@@ -265,15 +294,6 @@ class ReportSentenceBox(QWidget):
         self.field.hide()
 
 
-ALL_FIGURES_PREFIX = "all:"
-"""Prefix that, followed by a card, forms the key of the list of all its figures."""
-_MAX_LINES = {ReportCard.FIRMS: 4}
-_DEFAULT_MAX_LINES = 12
-_TWO_COLUMNS = 820
-_INITIAL_CARDS = (ReportCard.KINDS, ReportCard.AREAS, ReportCard.FIRMS, ReportCard.COMERS)
-_NEVER_CAME_KEY = "comers:0"
-
-
 def describe_figure(report: AnnualReport, figure: IndicatorFigure) -> str:
     """Describe a figure in one line: « Webinaires : 1 918, 15 événements, 1 400 en 2025, + 37 % »."""
     parts = (
@@ -298,6 +318,7 @@ class FigureTile(QPushButton):
         self.setProperty("kind", "card")
         self.setCheckable(True)
         self.setCursor(Qt.CursorShape.PointingHandCursor)
+
         self.title = ElidedLabel(_(get_indicator(key).label), "small")
         self.figure = ElidedLabel("…", "fig")
         self.before = ElidedLabel("", "small")
@@ -349,6 +370,7 @@ class ReportFigureCard(Panel):
         icon = "mail" if card is ReportCard.COMERS else ""
         permission = Permission.COMMON if card is ReportCard.COMERS else None  # this link writes to members
         self.link = button("", "link", icon=icon, compact=True, on=self.link_requested.emit, needs=permission)
+
         self.lines: StackedFigureBar | FigureValueList | FigureBarChart
         if card is ReportCard.COMERS:
             self.lines = StackedFigureBar()
@@ -356,6 +378,7 @@ class ReportFigureCard(Panel):
             self.lines = FigureValueList()
         else:
             self.lines = FigureBarChart()
+
         self.sentence = ReportSentenceBox(context, card)
         head = row((self.title, 1), self.hint, self.legend, self.link, spacing=12, margins=(6, 0, 6, 0))
         self.add(head, self.lines, None, self.sentence)
@@ -368,27 +391,30 @@ class ReportFigureCard(Panel):
         card = self.card
         figures = report.get_card_figures(card)
         max_lines = _MAX_LINES.get(card, _DEFAULT_MAX_LINES)
+        asides = reports_text.format_secondary_values(card, figures)
         chart_lines = tuple(
-            map(
-                partial(_build_chart_line, report),
-                figures[:max_lines],
-                reports_text.format_secondary_values(card, figures),
-            )
+            _build_chart_line(report, figure, aside) for figure, aside in zip(figures[:max_lines], asides, strict=False)
         )
         self.title.setText(reports_text.format_card_title(report, card))
         self.lines.set_lines(self.title.whole_text(), chart_lines)
+
+        # The corner beside the title shows the link, else the legend, else the hint.
         link = _("See all {count}", count=len(figures)) if len(figures) > max_lines else ""
-        if card is ReportCard.COMERS and (never := len(detail.lines.get(_NEVER_CAME_KEY, ()))):
-            link = ngettext("Write to this member", "Write to these {count} members", never)
+        absent_count = len(detail.lines.get(_NEVER_CAME_KEY, ()))
+        if card is ReportCard.COMERS and absent_count:
+            link = ngettext("Write to this member", "Write to these {count} members", absent_count)
         self.link.setText(link)
         self.link.setVisible(bool(link))
+
         has_legend = card is ReportCard.KINDS and not link and any(figure.before is not None for figure in figures)
         self.legend.set_years(report.label, report.compared_label)
         self.legend.setVisible(has_legend)
-        has_asides = any(line.aside for line in chart_lines)
-        aside = "" if has_legend or link or not has_asides else reports_text.format_secondary_title(card)
-        self.hint.setText(aside and _("in grey: {what}", what=aside))
-        self.hint.setVisible(bool(aside))
+
+        has_hint = not link and not has_legend and any(line.aside for line in chart_lines)
+        aside_title = reports_text.format_secondary_title(card) if has_hint else ""
+        self.hint.setText(_("in grey: {what}", what=aside_title) if aside_title else "")
+        self.hint.setVisible(bool(aside_title))
+
         self.sentence.show_sentence(report)
 
 
@@ -426,19 +452,22 @@ class ReportCardGrid(QWidget):
         }
         self._tile_keys: Collection[str] = list_indicators(context.features, context.member_kind).keys()
         self._initial_cards = _INITIAL_CARDS if context.member_kind.has_organisations else (ReportCard.KINDS,)
-        self._top = QGridLayout()
-        self._grid = QGridLayout()
-        self.setLayout(column(self._top, self._grid, None, spacing=12, margins=(24, 16, 16, 16)))
-        for grid in (self._top, self._grid):
+
+        self._tile_grid = QGridLayout()
+        self._card_grid = QGridLayout()
+        self.setLayout(column(self._tile_grid, self._card_grid, None, spacing=12, margins=(24, 16, 16, 16)))
+        for grid in (self._tile_grid, self._card_grid):
             set_layout_spacing(grid, spacing=12)
         for key, tile in self.tiles.items():
             tile.setParent(self)
             tile.clicked.connect(lambda _checked=False, key=key: self.opened.emit(key))
+
         to_events = button(_("See the events"), icon="calendar", on=lambda: context.go_to(EventsRoute()))
         self.empty = EmptyState("calendar", "", "", [to_events])
         self._empty_card = make_centred_panel(self.empty, "card")
         self._empty_card.setParent(self)
         self._empty_card.hide()
+
         self.cards = {card: self._build_card(card) for card in ReportCard if card in CARDS_WITH_SENTENCE}
         self._visible_cards: list[QWidget] = [self.cards[card] for card in self._initial_cards]
         self._lay_out()
@@ -464,6 +493,7 @@ class ReportCardGrid(QWidget):
                 tile.show_figure(report, figure)
             else:
                 tile.show_unknown()
+
         self._visible_cards = []
         if not report.figures:
             self.empty.set_texts(
@@ -476,6 +506,7 @@ class ReportCardGrid(QWidget):
                 _("Events and their attendance will be counted here."),
             )
             self._visible_cards.append(self._empty_card)
+
         for card, widget in self.cards.items():
             if report.get_card_figures(card):
                 widget.show_figures(detail)
@@ -505,20 +536,26 @@ class ReportCardGrid(QWidget):
         self._lay_out()
 
     def _lay_out(self) -> None:
-        columns = 2 if self.width() >= _TWO_COLUMNS else 1
+        columns = 2 if self.width() >= _MIN_WIDTH_FOR_TWO_COLUMNS else 1
         tiles: list[QWidget] = [tile for key, tile in self.tiles.items() if key in self._tile_keys]
-        if (columns, *tiles, *self._visible_cards) == self._layout_state:
+        layout_state = (columns, *tiles, *self._visible_cards)
+        if layout_state == self._layout_state:
             return
-        self._layout_state = (columns, *tiles, *self._visible_cards)
-        everything: list[QWidget] = [*self.tiles.values(), self._empty_card, *self.cards.values()]
-        tiles_per_row = min(3 * columns, len(tiles))
-        for grid, widgets, count in ((self._top, tiles, tiles_per_row), (self._grid, self._visible_cards, columns)):
-            # merely taking the layout item out would keep its outdated height
-            for widget in everything:
-                grid.removeWidget(widget)
-            for index in range(max(count, grid.columnCount())):
-                grid.setColumnStretch(index, index < count)
-            for index, widget in enumerate(widgets):
-                grid.addWidget(widget, index // count, index % count)
-        for widget in everything:
+        self._layout_state = layout_state
+
+        all_widgets: list[QWidget] = [*self.tiles.values(), self._empty_card, *self.cards.values()]
+        _refill_grid(self._tile_grid, all_widgets, tiles, columns=min(_TILES_PER_COLUMN * columns, len(tiles)))
+        _refill_grid(self._card_grid, all_widgets, self._visible_cards, columns=columns)
+        for widget in all_widgets:
             widget.setVisible(widget in tiles or widget in self._visible_cards)
+
+
+def _refill_grid(grid: QGridLayout, removed: list[QWidget], added: list[QWidget], *, columns: int) -> None:
+    # Merely taking the layout item out would keep its outdated height.
+    for widget in removed:
+        grid.removeWidget(widget)
+
+    for index in range(max(columns, grid.columnCount())):
+        grid.setColumnStretch(index, 1 if index < columns else 0)
+    for index, widget in enumerate(added):
+        grid.addWidget(widget, index // columns, index % columns)

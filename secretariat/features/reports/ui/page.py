@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from functools import cached_property, partial
-from pathlib import Path
 from typing import Any
 
 from PySide6.QtCore import QEvent, Qt, QTimer
@@ -14,7 +13,6 @@ from secretariat.application import Application
 from secretariat.core import locale_formatting
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
-from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.core.routes import Route, YearReportRoute
 from secretariat.core.tones import Tone
@@ -73,6 +71,7 @@ class ReportHeader(PageHeader):
         self.changed = button("", "link", icon="alert", compact=True)
         self.compared = with_accessible_name(ComboField(), _("Comparison year"))
         self.compared.setSizeAdjustPolicy(ComboField.SizeAdjustPolicy.AdjustToContents)
+
         self.pdf = button("PDF", icon="file")
         self.pdf.setToolTip(_("Print the activity report or save it as a PDF"))
         self.views = SegmentedControl(((TEXT_VIEW, _("Text")), (FIGURES_VIEW, _("Figures"))), name=_("Activity report"))
@@ -84,44 +83,49 @@ class ReportHeader(PageHeader):
             tip=_("Attaches the PDF to the assembly and freezes the report"),
             needs=Permission.COMMON,
         )
+
         self.add_filters(self.years, self.pill)
         self.add_actions(self.more, self.pdf)
         self.add_main_action(self.attach_button)
+
         hint = ElidedLabel(_("Click a figure to see its details."), "small")
         self.figure_tools = wrap_layout(row((hint, 1), self.changed, self.compared))
         views = row(self.views, (self.figure_tools, 1000), None, spacing=12, margins=(16, 4, 16, 4))
         self.view_bar = Panel("surface", margins=(0,), spacing=0)
         self.view_bar.add(views, divider_line())
+
         for widget in (self.changed, self.compared, self.attach_button, self.figure_tools):
             widget.hide()
 
     def show_detail(self, detail: ReportDetail) -> None:
         """Update the title, status, comparison years and buttons for the report."""
         report = detail.report
-        assembly = find_assembly_to_attach(detail)
         title = _("Activity report {year}", year=report.label)
         self.title.setText(f"{title} · v{report.number}" if len(detail.versions) > 1 else title)
         self.pill.set_state(*_get_status_pill(report))
-        self.set_subtitle(locale_formatting.join_details(*_build_subtitle_parts(report)))
+        self.set_subtitle(_format_subtitle(report))
+
         self.changed.setText(
             _("{changed} · See", changed=reports_text.format_changed_figure_count(len(detail.changed)))
         )
         self.changed.setVisible(bool(detail.changed))
+
         earlier = [(year, _("compared with {year}", year=name)) for year, name in detail.years if year < report.year]
         self.compared.set_options(earlier)
         self.compared.set_value(report.compared_year)
         self.compared.setVisible(report.frozen_on is None and bool(earlier))
+
+        assembly = find_assembly_to_attach(detail)
+        attach_text = ""
         if assembly:
-            attach_text = _(
-                "Attach to the AGM of {day}", day=locale_formatting.format_short_day_month(assembly.held_on)
-            )
-        else:
-            attach_text = ""
+            day = locale_formatting.format_short_day_month(assembly.held_on)
+            attach_text = _("Attach to the AGM of {day}", day=day)
         self.attach_button.setText(attach_text)
         self.attach_button.setVisible(assembly is not None)
 
 
 def _get_status_pill(report: AnnualReport) -> tuple[str, Tone, str]:
+    """Return the text, tone and sign of the pill that shows a report's state."""
     if report.approved_on is not None:
         return _("Approved on {day}", day=locale_formatting.format_short_day_month(report.approved_on)), "ok", "done"
     if report.frozen_on is not None:
@@ -129,14 +133,15 @@ def _get_status_pill(report: AnnualReport) -> tuple[str, Tone, str]:
     return _("Draft"), "info", "wait"
 
 
-def _build_subtitle_parts(report: AnnualReport) -> tuple[str, ...]:
-    joined = report.assembly_on if report.meeting_id and report.approved_on is None else None
-    same_days = _("compared with the same period of {year}", year=report.compared_label)
-    return (
-        reports_text.format_report_period(report),
-        "" if report.is_whole or not report.has_comparison else same_days,
-        _("attached to the AGM of {day}", day=locale_formatting.format_short_day_month(joined)) if joined else "",
-    )
+def _format_subtitle(report: AnnualReport) -> str:
+    parts = [reports_text.format_report_period(report)]
+    if report.has_comparison and not report.is_whole:
+        parts.append(_("compared with the same period of {year}", year=report.compared_label))
+    if report.assembly_on and report.meeting_id and report.approved_on is None:
+        parts.append(
+            _("attached to the AGM of {day}", day=locale_formatting.format_short_day_month(report.assembly_on))
+        )
+    return locale_formatting.join_details(*parts)
 
 
 class ReportPage(Page):
@@ -151,8 +156,8 @@ class ReportPage(Page):
         self.key = ""  # key of the figure shown in the drill-down panel
         self._opener: QWidget | None = None
         self._live = LiveQuery(self, context)
+
         self.head: ReportHeader = ReportHeader(lambda: self._open_menu(self.head.export_button, self.build_export_menu))
-        head = self.head
         self.cards = ReportCardGrid(context)
         self._scroller = ScrollColumn(self.cards)
         self._edge = divider_line(vertical=True)
@@ -160,9 +165,18 @@ class ReportPage(Page):
         self._body = row((self._scroller, 1), self._edge, spacing=0)
         self._figures = wrap_layout(self._body)
         self.editor = ReportChapterEditor(context)
-        self.setLayout(column(head, head.view_bar, (self.editor, 1), (self._figures, 1), spacing=0))
+
+        self.setLayout(column(self.head, self.head.view_bar, (self.editor, 1), (self._figures, 1), spacing=0))
         self._figures.hide()
         self._edge.hide()
+
+        self._connect_header()
+        self.show_year(None)
+        self.cards.opened.connect(self.open_drill_down)
+        self.cards.reached.connect(self._on_figure_reached)
+
+    def _connect_header(self) -> None:
+        head = self.head
         for pressed, call in (
             (head.changed, lambda: self.open_drill_down(CHANGED)),
             (head.years, lambda: self._open_menu(head.years, self.build_years_menu)),
@@ -173,9 +187,6 @@ class ReportPage(Page):
             pressed.clicked.connect(lambda _checked=False, pressed=pressed, call=call: call_unless_busy(pressed, call))
         head.compared.activated.connect(self._on_compared_year_chosen)
         head.views.chosen.connect(self._on_view_chosen)
-        self.show_year(None)
-        self.cards.opened.connect(self.open_drill_down)
-        self.cards.reached.connect(lambda key: self.open_drill_down(key) if self.key else None)
 
     @cached_property
     def panel(self) -> DrillDownPanel:
@@ -217,26 +228,31 @@ class ReportPage(Page):
         self.close_panel()
 
     def focus_areas(self) -> list[QWidget]:
-        return [
-            self.head,
-            self.head.view_bar,
-            self.cards if self.editor.isHidden() else self.editor,
-            *([self.panel] if self.key else []),
-        ]
+        areas = [self.head, self.head.view_bar, self.cards if self.editor.isHidden() else self.editor]
+        if self.key:
+            areas.append(self.panel)
+        return areas
 
     def export_rows(self) -> None:
         """Export the rows of the drill-down panel if it is open, or else the whole report."""
-        (super().export_rows if self.key else self.write_workbook)()
+        if self.key:
+            super().export_rows()
+        else:
+            self.write_workbook()
 
     def print_rows(self) -> None:
-        (super().print_rows if self.key else self.show_pdf)()
+        """Print the rows of the drill-down panel if it is open, or else the whole report."""
+        if self.key:
+            super().print_rows()
+        else:
+            self.show_pdf()
 
     # Display
 
     def show_year(
         self, year: int | None, *, compared: int | None = None, number: int | None = None, meeting_id: int | None = None
     ) -> None:
-        """Load and show a year's report, by default the year currently being reported on.
+        """Load and show the report of the season starting in ``year``, by default the one being reported on.
 
         The year is resolved once, so later changes to assemblies do not switch it.
 
@@ -245,11 +261,12 @@ class ReportPage(Page):
             number: Version of the report.
             meeting_id: Assembly that determines the default year.
         """
-        resolved_year = [year]
+        resolved_year = year
 
         def read(app: Application) -> ReportDetail:
-            resolved_year[0] = resolved_year[0] or app.reports.reporting_year(meeting_id)
-            return app.reports.detail(resolved_year[0], compared_year=compared, number=number)
+            nonlocal resolved_year
+            resolved_year = resolved_year or app.reports.reporting_year(meeting_id)
+            return app.reports.detail(resolved_year, compared_year=compared, number=number)
 
         self._live.set_query(read, self._show, on_refused=partial(self._on_load_failed, year, number))
 
@@ -278,6 +295,11 @@ class ReportPage(Page):
     def _on_compared_year_chosen(self) -> None:
         if self.detail is not None:
             self.show_year(self.detail.report.year, compared=self.head.compared.value())
+
+    def _on_figure_reached(self, key: str) -> None:
+        """Make an open drill-down panel follow the arrow keys."""
+        if self.key:
+            self.open_drill_down(key)
 
     def open_drill_down(self, key: str) -> None:
         """Show a figure's underlying rows; move the focus there only if they were already shown."""
@@ -326,17 +348,17 @@ class ReportPage(Page):
         report = detail.report
         for year, name in detail.years:
             _add_checkable_action(menu, name, year == report.year, partial(self.show_year, year))
+
         menu.addSeparator()
         if len(detail.versions) > 1:
             for number, frozen_on in detail.versions:
-                text = _("Version {number}, draft", number=number)
-                if frozen_on is not None:
-                    text = _(
-                        "Version {number}, frozen on {day}", number=number, day=locale_formatting.format_date(frozen_on)
-                    )
-                _add_checkable_action(
-                    menu, text, number == report.number, partial(self.show_year, report.year, number=number)
-                )
+                if frozen_on is None:
+                    text = _("Version {number}, draft", number=number)
+                else:
+                    day = locale_formatting.format_date(frozen_on)
+                    text = _("Version {number}, frozen on {day}", number=number, day=day)
+                show_version = partial(self.show_year, report.year, number=number)
+                _add_checkable_action(menu, text, number == report.number, show_version)
         return menu
 
     def build_export_menu(self, _detail: ReportDetail) -> QMenu:
@@ -352,15 +374,22 @@ class ReportPage(Page):
         service = self.context.opened.reports
         year = report.year
         is_draft = report.frozen_on is None
-        options = (
-            ("names_firms", _("Name the most active companies in the PDF")),
-            ("counts_managers", _("Count one job for a member without employees")),
-        )
+
+        def add_option(text: str, is_on: bool, toggle: Callable[[], object]) -> None:
+            _add_checkable_action(menu, text, is_on, partial(self._run, toggle)).setVisible(is_draft)
+
         if report.member_kind.has_organisations:
-            for name, text in options:
-                is_on: bool = getattr(report, name)
-                change = partial(service.set_options, year, **{name: not is_on})
-                _add_checkable_action(menu, text, is_on, partial(self._run, change)).setVisible(is_draft)
+            add_option(
+                _("Name the most active companies in the PDF"),
+                report.names_firms,
+                partial(service.set_options, year, names_firms=not report.names_firms),
+            )
+            add_option(
+                _("Count one job for a member without employees"),
+                report.counts_managers,
+                partial(service.set_options, year, counts_managers=not report.counts_managers),
+            )
+
         menu.addSeparator()
         if (meeting_id := report.meeting_id) is not None:
             menu.addAction(_("See the assembly"), lambda: self.context.go_to(MeetingRoute(meeting_id)))
@@ -369,7 +398,7 @@ class ReportPage(Page):
         elif detail.is_latest:
             menu.addAction(
                 _("Create a new version"),
-                lambda: self._run(partial(service.start_new_version, year), year),
+                lambda: self._run(partial(service.start_new_version, year), reload_year=year),
                 needs=Permission.COMMON,
             )
         return menu
@@ -378,21 +407,23 @@ class ReportPage(Page):
 
     @needs(Permission.COMMON)
     def _run(self, call: Callable[[], object], reload_year: int | None = None) -> None:
+        """Save what was typed, then run a service call; afterwards, show the latest version of any ``reload_year``."""
+
+        def on_done(_result: object) -> None:
+            if reload_year:
+                self.show_year(reload_year)
+
         self.editor.save_pending()
-        act(
-            self.context,
-            lambda _progress: call(),
-            owner=self,
-            on_done=lambda _done: self.show_year(reload_year) if reload_year else None,
-        )
+        act(self.context, lambda _progress: call(), owner=self, on_done=on_done)
 
     def _confirm_freeze(self, report: AnnualReport, verb: str) -> bool:
         """Ask for confirmation if the year is not over or a sentence quotes outdated figures."""
         outdated = [sentence.text for card, sentence in report.sentences.items() if has_outdated_numbers(report, card)]
-        if outdated and not self.context.ask(
-            self, _("The figures have changed since this was written"), "\n".join(outdated), verb=verb, is_final=False
-        ):
-            return False
+        if outdated:
+            title = _("The figures have changed since this was written")
+            if not self.context.ask(self, title, "\n".join(outdated), verb=verb, is_final=False):
+                return False
+
         if report.is_whole or report.frozen_on is not None:
             return True
         text = _(
@@ -404,27 +435,36 @@ class ReportPage(Page):
     @needs(Permission.COMMON)
     def freeze(self) -> None:
         """Freeze the report's text and figures, after confirmation if needed."""
-        if self.detail is not None and self._confirm_freeze(report := self.detail.report, _("Freeze the report")):
+        if self.detail is None:
+            return
+        report = self.detail.report
+        if self._confirm_freeze(report, _("Freeze the report")):
             self._run(partial(self.context.opened.reports.freeze, report.year, compared_year=report.compared_year))
 
     @needs(Permission.COMMON)
     def attach_to_assembly(self) -> None:
         """Freeze the report and add its PDF to the documents of the general assembly."""
-        if self.detail is None or (assembly := find_assembly_to_attach(self.detail)) is None:
+        if self.detail is None:
             return
         report = self.detail.report
-        context = self.context
-        if assembly.other_file and not context.ask(
+        assembly = find_assembly_to_attach(self.detail)
+        if assembly is None:
+            return
+
+        if assembly.other_file and not self._confirm_replacement(assembly.other_file):
+            return
+        if self._confirm_freeze(report, _("Freeze and attach")):
+            service = self.context.opened.reports
+            self._run(partial(service.attach_to_assembly, report.year, assembly.id, compared_year=report.compared_year))
+
+    def _confirm_replacement(self, file_name: str) -> bool:
+        return self.context.ask(
             self,
-            _("Replace “{name}”?", name=assembly.other_file),
+            _("Replace “{name}”?", name=file_name),
             _("This file is currently attached to the assembly as its activity report."),
             verb=_("Replace"),
             is_final=False,
-        ):
-            return
-        if self._confirm_freeze(report, _("Freeze and attach")):
-            service = context.opened.reports
-            self._run(partial(service.attach_to_assembly, report.year, assembly.id, compared_year=report.compared_year))
+        )
 
     def _with_reloaded_report(self, call: Callable[[AnnualReport], object]) -> None:
         """Pass a reloaded report to ``call``, so that it includes what was just typed."""
@@ -467,21 +507,20 @@ class ReportPage(Page):
         context = self.context
         name = reports_text.format_report_file_name(self.detail.report, ".xlsx")
         target = context.ask_save(self, _("Save as"), name, [(_("Excel workbook"), "*.xlsx")])
+        if target is None:
+            return
 
-        def write(report: AnnualReport, file: Path, progress: Progress) -> None:
-            context.opened.reports.write_workbook(report, file, progress)
-
-        if target is not None:
-            self._with_reloaded_report(
-                lambda report: write_file(
-                    context,
-                    target,
-                    partial(write, report, target),
-                    title=_("Creating the report"),
-                    owner=self,
-                    format_message=lambda _nothing: _("“{name}” saved", name=target.name),
-                )
+        def save(report: AnnualReport) -> None:
+            write_file(
+                context,
+                target,
+                lambda progress: context.opened.reports.write_workbook(report, target, progress),
+                title=_("Creating the report"),
+                owner=self,
+                format_message=lambda _nothing: _("“{name}” saved", name=target.name),
             )
+
+        self._with_reloaded_report(save)
 
 
 def _add_checkable_action(menu: PlainMenu, text: str, is_on: bool, call: Callable[[], object]) -> Any:
