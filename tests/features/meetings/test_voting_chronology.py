@@ -1,4 +1,4 @@
-"""What a decided vote rests on stays: no earlier arrival, departure or pouvoir is recorded or taken back behind it."""
+"""Test that arrivals, departures and proxies earlier than a decided vote cannot be recorded or undone."""
 
 from __future__ import annotations
 
@@ -31,13 +31,16 @@ from tests.helpers.tables import dump_tables
 pytestmark = pytest.mark.both_databases
 
 
-def test_nobody_leaves_or_comes_before_a_vote_that_was_decided(app: Application, clock: FixedClock) -> None:
+def test_movements_pauses_and_proxies_cannot_be_dated_before_a_decided_vote(
+    app: Application, clock: FixedClock
+) -> None:
     board = board_in_session(app, clock)
     clock.instant = at(15, 5)
     app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=board.people["Noé"]))
     decide(board, clock, at(15, 30))
     clock.instant = at(15, 40)
     before = app.voting.vote_detail(board.resolution)
+
     with pytest.raises(VoteDecidedError, match="15"):
         app.live_meeting.check_out(
             MeetingCheckOut(meeting_id=board.meeting, party_id=board.people["Hugo"], at=at(15, 20))
@@ -55,12 +58,13 @@ def test_nobody_leaves_or_comes_before_a_vote_that_was_decided(app: Application,
                 received_at=at(15, 10),
             )
         )
+
     app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=board.people["Hugo"], at=at(15, 35)))
     after = app.voting.vote_detail(board.resolution)
     assert (after.votes_present, after.ways, after.quorum) == (before.votes_present, before.ways, before.quorum)
 
 
-def test_a_pouvoir_that_was_there_at_a_vote_is_withdrawn_not_removed(app: Application, clock: FixedClock) -> None:
+def test_proxy_counted_in_a_vote_can_be_withdrawn_but_not_removed(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     clock.instant = at(15, 10)
     app.live_meeting.check_out(
@@ -68,47 +72,51 @@ def test_a_pouvoir_that_was_there_at_a_vote_is_withdrawn_not_removed(app: Applic
     )
     (proxy,) = app.proxies.detail(board.meeting).rows
     decide(board, clock, at(15, 30))
+
     with pytest.raises(InvalidProxyError, match="Noé"):
         app.proxies.remove(proxy.id)
     app.proxies.withdraw(proxy.id)
     assert app.live_meeting.snapshot(board.meeting, at(15, 29)).votes == 17
 
 
-def test_undo_stops_before_a_vote_that_was_decided(app: Application, clock: FixedClock) -> None:
+def test_departure_can_be_undone_only_after_the_later_vote_is_undone(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     clock.instant = at(15, 20)
     app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=board.people["Hugo"]))
     departure = app.history(limit=1)[0].id
     decide(board, clock, at(15, 30))
+
     with pytest.raises(LaterVoteConflictError):
         app.undo(departure)
+
     for _step in ("proclaimed", "counted", "opened"):
         app.undo()
     app.undo(departure)
     assert board.people["Hugo"] in app.live_meeting.snapshot(board.meeting).present
 
 
-def test_what_was_undone_is_not_made_again_behind_a_vote(app: Application, clock: FixedClock) -> None:
+def test_undone_departure_cannot_be_redone_after_a_vote(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     clock.instant = at(15, 20)
     app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=board.people["Hugo"]))
     app.undo()
-    mine = app.store.workstation
+
+    first_workstation = app.store.workstation
     app.store.workstation = "seat-2"
     decide(board, clock, at(15, 30))
-    app.store.workstation = mine
+    app.store.workstation = first_workstation
+
     with pytest.raises(LaterVoteConflictError):
         app.redo()
     assert board.people["Hugo"] in app.live_meeting.snapshot(board.meeting).present
 
 
-def test_what_an_older_version_wrote_into_columns_that_are_gone_is_still_taken_back(
-    app: Application, clock: FixedClock
-) -> None:
+def test_journal_entries_with_columns_that_no_longer_exist_can_be_undone(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     before = dump_tables(app.store)
     people = board.people
     last = app.history(limit=1)[0].id
+
     clock.instant = at(15, 10)
     app.live_meeting.check_out(
         MeetingCheckOut(meeting_id=board.meeting, party_id=people["Noé"], holder_id=people["Léa"])
@@ -117,29 +125,34 @@ def test_what_an_older_version_wrote_into_columns_that_are_gone_is_still_taken_b
     app.live_meeting.resume(board.meeting)
     app.live_meeting.change_officers(OpenLiveMeeting(meeting_id=board.meeting, chair_id=people["Léa"]))
     decide(board, clock, at(15, 30))
+
     change = journal_change.c
     with app.store.engine.execution_options(secretariat_write=True).begin() as connection:
         for row in connection.execute(select(change.id, change.after).where(change.operation != "block")).all():
             older = pack_row_values((unpack_row_values(row.after) or {}) | {"assigned_id": 7})
             connection.execute(update(journal_change).where(change.id == row.id).values(after=older))
+
     while app.undo_log.next_undo() != last:
         app.undo()
     assert dump_tables(app.store) == before
 
 
-def test_a_result_is_taken_back_only_as_the_last_vote(app: Application, clock: FixedClock) -> None:
+def test_only_the_result_of_the_last_vote_can_be_undone(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     second = add_resolution(app, board.meeting, "Charte")
     decide(board, clock, at(15, 10))
     proclaimed = app.history(limit=1)[0].id
+
     clock.instant = at(15, 20)
     app.voting.open_vote(second)
     with pytest.raises(LaterVoteConflictError):
         app.undo(proclaimed)
+
     vote_all_for(app, second)
     app.voting.proclaim(second)
     with pytest.raises(LaterVoteConflictError):
         app.undo(proclaimed)
+
     app.undo()
     assert [row.state for row in app.voting.resolutions(board.meeting)] == [
         ResolutionState.ADOPTED,
@@ -147,7 +160,7 @@ def test_a_result_is_taken_back_only_as_the_last_vote(app: Application, clock: F
     ]
 
 
-def test_a_sitting_is_not_closed_over_an_open_vote_nor_before_what_happened(
+def test_meeting_cannot_close_with_an_open_vote_or_before_its_last_movement(
     app: Application, clock: FixedClock
 ) -> None:
     board = board_in_session(app, clock)
@@ -155,6 +168,7 @@ def test_a_sitting_is_not_closed_over_an_open_vote_nor_before_what_happened(
     app.voting.open_vote(board.resolution)
     with pytest.raises(LiveMeetingStateError, match="vote"):
         app.live_meeting.close_meeting(board.meeting)
+
     app.voting.mark_not_put_to_vote(board.resolution, "La séance est levée.")
     clock.instant = at(15, 40)
     app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=board.people["Hugo"]))
@@ -164,7 +178,9 @@ def test_a_sitting_is_not_closed_over_an_open_vote_nor_before_what_happened(
     app.live_meeting.close_meeting(board.meeting, at(15, 50))
 
 
-def test_who_pays_at_the_door_is_given_a_vote_with_the_reason(app: Application, clock: FixedClock) -> None:
+def test_member_who_pays_at_check_in_is_given_a_vote_with_a_recorded_reason(
+    app: Application, clock: FixedClock
+) -> None:
     sample = prepare(app)
     meeting = sample.meeting_id
     brume = sample.members["Brume"]
@@ -172,17 +188,20 @@ def test_who_pays_at_the_door_is_given_a_vote_with_the_reason(app: Application, 
     for name in ("Abeille", "Brume"):
         app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=sample.members[name]))
     assert brume in app.live_meeting.snapshot(meeting).guests
-    paid = CorrectRoll(meeting_id=meeting, party_id=brume, may_vote=True, reason="Cotisation payée à l’entrée")
-    app.live_meeting.correct_roll(paid)
+
+    admission = CorrectRoll(meeting_id=meeting, party_id=brume, may_vote=True, reason="Cotisation payée à l’entrée")
+    app.live_meeting.correct_roll(admission)
     app.undo()
     assert brume in app.live_meeting.snapshot(meeting).guests
-    app.live_meeting.correct_roll(paid)
+
+    app.live_meeting.correct_roll(admission)
     corrected = app.history(limit=1)[0]
-    moment = app.live_meeting.snapshot(meeting)
-    assert (brume in moment.present, moment.votes) == (True, 2)
+    snapshot = app.live_meeting.snapshot(meeting)
+    assert (brume in snapshot.present, snapshot.votes) == (True, 2)
     assert "Cotisation payée à l’entrée" in corrected.label
     with pytest.raises(ValidationError):
         CorrectRoll(meeting_id=meeting, party_id=brume, may_vote=True, reason=" ")
+
     app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=meeting))
     resolution = add_resolution(app, meeting, "Comptes", explanation="Demande de la séance")
     app.voting.open_vote(resolution)

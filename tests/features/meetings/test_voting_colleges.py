@@ -1,4 +1,4 @@
-"""Votes by college in an assembly: counted by college, weighed exactly, kept with their shares (AG-28)."""
+"""Test votes by college in an assembly: counted by college, weighted exactly, and stored with their shares."""
 
 from __future__ import annotations
 
@@ -30,11 +30,12 @@ from tests.helpers.services.voting_sample import add_resolution, set_rule
 from tests.helpers.tables import assert_undoable, dump_tables
 
 
-def test_two_thirds_exactly_are_enough(app: Application, clock: FixedClock) -> None:
+def test_weighted_score_of_exactly_two_thirds_is_adopted(app: Application, clock: FixedClock) -> None:
     resolution = by_college(app, clock)
     count(app, resolution, Entreprises=VoteTally(for_count=2), Écoles=VoteTally(against_count=2))
     detail = app.voting.vote_detail(resolution)
     assert dict(detail.colleges) == {"Entreprises": 2, "Écoles": 2}
+
     figures = app.voting.proclaim(resolution)
     assert (figures.score, figures.is_adopted, figures.has_colleges) == ("2/3", True, True)
     assert figures.by_college[0] == CollegeSnapshot(
@@ -42,7 +43,7 @@ def test_two_thirds_exactly_are_enough(app: Application, clock: FixedClock) -> N
     )
 
 
-def test_everybody_for_is_unanimous_in_each_college(app: Application, clock: FixedClock) -> None:
+def test_vote_is_unanimous_when_every_college_votes_for(app: Application, clock: FixedClock) -> None:
     resolution = by_college(app, clock)
     vote_all_for(app, resolution)
     assert {
@@ -54,7 +55,7 @@ def test_everybody_for_is_unanimous_in_each_college(app: Application, clock: Fix
     assert app.voting.proclaim(resolution).is_unanimous
 
 
-def test_counts_say_of_which_college_they_are(app: Application, clock: FixedClock) -> None:
+def test_counts_without_a_college_are_refused(app: Application, clock: FixedClock) -> None:
     resolution = by_college(app, clock)
     with pytest.raises(VoteStateError):
         app.voting.record_counts(
@@ -69,7 +70,7 @@ def test_a_college_never_has_more_votes_than_it_has_present(app: Application, cl
         app.voting.proclaim(resolution)
 
 
-def test_weights_that_make_no_whole_are_said_before_the_proclamation(app: Application, clock: FixedClock) -> None:
+def test_weights_that_do_not_total_one_block_the_proclamation(app: Application, clock: FixedClock) -> None:
     resolution = by_college(app, clock, weights=("2/3", "2/3"))
     vote_all_for(app, resolution)
     assert app.voting.vote_detail(resolution).obstacle is not None
@@ -77,11 +78,12 @@ def test_weights_that_make_no_whole_are_said_before_the_proclamation(app: Applic
         app.voting.proclaim(resolution)
 
 
-def secret_online(app: Application, clock: FixedClock) -> tuple[int, dict[str, str]]:
-    """Open a secret vote by college with only Abeille present; also return the others' numbers by name."""
+def open_secret_vote_by_college(app: Application, clock: FixedClock) -> tuple[int, dict[str, str]]:
+    """Open a secret vote by college with only Abeille present; return its id and the members' numbers by name."""
     sample = prepare(app)
     for name, value in {"votes_by_college": True, "electronic_vote_allowed": True, "quorum": "1/10"}.items():
         set_rule(app, name, value, MeetingKind.ORDINARY)
+
     with app.store.write("Colleges") as unit:
         ids = {
             name: unit.add(College(name=name, weight=weight)).id
@@ -91,17 +93,19 @@ def secret_online(app: Application, clock: FixedClock) -> tuple[int, dict[str, s
             for name, college in COLLEGE_BY_MEMBER.items():
                 if membership.party_id == sample.members[name]:
                     membership.college_id = ids[college]
+
     resolution = add_resolution(app, sample.meeting_id)
     app.voting.set_method(resolution, VoteProcedure.SECRET)
     clock.instant += HELD_ON - clock.instant.date() + timedelta(hours=7)
     app.live_meeting.check_in(MeetingCheckIn(meeting_id=sample.meeting_id, party_id=sample.members["Abeille"]))
     app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=sample.meeting_id))
     app.voting.open_vote(resolution)
+
     by_party = {elector.party_id: elector.number for elector in app.live_meeting.detail(sample.meeting_id).electors}
     return resolution, {name: by_party[sample.members[name]] for name in COLLEGE_BY_MEMBER}
 
 
-def taking(app: Application, resolution: int, *numbers: str, **totals: VoteTally) -> ImportOnlineVotes:
+def build_import(app: Application, resolution: int, *numbers: str, **totals: VoteTally) -> ImportOnlineVotes:
     meeting = app.voting.vote_detail(resolution).resolution.meeting_id
     typed = {f"r{resolution}": {college.strip("_"): tally.to_json() for college, tally in totals.items()}}
     return ImportOnlineVotes(
@@ -109,28 +113,30 @@ def taking(app: Application, resolution: int, *numbers: str, **totals: VoteTally
     )
 
 
-def examined(app: Application, command: ImportOnlineVotes) -> VoteImportPreview:
+def preview_import(app: Application, command: ImportOnlineVotes) -> VoteImportPreview:
     return preview_vote_import(
         app.service(EvotingService).load_import_context(command.meeting_id), command.files, command.answers
     )
 
 
-def test_a_secret_result_file_says_how_many_votes_each_college_brings(app: Application, clock: FixedClock) -> None:
-    resolution, numbers = secret_online(app, clock)
+def test_secret_online_votes_are_imported_and_weighted_by_college(app: Application, clock: FixedClock) -> None:
+    resolution, numbers = open_secret_vote_by_college(app, clock)
     totals = {"Entreprises": VoteTally(for_count=1), "Écoles": VoteTally(for_count=1, blank_count=1)}
-    command = taking(app, resolution, *(numbers[name] for name in ("Tramontane", "Perdue", "Doyenne")), **totals)
-    assert examined(app, command).boxes_to_record[0].votes == {"Entreprises": 1, "Écoles": 2}
+    command = build_import(app, resolution, *(numbers[name] for name in ("Tramontane", "Perdue", "Doyenne")), **totals)
+    assert preview_import(app, command).boxes_to_record[0].votes == {"Entreprises": 1, "Écoles": 2}
+
     assert_undoable(app, lambda: app.service(EvotingService).import_online_votes(command))
     detail = app.voting.vote_detail(resolution)
     assert {row.college: row.tally for row in detail.counts} == totals
+
     count(app, resolution, Entreprises=VoteTally(against_count=1))
     figures = app.voting.proclaim(resolution)
     assert [(row.college, row.share) for row in figures.by_college] == [("Entreprises", "1/2"), ("Écoles", "1/1")]
     assert figures.score == "2/3"
 
 
-def test_the_totals_of_a_college_are_the_votes_of_its_voters(app: Application, clock: FixedClock) -> None:
-    resolution, numbers = secret_online(app, clock)
+def test_imported_totals_must_match_the_voters_of_each_college(app: Application, clock: FixedClock) -> None:
+    resolution, numbers = open_secret_vote_by_college(app, clock)
     for totals, college in (
         ({"Entreprises": VoteTally(for_count=2), "Écoles": VoteTally(for_count=1)}, "Entreprises"),
         ({"Entreprises": VoteTally(for_count=1), "Écoles": VoteTally(null_count=2)}, "Écoles"),
@@ -143,16 +149,17 @@ def test_the_totals_of_a_college_are_the_votes_of_its_voters(app: Application, c
         before = dump_tables(app.store)
         with pytest.raises(VoteFileRejectedError, match=college):
             app.service(EvotingService).import_online_votes(
-                taking(app, resolution, numbers["Tramontane"], numbers["Perdue"], **totals)
+                build_import(app, resolution, numbers["Tramontane"], numbers["Perdue"], **totals)
             )
         assert dump_tables(app.store) == before
 
 
 def test_a_voter_of_no_college_is_left_out_with_the_reason(app: Application, clock: FixedClock) -> None:
-    resolution, numbers = secret_online(app, clock)
+    resolution, numbers = open_secret_vote_by_college(app, clock)
     with app.store.write("Left") as unit:
         for line in unit.session.query(RollLine):
             if line.number == numbers["Doyenne"]:
                 line.college = ""
-    lines = examined(app, taking(app, resolution, numbers["Doyenne"], numbers["Perdue"])).lines
+
+    lines = preview_import(app, build_import(app, resolution, numbers["Doyenne"], numbers["Perdue"])).lines
     assert [line.reasons for line in lines] == [(("not in any voting college", {}),), ()]

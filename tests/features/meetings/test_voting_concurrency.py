@@ -1,4 +1,4 @@
-"""Two seats at the ballot box of the same vote: nobody votes twice, and one result is proclaimed."""
+"""Test one vote run from several workstations at once: nobody votes twice, and one result is proclaimed."""
 
 from __future__ import annotations
 
@@ -20,55 +20,61 @@ from tests.helpers.services.voting_sample import board_in_session, open_vote_by
 pytestmark = pytest.mark.both_databases
 
 
-def at_once(
-    app: Application, target: str, clock: FixedClock, *works: Callable[[Application], object]
+def run_concurrently(
+    app: Application, target: str, clock: FixedClock, *actions: Callable[[Application], object]
 ) -> list[UserError]:
-    """Run each work at a seat of its own, all at the same time; the refusals."""
+    """Run each action on its own workstation, all at the same time, and return the errors of those refused."""
     others = [
         Application(Store.open(target, clock=clock, actor="X", workstation=f"seat-{rank}")) for rank in range(2, 4)
     ]
     refused: list[UserError] = []
     unexpected: list[BaseException] = []
-    start = threading.Barrier(len(works))
+    start = threading.Barrier(len(actions))
 
-    def run(workstation: Application, work: Callable[[Application], object]) -> None:
+    def run(workstation: Application, action: Callable[[Application], object]) -> None:
         start.wait()
         try:
-            work(workstation)
+            action(workstation)
         except UserError as user_error:
             refused.append(user_error)
         except BaseException as error:
             unexpected.append(error)
 
     threads = [
-        threading.Thread(target=run, args=(workstation, work))
-        for workstation, work in zip((app, *others), works, strict=False)
+        threading.Thread(target=run, args=(workstation, action))
+        for workstation, action in zip((app, *others), actions, strict=False)
     ]
+
     for thread in threads:
         thread.start()
     for thread in threads:
         thread.join()
     for other in others:
         other.close_without_backup()
+
     assert unexpected == []
     return refused
 
 
-def test_two_seats_mark_the_same_voters_and_nobody_votes_twice(
+def test_voters_marked_from_three_workstations_at_once_are_marked_once(
     app: Application, target: str, clock: FixedClock
 ) -> None:
     board = board_in_session(app, clock)
     open_vote_by(board, VoteProcedure.SECRET)
     marks = MarkVoted(resolution_id=board.resolution, party_ids=tuple(board.people.values()))
-    refused = at_once(app, target, clock, *[lambda workstation: workstation.voting.mark_voted(marks)] * 3)
+    refused = run_concurrently(app, target, clock, *[lambda workstation: workstation.voting.mark_voted(marks)] * 3)
     assert [type(error) for error in refused] == [AlreadyVotedError, AlreadyVotedError]
     assert app.voting.vote_detail(board.resolution).voted_votes == 17
 
 
-def test_two_seats_proclaim_one_result(app: Application, target: str, clock: FixedClock) -> None:
+def test_result_proclaimed_from_two_workstations_at_once_is_proclaimed_once(
+    app: Application, target: str, clock: FixedClock
+) -> None:
     board = board_in_session(app, clock)
     app.voting.open_vote(board.resolution)
     vote_all_for(app, board.resolution)
-    refused = at_once(app, target, clock, *[lambda workstation: workstation.voting.proclaim(board.resolution)] * 2)
+    refused = run_concurrently(
+        app, target, clock, *[lambda workstation: workstation.voting.proclaim(board.resolution)] * 2
+    )
     assert [type(error) for error in refused] == [VoteStateError]
     assert app.voting.resolutions(board.meeting)[0].state is ResolutionState.ADOPTED

@@ -1,4 +1,4 @@
-"""Elections in a sitting: candidates with their warnings, rounds, lots, and the mandates of those elected."""
+"""Test elections in a live meeting: candidates and their warnings, rounds, lots, and the resulting mandates."""
 
 from __future__ import annotations
 
@@ -49,6 +49,7 @@ def test_two_rounds_elect_and_give_mandates_and_each_step_is_undone(app: Applica
     election = assert_undoable(app, lambda: add_election(board, body, mandate_ends_on=date(2029, 6, 1), lot=2))
     (hugo,) = assert_undoable(app, lambda: stand(board, election, "Hugo"))
     léa, noé = stand(board, election, "Léa", "Noé")
+
     first = assert_undoable(app, lambda: app.voting.open_round(election))
     assert_undoable(app, lambda: count(board, first, {hugo: 12, léa: 7, noé: 6}, blanks=1, nulls=1))
     figures = assert_undoable(app, lambda: app.voting.close_round(first))
@@ -56,6 +57,7 @@ def test_two_rounds_elect_and_give_mandates_and_each_step_is_undone(app: Applica
     assert (figures.elected, figures.vacant, figures.needs_next) == ((hugo,), 1, True)
     with pytest.raises(VoteStateError):
         app.voting.close_election(election)
+
     clock.instant += timedelta(minutes=5)
     second = app.voting.open_round(election)
     with pytest.raises(InconsistentCountsError):
@@ -63,6 +65,7 @@ def test_two_rounds_elect_and_give_mandates_and_each_step_is_undone(app: Applica
     count(board, second, {léa: 6, noé: 9})
     figures = app.voting.close_round(second)
     assert (figures.elected, figures.is_absolute, figures.needs_next) == ((noé,), False, False)
+
     mandate_ids = assert_undoable(app, lambda: app.voting.close_election(election))
     row = app.voting.election(election)
     assert row.is_closed
@@ -71,26 +74,30 @@ def test_two_rounds_elect_and_give_mandates_and_each_step_is_undone(app: Applica
         ("Noé Prigent", 2),
     ]
     assert {candidate.mandate_id for candidate in row.candidates if candidate.mandate_id} == set(mandate_ids)
+
     mandates = [mandate for mandate in app.committees.mandates(row.body_id, HELD_ON) if mandate.is_sitting]
     assert {mandate.person for mandate in mandates} == {"Hugo Delmas", "Noé Prigent"}
     assert {(mandate.origin, mandate.starts_on, mandate.planned_end_on, mandate.lot) for mandate in mandates} == {
         (MandateOrigin.ELECTED, HELD_ON, date(2029, 6, 1), 2)
     }
+
     with pytest.raises(VoteStateError):
         app.voting.open_round(election)
     with pytest.raises(VoteStateError):
         app.voting.withdraw_candidate(léa)
 
 
-def test_a_lot_drawn_because_the_days_are_unknown_is_told_as_the_lot(app: Application, clock: FixedClock) -> None:
+def test_tie_with_unknown_birth_dates_is_explained_as_decided_by_lot(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     election = add_election(board, seats=1, rounds=1, tie_break=TieBreak.OLDEST)
     hugo, léa = stand(board, election, "Hugo", "Léa")
     round_id = app.voting.open_round(election)
     count(board, round_id, {hugo: 8, léa: 8}, ballots=17, nulls=1)
     assert format_round_explanation(app.voting.election(election).round_rows[0], app.voting.election(election)) == ()
+
     app.voting.draw_lot(round_id, (léa, hugo))
     app.voting.close_round(round_id)
+
     row = app.voting.election(election)
     explanation = [line.replace("\u00a0", " ") for line in format_round_explanation(row.round_rows[0], row)]
     assert explanation == [
@@ -101,16 +108,16 @@ def test_a_lot_drawn_because_the_days_are_unknown_is_told_as_the_lot(app: Applic
     ]
 
 
-def test_a_round_is_held_in_the_sitting_one_vote_at_a_time(app: Application, clock: FixedClock) -> None:
+def test_round_cannot_be_opened_before_the_meeting_is(app: Application, clock: FixedClock) -> None:
     meeting, people = prepare_board(app)
-    early = VotingSample(app=app, meeting=meeting, people=people, resolution=0)
-    election = add_election(early)
-    stand(early, election, "Hugo")
+    board = VotingSample(app=app, meeting=meeting, people=people, resolution=0)
+    election = add_election(board)
+    stand(board, election, "Hugo")
     with pytest.raises(MeetingNotInSessionError):
         app.voting.open_round(election)
 
 
-def test_a_round_waits_for_the_vote_that_is_open(app: Application, clock: FixedClock) -> None:
+def test_round_needs_a_candidate_and_no_open_vote(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     election = add_election(board)
     with pytest.raises(NoCandidatesError):
@@ -121,7 +128,7 @@ def test_a_round_waits_for_the_vote_that_is_open(app: Application, clock: FixedC
         app.voting.open_round(election)
 
 
-def test_a_vote_waits_for_the_round_that_is_open(app: Application, clock: FixedClock) -> None:
+def test_vote_cannot_be_opened_during_a_round(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     election = add_election(board)
     stand(board, election, "Hugo")
@@ -130,7 +137,7 @@ def test_a_vote_waits_for_the_round_that_is_open(app: Application, clock: FixedC
         app.voting.open_vote(board.resolution)
 
 
-def test_a_round_is_closed_once_and_after_it_opened(app: Application, clock: FixedClock) -> None:
+def test_round_is_opened_and_closed_once_and_in_order(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     election = add_election(board)
     (hugo,) = stand(board, election, "Hugo")
@@ -138,11 +145,13 @@ def test_a_round_is_closed_once_and_after_it_opened(app: Application, clock: Fix
     round_ = app.voting.open_round(election)
     with pytest.raises(AnotherVoteOpenError):
         app.voting.open_round(election)
+
     count(board, round_, {hugo: 17})
     with pytest.raises(InvalidVoteTimeError):
         app.voting.close_round(round_, at(15, 1))
     with pytest.raises(VoteStateError):
         app.voting.withdraw_candidate(hugo)
+
     app.voting.close_round(round_)
     with pytest.raises(VoteStateError):
         app.voting.close_round(round_)
@@ -151,7 +160,7 @@ def test_a_round_is_closed_once_and_after_it_opened(app: Application, clock: Fix
     assert app.voting.election(election).round_rows[0].state is RoundState.CLOSED
 
 
-def test_no_more_ballots_than_votes_present(app: Application, clock: FixedClock) -> None:
+def test_round_cannot_have_more_ballots_than_votes_present(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     election = add_election(board)
     (hugo,) = stand(board, election, "Hugo")
@@ -160,19 +169,21 @@ def test_no_more_ballots_than_votes_present(app: Application, clock: FixedClock)
         count(board, round_, {hugo: 17}, ballots=18)
 
 
-def test_a_tie_waits_for_the_lot(app: Application, clock: FixedClock) -> None:
+def test_tied_round_closes_only_once_the_lot_is_drawn(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     election = add_election(board, seats=1, rounds=1, tie_break=TieBreak.LOT)
     hugo, léa = stand(board, election, "Hugo", "Léa")
     round_ = app.voting.open_round(election)
     with pytest.raises(VoteStateError):
         app.voting.draw_lot(round_)
+
     count(board, round_, {hugo: 8, léa: 8})
     assert app.voting.preview_round(round_).tie is not None
     with pytest.raises(LotRequiredError):
         app.voting.close_round(round_)
     with pytest.raises(VoteStateError):
         app.voting.draw_lot(round_, (hugo,))
+
     assert_undoable(app, lambda: app.voting.draw_lot(round_, (léa, hugo)))
     assert app.voting.close_round(round_).elected == (léa,)
 
@@ -197,10 +208,12 @@ def test_voters_of_a_round_are_marked_once(app: Application, clock: FixedClock) 
     assert_undoable(app, lambda: app.voting.mark_voted(marks))
     with pytest.raises(AlreadyVotedError):
         app.voting.mark_voted(marks)
+
     with app.store.write("Stranger") as unit:
         stranger = unit.add(Party(kind=PartyKind.PERSON, name="X", sort_key="x", folded_name="x")).id
     with pytest.raises(NotAVoterError):
         app.voting.mark_voted(MarkVoted(round_id=round_, party_ids=(stranger,)))
+
     row = app.voting.election(election).round_rows[0]
     assert (row.voted_count, row.voted_votes) == (2, 2)
     count(board, round_, {hugo: 2}, ballots=2)
@@ -212,14 +225,17 @@ def test_candidates_stand_once_and_no_longer_change_after_the_first_round(app: A
     hugo, léa = stand(board, election, "Hugo", "Léa")
     with pytest.raises(DuplicateCandidateError):
         stand(board, election, "Hugo")
+
     awa = app.voting.save_candidate(SaveCandidate(election_id=election, name="Awa N’Diaye"))
     for name in ("Awa N'Diaye", "NDIAYE Awa"):
         with pytest.raises(DuplicateCandidateError):
             app.voting.save_candidate(SaveCandidate(election_id=election, name=name))
     app.voting.withdraw_candidate(awa)
+
     assert_undoable(app, lambda: app.voting.withdraw_candidate(hugo))
     with pytest.raises(VoteStateError):
         app.voting.withdraw_candidate(hugo)
+
     app.voting.open_round(election)
     with pytest.raises(VoteStateError):
         stand(board, election, "Noé")
@@ -238,14 +254,18 @@ def test_an_election_that_was_not_held_is_removed_whole(app: Application, clock:
     assert app.voting.elections(board.meeting) == ()
 
 
-def test_candidates_of_lists_stand_on_one(app: Application, clock: FixedClock) -> None:
+def test_list_election_needs_a_list_for_each_candidate_and_elects_the_winning_list(
+    app: Application, clock: FixedClock
+) -> None:
     board = board_in_session(app, clock)
     election = add_election(board, kind=ElectionKind.LIST)
     with pytest.raises(CandidateListRequiredError):
         stand(board, election, "Hugo")
+
     (hugo,) = stand(board, election, "Hugo", list_name="Nord", position=1)
     (léa,) = stand(board, election, "Léa", list_name="Nord", position=2)
     (noé,) = stand(board, election, "Noé", list_name="Sud", position=1)
+
     round_ = app.voting.open_round(election)
     with pytest.raises(InconsistentCountsError):
         count(board, round_, {léa: 9})
@@ -254,21 +274,24 @@ def test_candidates_of_lists_stand_on_one(app: Application, clock: FixedClock) -
     assert len(app.voting.close_election(election)) == 2
 
 
-def test_a_seat_is_held_by_a_person_who_does_not_sit_there_already(app: Application, clock: FixedClock) -> None:
+def test_winner_must_be_a_person_without_a_conflicting_mandate(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     election = add_election(board)
     with app.store.write("Company") as unit:
         company = unit.add(Party(name="Abeille Data", sort_key="abeille data", folded_name="abeille data")).id
-    without = app.voting.save_candidate(SaveCandidate(election_id=election, organisation_id=company))
+    company_candidate = app.voting.save_candidate(SaveCandidate(election_id=election, organisation_id=company))
     (hugo,) = stand(board, election, "Hugo")
     body = app.voting.election(election).body_id
     app.committees.save_mandate(SaveMandate(body_id=body, person_id=board.people["Hugo"], starts_on=app.today))
+
     round_ = app.voting.open_round(election)
-    count(board, round_, {without: 17, hugo: 16})
+    count(board, round_, {company_candidate: 17, hugo: 16})
     app.voting.close_round(round_)
+
     with pytest.raises(CandidatePersonRequiredError):
         app.voting.close_election(election)
-    app.voting.withdraw_candidate(without)
+
+    app.voting.withdraw_candidate(company_candidate)
     with pytest.raises(SeatNotAllowedError):
         app.voting.close_election(election)
 
@@ -281,11 +304,13 @@ def test_one_organisation_takes_no_more_seats_than_the_statutes_give(app: Applic
     hugo, léa = stand(board, election, "Hugo", "Léa", organisation_id=company)
     row = app.voting.election(election)
     assert all(any("per organisation" in reason[0] for reason in candidate.warnings) for candidate in row.candidates)
+
     round_ = app.voting.open_round(election)
     count(board, round_, {hugo: 17, léa: 16})
     app.voting.close_round(round_)
     with pytest.raises(SeatNotAllowedError):
         app.voting.close_election(election)
+
     app.voting.withdraw_candidate(léa)
     assert len(app.voting.close_election(election)) == 1
 
@@ -301,6 +326,7 @@ def test_warnings_say_what_the_statutes_have_against_a_candidate(app: Applicatio
     app.committees.save_mandate(
         SaveMandate(body_id=body, person_id=person, starts_on=date(2025, 6, 17), planned_end_on=date(2027, 6, 17))
     )
+
     election = app.voting.save_election(SaveElection(meeting_id=sample.meeting_id, body_id=body, seats=4))
     app.voting.save_candidate(
         SaveCandidate(
@@ -311,6 +337,7 @@ def test_warnings_say_what_the_statutes_have_against_a_candidate(app: Applicatio
         )
     )
     app.voting.save_candidate(SaveCandidate(election_id=election, name="Inconnue"))
+
     late, stranger = sorted(app.voting.election(election).candidates, key=lambda row: row.id)
     assert [message for message, _values in late.warnings] == [
         "candidacy received after {date}",
@@ -321,10 +348,11 @@ def test_warnings_say_what_the_statutes_have_against_a_candidate(app: Applicatio
     assert late.organisation == "Atelier Brume"
     assert late.joined_on == date(2020, 3, 1)
     assert [message for message, _values in stranger.warnings] == ["not a member"]
-    assert late.warnings[1][1] == {"since": "01/03/2020", "day": "01/03/2030", "months": 120, "article": " (art. 9)"}
+    _message, seniority_values = late.warnings[1]
+    assert seniority_values == {"since": "01/03/2020", "day": "01/03/2030", "months": 120, "article": " (art. 9)"}
 
 
-def test_the_statutes_may_refuse_who_lacks_the_seniority_to_stand(app: Application) -> None:
+def test_candidate_without_the_required_seniority_is_refused_if_the_statutes_say_so(app: Application) -> None:
     sample = prepare(app)
     set_rule(app, "standing_seniority_months", 120, MeetingKind.ORDINARY)
     set_rule(app, "barred_candidates_refused", True, MeetingKind.ORDINARY)
@@ -338,6 +366,7 @@ def test_the_statutes_may_refuse_who_lacks_the_seniority_to_stand(app: Applicati
         " (120 mois d’ancienneté requis) (art. 9)."
     )
     assert app.voting.election(election).candidates == ()
+
     set_rule(app, "standing_seniority_months", 12, MeetingKind.ORDINARY)
     app.voting.save_candidate(command)
     (candidate,) = app.voting.election(election).candidates
@@ -357,6 +386,9 @@ def test_an_election_follows_the_statutes_of_the_meeting(app: Application) -> No
         4,
         True,
     )
+
+
+def test_invalid_election_and_candidate_commands_are_refused() -> None:
     with pytest.raises(ValidationError):
         SaveElection(meeting_id=1, body_id=1, seats=0)
     with pytest.raises(ValidationError):
@@ -365,7 +397,7 @@ def test_an_election_follows_the_statutes_of_the_meeting(app: Application) -> No
         SaveCandidate(election_id=1)
 
 
-def test_who_is_elected_again_some_weeks_early_ends_the_former_mandate(app: Application, clock: FixedClock) -> None:
+def test_early_reelection_ends_the_former_mandate(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     election = add_election(board)
     (hugo,) = stand(board, election, "Hugo")
@@ -379,9 +411,11 @@ def test_who_is_elected_again_some_weeks_early_ends_the_former_mandate(app: Appl
             planned_end_on=day + timedelta(days=20),
         )
     )
+
     round_ = app.voting.open_round(election)
     count(board, round_, {hugo: 17})
     app.voting.close_round(round_)
+
     app.voting.close_election(election)
     periods = {(row.starts_on, row.ended_on) for row in app.committees.mandates(body)}
     assert periods == {(date(2025, 1, 1), day), (day, None)}

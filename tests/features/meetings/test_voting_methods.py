@@ -1,4 +1,4 @@
-"""Other ways to vote than for or against: recorded, undone, told in the minutes, printed as ballots."""
+"""Test elections by approval and by list: their counts, undo, minutes and ballot papers."""
 
 from __future__ import annotations
 
@@ -24,29 +24,35 @@ from tests.helpers.tables import assert_undoable
 pytestmark = pytest.mark.gate
 
 
-def first_page(board: VotingSample, election: int = 0) -> str:
+def read_first_ballot_page(board: VotingSample, election: int = 0) -> str:
     file = io.BytesIO()
-    writing = board.app.minutes
-    writing.print_ballots(election, file) if election else writing.print_resolution_ballots(board.meeting, file)
+    if election:
+        board.app.minutes.print_ballots(election, file)
+    else:
+        board.app.minutes.print_resolution_ballots(board.meeting, file)
     return " ".join(texts(file.getvalue())[0].split())
 
 
-def test_each_candidate_is_approved_where_the_statutes_say_so(app: Application, clock: FixedClock) -> None:
+def test_approval_election_counts_votes_for_and_against_each_candidate(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock, candidates_approved=True)
     election = add_election(board, seats=3)
     hugo, léa, noé = stand(board, election, "Hugo", "Léa", "Noé")
-    assert first_page(board, election).count("Oui Non") == 12
+    assert read_first_ballot_page(board, election).count("Oui Non") == 12
+
+    # Two workstations change different figures of the same count, and both changes are kept.
     round_ = app.voting.open_round(election)
     counts = RecordRound(round_id=round_, ballot_count=17, votes={hugo: 8, léa: 15, noé: 7}, against={hugo: 1, noé: 9})
     app.voting.record_round(counts)
     app.voting.record_round(replace(counts, against={hugo: 2, noé: 9}, before=counts))
-    app.voting.record_round(replace(counts, against={hugo: 1, noé: 10}, before=counts))  # at another seat
+    app.voting.record_round(replace(counts, against={hugo: 1, noé: 10}, before=counts))
     with pytest.raises(VotesAlreadyCountedError):
         app.voting.set_election_kind(election, ElectionKind.TOGETHER)
+
     app.voting.close_round(round_)
     with pytest.raises(VoteStateError):
         app.voting.set_election_kind(election, ElectionKind.SEVERAL, starts_again=True)
     assert len(app.voting.close_election(election, leaves_vacant=True)) == 2
+
     text = written(app, board.meeting)
     assert "| 7 | 10 | non élu |" in text
     assert "Guérin (15 oui, 0 non) et " in text
@@ -58,20 +64,24 @@ def test_a_whole_list_is_elected_by_one_vote_which_gives_the_mandates(app: Appli
     election = assert_undoable(app, lambda: add_election(board, CommitteeKind.BUREAU, term_months=36))
     stand(board, election, "Hugo", "Léa")
     app.voting.open_round(election)
+
     assert_undoable(app, lambda: app.voting.set_election_kind(election, ElectionKind.TOGETHER))
     vote = app.voting.resolutions(board.meeting)[-1]
     assert (vote.number, vote.election_id, app.voting.election(election).round_rows) == (2, election, ())
-    assert "Un seul vote pour tous" in first_page(board, election)
+    assert "Un seul vote pour tous" in read_first_ballot_page(board, election)
     with pytest.raises(VoteStateError):
         app.voting.open_round(election)
+
     app.voting.open_vote(vote.id)
     with pytest.raises(VoteStateError):
         stand(board, election, "Noé")
+
     board.vote(13, 2, 2, resolution=vote.id)
     assert_undoable(app, lambda: app.voting.proclaim(vote.id))
     row = app.voting.election(election)
     assert row.is_closed
     assert all(candidate.mandate_id for candidate in row.candidates)
+
     expected = (
         "Les deux candidats sont **élus** ensemble par 13 voix pour, 2 contre et 2 abstentions. Les mandats prennent"
     )
@@ -80,25 +90,31 @@ def test_a_whole_list_is_elected_by_one_vote_which_gives_the_mandates(app: Appli
     assert row.ends_on.year == clock.instant.year + 3
 
 
-def test_a_list_that_is_rejected_or_parted_is_voted_one_by_one(app: Application, clock: FixedClock) -> None:
+def test_list_vote_needs_a_valid_slate_and_becomes_an_approval_election_if_rejected(
+    app: Application, clock: FixedClock
+) -> None:
     board = board_in_session(app, clock)
     election = add_election(board, kind=ElectionKind.TOGETHER)
     add_resolution(app, board.meeting, "Pouvoirs")
     app.voting.set_election_kind(election, ElectionKind.APPROVAL)
     assert [resolution.number for resolution in app.voting.resolutions(board.meeting)] == [1, 2]
+
     app.voting.set_election_kind(election, ElectionKind.TOGETHER)
     vote = app.voting.resolutions(board.meeting)[-1].id
     with pytest.raises(InvalidSlateError, match="candidat"):
         app.voting.open_vote(vote)
+
     *_others, noé = stand(board, election, "Hugo", "Léa", "Noé")
     with pytest.raises(InvalidSlateError, match="plus de candidats"):
         app.voting.open_vote(vote)
     with pytest.raises(InvalidSlateError, match="aucune liste"):
         app.voting.set_election_kind(election, ElectionKind.LIST)
+
     app.voting.withdraw_candidate(noé)
     stranger = app.voting.save_candidate(SaveCandidate(election_id=election, name="Inconnu"))
     with pytest.raises(InvalidSlateError, match="Inconnu"):
         app.voting.open_vote(vote)
+
     app.voting.withdraw_candidate(stranger)
     app.voting.open_vote(vote)
     board.vote(7, 10, resolution=vote)
@@ -107,7 +123,7 @@ def test_a_list_that_is_rejected_or_parted_is_voted_one_by_one(app: Application,
     app.voting.open_round(election)
 
 
-def test_rival_lists_are_told_by_their_names(app: Application, clock: FixedClock) -> None:
+def test_minutes_name_competing_lists(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     election = add_election(board, kind=ElectionKind.LIST)
     (hugo,) = stand(board, election, "Hugo", list_name="Élan")
@@ -115,6 +131,7 @@ def test_rival_lists_are_told_by_their_names(app: Application, clock: FixedClock
     round_ = app.voting.open_round(election)
     app.voting.record_round(RecordRound(round_id=round_, ballot_count=17, votes={hugo: 5, léa: 12}))
     app.voting.close_round(round_)
+
     text = written(app, board.meeting)
     assert "Liste « Cap » : " in text
     assert "| Cap | 12 |" in text

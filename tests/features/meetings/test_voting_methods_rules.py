@@ -1,4 +1,4 @@
-"""Yes or no for each candidate: the arithmetic."""
+"""Test the arithmetic of approval elections, in which each candidate gets a yes or a no."""
 
 from __future__ import annotations
 
@@ -17,11 +17,12 @@ from secretariat.features.meetings.voting.rules.election_winners import (
 pytestmark = pytest.mark.quick
 
 
-def test_the_first_by_yes_among_those_approved_take_the_seats() -> None:
+def test_approved_candidates_with_the_most_yes_votes_take_the_seats() -> None:
     yes = dict(enumerate((49, 46, 41, 33, 31, 22, 27)))
     no = dict(enumerate((4, 6, 11, 17, 20, 29, 27)))
     count = RoundCount(ballot_count=56, blank_count=1, null_count=0, votes=yes, against=no)
     check_round_count(count, ElectionKind.APPROVAL, 4, 56)
+
     for seats, elected in ((4, (0, 1, 2, 3)), (7, (0, 1, 2, 3, 4))):
         outcome = compute_round_outcome(
             [Contender(id=candidate_id, name=str(candidate_id)) for candidate_id in yes],
@@ -34,6 +35,7 @@ def test_the_first_by_yes_among_those_approved_take_the_seats() -> None:
             tie_break=TieBreak.LOT,
         )
         assert (outcome.elected, outcome.needs_next) == (elected, seats == 7)
+
     with pytest.raises(InconsistentCountsError):
         check_round_count(count, ElectionKind.SEVERAL, 7)
     with pytest.raises(InconsistentCountsError):

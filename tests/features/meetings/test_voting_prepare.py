@@ -1,4 +1,4 @@
-"""Resolutions before their vote: made from the agenda under the right statutes, in order, flagged when late."""
+"""Test preparing resolutions: their creation from the agenda, their rules, their numbers and late additions."""
 
 from __future__ import annotations
 
@@ -48,6 +48,7 @@ def test_each_item_to_be_voted_becomes_a_resolution_once(app: Application) -> No
     sample = prepare(app)
     add_item(app, sample.meeting_id, "Questions diverses", Ballot.NONE)
     add_item(app, sample.meeting_id, "Exclusion", Ballot.SECRET)
+
     created = assert_undoable(app, lambda: app.voting.create_resolutions_from_agenda(sample.meeting_id))
     rows = app.voting.resolutions(sample.meeting_id)
     assert tuple(row.id for row in rows) == created
@@ -59,6 +60,7 @@ def test_each_item_to_be_voted_becomes_a_resolution_once(app: Application) -> No
     ]
     assert rows[3].method is VoteProcedure.SECRET
     assert (rows[0].rule.fraction, rows[0].rule.is_strict) == (Fraction(1, 2), True)
+
     assert app.voting.create_resolutions_from_agenda(sample.meeting_id) == ()
 
 
@@ -70,7 +72,7 @@ def test_an_item_with_an_election_becomes_no_resolution(app: Application) -> Non
     assert len(app.voting.create_resolutions_from_agenda(sample.meeting_id)) == 2
 
 
-def test_an_election_entered_in_the_sitting_takes_the_place_of_the_vote_of_its_item(
+def test_election_added_during_the_meeting_replaces_the_resolution_of_its_item(
     app: Application, clock: FixedClock
 ) -> None:
     sample = prepare(app)
@@ -78,10 +80,12 @@ def test_an_election_entered_in_the_sitting_takes_the_place_of_the_vote_of_its_i
     first, _accounts, election_vote, _last = app.voting.create_resolutions_from_agenda(sample.meeting_id)
     in_session(app, clock, sample.meeting_id, *(sample.members[name] for name in ("Abeille", "Tramontane", "Perdue")))
     app.voting.open_vote(first)
+
     body = app.committees.save_committee(SaveCommittee(name="CA", kind=CommitteeKind.BOARD))
     item = app.meetings.detail(sample.meeting_id).agenda[2]
     election = SaveElection(meeting_id=sample.meeting_id, body_id=body, seats=4, agenda_item_id=item.id)
     assert_undoable(app, lambda: app.voting.save_election(election))
+
     rows = app.voting.resolutions(sample.meeting_id)
     assert [(row.number, row.title) for row in rows] == [
         (1, "Rapport moral"),
@@ -91,7 +95,7 @@ def test_an_election_entered_in_the_sitting_takes_the_place_of_the_vote_of_its_i
     assert election_vote not in {row.id for row in rows}
 
 
-def test_an_adopted_ratification_ratifies_once_the_sitting_is_closed(app: Application, clock: FixedClock) -> None:
+def test_adopted_ratification_is_applied_when_the_meeting_closes(app: Application, clock: FixedClock) -> None:
     sample = prepare(app)
     body = app.committees.save_committee(SaveCommittee(name="CA", kind=CommitteeKind.BOARD))
     person = app.members.add_member(
@@ -100,6 +104,7 @@ def test_an_adopted_ratification_ratifies_once_the_sitting_is_closed(app: Applic
     app.committees.save_mandate(
         SaveMandate(body_id=body, person_id=person, starts_on=date(2027, 2, 1), origin=MandateOrigin.CO_OPTED)
     )
+
     (suggestion,) = (
         suggestion
         for suggestion in app.planning.agenda_suggestions(sample.meeting_id)
@@ -107,18 +112,20 @@ def test_an_adopted_ratification_ratifies_once_the_sitting_is_closed(app: Applic
     )
     app.planning.accept_suggestions(AcceptAgendaSuggestions(meeting_id=sample.meeting_id, keys=(suggestion.key,)))
     app.voting.create_resolutions_from_agenda(sample.meeting_id)
+
     in_session(app, clock, sample.meeting_id, *(sample.members[name] for name in ("Abeille", "Tramontane", "Perdue")))
     vote = next(row.id for row in app.voting.resolutions(sample.meeting_id) if row.title == suggestion.title)
     app.voting.open_vote(vote)
     counted = (GroupTally(tally=VoteTally(for_count=3), counted_as=VoteChannel.ALL),)
     app.voting.record_counts(RecordCounts(resolution_id=vote, counts=counted))
     app.voting.proclaim(vote)
+
     assert_undoable(app, lambda: app.live_meeting.close_meeting(sample.meeting_id))
     (mandate,) = app.committees.mandates(body)
     assert mandate.ratified_on == HELD_ON
 
 
-def test_an_election_leaves_the_resolution_that_somebody_wrote_for_its_item(app: Application) -> None:
+def test_election_keeps_a_resolution_written_by_hand_for_its_item(app: Application) -> None:
     sample = prepare(app)
     item = app.meetings.detail(sample.meeting_id).agenda[2]
     written = SaveResolution(meeting_id=sample.meeting_id, title="Durée", text="Trois ans.", agenda_item_id=item.id)
@@ -128,12 +135,13 @@ def test_an_election_leaves_the_resolution_that_somebody_wrote_for_its_item(app:
     assert [row.title for row in app.voting.resolutions(sample.meeting_id)] == ["Durée"]
 
 
-def test_a_mixed_assembly_takes_two_sets_of_rules_and_numbers_on(app: Application) -> None:
+def test_resolutions_of_a_mixed_assembly_take_the_rules_of_their_part_and_continuous_numbers(app: Application) -> None:
     prepare(app)
     set_rule(app, "majority", "3/4", MeetingKind.EXTRAORDINARY)
     meeting = app.meetings.save_meeting(build_assembly(kind=MeetingKind.MIXED))
     add_item(app, meeting, "Nouveaux statuts", part=AssemblyPart.EXTRAORDINARY)
     add_item(app, meeting, "Comptes", part=AssemblyPart.ORDINARY)
+
     app.voting.create_resolutions_from_agenda(meeting)
     rows = app.voting.resolutions(meeting)
     assert [(row.number, row.title, row.part) for row in rows] == [
@@ -155,13 +163,14 @@ def test_the_extraordinary_part_asks_for_its_own_quorum(app: Application, clock:
     other = add_resolution(app, meeting, "Statuts", part=AssemblyPart.EXTRAORDINARY)
     app.meetings.convene(meeting)
     in_session(app, clock, meeting, sample.members["Abeille"], sample.members["Tramontane"])
+
     with pytest.raises(NoQuorumError) as error:
         app.voting.open_vote(other)
     assert error.value.values == {"counted": 2, "threshold": 4}
     app.voting.open_vote(ordinary)
 
 
-def test_once_a_vote_was_opened_numbers_stay(app: Application, clock: FixedClock) -> None:
+def test_resolution_added_after_a_vote_takes_the_next_number(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     add_resolution(app, board.meeting, "Autre")
     app.voting.open_vote(board.resolution)
@@ -171,28 +180,32 @@ def test_once_a_vote_was_opened_numbers_stay(app: Application, clock: FixedClock
     assert [(row.id, row.number) for row in app.voting.resolutions(board.meeting)][-1] == (last, 3)
 
 
-def test_saying_why_is_part_of_not_putting_a_resolution(app: Application, clock: FixedClock) -> None:
+def test_withholding_a_resolution_from_the_vote_needs_a_reason(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     with pytest.raises(VoteSkipReasonRequiredError):
         app.voting.mark_not_put_to_vote(board.resolution, " ")
 
 
-def test_what_was_not_on_the_agenda_sent_is_flagged_and_needs_a_reason_to_be_voted(
+def test_resolution_added_after_the_convocation_is_late_and_needs_a_reason_to_be_voted(
     app: Application, clock: FixedClock
 ) -> None:
     sample = prepare(app)
     (sent, *_others) = app.voting.create_resolutions_from_agenda(sample.meeting_id)
     app.meetings.convene(sample.meeting_id)
     assert app.meetings.detail(sample.meeting_id).state is MeetingState.CONVENED
+
     late = add_resolution(app, sample.meeting_id, "Révocation du trésorier")
     rows = {row.id: row.is_late for row in app.voting.resolutions(sample.meeting_id)}
     assert (rows[sent], rows[late]) == (False, True)
+
     item = add_item(app, sample.meeting_id, "Point tardif")
     app.voting.create_resolutions_from_agenda(sample.meeting_id)
     assert [row.is_late for row in app.voting.resolutions(sample.meeting_id) if row.agenda_item_id == item] == [True]
+
     in_session(app, clock, sample.meeting_id, *(sample.members[name] for name in ("Abeille", "Tramontane", "Perdue")))
     with pytest.raises(NotOnAgendaError):
         app.voting.open_vote(late)
+
     add_resolution(
         app,
         sample.meeting_id,
@@ -213,12 +226,12 @@ def test_the_convened_meeting_keeps_its_rules(app: Application) -> None:
 
 def test_a_meeting_that_is_over_takes_no_resolution(app: Application, clock: FixedClock) -> None:
     sample = prepare(app)
-    (one, *_others) = app.voting.create_resolutions_from_agenda(sample.meeting_id)
+    (resolution_id, *_others) = app.voting.create_resolutions_from_agenda(sample.meeting_id)
     app.meetings.end_meeting(sample.meeting_id, MeetingState.CANCELLED)
     with pytest.raises(MeetingEndedError):
         app.voting.create_resolutions_from_agenda(sample.meeting_id)
     with pytest.raises(MeetingEndedError):
         add_resolution(app, sample.meeting_id)
     with pytest.raises(MeetingEndedError):
-        app.voting.mark_voted(MarkVoted(resolution_id=one, party_ids=(sample.members["Abeille"],)))
+        app.voting.mark_voted(MarkVoted(resolution_id=resolution_id, party_ids=(sample.members["Abeille"],)))
     assert date(2027, 6, 17) == HELD_ON

@@ -1,4 +1,4 @@
-"""A secret ballot that voters ask for: as many as the statutes want, and a sentence in the minutes (AG-26)."""
+"""Test a secret ballot requested by voters: the number that the statutes require, and the note in the minutes."""
 
 from __future__ import annotations
 
@@ -16,15 +16,19 @@ from tests.helpers.services.voting_sample import board_in_session, open_vote_by
 from tests.helpers.tables import assert_undoable, dump_tables
 
 
-def test_as_many_as_the_statutes_want_impose_a_secret_ballot(app: Application, clock: FixedClock) -> None:
+def test_secret_ballot_requested_by_enough_voters_is_imposed_and_noted_in_the_minutes(
+    app: Application, clock: FixedClock
+) -> None:
     set_language("fr")
     board = board_in_session(app, clock, secret_if_asked_by=3)
     detail = app.voting.vote_detail(board.resolution)
     assert (detail.secret_if_asked_by, detail.secret_article) == (3, "art. 9")
+
     assert_undoable(app, lambda: app.voting.request_secret_ballot(board.resolution, 3))
     assert app.voting.vote_detail(board.resolution).resolution.method is VoteProcedure.SECRET
     (note,) = app.live_meeting.detail(board.meeting).notes
     assert note.text == "3 votants demandent le scrutin secret pour la résolution 1 (art. 9)."
+
     app.voting.open_vote(board.resolution)
     board.vote(12, 5)
     app.voting.proclaim(board.resolution)
@@ -32,7 +36,7 @@ def test_as_many_as_the_statutes_want_impose_a_secret_ballot(app: Application, c
     assert note.text in generate_minutes(app, board.meeting)
 
 
-def test_fewer_voters_impose_nothing(app: Application, clock: FixedClock) -> None:
+def test_secret_ballot_request_by_too_few_or_too_many_voters_is_refused(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock, secret_if_asked_by=3)
     before = dump_tables(app.store)
     for asked_by in (0, 2):
@@ -50,14 +54,14 @@ def test_statutes_may_let_nobody_impose_a_secret_ballot(app: Application, clock:
         app.voting.request_secret_ballot(board.resolution, 17)
 
 
-def test_one_voter_is_one_voter_in_the_minutes(app: Application, clock: FixedClock) -> None:
+def test_note_about_a_single_requester_is_singular(app: Application, clock: FixedClock) -> None:
     set_language("fr")
     board = board_in_session(app, clock)
     app.voting.request_secret_ballot(board.resolution, 1)
     assert app.live_meeting.detail(board.meeting).notes[0].text.startswith("Un votant demande le scrutin secret")
 
 
-def test_a_roll_call_that_has_begun_stays_one(app: Application, clock: FixedClock) -> None:
+def test_secret_ballot_cannot_be_requested_once_a_roll_call_has_begun(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     open_vote_by(board)
     first = next(iter(board.people.values()))

@@ -190,7 +190,7 @@ def test_the_minutes_name_who_leaves_a_board_that_was_typed_afterwards(club, day
     assert read_change(club)["outgoing"] == {"Bruno"}
 
 
-def test_nobody_leaves_who_is_re_elected_by_a_second_vote(club):
+def test_member_reelected_by_a_second_vote_does_not_leave(club):
     elect_first_board(club)
     club.elect_board(club.alice, club.denise, club.etienne)
     club.elect_board(club.bruno)
@@ -287,7 +287,7 @@ def test_a_renewed_board_of_six_is_listed_and_signed_on_one_page(club, tmp_path)
 
 @pytest.mark.parametrize("kind", [MeetingKind.BOARD, MeetingKind.ORDINARY])
 @pytest.mark.parametrize("body_kind", [CommitteeKind.BOARD, CommitteeKind.BUREAU])
-def test_a_change_of_office_is_not_a_term_wherever_the_limit_was_entered(club, kind, body_kind):
+def test_change_of_office_does_not_count_towards_the_limit_on_successive_mandates(club, kind, body_kind):
     app = club.app
     older_id = club.add_meeting(club.day - 3 * YEAR)
     elect(club, {club.alice: Office.PRESIDENT}, meeting_id=older_id, ends_on=club.day - 2 * YEAR)
