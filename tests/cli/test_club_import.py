@@ -19,40 +19,47 @@ GARNIER;Luc;9 square du Berry;35000;réduit;oui
 """
 
 
-def test_command_asks_about_a_rate_then_proposes_households_then_accepts_them(run: Run, tmp_path: Path) -> None:
+def test_import_asks_about_an_unknown_rate_then_proposes_and_accepts_households(run: Run, tmp_path: Path) -> None:
     file = tmp_path / "club.secretariat"
     source = tmp_path / "liste.csv"
     source.write_text(LIST, encoding="utf-8")
     run("new", file, "--name", "Chorale", "--members", "persons", "--rate", "Couple=65/household")
     command = ("--db", file, "members", "import", source)
+
     refused = run(*command)
     assert (refused.code, "réduit" in refused.err, "--rate" in refused.err) == (1, True, True)
+
     first = run(*command, "--rate", "Réduit=25")
     assert (first.code, "--households" in first.out, "--paid-on" in first.out) == (0, True, True)
     assert "Monique" in run("--db", file, "debts").out
+
     assert run(*command, "--households", "--dues").code == 0
     assert "BARBIER" not in run("--db", file, "debts").out
     payments = json.loads(run("--db", file, "payments", "list", "--json").out)
     assert sorted(Decimal(payment["amount"]) for payment in payments) == [25, 65]
 
 
-def test_command_names_the_season_lists_paid_dues_that_differ_and_fails_for_lines_left_out(
-    run: Run, tmp_path: Path
-) -> None:
+def test_import_names_its_season_keeps_a_paid_due_and_fails_when_a_line_is_skipped(run: Run, tmp_path: Path) -> None:
     file = tmp_path / "club.secretariat"
     source = tmp_path / "liste.csv"
     run("new", file, "--name", "Chorale", "--members", "persons", "--rate", "Adulte=60")
     command = ("--db", file, "members", "import", source)
+
     source.write_text("Nom;Prénom;Activités;Montant dû;Payé\nRoux;Léa;Piano;189;189\n", encoding="utf-8")
     assert "--activity" in run(*command).err
     first = run(*command, "--activity", "Piano=150")
     assert (first.code, "cette saison seulement" in first.out) == (0, True)
     next_year = re.findall(r"concerne la saison \d+-(\d+)", first.out)[0]
+
+    # The due is paid, so another amount changes only the next season.
     source.write_text("Nom;Prénom;Montant dû\nRoux;Léa;200\n", encoding="utf-8")
-    kept = run(*command)
-    assert (kept.code, "reste à 189,00" in kept.err, "200,00" in kept.err) == (0, True, True)
+    reimported = run(*command)
+    assert (reimported.code, "reste à 189,00" in reimported.err, "200,00" in reimported.err) == (0, True, True)
+
     assert run(*command, "--year", next_year).code == 0
     assert "200,00" in run("--db", file, "dues", "list", "--year", next_year).out
+
+    # The line without a name fails the command, but the other line is imported.
     source.write_text("Nom;Prénom;E-mail\n;;seul@example.org\nBlanc;Luc;luc@example.org\n", encoding="utf-8")
     assert run(*command).code == 1
     assert "Blanc" in run("--db", file, "members", "list").out
@@ -64,9 +71,10 @@ def _create_club(run: Run, folder: Path) -> tuple[str, Path]:
     return "--db", file
 
 
-def test_command_announces_the_debts_or_takes_those_who_still_owe(run: Run, tmp_path: Path) -> None:
+def test_import_previews_the_dues_and_leaves_a_debt_only_to_those_named_as_owing(run: Run, tmp_path: Path) -> None:
     database = _create_club(run, tmp_path)
     command = (*database, "members", "import", PAHEKO / "paheko-members.csv")
+
     preview = run(*command, "--dry-run")
     assert "62 adhérents · 4 960,00 € demandés" in " ".join(preview.out.split())
     assert "pas de responsable" not in preview.err
@@ -77,9 +85,10 @@ def test_command_announces_the_debts_or_takes_those_who_still_owe(run: Run, tmp_
     assert ("Barré" in debts, "Arnaud" in debts) == (True, False)
 
 
-def test_command_asks_once_for_the_rates_of_a_past_season(run: Run, tmp_path: Path) -> None:
+def test_import_asks_once_for_the_rates_of_a_past_season(run: Run, tmp_path: Path) -> None:
     database = _create_club(run, tmp_path)
     command = (*database, "members", "import", PAHEKO / "paheko-season-2025.csv", "--year", "2025")
+
     (question,) = run(*command).err.splitlines()
     assert "tarifs 2025-2026 (Adulte, Jeune)" in question
 
@@ -88,7 +97,7 @@ def test_command_asks_once_for_the_rates_of_a_past_season(run: Run, tmp_path: Pa
     assert "80,00" in run(*database, "dues", "rates").out
 
 
-def test_paheko_lists_give_its_debts_and_keep_member_numbers(run: Run, tmp_path: Path) -> None:
+def test_paheko_lists_are_imported_with_their_debts_and_member_numbers(run: Run, tmp_path: Path) -> None:
     database = _create_club(run, tmp_path)
     # The sample has no list of the rate « Jeune », so the season's list stands in for it.
     for name in ("paheko-rate-adulte-2026.csv", "paheko-season-2026.csv"):

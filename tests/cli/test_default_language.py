@@ -37,7 +37,9 @@ def read_language(run: Run) -> str:
         ("LANG=en_US LANGUAGE=en LC_ALL=C", "fr"),
     ],
 )
-def test_the_locale_gives_the_default(run: Run, monkeypatch: pytest.MonkeyPatch, variables: str, language: str) -> None:
+def test_locale_variables_give_the_default_language(
+    run: Run, monkeypatch: pytest.MonkeyPatch, variables: str, language: str
+) -> None:
     for assignment in variables.split():
         monkeypatch.setenv(*assignment.split("="))
     assert read_language(run) == language

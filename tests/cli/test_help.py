@@ -29,6 +29,7 @@ def test_the_help_lists_each_command_once_under_its_tab(run: Run) -> None:
     assert list(sections) == ["Fichier et réglages", *tabs]
     assert sections["Fichier et réglages"][0] == "open"
     assert sections["Événements"] == ["events", "badges", "certificates"]
+
     listed = [name for names in sections.values() for name in names]
     assert all(listed.count(name) == 1 for group in CLI_COMMANDS.all() for name in group.names)
 

@@ -1,4 +1,4 @@
-"""A command waits for its own room, and is the same as among all the others."""
+"""Test that a command loads only its own modules, and has the same help as in the complete parser."""
 
 from __future__ import annotations
 
@@ -15,22 +15,22 @@ from secretariat.features.mail.hookspecs import MAILING_KINDS, find_mailing_kind
 from secretariat.startup.cli.main import build_parser
 
 
-def _below(parser: Any) -> dict[str, Any]:
+def _get_subcommands(parser: Any) -> dict[str, Any]:
     return next((action.choices for action in parser._actions if action.nargs == "A..."), {})
 
 
-def _helps(parser: Any) -> list[Any]:
-    return [parser.format_help(), *map(_helps, _below(parser).values())]
+def _collect_help_texts(parser: Any) -> list[Any]:
+    return [parser.format_help(), *map(_collect_help_texts, _get_subcommands(parser).values())]
 
 
-def test_each_command_asked_alone_is_the_one_of_the_whole_tree() -> None:
-    whole = _below(build_parser())
-    assert {"cards", "gifts"} <= whole.keys() == _below(build_parser("mistyped")).keys()
+def test_each_command_has_the_same_help_when_its_parser_is_built_alone() -> None:
+    whole = _get_subcommands(build_parser())
+    assert {"cards", "gifts"} <= whole.keys() == _get_subcommands(build_parser("mistyped")).keys()
     for name, command in whole.items():
-        assert _helps(_below(build_parser(name))[name]) == _helps(command), name
+        assert _collect_help_texts(_get_subcommands(build_parser(name))[name]) == _collect_help_texts(command), name
 
 
-def test_the_cards_load_no_command_of_the_treasurer() -> None:
+def test_cards_command_does_not_import_the_dues_commands() -> None:
     script = (
         "import sys; from secretariat.__main__ import main; main(['--db', 'bank', 'cards', '--help']);"
         "sys.exit('secretariat.features.dues.cli' in sys.modules)"
@@ -74,13 +74,15 @@ texts = [call.args[0].decode() for call in segno.make_qr.call_args_list]
 print(json.dumps([texts, [name.split(".")[2] for name in sys.modules if name.endswith(".mailing_kinds")]]))
 """
     file = shutil.copy(club_demonstration, tmp_path)
+
     output = subprocess.check_output([sys.executable, "-c", script, file, tmp_path / "convocations.pdf"])
     texts, features = json.loads(output)
+
     assert texts
     assert (len(texts), features) == (len(set(texts)), ["meetings"])
 
 
-def test_each_kind_of_mailing_is_declared_once_and_found_whatever_it_is_about() -> None:
+def test_each_mailing_kind_is_declared_once_and_found_with_or_without_a_subject() -> None:
     for declared in MAILING_KINDS.all():
         for kind in declared:
             assert find_mailing_kinds(kind.name) == find_mailing_kinds(kind.name, "meeting") == (kind,)

@@ -49,7 +49,7 @@ def read_files() -> dict[Path, bytes]:
         "demo protected.secretariat --club --keep",
     ],
 )
-def test_a_command_names_the_python_and_changes_no_file(
+def test_command_advises_a_python_version_and_changes_no_file(
     run: Run, key: EncryptionKey, monkeypatch: pytest.MonkeyPatch, command: str, is_key_given: bool
 ) -> None:
     monkeypatch.setenv(KEY_VARIABLE, key.text if is_key_given else "")

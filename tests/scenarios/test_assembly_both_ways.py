@@ -70,7 +70,7 @@ class Assembly:
     rules: dict[MeetingKind, dict[str, object]]
     attendance: dict[str, AttendanceStatus]
     early_proxies: dict[str, str | None]
-    door_proxies: dict[str, str]
+    check_in_proxies: dict[str, str]
     counts_video: bool
     choices: dict[str, list[BallotChoice]]
     casting: BallotChoice
@@ -100,6 +100,7 @@ def assemblies(draw: st.DrawFn) -> Assembly:
     candidates = random.sample(ADULTS[1:6], random.randint(2, 4))
     is_list_vote = random.choice([True, False])
     seats = len(candidates) if is_list_vote else random.randint(1, len(candidates))
+
     return Assembly(
         rules={
             kind: {name: random.choice(values) for name, values in RULES.items()}
@@ -107,7 +108,7 @@ def assemblies(draw: st.DrawFn) -> Assembly:
         },
         attendance={CHAIR: AttendanceStatus.PRESENT} | {name: random.choice(list(MODES)) for name in attendees},
         early_proxies={giver: random.choice([*holders, None]) for giver in early_givers},
-        door_proxies={giver: random.choice(holders) for giver in others[-3:-1]},
+        check_in_proxies={giver: random.choice(holders) for giver in others[-3:-1]},
         counts_video=random.choice([True, False]),
         choices={
             title: random.choices(list(BallotChoice), (12, 6, 2, 1, 1), k=len(NAMES))
@@ -136,15 +137,18 @@ def club(tmp_path_factory: pytest.TempPathFactory) -> Club:
     file = tmp_path_factory.mktemp("assembly") / "club.secretariat"
     app = Application(Store.create(file, clock=FixedClock(OPENS_AT - timedelta(days=30))))
     create_club(app)
+
     births = {name: date(1960 + index, 1, 1) for index, name in enumerate(ADULTS)} | CHILDREN
     people = {name: add_person(app, name, born_on=born_on) for name, born_on in births.items()}
     for child in CHILDREN:
         app.members.set_guardian(people[child], people[CHAIR])
+
     board_id = app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
     for name, ends_on in MANDATE_ENDS.items():
         app.committees.save_mandate(
             SaveMandate(body_id=board_id, person_id=people[name], starts_on=date(2026, 1, 1), planned_end_on=ends_on)
         )
+
     meeting_id = app.meetings.save_meeting(
         SaveMeeting(kind=MeetingKind.ORDINARY, held_on=HELD_ON, starts=time(18), video_link="https://example.org/ag")
     )
@@ -155,6 +159,7 @@ def club(tmp_path_factory: pytest.TempPathFactory) -> Club:
         for title in VOTED_TITLES
     }
     election_item_id = app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title=ELECTION_TITLE))
+
     app.close_without_backup()
     return Club(file, people, board_id, meeting_id, item_ids, election_item_id)
 
@@ -191,6 +196,8 @@ def play_live(app: Application, clock: FixedClock, club: Club, assembly: Assembl
     """Hold the assembly with the computer in the room, and return the number of votes."""
     meeting_id = club.meeting_id
     voting = app.voting
+
+    # Prepare the election and the resolutions.
     election_id = voting.save_election(
         SaveElection(
             meeting_id=meeting_id,
@@ -205,15 +212,19 @@ def play_live(app: Application, clock: FixedClock, club: Club, assembly: Assembl
         voting.save_candidate(SaveCandidate(election_id=election_id, person_id=club.people[name])): name
         for name in assembly.candidates
     }
+
     voting.create_resolutions_from_agenda(meeting_id)
+
+    # Check the members in, with the proxies that they bring.
     clock.instant = OPENS_AT - timedelta(minutes=10)
-    for giver, holder in assembly.door_proxies.items():
+    for giver, holder in assembly.check_in_proxies.items():
         record_proxy(app, club, giver, holder)
     arrivals = [
         MeetingCheckIn(meeting_id=meeting_id, party_id=club.people[name], mode=MODES[status])
         for name, status in assembly.attendance.items()
     ]
     app.live_meeting.check_in_all(meeting_id, arrivals)
+
     clock.instant = OPENS_AT
     with answering(lambda _question: assembly.counts_video):
         app.live_meeting.open_meeting(
@@ -221,6 +232,7 @@ def play_live(app: Application, clock: FixedClock, club: Club, assembly: Assembl
         )
     room = app.live_meeting.snapshot(meeting_id)
     votes = len(room.present) + len(room.represented)
+
     for resolution in voting.resolutions(meeting_id):
         app.live_meeting.vote_without_quorum(meeting_id, "Urgence")
         voting.open_vote(resolution.id)
@@ -228,6 +240,7 @@ def play_live(app: Application, clock: FixedClock, club: Club, assembly: Assembl
             RecordCounts(resolution_id=resolution.id, counts=assembly.count_choices(resolution.title, votes))
         )
         voting.proclaim(resolution.id, casting=assembly.casting if resolution.rule.has_casting_vote else None)
+
     if not assembly.is_list_vote:
         app.live_meeting.vote_without_quorum(meeting_id, "Urgence")
         round_id = voting.open_round(election_id)
@@ -236,6 +249,7 @@ def play_live(app: Application, clock: FixedClock, club: Club, assembly: Assembl
         voting.close_round(round_id)
         if not voting.election(election_id).is_closed:
             voting.close_election(election_id, leaves_vacant=True)
+
     app.live_meeting.close_meeting(meeting_id)
     return votes
 
@@ -247,12 +261,14 @@ def type_up(app: Application, club: Club, assembly: Assembly, votes: int) -> Non
     for presence in MODES:
         party_ids = [club.people[name] for name, status in assembly.attendance.items() if status is presence]
         app.meetings.record_presences(party_ids, replace(tick, presence=presence))
-    for giver, holder in assembly.door_proxies.items():
+
+    for giver, holder in assembly.check_in_proxies.items():
         proxy = replace(tick, presence=AttendanceStatus.REPRESENTED, holder_id=club.people[holder])
         app.meetings.record_presences([club.people[giver]], proxy)
     # The other question is whether the assembly went ahead without its quorum.
     with answering(lambda question: assembly.counts_video or "visio" not in question.title):
         app.meetings.settle_quorum(meeting_id)
+
     app.minutes.correct_opening(CorrectOpening(meeting_id=meeting_id, chaired_by=CHAIR, secretary=""))
     for title, item_id in club.item_ids.items():
         app.minutes.correct_vote(
@@ -265,6 +281,7 @@ def type_up(app: Application, club: Club, assembly: Assembly, votes: int) -> Non
                 stated=StatedResult(),
             )
         )
+
     election = TypeUpElection(
         meeting_id=meeting_id,
         agenda_item_id=club.election_item_id,
@@ -276,6 +293,7 @@ def type_up(app: Application, club: Club, assembly: Assembly, votes: int) -> Non
         ),
         rounds=(StatedBallots(ballot_count=votes),),
     )
+
     if assembly.is_list_vote:
         tally = assembly.count_choices(ELECTION_TITLE, votes)[0].tally
         election = replace(
@@ -287,6 +305,7 @@ def type_up(app: Application, club: Club, assembly: Assembly, votes: int) -> Non
             abstention_count=tally.abstention_count,
             casting=assembly.casting,
         )
+
     app.minutes.type_up_election(election)
 
 
@@ -299,7 +318,7 @@ def read_quorum(app: Application, club: Club) -> object:
 def read_results(app: Application, club: Club) -> object:
     results = []
     for resolution in app.voting.resolutions(club.meeting_id):
-        if resolution.title == ELECTION_TITLE:  # The mandates tell its result.
+        if resolution.title == ELECTION_TITLE:  # Its result is compared through the mandates.
             continue
         figures = resolution.figures
         assert figures is not None
@@ -326,6 +345,7 @@ def test_an_assembly_gives_the_same_outcome_live_and_typed_up(
         votes = play_live(live, clock, club, assembly)
         clock.instant += timedelta(days=7)
         type_up(typed, club, assembly, votes)
+
         assert read_quorum(typed, club) == read_quorum(live, club)
         assert read_results(typed, club) == read_results(live, club)
         assert read_mandates(typed, club) == read_mandates(live, club)

@@ -86,7 +86,7 @@ def smtp(monkeypatch: pytest.MonkeyPatch) -> Iterator[MailServer]:
         yield server
 
 
-def find(app: Application, name: str) -> int:
+def find_member_id(app: Application, name: str) -> int:
     return next(row.id for row in app.overview.rows() if row.name == name)
 
 
@@ -142,8 +142,8 @@ def test_a_first_year_gives_the_figures_worked_out_by_hand(
     invoice_dues(app, smtp)
 
     set_clock_date(clock, date(2026, 12, 20))
-    receive_transfer(app, "HOLDING AA", due_of(app, find(app, "Altéa")).invoice, 300)
-    assert due_of(app, find(app, "Altéa")).balance == 0
+    receive_transfer(app, "HOLDING AA", due_of(app, find_member_id(app, "Altéa")).invoice, 300)
+    assert due_of(app, find_member_id(app, "Altéa")).balance == 0
     for basis in AccountingBasis:
         with app.store.read() as unit:
             entries = load_entries(unit.session, basis, date(2026, 12, 31))
@@ -185,9 +185,11 @@ def create_cluster(app: Application, folder: Path) -> int:
     app.association.create_association(CreateAssociation(name="Réseau Ouest", member_kind=MemberKind.ORGANISATIONS))
     settle(app, street="8 place des Ateliers", postcode="79000", city="Niort")
     app.association.set_feature_enabled("invoices", is_enabled=True)
+
     file = folder / "companies.csv"
     file.write_text(COMPANIES, "utf-8")
     app.imports.import_file(file)
+
     category = app.members.categories()[0]
     lines = (
         ScaleLineRow(
@@ -203,14 +205,16 @@ def create_cluster(app: Application, folder: Path) -> int:
 
 
 def invoice_dues(app: Application, smtp: MailServer) -> None:
-    ids = issue(app, *(find(app, name) for name in ("Altéa", "Borea", "Cirrus", "Delta")))
+    ids = issue(app, *(find_member_id(app, name) for name in ("Altéa", "Borea", "Cirrus", "Delta")))
     assert list_call_todos(app) == ["Aucun appel de cotisation n’a encore été envoyé"]
+
     assert send_invoices(app, smtp, ids[:2]) == [ANNE, BERENICE]
     (invoice,) = smtp.message(BERENICE).iter_attachments()
     assert "FAC-2026-0002" in read_pdf_body(invoice.get_content())
     assert list_call_todos(app) == ["2 adhérents n’ont reçu ni appel ni facture"]
     addressees = app.dues_letters.prepare_calls(2027).addressees
     assert [addressee.name for addressee in addressees if not addressee.exclusion_reason] == ["Cirrus", "Delta"]
+
     assert send_invoices(app, smtp, ids[2:]) == [CYRIL, DORA]
     assert list_call_todos(app) == []
     detail = app.dues.campaign_detail(2027)
@@ -219,12 +223,14 @@ def invoice_dues(app: Application, smtp: MailServer) -> None:
 
 def correct_headcount(app: Application, smtp: MailServer) -> None:
     service = app.service(InvoicesService)
-    borea = find(app, "Borea")
+    borea = find_member_id(app, "Borea")
     app.dues.record_headcounts(RecordHeadcounts(counts={borea: 25}))
+
     (invoice,) = (row for row in service.invoices().rows if row.party_id == borea)
     service.credit_invoice(CreditInvoice(id=invoice.id, reason="25 salariés"))
     app.dues.correct_calls(AdjustDuesToHeadcounts(changes={due_of(app, borea).id: Decimal(300)}))
     assert due_of(app, borea).invoice_sent_on is None
+
     assert send_invoices(app, smtp, issue(app, borea)) == [BERENICE]
     assert [(row.number, row.total) for row in service.invoices().rows if row.party_id == borea] == [
         ("FAC-2026-0002", 300),
@@ -234,9 +240,10 @@ def correct_headcount(app: Application, smtp: MailServer) -> None:
 
 
 def remind_after_departure(app: Application, smtp: MailServer) -> None:
-    cirrus = find(app, "Cirrus")
+    cirrus = find_member_id(app, "Cirrus")
     (cyril,) = (contact for contact in app.members.member(cirrus).contacts if contact.name == "Cyril Costa")
     app.members.remove_contact(cyril.id)
+
     assert send(app, smtp, app.dues_letters.prepare_reminders([cirrus])) == [CHLOE]
     assert "1 200" in read_mail(smtp, CHLOE)
     assert "Costa" not in read_mail(smtp, CHLOE)
@@ -244,7 +251,7 @@ def remind_after_departure(app: Application, smtp: MailServer) -> None:
 
 def invoice_training(app: Application, smtp: MailServer) -> None:
     service = app.service(InvoicesService)
-    borea = find(app, "Borea")
+    borea = find_member_id(app, "Borea")
     hours = {"starts_on": app.today, "starts": time(14), "ends_on": app.today, "ends": time(17)}
     event_id = app.events.create_event(
         CreateEvent(title="Formation", kind=EventKind.TRAINING, member_price=Decimal(100), **hours)
@@ -255,10 +262,12 @@ def invoice_training(app: Application, smtp: MailServer) -> None:
                 event_id=event_id, name=contact.name, person_id=contact.person_id, organisation_id=borea
             )
         )
+
     place_ids = tuple(place.receivable_id for place in app.events.registrations(event_id))
     (invoice_id,) = service.issue_invoices(IssueInvoices(due_ids=place_ids, taxation=Taxation.OUTSIDE))
     invoice = service.invoices().rows[-1]
     assert (invoice.name, invoice.total) == ("Borea", 200)
+
     assert send_invoices(app, smtp, [invoice_id]) == [BERENICE]
     receive_transfer(app, "BOREA", invoice.number, 200)
     assert [place.left for place in app.events.registrations(event_id)] == [0, 0]
@@ -285,6 +294,7 @@ def hold_same_day_assembly(app: Application, smtp: MailServer, clock: FixedClock
         SaveAgendaItem(meeting_id=meeting_id, title="Budget", details="Le budget est adopté.")
     )
     (resolution_id,) = app.voting.create_resolutions_from_agenda(meeting_id)
+
     convocations = app.meetings.convocation_letters(meeting_id, is_erratum=False, with_candidates=False)
     assert send(app, smtp, convocations, "letter") == [ANNE, BASTIEN, CHLOE, DORA]
     warning = format_notice_warning(app.meetings.detail(meeting_id))
@@ -295,11 +305,13 @@ def hold_same_day_assembly(app: Application, smtp: MailServer, clock: FixedClock
     app.service(EvotingService).import_online_votes(
         ImportOnlineVotes(meeting_id=meeting_id, files=(votes,), answers=VoteImportOptions())
     )
+
     clock.instant += timedelta(hours=2)
     for name in ("Altéa", "Borea"):
-        app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting_id, party_id=find(app, name)))
+        app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting_id, party_id=find_member_id(app, name)))
     app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=meeting_id, chaired_by="Anne Aubert"))
     assert format_notice_warning(app.live_meeting.detail(meeting_id).meeting) == warning
+
     app.voting.open_vote(resolution_id)
     app.voting.record_counts(
         RecordCounts(resolution_id=resolution_id, counts=(GroupTally(tally=VoteTally(for_count=2)),))
@@ -311,6 +323,7 @@ def hold_same_day_assembly(app: Application, smtp: MailServer, clock: FixedClock
     checks = app.minutes.checks(meeting_id)
     assert warning in [check.hint for check in checks if not check.is_met]
     assert not [check for check in checks if check.is_met and ("quorum" in check.text or "délai" in check.text)]
+
     minutes = read_pdf_body(app.minute_book.signed_document_pdf(app.minute_book.finish(meeting_id)))
     assert "après la séance" not in minutes
     assert "3 voix pour et une contre" in minutes
@@ -322,11 +335,13 @@ def erase_former_contact(app: Application) -> None:
     cyril = [find_person(app, "Cyril Costa").id]
     report = build_integrity_report(app)
     assert (report["register"], report["register_sealed"]) == ("ok", 1)
+
     plan = app.privacy.plan_erasure(cyril)
     assert [title.partition(" · ")[0] for title in plan.documents] == ["votes.csv"]
     assert plan.by_law == ("Factures (1)\u00a0: à conserver dix ans, jusqu’au 15/12/2036.",)
     assert not plan.unread_files
     assert ("attachment", CYRIL) in find_values_in_tables(app, (CYRIL,))
+
     app.anonymise(cyril, with_documents=True)
     assert not find_values_in_tables(app, (CYRIL, "Costa"))
     pdfs = {content for _table, content in iter_stored_values(app) if content.startswith(b"%PDF")}

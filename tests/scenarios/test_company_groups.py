@@ -39,9 +39,9 @@ GROUPS = {"Cagou": "Groupe Niaouli", "Kaori": "Groupe Niaouli", "Lagon": "Groupe
 
 
 @pytest.fixture
-def ids(app: Application, tmp_path: Path) -> dict[str, int]:
+def member_ids(app: Application, tmp_path: Path) -> dict[str, int]:
     create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", COMPANIES))
-    return read_ids(app)
+    return read_member_ids(app)
 
 
 @pytest.fixture
@@ -49,25 +49,27 @@ def committee(app: Application, clock: FixedClock) -> CommitteeSample:
     return CommitteeSample.create(app, clock)
 
 
-def read_ids(app: Application) -> dict[str, int]:
+def read_member_ids(app: Application) -> dict[str, int]:
     return {row.name: row.id for row in app.overview.rows()}
 
 
 def read_groups(app: Application) -> dict[str, str]:
-    members = map(app.members.member, read_ids(app).values())
+    members = map(app.members.member, read_member_ids(app).values())
     return {member.name: member.parent for member in members if member.parent}
 
 
-def edit(app: Application, party_id: int, **values: object) -> None:
+def edit_member(app: Application, party_id: int, **values: object) -> None:
     app.members.edit_member(EditMember(party_id=party_id, version=app.members.member(party_id).version, **values))
 
 
-def link(committee: CommitteeSample, **parents: str) -> None:
+def set_parents(committee: CommitteeSample, **parents: str) -> None:
     for name, parent in parents.items():
-        edit(committee.app, committee.firms[name], parent_id=committee.firms[parent])
+        edit_member(committee.app, committee.firms[name], parent_id=committee.firms[parent])
 
 
-def test_an_imported_group_is_counted_by_the_guard_but_not_convened(app: Application, ids: dict[str, int]) -> None:
+def test_imported_group_counts_among_related_members_but_is_not_convened(
+    app: Application, member_ids: dict[str, int]
+) -> None:
     meeting_id = app.meetings.save_meeting(build_assembly())
 
     findings = app.service(RelatedMembersService).findings(meeting_id)
@@ -75,7 +77,7 @@ def test_an_imported_group_is_counted_by_the_guard_but_not_convened(app: Applica
 
     assert read_groups(app) == GROUPS
     assert ([group.votes for group in findings.groups], findings.votes) == ([4], 6)
-    assert {row.name for row in letters.addressees} == set(ids) == {name for name, _group in COMPANIES[1:]}
+    assert {row.name for row in letters.addressees} == set(member_ids) == {name for name, _group in COMPANIES[1:]}
 
 
 def test_an_import_announces_its_new_groups_and_can_be_undone(app: Application, tmp_path: Path) -> None:
@@ -88,7 +90,9 @@ def test_an_import_announces_its_new_groups_and_can_be_undone(app: Application, 
     assert sum("Groupe Niaouli" in note for note in notes) == 1
 
 
-def test_the_same_list_and_its_export_change_no_group(app: Application, ids: dict[str, int], tmp_path: Path) -> None:
+def test_reimporting_the_list_or_its_export_changes_no_group(
+    app: Application, member_ids: dict[str, int], tmp_path: Path
+) -> None:
     app.overview.export_members(tmp_path / "export.csv")
 
     for name in ("liste.csv", "export.csv"):
@@ -96,42 +100,50 @@ def test_the_same_list_and_its_export_change_no_group(app: Application, ids: dic
     assert read_groups(app) == GROUPS
 
 
-def test_a_group_corrected_by_hand_survives_the_old_list(app: Application, ids: dict[str, int], tmp_path: Path) -> None:
-    edit(app, ids["Kaori"], parent_name="Bureau Veritas")
+def test_group_corrected_by_hand_survives_a_reimport_of_the_old_list(
+    app: Application, member_ids: dict[str, int], tmp_path: Path
+) -> None:
+    edit_member(app, member_ids["Kaori"], parent_name="Bureau Veritas")
 
     app.imports.import_file(csv_file(tmp_path / "encore.csv", COMPANIES[:-1]))
 
     assert read_groups(app) == GROUPS | {"Kaori": "Bureau Veritas"}
 
 
-def test_an_imported_holding_heads_its_subsidiaries(app: Application, ids: dict[str, int], tmp_path: Path) -> None:
+def test_an_imported_holding_heads_its_subsidiaries(
+    app: Application, member_ids: dict[str, int], tmp_path: Path
+) -> None:
     file = csv_file(tmp_path / "suite.csv", (HEADERS, ("Notou", "Niaouli"), ("Groupe Niaouli SA", "Groupe Niaouli")))
 
     assert_undoable(app, lambda: app.imports.import_file(file))
 
-    ids = read_ids(app)
-    assert {app.members.member(ids[name]).parent_id for name in ("Notou", "Kaori")} == {ids["Groupe Niaouli SA"]}
+    member_ids = read_member_ids(app)
+    assert {app.members.member(member_ids[name]).parent_id for name in ("Notou", "Kaori")} == {
+        member_ids["Groupe Niaouli SA"]
+    }
     assert "Groupe Niaouli SA" not in read_groups(app)
     assert counts(app.imports.import_file(file)) == {"unchanged": 2}
 
 
-def test_a_holding_added_then_deleted_leaves_the_group(app: Application, ids: dict[str, int]) -> None:
+def test_a_holding_added_then_deleted_leaves_the_group(app: Application, member_ids: dict[str, int]) -> None:
     holding_id = app.members.add_member(AddMember(name="Groupe Niaouli", category_id=app.members.categories()[0].id))
-    assert app.members.member(ids["Kaori"]).parent_id == holding_id
+    assert app.members.member(member_ids["Kaori"]).parent_id == holding_id
 
     assert_undoable(app, lambda: app.members.delete_members([holding_id]))
 
-    assert (read_ids(app), read_groups(app)) == (ids, GROUPS)
+    assert (read_member_ids(app), read_groups(app)) == (member_ids, GROUPS)
 
 
 @pytest.mark.parametrize(("kept", "absorbed"), [("Sagaie", "Cagou"), ("Cagou", "Sagaie"), ("Troca", "Kaori")])
-def test_a_merged_record_stays_in_the_group(app: Application, ids: dict[str, int], kept: str, absorbed: str) -> None:
-    app.merge.merge(MergeRecords(kept_id=ids[kept], absorbed_id=ids[absorbed]))
+def test_a_merged_record_stays_in_the_group(
+    app: Application, member_ids: dict[str, int], kept: str, absorbed: str
+) -> None:
+    app.merge.merge(MergeRecords(kept_id=member_ids[kept], absorbed_id=member_ids[absorbed]))
 
     assert read_groups(app)[kept] == "Groupe Niaouli"
 
 
-def test_the_bank_knows_the_holding_and_its_whole_chain(app: Application, ids: dict[str, int]) -> None:
+def test_bank_matching_knows_the_holding_and_all_its_subsidiaries(app: Application, member_ids: dict[str, int]) -> None:
     with app.store.read() as unit:
         payers = {payer.name: payer for payer in load_matching_context(unit.session, app.today).members}
 
@@ -141,7 +153,7 @@ def test_the_bank_knows_the_holding_and_its_whole_chain(app: Application, ids: d
 
 
 def test_companies_that_own_each_other_form_one_group(app: Application, committee: CommitteeSample) -> None:
-    link(committee, Joran="Duna", Duna="Joran", Eurus="Duna")
+    set_parents(committee, Joran="Duna", Duna="Joran", Eurus="Duna")
 
     findings = app.service(RelatedMembersService).findings(app.meetings.save_meeting(build_assembly()))
 
@@ -150,7 +162,7 @@ def test_companies_that_own_each_other_form_one_group(app: Application, committe
 
 
 def test_the_seat_limit_of_a_group_follows_the_whole_chain(app: Application, committee: CommitteeSample) -> None:
-    link(committee, Joran="Duna", Duna="Eurus")
+    set_parents(committee, Joran="Duna", Duna="Eurus")
     set_rule(app, "seats_per_group", 1, MeetingKind.BOARD)
     board_id = app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
     first, second = (
@@ -169,7 +181,7 @@ def test_the_seat_limit_of_a_group_follows_the_whole_chain(app: Application, com
 
 
 def test_a_sister_company_cannot_report_on_a_project(committee: CommitteeSample) -> None:
-    link(committee, Joran="Mistral", Alizé="Mistral")
+    set_parents(committee, Joran="Mistral", Alizé="Mistral")
 
     with pytest.raises(UserError, match="Joran"):
         committee.add_reviewed_project(carrier="Joran", marks=())
@@ -178,18 +190,18 @@ def test_a_sister_company_cannot_report_on_a_project(committee: CommitteeSample)
 def test_a_rapporteur_found_to_be_in_the_group_gives_no_marks(app: Application, committee: CommitteeSample) -> None:
     service = app.service(ProjectsService)
     review = service.project(committee.add_reviewed_project(carrier="Joran", marks=())).reviews[0]
-    link(committee, Joran="Alizé")
+    set_parents(committee, Joran="Alizé")
 
     with pytest.raises(UserError, match="Joran"):
         service.give_marks(SaveReviewScores(review_id=review.id, marks=GOOD_MARKS[0]))
 
 
 def test_a_group_declared_before_or_after_scheduling_does_not_vote(committee: CommitteeSample) -> None:
-    link(committee, Joran="Duna")
+    set_parents(committee, Joran="Duna")
     project_id = committee.schedule(committee.add_reviewed_project(carrier="Joran"))
     assert len(committee.current_opinion(project_id).recused) == 1
 
-    link(committee, Duna="Eurus")
+    set_parents(committee, Duna="Eurus")
 
     assert len(committee.current_opinion(project_id).recused) == 2
 

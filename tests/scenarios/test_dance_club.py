@@ -34,7 +34,9 @@ SLIP_DAY = date(2026, 9, 10)
 READING_DAY = date(2028, 10, 10)
 
 
-class Way(StrEnum):
+class EntryMode(StrEnum):
+    """How the facts are entered."""
+
     ON_TIME = auto()
     LATE = auto()  # what follows the deposit slip is typed on the reading day
     MISTAKEN = auto()
@@ -43,9 +45,9 @@ class Way(StrEnum):
 class Scenario:
     """Hold the club with its facts up to 16 June 2027, when the two sisters have renewed."""
 
-    def __init__(self, app: Application, way: Way) -> None:
+    def __init__(self, app: Application, mode: EntryMode) -> None:
         self.app = app
-        self.way = way
+        self.mode = mode
 
         day = self.go_to(date(2026, 9, 1))
         self.club = LicenceClub(app, accounts_start_month=1)
@@ -59,19 +61,19 @@ class Scenario:
 
     def go_to(self, day: date) -> date:
         """Move the clock to when the facts of a day are typed, and return that day."""
-        typed_on = READING_DAY if self.way is Way.LATE and day > SLIP_DAY else day
+        typed_on = READING_DAY if self.mode is EntryMode.LATE and day > SLIP_DAY else day
         self.app.store.clock = FixedClock(datetime(typed_on.year, typed_on.month, typed_on.day, 10, tzinfo=UTC))
         return day
 
     def play_second_autumn(self) -> None:
         self.go_to(date(2027, 11, 15))
-        if self.way is Way.LATE:
+        if self.mode is EntryMode.LATE:
             bank = self.app.service(BankService)
             content = statement("15/11/2027;VIR CYRIL OZAN;;320,00")
             bank.import_file(content, file_name="relevé.csv", account_id=self.bank_id)
             accept_first_proposals(self.app, *bank.unmatched_lines())
         else:
-            self.club.pay(self.cyril, 320, method=PaymentMethod.TRANSFER, keep_credit=self.way is Way.MISTAKEN)
+            self.club.pay(self.cyril, 320, method=PaymentMethod.TRANSFER, keep_credit=self.mode is EntryMode.MISTAKEN)
 
         self._pay_rent(420, self.go_to(date(2027, 12, 1)))
 
@@ -94,7 +96,7 @@ class Scenario:
 
         self.go_to(date(2026, 9, 6))
         club.pay(self.bea, 338, method=PaymentMethod.TRANSFER)
-        if self.way is Way.MISTAKEN:
+        if self.mode is EntryMode.MISTAKEN:
             self.yves_cheque = club.pay(self.lou, 270, method=PaymentMethod.CHEQUE)
             self.cyril_cheque = club.pay(self.cyril, 320, method=PaymentMethod.CHEQUE)
         else:
@@ -110,12 +112,12 @@ class Scenario:
         self.mia = self.club.add(
             "Mia Marin", "Jazz", "Licence", joined_on=day, season_year=2026, born_on=date(2016, 1, 1), **family
         )
-        if self.way is not Way.MISTAKEN:
+        if self.mode is not EntryMode.MISTAKEN:
             self.club.pay(self.mia, 350, day, method=PaymentMethod.TRANSFER)
 
         self._pay_rent(400, self.go_to(date(2026, 12, 1)))
 
-        if self.way is Way.MISTAKEN:
+        if self.mode is EntryMode.MISTAKEN:
             self.go_to(date(2027, 1, 3))
             self.anne_transfer = self.club.pay(self.mia, 350, method=PaymentMethod.TRANSFER)
 
@@ -132,18 +134,18 @@ class Scenario:
         self.app.dues.save_enrolment(stop)
 
         day = self.go_to(date(2027, 1, 20))
-        self.club.pay(self.cyril, 90, day, method=PaymentMethod.CASH, keep_credit=self.way is Way.MISTAKEN)
+        self.club.pay(self.cyril, 90, day, method=PaymentMethod.CASH, keep_credit=self.mode is EntryMode.MISTAKEN)
 
     def _play_dinner(self) -> None:
         events = self.app.events
         held_on = date(2027, 3, 13)
         self.go_to(date(2027, 3, 1))
-        prices = {} if self.way is Way.MISTAKEN else {"member_price": Decimal(25)}
+        prices = {} if self.mode is EntryMode.MISTAKEN else {"member_price": Decimal(25)}
         event_id = events.create_event(draft("Repas", held_on, **prices))
         for person_id in (self.bea, self.cyril):
             events.register(RegisterParticipant(event_id=event_id, person_id=person_id))
 
-        if self.way is Way.MISTAKEN:
+        if self.mode is EntryMode.MISTAKEN:
             self.go_to(date(2027, 3, 8))
             events.edit_event(edited(self.app, event_id, member_price=Decimal(25)))
 
@@ -155,7 +157,7 @@ class Scenario:
         dues = self.app.dues
         activity_ids = self.club.activity_ids
         self.go_to(date(2027, 6, 10))
-        if self.way is not Way.LATE:
+        if self.mode is not EntryMode.LATE:
             dues.start_season(StartSeason(year=2027, rates=dues.rates()))
         move = EnrolmentEdit(
             added_ids=frozenset({activity_ids["Jazz"]}), removed_ids=frozenset({activity_ids["Éveil"]})
@@ -177,16 +179,16 @@ class Scenario:
 
 @pytest.fixture
 def scenario(app: Application) -> Scenario:
-    return Scenario(app, Way.ON_TIME)
+    return Scenario(app, EntryMode.ON_TIME)
 
 
-@pytest.fixture(params=Way)
-def finished(app: Application, request: pytest.FixtureRequest) -> Scenario:
+@pytest.fixture(params=EntryMode)
+def finished_scenario(app: Application, request: pytest.FixtureRequest) -> Scenario:
     scenario = Scenario(app, request.param)
     scenario.play_second_autumn()
 
     scenario.go_to(READING_DAY)
-    if scenario.way is Way.MISTAKEN:
+    if scenario.mode is EntryMode.MISTAKEN:
         scenario.correct_mistakes()
     return scenario
 
@@ -201,7 +203,7 @@ def read_report(app: Application, year: int) -> dict[str, Decimal]:
     return {name: amount for name, amount in figures.items() if amount}
 
 
-def test_the_financial_reports_follow_calendar_years(app: Application, finished: Scenario) -> None:
+def test_the_financial_reports_follow_calendar_years(app: Application, finished_scenario: Scenario) -> None:
     assert read_report(app, 2026) == {"Cotisations": 1188, "expenses": 400, "result": 788, "Banque": 1288, "owed": 90}
     assert read_report(app, 2027) == {
         "Cotisations": 970,
@@ -214,8 +216,12 @@ def test_the_financial_reports_follow_calendar_years(app: Application, finished:
     assert read_report(app, 2028) == {"Banque": 1748, "Caisse": 140}
 
 
-def test_the_slip_names_who_wrote_each_cheque_after_a_change_of_guardian(app: Application, finished: Scenario) -> None:
-    app.members.set_guardian(finished.lou, NewGuardian(first_name="Paul", last_name="Roy", email="paul@example.org"))
+def test_the_slip_names_who_wrote_each_cheque_after_a_change_of_guardian(
+    app: Application, finished_scenario: Scenario
+) -> None:
+    app.members.set_guardian(
+        finished_scenario.lou, NewGuardian(first_name="Paul", last_name="Roy", email="paul@example.org")
+    )
 
     (slip,) = app.dues.deposit_slips()
     with app.store.read() as unit:
@@ -253,16 +259,16 @@ def test_a_renewal_letter_drops_the_stopped_class_and_keeps_the_discount(app: Ap
     ],
 )
 def test_a_season_gives_its_total_and_that_of_each_activity(
-    app: Application, finished: Scenario, year: int, total: int, by_activity: dict[str, int]
+    app: Application, finished_scenario: Scenario, year: int, total: int, by_activity: dict[str, int]
 ) -> None:
     season = app.dues.season_list(year)
 
     assert (season.totals.asked, season.totals.received, season.totals.owed) == (total, total, 0)
-    for name, activity_id in finished.club.activity_ids.items():
+    for name, activity_id in finished_scenario.club.activity_ids.items():
         assert season.activity_totals.get(activity_id, 0) == by_activity[name]
 
 
-def test_the_activity_report_counts_those_who_enrolled(app: Application, finished: Scenario) -> None:
+def test_the_activity_report_counts_those_who_enrolled(app: Application, finished_scenario: Scenario) -> None:
     second = app.reports.report(2027)
 
     assert app.reports.report(2026).value("members") == 4
@@ -270,14 +276,16 @@ def test_the_activity_report_counts_those_who_enrolled(app: Application, finishe
     assert flat(format_figure_value(second, second.get("loyalty"))) == "75 %"
 
 
-def test_a_childs_certificate_gives_her_share_and_the_rate_apart(app: Application, finished: Scenario) -> None:
-    text = read_letter_texts(app.dues_letters.prepare_certificates(2026, [finished.mia]), finished.mia)[0]
+def test_a_childs_certificate_gives_her_share_and_the_rate_apart(app: Application, finished_scenario: Scenario) -> None:
+    text = read_letter_texts(
+        app.dues_letters.prepare_certificates(2026, [finished_scenario.mia]), finished_scenario.mia
+    )[0]
 
     assert "Total 350,00 €" in text
     assert "séparément : 20,00 €" in text
 
 
-def test_nobody_is_enrolled_or_in_credit_in_the_third_season(app: Application, finished: Scenario) -> None:
+def test_nobody_is_enrolled_or_in_credit_in_the_third_season(app: Application, finished_scenario: Scenario) -> None:
     season = app.dues.season_list(2028)
 
     assert [row.is_enrolled for row in season.rows] == [False] * 4
