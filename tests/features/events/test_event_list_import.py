@@ -45,7 +45,7 @@ pytestmark = [pytest.mark.gate, pytest.mark.both_databases]
 WAITING = RegistrationState.WAITING
 CANCELLED = RegistrationState.CANCELLED
 PRESENT = RegistrationState.PRESENT
-COMPLETED_IN_EUR = "Eventbrite Completed,EUR"
+PAID_EUR = "Eventbrite Completed,EUR"
 UNNAMED = ",".join(["Info Requested"] * 3)
 MAIL = """Bonjour Camille,
 nous viendrons à trois le 22 : Nadia Nasri,
@@ -143,10 +143,10 @@ def test_both_exports_of_eventbrite_are_read(app: Application) -> None:
     old = build_list_import(
         event_id,
         EVENTBRITE,
-        f"11,5/27/27 22:28,Nadia,Nasri,nadia@cobalt.example,3,,Member,501,,{COMPLETED_IN_EUR},47.50,2.50,2.5,0,Attending,Lyon,",
-        f"11,5/27/27 22:28,Julien,Marchand,nadia@cobalt.example,1,,Member,502,,{COMPLETED_IN_EUR},45.00,0,0,0,Attending,,",
-        f"11,5/27/27 22:28,{UNNAMED},1,,Guest,503,,{COMPLETED_IN_EUR},90.00,0,0,0,Attending,,",
-        f"12,5/28/27 09:00,Sam,Ortiz,sam@courriel.example,1,,Guest,504,,{COMPLETED_IN_EUR},90.00,0,0,0,Not Attending,,",
+        f"11,5/27/27 22:28,Nadia,Nasri,nadia@cobalt.example,3,,Member,501,,{PAID_EUR},47.50,2.50,2.5,0,Attending,Lyon,",
+        f"11,5/27/27 22:28,Julien,Marchand,nadia@cobalt.example,1,,Member,502,,{PAID_EUR},45.00,0,0,0,Attending,,",
+        f"11,5/27/27 22:28,{UNNAMED},1,,Guest,503,,{PAID_EUR},90.00,0,0,0,Attending,,",
+        f"12,5/28/27 09:00,Sam,Ortiz,sam@courriel.example,1,,Guest,504,,{PAID_EUR},90.00,0,0,0,Not Attending,,",
     )
     new = build_list_import(
         event_id,

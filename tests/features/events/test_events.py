@@ -1,4 +1,4 @@
-"""Events, their places and their door, on both databases."""
+"""Test events, their registrations and check-in, on both databases."""
 
 from __future__ import annotations
 
@@ -40,14 +40,14 @@ pytestmark = pytest.mark.both_databases
 
 @pytest.fixture
 def statements(app: Application) -> Iterator[list[str]]:
-    seen: list[str] = []
+    executed: list[str] = []
 
-    def note(_conn: object, _cursor: object, statement: str, *_rest: object) -> None:
-        seen.append(statement)
+    def record_statement(_conn: object, _cursor: object, statement: str, *_rest: object) -> None:
+        executed.append(statement)
 
-    sqlalchemy_event.listen(app.store.engine, "before_cursor_execute", note)
-    yield seen
-    sqlalchemy_event.remove(app.store.engine, "before_cursor_execute", note)
+    sqlalchemy_event.listen(app.store.engine, "before_cursor_execute", record_statement)
+    yield executed
+    sqlalchemy_event.remove(app.store.engine, "before_cursor_execute", record_statement)
 
 
 def test_an_event_is_created_at_a_local_hour(app: Application) -> None:
@@ -63,9 +63,11 @@ def test_an_event_is_created_at_a_local_hour(app: Application) -> None:
 def test_the_zone_and_the_currency_are_those_of_the_association(app: Application) -> None:
     with app.store.write("Association") as unit:
         unit.add(Association(name="Cluster", currency="XPF", time_zone="Pacific/Noumea"))
+
     with pytest.raises(ValidationError) as refused:
         app.events.create_event(draft(member_price=Decimal("1500.50")))
     assert list(refused.value.errors) == ["member_price"]
+
     event_id = app.events.create_event(draft(member_price=Decimal(1500)))
     detail = app.events.detail(event_id)
     assert (detail.currency, detail.time_zone) == ("XPF", "Pacific/Noumea")
@@ -79,7 +81,7 @@ def test_an_hour_that_does_not_exist_is_refused_at_its_field(app: Application) -
 
 
 @pytest.mark.parametrize("year", [1, 1799, 2201, 9999])
-def test_a_year_nobody_can_mean_is_refused_at_its_field(year: int) -> None:
+def test_an_implausible_year_is_refused_at_its_field(year: int) -> None:
     day = date(year, 12, 31)
     with pytest.raises(ValidationError, match="entre 1800 et 2200") as refused:
         draft(on=day)
@@ -89,14 +91,14 @@ def test_a_year_nobody_can_mean_is_refused_at_its_field(year: int) -> None:
     assert list(refused.value.errors) == ["starts_on", "ends_on"]
 
 
-def test_a_change_tells_the_calendars(app: Application) -> None:
+def test_editing_an_event_raises_its_calendar_sequence(app: Application) -> None:
     event_id = app.events.create_event(draft())
     assert_undoable(app, lambda: app.events.edit_event(edited(app, event_id, title="Petit déjeuner cyber")))
     detail = app.events.detail(event_id)
     assert (detail.row.title, detail.sequence) == ("Petit déjeuner cyber", 1)
 
 
-def test_a_change_of_what_was_changed_elsewhere_is_refused(app: Application) -> None:
+def test_editing_an_event_changed_on_another_workstation_is_refused(app: Application) -> None:
     event_id = app.events.create_event(draft())
     late = edited(app, event_id, title="Trop tard")
     app.events.edit_event(edited(app, event_id, title="D’abord"))
@@ -104,7 +106,7 @@ def test_a_change_of_what_was_changed_elsewhere_is_refused(app: Application) -> 
         other.events.edit_event(late)
 
 
-def test_the_last_places_are_followed_by_a_waiting_list(app: Application, full: int) -> None:
+def test_registrations_beyond_the_capacity_go_to_the_waiting_list(app: Application, full: int) -> None:
     assert states(app, full) == {
         "Zoé": RegistrationState.REGISTERED,
         "Yves": RegistrationState.REGISTERED,
@@ -120,6 +122,7 @@ def test_a_freed_place_goes_to_the_first_one_waiting(app: Application, full: int
     assert_undoable(app, lambda: app.events.cancel_registration(zoe))
     assert states(app, full)["Xavier"] is RegistrationState.REGISTERED
     assert states(app, full)["Wendy"] is RegistrationState.WAITING
+
     with pytest.raises(InvalidRegistrationStateError):
         app.events.cancel_registration(zoe)
 
@@ -128,6 +131,7 @@ def test_somebody_excused_frees_a_place_and_comes_back_behind_the_others(app: Ap
     zoe = next(row.id for row in app.events.registrations(full) if row.name == "Zoé")
     assert_undoable(app, lambda: app.events.mark_registration(zoe, RegistrationState.EXCUSED))
     assert states(app, full)["Xavier"] is RegistrationState.REGISTERED
+
     app.events.mark_registration(zoe, RegistrationState.CONFIRMED)
     assert states(app, full)["Zoé"] is RegistrationState.WAITING
 
@@ -136,6 +140,7 @@ def test_added_places_go_to_the_waiting_list(app: Application, full: int) -> Non
     assert_undoable(app, lambda: app.events.edit_event(edited(app, full, capacity=3)))
     assert states(app, full)["Xavier"] is RegistrationState.REGISTERED
     assert states(app, full)["Wendy"] is RegistrationState.WAITING
+
     app.events.edit_event(edited(app, full, capacity=None))
     assert states(app, full)["Wendy"] is RegistrationState.REGISTERED
 
@@ -144,24 +149,28 @@ def test_a_person_of_the_directory_is_registered_once(app: Application, person: 
     yasmine, company = person
     event_id = app.events.create_event(draft(member_price=Decimal(5), guest_price=Decimal(20)))
     command = RegisterParticipant(event_id=event_id, person_id=yasmine, organisation_id=company)
+
     assert_undoable(app, lambda: app.events.register(command))
     (row,) = app.events.registrations(event_id)
     assert (row.name, row.organisation_name, row.price) == ("Yasmine Toumi", "Quai Libre", Decimal(5))
     assert (row.is_feminine, row.member_number) == (True, "0042")
+
     with pytest.raises(AlreadyRegisteredError):
         app.events.register(command)
+
     app.events.cancel_registration(row.id)
     app.events.register(command)
     assert [row.state for row in app.events.registrations(event_id)].count(RegistrationState.REGISTERED) == 1
 
 
-def test_a_guest_of_the_same_name_and_house_is_refused(app: Application) -> None:
+def test_a_guest_with_the_same_name_and_organisation_is_refused(app: Application) -> None:
     event_id = app.events.create_event(draft(guest_price=Decimal(20)))
     app.events.register(RegisterParticipant(event_id=event_id, name="Élodie Martin", organisation_name="Ville"))
     with pytest.raises(AlreadyRegisteredError):
         app.events.register(RegisterParticipant(event_id=event_id, name="elodie  MARTIN", organisation_name="ville"))
     with pytest.raises(AlreadyRegisteredError):
         app.events.add_walk_in(RegisterParticipant(event_id=event_id, name="Martin Élodie"))
+
     app.events.register(RegisterParticipant(event_id=event_id, name="Élodie Martin", organisation_name="Région"))
     assert [row.price for row in app.events.registrations(event_id)] == [Decimal(20), Decimal(20)]
 
@@ -175,28 +184,34 @@ def test_a_person_is_found_by_name_or_organisation(app: Application, person: tup
     assert app.events.search_people("quay") == ()
 
 
-def test_a_member_of_whom_nobody_is_known_comes_under_its_own_name(
+def test_a_member_without_contacts_is_registered_under_its_own_name(
     app: Application, member_without_contacts: int
 ) -> None:
     (person,) = app.events.search_people("niaou")
     assert (person.person_id, person.name, person.organisation_id) == (None, "Les Niaoulis", member_without_contacts)
+
     event_id = app.events.create_event(draft(member_price=Decimal(5), guest_price=Decimal(20)))
     command = RegisterParticipant(event_id=event_id, organisation_id=member_without_contacts, name=person.name)
     app.events.register(command)
     (row,) = app.events.registrations(event_id)
     assert (row.name, row.organisation_name, row.price, row.member_number) == ("Les Niaoulis", "", Decimal(5), "0043")
+
     with pytest.raises(AlreadyRegisteredError):
         app.events.register(command)
+
     assert app.events.check_in(row.id).is_member
     assert not app.events.add_walk_in(RegisterParticipant(event_id=event_id, name="Max Trois")).is_member
 
 
-def test_who_left_before_the_event_is_no_member_there(app: Application, member_without_contacts: int) -> None:
+def test_a_member_who_left_before_the_event_has_no_member_number_there(
+    app: Application, member_without_contacts: int
+) -> None:
     events = [app.events.create_event(draft(on=day)) for day in (TODAY, TODAY + timedelta(days=30))]
     for event_id in events:
         app.events.register(
             RegisterParticipant(event_id=event_id, organisation_id=member_without_contacts, name="Les Niaoulis")
         )
+
     with app.store.write("Départ") as unit:
         membership = unit.session.query(Membership).filter_by(party_id=member_without_contacts).one()
         membership.state = State.RESIGNED
@@ -204,7 +219,9 @@ def test_who_left_before_the_event_is_no_member_there(app: Application, member_w
     assert [app.events.registrations(event_id)[0].member_number for event_id in events] == ["0043", ""]
 
 
-def test_a_guest_who_names_a_member_pays_the_price_of_members(app: Application, member_without_contacts: int) -> None:
+def test_a_guest_from_a_member_organisation_pays_the_member_price(
+    app: Application, member_without_contacts: int
+) -> None:
     event_id = app.events.create_event(draft(member_price=Decimal(5), guest_price=Decimal(20)))
     app.events.register(RegisterParticipant(event_id=event_id, name="Jean Wamytan", organisation_name="les NIAOULIS"))
     app.events.register(RegisterParticipant(event_id=event_id, name="Zoé Lenoir", organisation_name="Les Banians"))
@@ -214,46 +231,52 @@ def test_a_guest_who_names_a_member_pays_the_price_of_members(app: Application, 
     }
 
 
-def test_a_person_is_checked_in_once_at_an_instant(
+def test_a_check_in_records_the_arrival_time_and_cannot_be_repeated(
     app: Application, clock: FixedClock, person: tuple[int, int]
 ) -> None:
     event_id = app.events.create_event(draft())
     app.events.register(RegisterParticipant(event_id=event_id, person_id=person[0], organisation_id=person[1]))
     (row,) = app.events.registrations(event_id)
+
     clock.instant = datetime(2027, 6, 1, 8, 34, tzinfo=PARIS)
     result = assert_undoable(app, lambda: app.events.check_in(row.id))
     assert (result.name, result.arrived_at.time()) == ("Yasmine Toumi", time(8, 34))
     detail = app.events.detail(event_id)
     assert (detail.row.counts.present, detail.row.counts.expected) == (1, 0)
     assert detail.check_in_since == result.arrived_at
+
     with pytest.raises(ParticipantAlreadyPresentError) as refused:
         app.events.check_in(row.id)
     assert "8\u00a0h\u00a034" in str(refused.value)
 
 
-def test_a_check_in_is_taken_back(app: Application, full: int) -> None:
+def test_undoing_a_check_in_returns_the_participant_to_the_waiting_list(app: Application, full: int) -> None:
     wendy = next(row.id for row in app.events.registrations(full) if row.name == "Wendy")
     with pytest.raises(ParticipantNotPresentError):
         app.events.undo_check_in(wendy)
+
     app.events.check_in(wendy)
     assert app.events.detail(full).row.counts.present == 1
+
     assert_undoable(app, lambda: app.events.undo_check_in(wendy))
     assert states(app, full)["Wendy"] is RegistrationState.WAITING  # no place was free
 
 
-def test_who_comes_unannounced_is_present_even_without_a_place(app: Application, full: int) -> None:
+def test_a_walk_in_is_present_even_when_the_event_is_full(app: Application, full: int) -> None:
     result = assert_undoable(
         app, lambda: app.events.add_walk_in(RegisterParticipant(event_id=full, name="Olivier Perrot"))
     )
     counts = app.events.detail(full).row.counts
     assert (counts.present, counts.expected, counts.taken) == (1, 2, 3)
+
     with pytest.raises(AlreadyRegisteredError):
         app.events.add_walk_in(RegisterParticipant(event_id=full, name="Olivier Perrot"))
+
     app.events.undo_check_in(result.registration_id)
     assert states(app, full)["Olivier Perrot"] is RegistrationState.CANCELLED
 
 
-def test_a_registration_is_not_marked_present_without_an_hour(app: Application, full: int) -> None:
+def test_marking_a_registration_as_present_or_as_its_current_state_is_refused(app: Application, full: int) -> None:
     zoe = next(row.id for row in app.events.registrations(full) if row.name == "Zoé")
     with pytest.raises(InvalidRegistrationStateError):
         app.events.mark_registration(zoe, RegistrationState.PRESENT)
@@ -272,10 +295,11 @@ def test_a_cancelled_event_keeps_its_people_and_takes_no_more(app: Application, 
         app.events.cancel_event(full)
     with pytest.raises(InvalidEventTransitionError):
         app.events.postpone(PostponeEvent(event_id=full, version=app.events.detail(full).row.version))
+
     assert_undoable(app, lambda: app.events.open_event(full))
 
 
-def test_closed_registrations_leave_the_door_open(app: Application) -> None:
+def test_closing_registrations_still_allows_walk_ins(app: Application) -> None:
     event_id = app.events.create_event(draft())
     assert_undoable(app, lambda: app.events.close_registrations(event_id))
     with pytest.raises(RegistrationsClosedError):
@@ -288,6 +312,7 @@ def test_an_event_is_postponed_with_or_without_a_date(app: Application) -> None:
     assert_undoable(app, lambda: app.events.postpone(PostponeEvent(event_id=event_id, version=1)))
     assert app.events.detail(event_id).row.status is EventStatus.POSTPONED
     assert app.events.counts(2027).total == 0
+
     day = date(2027, 9, 14)
     version = app.events.detail(event_id).row.version
     app.events.postpone(
@@ -301,6 +326,7 @@ def test_an_event_is_postponed_with_or_without_a_date(app: Application) -> None:
 def test_only_an_event_without_registrations_is_deleted(app: Application, full: int) -> None:
     with pytest.raises(EventHasRegistrationsError):
         app.events.delete_event(full)
+
     event_id = app.events.create_event(draft())
     assert_undoable(app, lambda: app.events.delete_event(event_id))
     with pytest.raises(NotFoundError):
@@ -312,17 +338,21 @@ def test_a_year_counts_what_is_held_or_planned_in_it(app: Application) -> None:
         app.events.create_event(draft(on=on))
     app.events.create_event(draft(on=TODAY, is_draft=True))
     app.events.cancel_event(app.events.create_event(draft(on=TODAY)))
+
     counts = app.events.counts(2027)
     assert (counts.total, counts.held) == (3, 2)
     assert len(app.events.year_rows(2027)) == 5
 
 
-def test_events_of_a_period_are_read_in_order_with_one_look(app: Application, statements: list[str], full: int) -> None:
+def test_the_events_of_a_period_are_read_in_order_with_two_queries(
+    app: Application, statements: list[str], full: int
+) -> None:
     for on in (TODAY, TODAY + timedelta(days=1), TODAY - timedelta(days=1)):
         app.events.create_event(draft(str(on), on=on))
     app.events.create_event(
         draft("Salon", on=TODAY - timedelta(days=2), ends_on=TODAY, kind=EventKind.FAIR),
     )
+
     statements.clear()
     rows = app.events.rows(TODAY, TODAY + timedelta(days=7))
     assert [row.title for row in rows] == ["Salon", "2027-06-01", "2027-06-02", "Petit déjeuner IA"]
@@ -330,24 +360,27 @@ def test_events_of_a_period_are_read_in_order_with_one_look(app: Application, st
     assert len([text for text in statements if text.startswith("SELECT")]) == 2
 
 
-def test_a_sheet_reads_as_much_for_one_person_as_for_many(app: Application, statements: list[str]) -> None:
+def test_event_detail_takes_the_same_number_of_statements_however_many_register(
+    app: Application, statements: list[str]
+) -> None:
     event_id = app.events.create_event(draft())
-    looks = []
+    statement_counts = []
     for name in ("Zoé", "Yves", "Xavier"):
         register(app, event_id, name)
         statements.clear()
         app.events.detail(event_id)
-        looks.append(len(statements))
-    assert len(set(looks)) == 1
+        statement_counts.append(len(statements))
+    assert len(set(statement_counts)) == 1
 
 
-def test_many_events_come_as_one_step(app: Application, clock: FixedClock) -> None:
+def test_adding_events_in_bulk_is_one_undo_step(app: Application, clock: FixedClock) -> None:
     people = tuple(
         BulkRegistration(name=name, state=RegistrationState.PRESENT, registered_at=clock.now(), arrived_at=clock.now())
         for name in ("Zoé", "Yves")
     )
     events = [BulkEvent(details=draft(str(number)), registrations=people) for number in range(3)]
     events.append(BulkEvent(details=draft("Annulé"), state=EventState.CANCELLED))
+
     ids = assert_undoable(app, lambda: app.events.add_events_in_bulk(events))
     assert len(ids) == 4
     assert app.events.counts(2027).total == 3
@@ -355,10 +388,11 @@ def test_many_events_come_as_one_step(app: Application, clock: FixedClock) -> No
     assert app.events.registrations(ids[0])[0].search_key == normalize("Yves")
 
 
-def test_events_leave_as_a_calendar(app: Application, tmp_path: Path) -> None:
+def test_the_calendar_export_omits_drafts_and_marks_cancelled_events(app: Application, tmp_path: Path) -> None:
     app.events.create_event(draft(place="Salle Lavande", city="Clairvent"))
     app.events.create_event(draft("Brouillon", is_draft=True))
     app.events.cancel_event(app.events.create_event(draft("Annulé")))
+
     target = tmp_path / "evenements.ics"
     assert app.events.export_calendar(target, date(2027, 1, 1), date(2027, 12, 31)) == 2
     text = target.read_bytes().decode()
@@ -368,17 +402,19 @@ def test_events_leave_as_a_calendar(app: Application, tmp_path: Path) -> None:
     assert "SEQUENCE:1" in text
 
 
-def test_the_sheet_to_sign_names_those_who_have_a_place(app: Application, full: int, tmp_path: Path) -> None:
+def test_the_attendance_sheet_lists_only_those_who_have_a_place(app: Application, full: int, tmp_path: Path) -> None:
     with app.store.write("Association") as unit:
         unit.add(Association(name="Arvenne Numérique"))
     app.events.mark_registration(
         next(row.id for row in app.events.registrations(full) if row.name == "Zoé"), RegistrationState.EXCUSED
     )
+
     target = tmp_path / "emargement.pdf"
     assert app.events.write_attendance_sheet(full, target) == 1
     import pypdfium2
 
     text = pypdfium2.PdfDocument(target)[0].get_textpage().get_text_bounded()
+
     assert "Petit déjeuner IA" in text
     assert "mardi 8 juin 2027" in text
     assert "Yves" in text

@@ -1,4 +1,4 @@
-"""What follows from the hours, the places and the decisions of an event."""
+"""Test the rules for the times, capacity and status of an event."""
 
 from __future__ import annotations
 
@@ -30,13 +30,13 @@ START = datetime(2027, 6, 1, 6, 30, tzinfo=UTC)
 END = START + timedelta(minutes=90)
 
 
-def status(
+def compute_status(
     now: datetime, state: EventState = EventState.OPEN, taken: int = 0, capacity: int | None = 60
 ) -> EventStatus:
     return compute_event_status(now, state=state, starts_at=START, ends_at=END, capacity=capacity, taken_count=taken)
 
 
-def details(**changes: object) -> CreateEvent:
+def build_create_event(**changes: object) -> CreateEvent:
     values: dict[str, object] = {
         "title": "Petit déjeuner",
         "starts_on": date(2027, 6, 1),
@@ -57,17 +57,17 @@ def details(**changes: object) -> CreateEvent:
         (date(2027, 10, 31), time(2, 30), "Europe/Paris", datetime(2027, 10, 31, 0, 30, tzinfo=UTC)),
     ],
 )
-def test_a_local_hour_is_one_instant(on: date, at: time, zone: str, expected: datetime) -> None:
+def test_a_local_time_is_converted_to_utc(on: date, at: time, zone: str, expected: datetime) -> None:
     assert local_time_to_utc(on, at, zone) == expected
 
 
-def test_an_hour_that_the_clocks_jump_over_is_refused() -> None:
+def test_a_time_skipped_by_daylight_saving_is_refused() -> None:
     with pytest.raises(NonexistentTimeError):
         local_time_to_utc(date(2027, 3, 28), time(2, 30), "Europe/Paris")
 
 
 @given(st.datetimes(datetime(2020, 1, 1), datetime(2035, 1, 1)), st.timedeltas(timedelta(minutes=1), timedelta(days=3)))
-def test_what_ends_later_on_the_wall_never_ends_before_it_starts(starts: datetime, length: timedelta) -> None:
+def test_a_later_local_time_is_always_a_later_utc_time(starts: datetime, length: timedelta) -> None:
     ends = starts + length
     try:
         first = local_time_to_utc(starts.date(), starts.time(), "Europe/Paris")
@@ -81,27 +81,28 @@ def test_the_status_follows_the_clock_and_the_places() -> None:
     before = START - timedelta(hours=1)
     during = START
     after = END
-    assert status(before) is EventStatus.OPEN
-    assert status(before, taken=60) is EventStatus.FULL
-    assert status(before, taken=6000, capacity=None) is EventStatus.OPEN
-    assert status(during, taken=60) is EventStatus.RUNNING
-    assert status(after) is EventStatus.HELD
-    assert status(before, EventState.CLOSED) is EventStatus.CLOSED
+
+    assert compute_status(before) is EventStatus.OPEN
+    assert compute_status(before, taken=60) is EventStatus.FULL
+    assert compute_status(before, taken=6000, capacity=None) is EventStatus.OPEN
+    assert compute_status(during, taken=60) is EventStatus.RUNNING
+    assert compute_status(after) is EventStatus.HELD
+    assert compute_status(before, EventState.CLOSED) is EventStatus.CLOSED
 
 
 @pytest.mark.parametrize("state", sorted(NOT_COUNTED))
-def test_what_was_given_up_is_never_held(state: EventState) -> None:
-    assert status(END, state).value == state.value
+def test_an_event_in_a_state_that_is_not_counted_never_becomes_held(state: EventState) -> None:
+    assert compute_status(END, state).value == state.value
 
 
-def test_excused_and_waiting_people_leave_their_place() -> None:
+def test_excused_and_waiting_people_take_no_place() -> None:
     states = [*RegistrationState]
     assert count_free_places(5, states) == 2  # registered, confirmed and present take one each
     assert count_free_places(2, states) == 0
     assert count_free_places(None, states) is None
 
 
-def test_every_kind_has_a_family() -> None:
+def test_every_event_kind_belongs_to_a_group() -> None:
     assert {get_event_group(kind) for kind in EventKind} == set(EventGroup)
     assert get_event_group(EventKind.OTHER) is EventGroup.GATHERING
 
@@ -116,13 +117,13 @@ def test_every_kind_has_a_family() -> None:
         ({"guest_price": -1}, "guest_price"),
     ],
 )
-def test_an_event_that_makes_no_sense_names_the_field(changes: dict[str, object], field: str) -> None:
+def test_an_invalid_event_is_refused_at_the_faulty_field(changes: dict[str, object], field: str) -> None:
     with pytest.raises(ValidationError) as refused:
-        details(**changes)
+        build_create_event(**changes)
     assert list(refused.value.errors) == [field]
 
 
-def test_a_new_date_is_whole_or_missing() -> None:
+def test_postponing_takes_either_no_date_or_a_complete_valid_one() -> None:
     assert PostponeEvent(event_id=1, version=1).starts_on is None
     with pytest.raises(ValidationError):
         PostponeEvent(event_id=1, version=1, starts_on=date(2027, 6, 8))

@@ -1,4 +1,4 @@
-"""A training of two days: its half-days, who attended them, the certificates; and the badges of an event."""
+"""Test the half-days, attendance and certificates of a two-day training, and the badges of an event."""
 
 from __future__ import annotations
 
@@ -53,27 +53,29 @@ AFTERWARDS = datetime(2027, 6, 3, 10, tzinfo=PARIS)
 
 @pytest.fixture
 def training(app: Application) -> Iterator[int]:
-    """Today and tomorrow from 9 to 17, for Paul Martin and Zoé Aubert; it is noon."""
+    """Create a training for today and tomorrow from 9 to 17, and register two people. The clock says noon."""
     before = get_language()
     set_language("fr")
+
     app.association.create_association(CreateAssociation(name="Arvenne Numérique"))
     hours = {"starts": time(9), "ends_on": TOMORROW, "ends": time(17)}
     event_id = app.events.create_event(draft("Le RGPD en pratique", kind=EventKind.TRAINING, **hours))
     for name in ("Paul Martin", "Zoé Aubert"):
         app.events.register(RegisterParticipant(event_id=event_id, name=name, organisation_name="Quai Libre"))
+
     yield event_id
     set_language(before)
 
 
-def ids(app: Application, event_id: int) -> list[int]:
+def list_registration_ids(app: Application, event_id: int) -> list[int]:
     return [row.id for row in app.events.registrations(event_id)]
 
 
-def ending(app: Application, event_id: int, on: date, at: time = time(17)) -> EditEvent:
+def build_end_change(app: Application, event_id: int, on: date, at: time = time(17)) -> EditEvent:
     return edited(app, event_id, kind=EventKind.TRAINING, starts=time(9), ends_on=on, ends=at)
 
 
-def pages(file: Path) -> list[str]:
+def read_page_texts(file: Path) -> list[str]:
     return [" ".join(page.split()) for page in texts(file.read_bytes())]
 
 
@@ -110,12 +112,15 @@ def test_any_event_has_half_days_in_order_on_its_own_days(start: int, length: in
 def test_half_days_are_changed_added_and_removed_and_move_with_their_event(app: Application, training: int) -> None:
     service = app.attendance
     assert (service.detail(training).half_days, service.detail(training).is_recorded) == (ALL, False)
+
     early = SaveHalfDay(event_id=training, starts_on=TODAY, starts=time(8), ends=time(12), replaces=MORNING)
     assert_undoable(app, lambda: service.save_half_day(early))
     assert_undoable(app, lambda: service.remove_half_day(training, LAST))
     service.save_half_day(SaveHalfDay(event_id=training, starts_on=TOMORROW, starts=time(18), ends=time(20)))
+
     later = {"starts_on": date(2027, 6, 8), "starts": time(9), "ends_on": date(2027, 6, 9), "ends": time(17)}
     app.events.postpone(PostponeEvent(event_id=training, version=app.events.detail(training).row.version, **later))
+
     detail = service.detail(training)
     assert detail.half_days == (
         HalfDayHours(0, time(8), time(12)),
@@ -126,7 +131,7 @@ def test_half_days_are_changed_added_and_removed_and_move_with_their_event(app: 
     assert detail.half_days[-1].compute_date(detail.event.starts_on) == date(2027, 6, 9)
 
 
-def test_what_is_no_half_day_of_the_event_is_refused_beside_its_field(app: Application, training: int) -> None:
+def test_an_invalid_half_day_is_refused_at_its_field_and_records_nothing(app: Application, training: int) -> None:
     for field, on, starts in (("ends", TODAY, 19), ("starts_on", date(2027, 6, 3), 17), ("starts", TODAY, 16)):
         hours = {"starts_on": on, "starts": time(starts), "ends": time(18)}
         with pytest.raises(ValidationError) as refused:
@@ -137,33 +142,41 @@ def test_what_is_no_half_day_of_the_event_is_refused_beside_its_field(app: Appli
     assert not app.attendance.detail(training).is_recorded
 
 
-def test_who_attended_a_half_day_is_present_and_keeps_it_from_being_removed(app: Application, training: int) -> None:
+def test_attending_a_half_day_marks_the_participant_present_and_blocks_its_removal(
+    app: Application, training: int
+) -> None:
     service = app.attendance
-    paul, zoe = ids(app, training)
+    paul, zoe = list_registration_ids(app, training)
     assert_undoable(app, lambda: service.record_attendance(training, [paul, zoe], [MORNING], is_present=True))
     service.record_attendance(training, [zoe], [MORNING], is_present=False)
     assert service.detail(training).attended == {paul: (MORNING,), zoe: ()}
     assert [row.state for row in app.events.registrations(training)] == ["present", "registered"]
+
     with pytest.raises(HalfDayNotRemovableError):
         service.remove_half_day(training, MORNING)
     with pytest.raises(HalfDayNotStartedError):
         service.record_attendance(training, [paul], [AFTERNOON], is_present=True)
+
     app.events.mark_registration(paul, RegistrationState.ABSENT)
     assert service.detail(training).attended[paul] == ()
     service.remove_half_day(training, MORNING)
 
 
-def test_the_door_ticks_the_half_day_that_people_come_for(app: Application, training: int, clock: FixedClock) -> None:
-    paul, zoe = ids(app, training)
+def test_check_in_records_attendance_for_the_current_half_day(
+    app: Application, training: int, clock: FixedClock
+) -> None:
+    paul, zoe = list_registration_ids(app, training)
     assert_undoable(app, lambda: app.events.check_in(paul))
     with pytest.raises(ParticipantAlreadyPresentError):
         app.events.check_in(paul)
+
     clock.instant = datetime(2027, 6, 2, 8, 45, tzinfo=PARIS)
     assert app.attendance.find_pending_check_ins(training) == {paul}
     for registration_id in (paul, zoe):
         app.events.check_in(registration_id)
     luc = app.events.add_walk_in(RegisterParticipant(event_id=training, name="Luc Roy")).registration_id
     assert app.attendance.detail(training).attended == {paul: (MORNING, THIRD), zoe: (THIRD,), luc: (THIRD,)}
+
     for registration_id in (paul, zoe):
         app.events.undo_check_in(registration_id)
     assert app.attendance.detail(training).attended == {paul: (MORNING,), zoe: (), luc: (THIRD,)}
@@ -171,49 +184,57 @@ def test_the_door_ticks_the_half_day_that_people_come_for(app: Application, trai
         app.events.undo_check_in(paul)
 
 
-def test_at_an_event_of_one_half_day_the_door_says_who_attended(app: Application, training: int) -> None:
-    app.events.edit_event(ending(app, training, TODAY, time(12, 30)))
-    paul, zoe = ids(app, training)
+def test_check_in_at_an_event_of_one_half_day_counts_as_attendance(app: Application, training: int) -> None:
+    app.events.edit_event(build_end_change(app, training, TODAY, time(12, 30)))
+    paul, zoe = list_registration_ids(app, training)
     app.events.check_in(paul)
     assert app.attendance.detail(training).attended == {paul: (MORNING,), zoe: ()}
     with pytest.raises(HalfDayNotRemovableError):
         app.attendance.remove_half_day(training, MORNING)
+
     app.attendance.save_half_day(SaveHalfDay(event_id=training, starts_on=TODAY, starts=time(14), ends=time(16)))
     assert app.attendance.detail(training).attended == {paul: (MORNING,), zoe: ()}
 
 
-def test_a_certificate_tells_the_hours_that_each_attended(
+def test_a_certificate_states_the_hours_that_each_participant_attended(
     app: Application, training: int, clock: FixedClock, tmp_path: Path
 ) -> None:
     service = app.attendance
-    paul, zoe = ids(app, training)
+    paul, zoe = list_registration_ids(app, training)
     file = tmp_path / "certificats.pdf"
+
     service.record_attendance(training, [paul], [MORNING], is_present=True)
     with pytest.raises(CertificateUnavailableError, match="dernière demi-journée"):
         service.write_certificates(training, file)
+
     clock.instant = AFTERWARDS
     with pytest.raises(CertificateUnavailableError, match="Cochez d’abord les présences"):
         service.write_certificates(training, file, only=zoe)
+
     service.record_attendance(training, [zoe], ALL, is_present=True)
     with english_screens():
         service.write_certificates(training, file)
     from_english = read_document_lines(file)
     assert service.write_certificates(training, file) == 2
     assert read_document_lines(file) == from_english
-    of_zoe, of_paul = pages(file)
+
+    of_zoe, of_paul = read_page_texts(file)
     assert read_tagged_elements(file.read_bytes())
     for phrase in ("Certificat de réalisation", "Zoé Aubert", "Quai Libre", "Le RGPD", "14 h (4 demi-journées)"):
         assert phrase in of_zoe
     assert "3 h 30 de présence, sur 14 h au programme (1 demi-journée)" in of_paul
-    app.events.edit_event(ending(app, training, TODAY))
+
+    app.events.edit_event(build_end_change(app, training, TODAY))
     with pytest.raises(CertificateUnavailableError, match="L’événement n’a pas lieu le"):
         service.write_certificates(training, file)
 
 
-def test_a_long_training_is_signed_on_one_sheet_for_two_days(app: Application, training: int, tmp_path: Path) -> None:
-    app.events.edit_event(ending(app, training, date(2027, 6, 3)))
+def test_a_long_training_has_one_attendance_page_for_every_two_days(
+    app: Application, training: int, tmp_path: Path
+) -> None:
+    app.events.edit_event(build_end_change(app, training, date(2027, 6, 3)))
     assert app.events.write_attendance_sheet(training, tmp_path / "feuille.pdf") == 2
-    page_texts = pages(tmp_path / "feuille.pdf")
+    page_texts = read_page_texts(tmp_path / "feuille.pdf")
     assert read_tagged_elements((tmp_path / "feuille.pdf").read_bytes())
     assert [page.count("13 h 30 – 17 h") for page in page_texts] == [2, 1]
     assert all("Zoé Aubert" in page and "Formateur" in page for page in page_texts)
@@ -221,13 +242,15 @@ def test_a_long_training_is_signed_on_one_sheet_for_two_days(app: Application, t
 
 def test_a_printed_badge_names_its_wearer_at_its_own_event_only(app: Application, training: int) -> None:
     pdf = io.BytesIO()
-    paul, zoe = ids(app, training)
+    paul, zoe = list_registration_ids(app, training)
     assert write_badges(pdf, app.attendance.build_badges(training, blank=7)) == 2
     assert read_tagged_elements(pdf.getvalue())
     codes = sorted(code.text for code in zxingcpp.read_barcodes(render_grey_page(pdf.getvalue())))
     assert [app.events.identify_card_holder(training, code).registration_ids for code in codes] == [(paul,), (zoe,)]
+
     with pytest.raises(CodeRejectedError, match="autre événement"):
         app.events.identify_card_holder(app.events.create_event(draft()), codes[0])
+
     app.events.cancel_registration(paul)
     assert [badge.first_name for badge in app.attendance.build_badges(training).badges] == ["Zoé"]
     withdrawn = app.events.identify_card_holder(training, codes[0])
@@ -241,8 +264,10 @@ def test_the_longest_names_stay_within_their_badge_and_off_its_code(sheet: str) 
     form = LABEL_SHEETS[sheet]
     badge = Badge(first_name=long, last_name=long, organisation=long * 3, role="Adhérent", token="ASSO1|B1|1|" * 3)
     issuer = CardIssuer(name=long, is_demonstration=True)
+
     write_badges(pdf, EventBadges(issuer=issuer, title=long * 2, day="1er juin 2027", badges=[badge]), sheet=sheet)
     page = render_grey_page(pdf.getvalue())
+
     _page, x, y = locate_cell(form, 1)
     left, top, right, bottom = find_printed_bounds(page, x + 1, y + 1, x + form.width - 1, y + form.height - 1)
     assert min(left - x, top - y, x + form.width - right, y + form.height - bottom) > CARD_PADDING - 0.4

@@ -1,4 +1,4 @@
-"""Check that places typed late, or corrected, give the accounts of places typed on the day."""
+"""Test that registrations entered late, or corrected, give the same accounts as those entered on the day."""
 
 from collections.abc import Callable
 from contextlib import closing
@@ -67,7 +67,9 @@ def book_and_cancel_the_meal(app: Application, go_to: Callable[[date], None]) ->
 
 
 @pytest.mark.parametrize("history", [pay_withdraw_and_refund, book_and_cancel_the_meal])
-def test_a_place_typed_a_year_late_gives_the_same_entries(tmp_path: Path, history: Callable[..., None]) -> None:
+def test_a_registration_entered_a_year_late_gives_the_same_entries(
+    tmp_path: Path, history: Callable[..., None]
+) -> None:
     def enter(first_day: date) -> object:
         clock = FixedClock(noon(REGISTERED_ON))
 
@@ -91,7 +93,7 @@ def old_place(app: Application, clock: FixedClock) -> RegistrationRow:
 
 
 @pytest.mark.parametrize(("is_new_fact", "days"), [(False, []), (True, [date(2027, 9, 10), MUCH_LATER])])
-def test_an_undated_withdrawal_from_another_year_is_asked_about(
+def test_an_undated_withdrawal_from_another_year_asks_whether_it_is_new_or_a_correction(
     app: Application, old_place: RegistrationRow, is_new_fact: bool, days: list[date]
 ) -> None:
     with answering(lambda _question: is_new_fact):
@@ -102,11 +104,11 @@ def test_an_undated_withdrawal_from_another_year_is_asked_about(
 @pytest.mark.both_databases
 def test_a_locked_place_is_corrected_on_the_first_open_day(app: Application, old_place: RegistrationRow) -> None:
     app.closing.lock(date(2027, 12, 31))
-    seen = list[Changes]()
-    app.store.changes.subscribe(seen.append)
+    published_changes = list[Changes]()
+    app.store.changes.subscribe(published_changes.append)
     app.events.cancel_registration(old_place.id)
     assert load_postings(app)[-1][0] == date(2028, 1, 1)
-    assert "01/01/2028" in " ".join(seen[0].notices)
+    assert "01/01/2028" in " ".join(published_changes[0].notices)
 
 
 def test_impossible_dates_are_refused(app: Application, old_place: RegistrationRow) -> None:

@@ -1,4 +1,4 @@
-"""A ticket that a file marks as paid is paid, and money that is not understood is reported."""
+"""Test that a ticket marked as paid in a file is paid, and that an unread money column is reported."""
 
 from pathlib import Path
 
@@ -11,13 +11,13 @@ from tests.helpers.services.tickets_sample import prepare_workshop, write_ticket
 pytestmark = pytest.mark.parametrize("target", ["sqlite"], indirect=True)
 
 
-def read(app: Application, folder: Path, *lines: str) -> ImportParticipants:
+def build_file_import(app: Application, folder: Path, *lines: str) -> ImportParticipants:
     file = app.tickets.read_participant_file(write_ticket_file(folder, *lines))
     return ImportParticipants(event_id=prepare_workshop(app), file=file)
 
 
 def test_paid_tickets_of_another_site_are_paid_once(app: Application, tmp_path: Path) -> None:
-    command = read(
+    command = build_file_import(
         app,
         tmp_path,
         "Nom du participant;Entreprise du participant;Code de commande;Statut;Produit;Prix;Secret du billet",
@@ -34,11 +34,13 @@ def test_paid_tickets_of_another_site_are_paid_once(app: Application, tmp_path: 
 
 
 def test_a_status_alone_says_that_a_place_is_paid(app: Application, tmp_path: Path) -> None:
-    command = read(app, tmp_path, "Nom;Statut", "Inès Quillon;Payé", "Ugo Wolff;Non payé", "Xiu Zwingli;Confirmé")
+    command = build_file_import(
+        app, tmp_path, "Nom;Statut", "Inès Quillon;Payé", "Ugo Wolff;Non payé", "Xiu Zwingli;Confirmé"
+    )
     app.tickets.import_participants(command)
     assert [row.paid for row in app.events.registrations(command.event_id)] == [90, 0, 0]
 
 
 def test_money_that_is_not_understood_is_reported(app: Application, tmp_path: Path) -> None:
-    command = read(app, tmp_path, "Nom;Somme perçue TTC;Âge", "Inès Quillon;35,00;41")
+    command = build_file_import(app, tmp_path, "Nom;Somme perçue TTC;Âge", "Inès Quillon;35,00;41")
     assert app.tickets.preview_import(command).unread_money == "Somme perçue TTC"

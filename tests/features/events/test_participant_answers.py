@@ -1,4 +1,4 @@
-"""A list of participants is read by its answers, the latest of each person, and asks about what it does not know."""
+"""Test reading the answers in a list of participants: the latest wins, and unknown ones are asked about."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ from tests.helpers.services.tickets_sample import (
 FORM = "Horodateur;Nom;Prénom;Adresse e-mail;Serez-vous présent(e) ?;Nombre d'accompagnants"
 
 
-def answer(day: str, text: str, companions: str = "", email: str = "ines@example.org") -> str:
+def build_form_row(day: str, text: str, companions: str = "", email: str = "ines@example.org") -> str:
     return f"{day};Quillon;Inès;{email};{text};{companions}"
 
 
@@ -92,11 +92,13 @@ def test_column_is_understood_in_any_ordinary_wording(role: ParticipantColumn, c
     rows = [f"{name};{cell}" for name, cell in zip(("Roy;Luc", "Vignol;Zoé", "Ravaud;Marc"), cells, strict=True)]
     tables = {title: read_table(encode_lines(f"Nom;Prénom;{title}", *rows)) for title in titles.split("|")}
     columns = {title: detect_participant_columns(table) for title, table in tables.items()}
-    assert {title: read for title, read in columns.items() if read.roles[2] is not role or read.doubtful} == {}
+
+    misread = {title: found for title, found in columns.items() if found.roles[2] is not role or found.doubtful}
+    assert misread == {}
 
 
 @pytest.mark.parametrize(("meal", "doubtful"), [("Non", ()), ("Oui", (1,))])
-def test_two_columns_about_coming_are_checked_if_the_choice_matters(meal: str, doubtful: tuple[int, ...]) -> None:
+def test_two_attendance_columns_are_doubtful_only_if_the_choice_matters(meal: str, doubtful: tuple[int, ...]) -> None:
     lines = ("Nom;Serez-vous à l'AG ?;Participerez-vous au repas ?", "Luc Roy;Oui;Non", f"Zoé Vignol;Non;{meal}")
     assert detect_participant_columns(read_table(encode_lines(*lines))).doubtful == doubtful
 
@@ -130,11 +132,14 @@ def test_unknown_value_is_asked_once_and_blocks_the_import(app: Application, hea
     event_id = prepare_workshop(app)
     rows = ("Roy;Luc;Accepté", "Vignol;Zoé;À voir", "Ravaud;Marc;à voir", "Urvoy;Paul;", "Texier;Léo;Refusé")
     command = build_list_import(event_id, f"Nom;Prénom;{header}", *rows)
+
     questions = app.tickets.preview_import(command).context.questions
     assert [(question.value, question.count) for question in questions] == [("À voir", 2), ("", 1)]
+
     with pytest.raises(InvalidParticipantListError, match="À voir"):
         app.tickets.import_participants(command)
     assert app.events.registrations(event_id) == ()
+
     values = {questions[0].key: "declined", questions[1].key: "coming"}
     app.tickets.import_participants(replace(command, values=values))
     assert set(registrations_by_name(app, event_id)) == {"Luc Roy", "Paul Urvoy"}
@@ -163,16 +168,18 @@ def test_unknown_payment_or_number_of_places_is_asked(app: Application) -> None:
     assert [question.value for question in questions] == ["promis", "2 ou 3"]
 
 
-def test_who_waits_goes_on_waiting_until_the_list_says_otherwise(app: Application) -> None:
+def test_a_waiting_participant_stays_waiting_until_a_list_confirms_her(app: Application) -> None:
     event_id = prepare_workshop(app, capacity=2)
     header = "Nom;Statut;Date d'inscription"
     alice = "Alice Sabourin;{};01/05/2027"
     ines = "Inès Quillon;Confirmé;02/05/2027"
     leo = "Léo Texier;{};03/05/2027"
+
     waiting = {"Alice Sabourin": "waiting", "Inès Quillon": "registered"}
     first = (alice.format("Liste d'attente"), ines, leo.format("Confirmé"))
     assert import_lines(app, event_id, header, *first) == waiting | {"Léo Texier": "registered"}
     assert import_lines(app, event_id, header, *first[:2], leo.format("Désisté")) == waiting
+
     last = (alice.format("Confirmé"), ines, leo.format("Confirmé"))
     assert import_lines(app, event_id, header, *last) == {
         "Alice Sabourin": "registered",
@@ -186,7 +193,7 @@ def test_who_waits_goes_on_waiting_until_the_list_says_otherwise(app: Applicatio
 def test_later_answer_wins_in_any_order_of_rows(
     app: Application, first: str, second: str, count: int, days: tuple[str, str]
 ) -> None:
-    lines = (answer(days[1], second, "1"), answer(days[0], first, "2"))
+    lines = (build_form_row(days[1], second, "1"), build_form_row(days[0], first, "2"))
     event_id = prepare_workshop(app)
     for ordered in (lines, lines[::-1]):
         assert len(plan_list_import(app, build_list_import(event_id, FORM, *ordered)).ticked) == count
@@ -195,16 +202,17 @@ def test_later_answer_wins_in_any_order_of_rows(
 @pytest.mark.both_databases
 def test_later_answer_wins_over_an_earlier_import_and_an_older_list_changes_nothing(app: Application) -> None:
     event_id = prepare_workshop(app)
-    yes = answer("01/05/2027", "Oui", "2")
-    fewer = answer("03/05/2027", "Oui", "1")
-    no = answer("05/05/2027", "Non")
-    again = answer("09/05/2027", "Oui", "0")
+    yes = build_form_row("01/05/2027", "Oui", "2")
+    fewer = build_form_row("03/05/2027", "Oui", "1")
+    no = build_form_row("05/05/2027", "Non")
+    again = build_form_row("09/05/2027", "Oui", "0")
+
     lists = ((yes,), (fewer,), (yes,), (yes, no), (yes,), (again,), (no,), (yes, fewer, no, again))
     assert [len(import_lines(app, event_id, FORM, *lines)) for lines in lists] == [3, 2, 2, 0, 0, 1, 1, 1]
 
 
 def test_contrary_answers_from_two_addresses_are_asked_about(app: Application) -> None:
-    lines = (answer("01/05/2027", "Oui"), answer("05/05/2027", "Non", email="iq@travail.example"))
+    lines = (build_form_row("01/05/2027", "Oui"), build_form_row("05/05/2027", "Non", email="iq@travail.example"))
     command = build_list_import(prepare_workshop(app), FORM, *lines)
     (asked,) = (step for step in plan_list_import(app, command).steps if step.action == "choose")
     answers = (ParticipantImportAnswers(twice={asked.id: choice.key}) for choice in asked.choices)
@@ -257,6 +265,7 @@ def test_colleague_in_the_order_of_a_member_pays_the_members_price(app: Applicat
 
 def test_person_is_recognised_by_a_former_name_or_address(app: Application) -> None:
     event_id = prepare_workshop(app)
+
     with app.store.write("Married") as unit:
         contact = unit.session.query(Contact).filter_by(email="nadia@cobalt.example").one()
         person_id = contact.person_id
@@ -264,6 +273,7 @@ def test_person_is_recognised_by_a_former_name_or_address(app: Application) -> N
         person = unit.get(Party, person_id)
         person.name = "Nadia Morel"
         person.extra = {"second_email": "nm@maison.example"}
+
     for text in ("Nadia Nasri", "nadia@cobalt.example", "nm@maison.example"):
         (step,) = plan_list_import(app, ImportParticipants(event_id=event_id, text=text)).steps
         assert (step.participant.person_id, step.name) == (person_id, "Nadia Morel")
@@ -277,10 +287,11 @@ def test_member_number_decides_between_namesakes() -> None:
     assert (match.is_sure, match.choices[0].person_id) == (True, 2)
 
 
-def test_typed_name_is_linked_with_the_directory_when_certain(app: Application) -> None:
+def test_a_typed_name_is_linked_to_the_directory_when_certain_and_asked_about_otherwise(app: Application) -> None:
     event_id = prepare_workshop(app)
     known, question = app.tickets.identify_participant(RegisterParticipant(event_id=event_id, name="karim khelifi"))
     assert (app.events.add_walk_in(known).left, question) == (45, "")
+
     typed = RegisterParticipant(event_id=event_id, name="Théo Bonnet", organisation_name="Cobalt")
     unsure, question = app.tickets.identify_participant(typed)
     assert (unsure, question.split()) == (typed, ["Travaille", "chez", "Cobalt", "Sécurité", "?"])
@@ -307,6 +318,7 @@ def test_two_equal_refunds_both_count_once(app: Application, number: object, is_
         ticket(1, "Zoé Lenoir", "", amount, number=number, day=f"{day}/05/2027")
         for amount, day in (("90,00", 10), ("-15,00", 12), ("-15,00", 20))
     )
+
     files = [refunds] if is_one_file else [refunds[:1], refunds[1:]]
     for lines in ([sale], *files, *files, [sale, *refunds]):
         import_lines(app, event_id, HELLOASSO, *lines)

@@ -1,4 +1,4 @@
-"""Whom a pasted text names, who they are, and the arithmetic of a place."""
+"""Test finding people in a pasted text, matching them with the directory and planning their registration."""
 
 from __future__ import annotations
 
@@ -83,7 +83,7 @@ DIRECTORY = DirectoryIndex(
         ),
     ],
 )
-def test_a_text_names_these_people_and_nobody_else(text: str, people: list[str]) -> None:
+def test_parsing_a_text_finds_exactly_the_people_that_it_names(text: str, people: list[str]) -> None:
     assert [
         f"{person.name}|{person.organisation}|{person.email}" for person in parse_participant_text(text, DIRECTORY)
     ] == people
@@ -103,7 +103,7 @@ def test_a_text_names_these_people_and_nobody_else(text: str, people: list[str])
         ("Luc Roy ne mange pas de porc", ["Luc Roy"]),
     ],
 )
-def test_who_is_said_not_to_come_is_not_registered(text: str, coming: list[str]) -> None:
+def test_people_described_as_not_coming_are_declined(text: str, coming: list[str]) -> None:
     steps = plan_participant_import(
         ParticipantImportContext(
             lines=match_participants(parse_participant_text(text, DIRECTORY), DIRECTORY), today=TODAY
@@ -115,7 +115,7 @@ def test_who_is_said_not_to_come_is_not_registered(text: str, coming: list[str])
 
 
 @pytest.mark.parametrize(
-    ("line", "by", "person_id"),
+    ("line", "reason", "person_id"),
     [
         ("toumi yasmine", ParticipantMatchReason.NAME, 1),
         ("Toumi, Yasmine", ParticipantMatchReason.NAME, 1),
@@ -127,13 +127,13 @@ def test_who_is_said_not_to_come_is_not_registered(text: str, coming: list[str])
         ("Corail", ParticipantMatchReason.NAME, None),
     ],
 )
-def test_a_line_finds_whom_it_names(line: str, by: ParticipantMatchReason, person_id: int | None) -> None:
+def test_an_unambiguous_line_is_a_sure_match(line: str, reason: ParticipantMatchReason, person_id: int | None) -> None:
     (recognised,) = match_participants(parse_participant_text(line, DIRECTORY), DIRECTORY)
-    assert (recognised.reason, recognised.is_sure, recognised.choices[0].person_id) == (by, True, person_id)
+    assert (recognised.reason, recognised.is_sure, recognised.choices[0].person_id) == (reason, True, person_id)
 
 
 @pytest.mark.parametrize(
-    ("line", "by"),
+    ("line", "reason"),
     [
         ("Julien Marchand", ParticipantMatchReason.NAMESAKES),
         ("Yasmine Toumi, Dioptrix", ParticipantMatchReason.OTHER_FIRM),
@@ -142,7 +142,7 @@ def test_a_line_finds_whom_it_names(line: str, by: ParticipantMatchReason, perso
         ("Paul Martin <yasmine@quai.example>", ParticipantMatchReason.PAYER),
     ],
 )
-def test_a_doubt_is_asked_and_never_ticked(line: str, by: ParticipantMatchReason) -> None:
+def test_a_doubtful_match_offers_choices_and_is_not_ticked(line: str, reason: ParticipantMatchReason) -> None:
     (step,) = plan_participant_import(
         ParticipantImportContext(
             lines=match_participants(parse_participant_text(line, DIRECTORY), DIRECTORY), today=TODAY
@@ -150,14 +150,14 @@ def test_a_doubt_is_asked_and_never_ticked(line: str, by: ParticipantMatchReason
         ParticipantImportAnswers(),
     ).steps
     assert (step.reason, step.action, step.is_ticked, len(step.choices) > 1) == (
-        by,
+        reason,
         ParticipantImportAction.CHOOSE,
         False,
         True,
     )
 
 
-def test_a_wish_behind_a_name_is_kept_as_a_note() -> None:
+def test_a_dietary_wish_after_a_name_is_kept_as_a_note() -> None:
     assert [person.note for person in parse_participant_text("Luc Roy, Corail, végétarien", DIRECTORY)] == [
         "végétarien"
     ]
@@ -178,13 +178,13 @@ def test_two_guests_of_one_name_are_not_merged_when_their_addresses_differ() -> 
     ]
 
 
-_BITS = ("Paul", "Martin", "Yasmine Toumi", "Julien Marchand", "Corail", "a@b.example", "@", "M.", "et", "+", "Merci")
+_WORDS = ("Paul", "Martin", "Yasmine Toumi", "Julien Marchand", "Corail", "a@b.example", "@", "M.", "et", "+", "Merci")
 
 
 @settings(max_examples=150, deadline=None)
-@given(st.lists(st.sampled_from((*_BITS, *"1 \n\t,;<>()-.:\"'😀")), max_size=30), st.integers(1, 3))
-def test_no_text_is_unreadable_and_none_gives_more_places_than_there_are(bits: list[str], capacity: int) -> None:
-    for text in ("".join(bits), " ".join(bits)):
+@given(st.lists(st.sampled_from((*_WORDS, *"1 \n\t,;<>()-.:\"'😀")), max_size=30), st.integers(1, 3))
+def test_any_text_can_be_planned_and_never_exceeds_the_capacity(fragments: list[str], capacity: int) -> None:
+    for text in ("".join(fragments), " ".join(fragments)):
         lines = parse_participant_text(text, DIRECTORY)
         import_plan = plan_participant_import(
             ParticipantImportContext(lines=match_participants(lines, DIRECTORY), capacity=capacity, today=TODAY),
@@ -199,7 +199,7 @@ def test_no_text_is_unreadable_and_none_gives_more_places_than_there_are(bits: l
         )
 
 
-def test_a_caterer_is_told_of_food_and_of_nothing_else() -> None:
+def test_catering_counts_include_meals_and_options_but_no_other_answers() -> None:
     answers = [{"Repas": "Végétarien", "Téléphone": "06"}, {"repas": "vegetarien", "Visite": "Oui"}, {"Repas": "Non"}]
     assert count_catering_requests([TicketType("Visite")], answers) == {
         "Visite": [("Oui", 1)],

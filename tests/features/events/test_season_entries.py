@@ -1,4 +1,4 @@
-"""The entries that the list of events shows for a season."""
+"""Test the entries that the list of events shows for a season."""
 
 from __future__ import annotations
 
@@ -23,6 +23,7 @@ def test_a_season_follows_the_year_of_the_association(tmp_path: Path) -> None:
     )
     days = [date(2026, 8, 25), date(2026, 9, 8), date(2027, 6, 8), date(2027, 9, 7)]
     add_events(app, *(build_event(day, "Chorale") for day in days))
+
     calendar = load_year_calendar(app, 2027)
     season = calendar.get_season(date(2027, 1, 15))
     assert (season.label, calendar.get_season(date(2027, 9, 1)).label) == ("2026-2027", "2027-2028")

@@ -1,4 +1,4 @@
-"""Check that the book says what each place owes and has paid, whichever way a registration changes."""
+"""Test that the ledger holds what each registration owes and has paid, however it changes."""
 
 from __future__ import annotations
 
@@ -66,21 +66,24 @@ def test_a_training_is_a_service_and_a_free_event_owes_nothing(app: Application)
 
 
 def test_the_debt_follows_the_waiting_list_the_price_and_the_event(app: Application) -> None:
-    def owed() -> list[tuple[str, Decimal]]:
+    def list_debts() -> list[tuple[str, Decimal]]:
         return [(debt.name, debt.balance) for debt in load_debts(app)]
 
     event_id = prepare_workshop(app, capacity=1)
     for name in ("Luc Roy", "Zoé Lenoir"):
         assert_undoable(app, lambda name=name: app.events.register(RegisterParticipant(event_id=event_id, name=name)))
     luc, zoe = app.events.registrations(event_id)
-    assert owed() == [("Luc Roy", 90)]
+    assert list_debts() == [("Luc Roy", 90)]
+
     assert_undoable(app, lambda: app.events.cancel_registration(luc.id))
-    assert owed() == [("Zoé Lenoir", 90)]
+    assert list_debts() == [("Zoé Lenoir", 90)]
+
     edit = EditRegistration(
         registration_id=zoe.id, version=again(app, zoe).version, name="Zoé Lenoire", price=Decimal(30)
     )
     assert_undoable(app, lambda: app.tickets.edit_registration(edit))
-    assert owed() == [("Zoé Lenoire", 30)]
+    assert list_debts() == [("Zoé Lenoire", 30)]
+
     day = date(2027, 9, 1)
     app.events.postpone(
         PostponeEvent(
@@ -93,8 +96,9 @@ def test_the_debt_follows_the_waiting_list_the_price_and_the_event(app: Applicat
         )
     )
     assert load_debts(app)[0].due_on == day
+
     assert_undoable(app, lambda: app.events.cancel_event(event_id))
-    assert owed() == []
+    assert list_debts() == []
 
 
 def test_undoing_a_withdrawal_from_an_event_cancelled_since_owes_nothing(app: Application) -> None:
@@ -106,14 +110,16 @@ def test_undoing_a_withdrawal_from_an_event_cancelled_since_owes_nothing(app: Ap
     assert load_debts(app) == ()
 
 
-def test_money_for_a_place_is_a_numbered_payment_in_the_account_of_its_method(app: Application) -> None:
+def test_a_ticket_payment_is_numbered_and_goes_to_the_account_of_its_method(app: Application) -> None:
     row = listed(app, "Luc Roy")[1]
     pay(app, row, 30, "cash")
     paid = pay(app, row, 60, "cheque", cheque_number="123")
     assert [payment.number for payment in paid.payments] == ["PAI-2027-0002", "PAI-2027-0003"]
     assert load_balances(app) == {AccountKind.CASH: 30, AccountKind.CHEQUES: 60}
+
     app.undo()
     assert (again(app, row).left, load_balances(app)) == (60, {AccountKind.CASH: 30})
+
     refund(app, row, 10, "cash")
     assert (again(app, row).left, load_balances(app)) == (70, {AccountKind.CASH: 20})
 
@@ -124,6 +130,7 @@ def test_a_kept_overpayment_is_not_owed_once_refunded_or_registered_again(app: A
     app.events.cancel_registration(row.id)
     app.tickets.keep_overpaid(row.id)
     assert refund(app, row, 20).left == 0
+
     app.events.register(RegisterParticipant(event_id=event_id, name="Luc Roy"))
     assert again(app, row).left == 60
 
@@ -138,33 +145,38 @@ def test_a_place_of_a_locked_period_changes_from_the_first_open_day(app: Applica
     event_id = create_event(app, date(2027, 5, 10), guest_price=Decimal(20))
     app.events.register(RegisterParticipant(event_id=event_id, name="Luc Roy"))
     before = load_locked_postings()
+
     app.closing.lock(last_on)
     app.events.cancel_registration(app.events.registrations(event_id)[0].id)
     app.events.register(RegisterParticipant(event_id=event_id, name="Zoé Lenoir"))
+
     assert [(debt.name, debt.called_on) for debt in load_debts(app)] == [("Zoé Lenoir", TODAY)]
     assert load_locked_postings() == before != []
 
 
 def test_online_tickets_of_a_locked_period_enter_on_the_first_open_day_with_a_notice(app: Application) -> None:
     event_id = prepare_workshop(app)
-    seen = list[Changes]()
+    published_changes = list[Changes]()
     app.closing.lock(date(2027, 5, 31))
-    app.store.changes.subscribe(seen.append)
+    app.store.changes.subscribe(published_changes.append)
+
     command = build_list_import(event_id, HELLOASSO, TWELVE_TICKETS[1])
     assert_undoable(app, lambda: app.tickets.import_participants(command))
     assert load_balances(app) == {AccountKind.ONLINE: 90}
-    assert "01/06/2027" in " ".join(seen[0].notices)
+    assert "01/06/2027" in " ".join(published_changes[0].notices)
 
 
-def test_an_event_totals_what_its_filter_on_the_book_lists(app: Application) -> None:
+def test_the_money_of_an_event_equals_the_ledger_filtered_on_that_event(app: Application) -> None:
     event_id = listed(app, "Luc Roy\nZoé Lenoir")[0]
     pay(app, app.events.registrations(event_id)[0], 90)
+
     categories = {category.key: category.id for category in app.ledger.categories()}
     for key, amount in ((CategoryKey.SALES, 55), (CategoryKey.RECEPTIONS, -420)):
         split = SplitDraft(Decimal(amount), category_id=categories[key], event_id=event_id)
         with app.store.write("Entered") as unit:
             account_id = load_default_account_id(unit.session)
             add_transaction(unit, Transaction(account_id=account_id, paid_on=TODAY, amount=split.amount), [split])
+
     assert app.events.detail(event_id).money == EventMoney(Decimal(145), Decimal(90), Decimal(420))
     text = " ".join(format_prices(app.events.detail(event_id)).replace("−", "-").split())
     assert "90,00 € à recevoir" in text

@@ -22,6 +22,8 @@ DONOR = SampleOrder(63, DAY, "Rémi Salle", [OrderedMember("Rémi Salle", "Repas
 
 
 class Dinner(Club):
+    """A club with one member and a dinner at 25 € a place."""
+
     def __init__(self, app: Application) -> None:
         super().__init__(app)
         self.add_adult("Anne", "Aubry")
@@ -38,7 +40,11 @@ class Dinner(Club):
         self.event_id = app.events.create_event(event)
 
     def import_files(self, files: str, *orders: SampleOrder) -> None:
-        """Import the lists of tickets (t) and of payments (p); in capitals, once the orders are refunded."""
+        """Import one file for each letter of ``files``, in order.
+
+        ``t`` is the list of tickets and ``p`` the list of payments. ``T`` and ``P`` are the same lists, with the
+        orders marked as refunded.
+        """
         for file in files:
             listed = [order._replace(status="Remboursé" if file.isupper() else "") for order in orders]
             if file in "pP":

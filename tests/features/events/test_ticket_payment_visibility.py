@@ -1,4 +1,4 @@
-"""The money of a place is told wherever money is asked about, and not only in its event."""
+"""Test that ticket money also shows on the dashboard, in the member's record and in the search."""
 
 from __future__ import annotations
 
@@ -14,30 +14,37 @@ pytestmark = pytest.mark.both_databases
 TITLE = "Atelier Facture électronique"
 
 
-def flat(text: str) -> str:
+def collapse_spaces(text: str) -> str:
     return " ".join(text.split())
 
 
-def test_the_first_page_asks_for_a_refund_whatever_its_cause_and_until_it_is_made(app: Application) -> None:
-    def asked() -> list[str]:
-        return [flat(line.title) for line in load_todos(app) if line.key.startswith("refund")]
+def test_the_dashboard_asks_for_a_refund_whatever_its_cause_until_it_is_settled(app: Application) -> None:
+    def list_refund_todos() -> list[str]:
+        return [collapse_spaces(line.title) for line in load_todos(app) if line.key.startswith("refund")]
 
     event_id = listed(app, "Luc Roy\nZoé Lenoir")[0]
     first, second = (pay(app, row, 90) for row in app.events.registrations(event_id))
-    assert asked() == []
+    assert list_refund_todos() == []
+
     app.events.cancel_registration(first.id)
-    assert asked() == [f"Rembourser 90,00 € pour « {TITLE} »"]
+    assert list_refund_todos() == [f"Rembourser 90,00 € pour « {TITLE} »"]
+
     app.events.cancel_event(event_id)
-    assert asked() == [f"Rembourser 180,00 € pour « {TITLE} »"]
+    assert list_refund_todos() == [f"Rembourser 180,00 € pour « {TITLE} »"]
+
     accept_first_proposals(app, *import_bank_lines(app, f"28/05/2027;VIR EMIS {first.name};90,00;"))
     app.tickets.keep_overpaid(second.id)
-    assert asked() == []
+    assert list_refund_todos() == []
 
 
 def test_the_record_and_the_search_know_what_a_firm_owes_and_paid_for_places(app: Application) -> None:
     row = listed(app, "Nadia Nasri\nCéline Weber")[1]
     firm = row.organisation_id or 0
-    assert flat(app.search.caller_briefing(firm, row.person_id)[0].text) == f"{row.name} doit 45,00 € pour « {TITLE} »"
+    assert (
+        collapse_spaces(app.search.caller_briefing(firm, row.person_id)[0].text)
+        == f"{row.name} doit 45,00 € pour « {TITLE} »"
+    )
+
     for place in app.events.registrations(row.event_id):
         pay(app, place, 45, "transfer")
     paid = [entry for entry in app.overview.load_record(firm).journal if "45,00" in entry.title]

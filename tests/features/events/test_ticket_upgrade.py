@@ -1,4 +1,4 @@
-"""Check that the places of a file from before the one book show what they showed, with each payment counted once."""
+"""Test that upgrading a file from before the single ledger keeps ticket balances and counts each payment once."""
 
 from __future__ import annotations
 
@@ -60,19 +60,35 @@ def fill_old_file(connection: sa.Connection) -> None:
     account_id = insert(connection, "bank_account", name="Banque")
     statement_id = insert(connection, "bank_statement", account_id=account_id)
     insert(connection, "books_lock", until=LOCKED_UNTIL, locked_on=date(2027, 1, 9), last_line_id=99)
+
     for day in (LOCKED_DAY, OPEN_DAY):
         hours = dict.fromkeys(("starts_at", "ends_at"), datetime(day.year, day.month, day.day, 9))
         fields = {"kind": "training", "mode": "on_site", "state": "open", "time_zone": "Europe/Paris"}
         insert(connection, "event", uid=str(day), title="Stage", **fields, **hours)
+
     for name, (event_id, state, kept, typed, lines, *_expected) in PLACES.items():
         day = LOCKED_DAY if event_id == 1 else OPEN_DAY
-        id_ = insert(connection, "registration", event_id=event_id, name=name, state=state, price=3500, kept=kept)
+        registration_id = insert(
+            connection, "registration", event_id=event_id, name=name, state=state, price=3500, kept=kept
+        )
         for amount, method in typed:
-            insert(connection, "registration_payment", registration_id=id_, amount=amount, method=method, paid_on=day)
+            insert(
+                connection,
+                "registration_payment",
+                registration_id=registration_id,
+                amount=amount,
+                method=method,
+                paid_on=day,
+            )
         for amount, text in lines:
-            line = {"account_id": account_id, "statement_id": statement_id, "booked_on": day, "fingerprint": id_}
+            line = {
+                "account_id": account_id,
+                "statement_id": statement_id,
+                "booked_on": day,
+                "fingerprint": registration_id,
+            }
             line_id = insert(connection, "bank_line", amount=amount, text=text, **line)
-            match = {"kind": "classed", "heading": "event", "registration_id": id_, "matched_on": day}
+            match = {"kind": "classed", "heading": "event", "registration_id": registration_id, "matched_on": day}
             insert(connection, "bank_match", line_id=line_id, amount=amount, **match)
 
 
@@ -86,6 +102,7 @@ def test_upgrade_keeps_what_places_paid_and_owe_and_the_locked_income(
         with store.engine.execution_options(secretariat_write=True).begin() as connection:
             fill_old_file(connection)
         store.close()
+
     app = Application(Store.open(target, clock=clock))
     rows = [row for event_id in (1, 2) for row in app.events.registrations(event_id)]
     assert {row.name: (row.paid, row.left) for row in rows} == {name: place[-2:] for name, place in PLACES.items()}
@@ -94,10 +111,12 @@ def test_upgrade_keeps_what_places_paid_and_owe_and_the_locked_income(
         "cash": 70,
         "cheques": 0,
     }
+
     with app.store.read() as unit:
         for basis in AccountingBasis:
             locked = load_entries(unit.session, basis, LOCKED_UNTIL)
             assert sum(entry.sum_postings(TargetKind.CATEGORY) for entry in locked) == -35
+
     app.events.cancel_event(1)
     assert [row.left for row in app.events.registrations(1)] == [-35, -35]
     app.close_without_backup()
