@@ -1,4 +1,4 @@
-"""Generated years: the result agrees with money counted by hand, with every filter and with the FEC; locks hold."""
+"""Test generated years: the result agrees with a separate count, the filters and the FEC, and locks hold."""
 
 from __future__ import annotations
 
@@ -71,7 +71,7 @@ class Movement(NamedTuple):
 
 
 @dataclass
-class Received:
+class ReceivedPayment:
     """Hold a numbered payment: where its money is (None while the cheque is held), and since when."""
 
     amount: Decimal
@@ -83,16 +83,16 @@ class Received:
 
 @dataclass
 class Notebook:
-    """Hold what the treasurer did, written from her own orders and never read from the book."""
+    """Hold the expected figures, built from the treasurer's actions and never read from the ledger."""
 
     movements: list[Movement] = field(default_factory=list)
     billed: list[tuple[date, Decimal]] = field(default_factory=lambda: [(JANUARY, DUES_OF_A_YEAR)])
-    payments: dict[int, Received] = field(default_factory=dict)
+    payments: dict[int, ReceivedPayment] = field(default_factory=dict)
     slips: dict[int, list[int]] = field(default_factory=dict)
     plain_ids: list[int] = field(default_factory=list)
     openings: dict[int, Decimal] = field(default_factory=dict)
 
-    def strike(self, source: object) -> None:
+    def remove_movements(self, source: object) -> None:
         self.movements = [movement for movement in self.movements if movement.source != source]
 
     def compute_balances(self, on: date) -> dict[int, Decimal]:
@@ -104,51 +104,56 @@ class Notebook:
 
 
 class Treasurer:
-    """Do anything on any date, and note in ``notes`` what was accepted."""
+    """Perform random actions on random dates, and record the accepted ones in ``notes``."""
 
-    def __init__(self, app: Application, chance: Random) -> None:
+    def __init__(self, app: Application, random: Random) -> None:
         self.app = app
-        self.chance = chance
+        self.random = random
         self.notes = Notebook()
         self.members = list(prepare_with_dues(app).values())[:3]
         self.accepted = Counter[str]()
-        self.locked_out = 0
+        self.lock_refusal_count = 0
         sample.add_invoicing_details(app)
+
         self.bank = self.open_account("Banque", AccountKind.BANK, 8000)
         self.savings = self.open_account("Livret", AccountKind.SAVINGS, 3000)
         by_kind = {row.kind: row.id for row in app.ledger.accounts()}
         self.cash = by_kind[AccountKind.CASH]
-        self.in_hand = by_kind[AccountKind.CHEQUES]
+        self.undeposited = by_kind[AccountKind.CHEQUES]
         self.categories = app.ledger.categories()
         self.gifts = next(row.id for row in self.categories if row.key is CategoryKey.GIFTS)
+
         self.actions = [getattr(self, name) for name in dir(self) if name.startswith("do_")]
         self.actions += [self.do_pay] * 4 + [self.do_make_slip, self.do_settle, self.do_record]
 
     def open_account(self, name: str, kind: AccountKind, opening: int) -> int:
         command = SaveAccount(name=name, kind=kind, opening_balance=Decimal(opening), opened_on=YEAR.first_on)
-        self.notes.openings[account_id := self.app.ledger.save_account(command)] = Decimal(opening)
+        account_id = self.app.ledger.save_account(command)
+        self.notes.openings[account_id] = Decimal(opening)
         return account_id
 
     def call_dues(self, year: int) -> None:
         self.app.dues.call_dues(build_dues_call(1, year=year, called_on=self.app.today))
         self.notes.billed.append((self.app.today, DUES_OF_A_YEAR))
 
-    def work(self) -> None:
+    def act_once(self) -> None:
         """Do one action, sometimes undo and redo it, and compare the accounts with the notes."""
-        action = self.chance.choice(self.actions)
-        is_undone = self.chance.random() < 0.25
+        action = self.random.choice(self.actions)
+        is_undone = self.random.random() < 0.25
         is_undone = is_undone and action != self.do_credit_invoice  # a credit note is final
         notes = deepcopy(self.notes)
         last_entry = self.app.history(limit=1)[0].id
         before = self._read_balances() if is_undone else None
+
         if self.attempt(action) and is_undone and self._count_entries_since(last_entry) == 1:
             after = self._read_balances()
             self.app.undo()
             assert self._read_balances() == before, action
             notes, self.notes = self.notes, notes
-            if self.chance.random() < 0.5 and self.attempt(self.app.redo):
+            if self.random.random() < 0.5 and self.attempt(self.app.redo):
                 assert self._read_balances() == after, action
                 self.notes = notes
+
         balances = {row.id: row.balance for row in self.app.ledger.accounts() if row.balance}
         assert balances == self.notes.compute_balances(LATEST), action
 
@@ -157,7 +162,8 @@ class Treasurer:
         try:
             action()
         except (UserError, NothingToChooseError) as error:
-            self.locked_out += isinstance(error, PeriodLockedError)
+            if isinstance(error, PeriodLockedError):
+                self.lock_refusal_count += 1
             assert self.notes == notes
             return False
         self.accepted[action.__name__] += 1
@@ -175,19 +181,19 @@ class Treasurer:
     def _choose(self, candidates: Any) -> Any:
         if not (candidates := list(candidates)):
             raise NothingToChooseError
-        return self.chance.choice(candidates)
+        return self.random.choice(candidates)
 
-    def _day(self) -> date:
-        return self.app.today - timedelta(days=self.chance.choice((0, 0, 0, 3, 20, 90)))
+    def _choose_day(self) -> date:
+        return self.app.today - timedelta(days=self.random.choice((0, 0, 0, 3, 20, 90)))
 
-    def _amount(self, most: int = 400) -> Decimal:
-        return Decimal(self.chance.randint(1, 100 * most)) / 100
+    def _choose_amount(self, maximum: int = 400) -> Decimal:
+        return Decimal(self.random.randint(1, 100 * maximum)) / 100
 
-    def _receivable(self, *kinds: ReceivableKind, is_open: bool = True) -> ReceivableRow:
+    def _choose_receivable(self, *kinds: ReceivableKind, is_open: bool = True) -> ReceivableRow:
         rows = self.app.ledger.receivables(ReceivableFilter(kinds=kinds, is_open=is_open))
         return self._choose(row for row in rows if not row.is_cancelled)
 
-    def _payment(self, is_wanted: Callable[[Any], object] = bool) -> Any:
+    def _choose_payment(self, is_wanted: Callable[[Any], object] = bool) -> Any:
         """Choose among the latest payments, which are the likeliest to be in every state."""
         rows = [row for row in self.app.dues.payments() if row.id in self.notes.payments and is_wanted(row)]
         return self._choose(rows[:8])
@@ -202,8 +208,8 @@ class Treasurer:
     def _note_payment(
         self, id_: int, on: date, method: PaymentMethod, amount: Decimal, gift: Decimal, *, is_held: bool = False
     ) -> None:
-        account_id = {CHEQUE: self.in_hand, CASH: self.cash}.get(method, self.bank)
-        self.notes.payments[id_] = Received(amount, gift, None if is_held else account_id, on, is_held)
+        account_id = {CHEQUE: self.undeposited, CASH: self.cash}.get(method, self.bank)
+        self.notes.payments[id_] = ReceivedPayment(amount, gift, None if is_held else account_id, on, is_held)
         if not is_held:
             self._note(id_, on, account_id, amount, gift)
 
@@ -211,10 +217,10 @@ class Treasurer:
         waiting = [id_ for id_ in self.app.dues.undeposited_cheques().ids if id_ in self.notes.payments]
         return list({self._choose(waiting) for _cheque in range(2)})
 
-    def _note_deposit(self, id_: int) -> Received:
+    def _note_deposit(self, id_: int) -> ReceivedPayment:
         cheque = self.notes.payments[id_]
         if cheque.account_id is None:
-            self._note(id_, self.app.today, self.in_hand, cheque.amount, cheque.gift)
+            self._note(id_, self.app.today, self.undeposited, cheque.amount, cheque.gift)
         cheque.account_id = self.bank
         cheque.on = self.app.today
         return cheque
@@ -223,49 +229,58 @@ class Treasurer:
 
     def do_pay(self) -> None:
         """Receive dues, with any excess as a credit, or as a gift of a known amount."""
-        method = self.chance.choice((CHEQUE, CHEQUE, CASH, TRANSFER))
-        day = self._day()
-        amount = self._amount()
-        is_held = method is CHEQUE and self.chance.random() < 0.3
+        method = self.random.choice((CHEQUE, CHEQUE, CASH, TRANSFER))
+        day = self._choose_day()
+        amount = self._choose_amount()
+        is_held = method is CHEQUE and self.random.random() < 0.3
         gift = ZERO
         values: dict[str, Any] = {"keep_credit": True}
-        party_id = self.chance.choice((*self.members, None))
-        if self.chance.random() < 0.3 and (owed := self._receivable(ReceivableKind.DUE)).balance > 0:
+        party_id = self.random.choice((*self.members, None))
+
+        if self.random.random() < 0.3 and (owed := self._choose_receivable(ReceivableKind.DUE)).balance > 0:
             party_id = owed.party_id
             gift = amount
-            part = min(owed.balance, self._amount())
+            part = min(owed.balance, self._choose_amount())
             values = {"allocation": {owed.id: part}, "rest_category": self.gifts}
             amount = part + gift
-        kept = day + timedelta(days=15) if is_held else None
+
+        deposit_from = day + timedelta(days=15) if is_held else None
         id_ = pay(
-            self.app, party_id, amount, day, payer="Untel", method=method, deposit_from=kept, is_another=True, **values
+            self.app,
+            party_id,
+            amount,
+            day,
+            payer="Untel",
+            method=method,
+            deposit_from=deposit_from,
+            is_another=True,
+            **values,
         )
         self._note_payment(id_, day, method, amount, gift, is_held=is_held)
 
     def do_withdraw_payment(self) -> None:
-        id_ = self._payment(lambda row: self.notes.payments[row.id].account_id != self.bank).id
+        id_ = self._choose_payment(lambda row: self.notes.payments[row.id].account_id != self.bank).id
         self.app.dues.withdraw_payment(id_)
-        self.notes.strike(id_)
+        self.notes.remove_movements(id_)
         del self.notes.payments[id_]
 
     def do_bounce(self) -> None:
-        row = self._payment()
-        ending = self.chance.choice(list(PaymentReversal))
+        row = self._choose_payment()
+        ending = self.random.choice(list(PaymentReversal))
         payment = self.notes.payments[row.id]
-        refunds = [(refund.refunded_on, refund.amount) for refund in row.refunds]
-        day = max(self._day(), payment.on, *(on for on, _amount in refunds))
+        day = max(self._choose_day(), payment.on, *(refund.refunded_on for refund in row.refunds))
         command = commands.CancelPayment(id=row.id, version=row.version, reason="Impayé", ended_on=day, ending=ending)
         self.app.dues.cancel_payment(command)
         if payment.account_id is not None:
-            rest = payment.amount - sum(amount for _on, amount in refunds)
+            rest = payment.amount - sum(refund.amount for refund in row.refunds)
             self._note(("back", row.id), day, payment.account_id, -rest, -payment.gift)
         del self.notes.payments[row.id]
 
     def do_refund(self) -> None:
-        row = self._payment(lambda row: row.credit)
-        day = self._day()
-        method = self.chance.choice((CASH, TRANSFER))
-        amount = min(row.credit, self._amount())
+        row = self._choose_payment(lambda row: row.credit)
+        day = self._choose_day()
+        method = self.random.choice((CASH, TRANSFER))
+        amount = min(row.credit, self._choose_amount())
         command = commands.RefundCredit(id=row.id, version=row.version, refunded_on=day, amount=amount, method=method)
         refund_id = self.app.dues.refund_credit(command)
         self._note(refund_id, day, self.cash if method is CASH else self.bank, -amount)
@@ -273,83 +288,88 @@ class Treasurer:
     def do_withdraw_refund(self) -> None:
         refund_id = self._choose(refund.id for row in self.app.dues.payments() for refund in row.refunds)
         self.app.dues.withdraw_refund(refund_id)
-        self.notes.strike(refund_id)
+        self.notes.remove_movements(refund_id)
 
     def do_share_credit(self) -> None:
-        row = self._payment(lambda row: row.credit)
-        due = self._receivable(ReceivableKind.DUE)
+        row = self._choose_payment(lambda row: row.credit)
+        due = self._choose_receivable(ReceivableKind.DUE)
         parts = {due.id: min(row.credit, due.balance)}
         command = commands.AllocatePaymentCredit(id=row.id, version=row.version, allocation=parts)
         self.app.dues.allocate_payment_credit(command)
 
     def do_use_credit(self) -> None:
-        self.app.dues.use_credit(self.chance.choice(self.members))
+        self.app.dues.use_credit(self.random.choice(self.members))
 
     def do_assign(self) -> None:
-        row = self._payment()
-        party_id = self.chance.choice(self.members)
+        row = self._choose_payment()
+        party_id = self.random.choice(self.members)
         self.app.dues.edit_payment(commands.EditPayment(id=row.id, version=row.version, party_id=party_id))
 
     def do_make_slip(self) -> None:
         ids = self._choose_cheques()
-        self.notes.slips[slip_id := self.app.dues.create_deposit_slip(ids).id] = ids
+        slip_id = self.app.dues.create_deposit_slip(ids).id
+        self.notes.slips[slip_id] = ids
         for id_ in ids:
-            self._note_transfer(slip_id, self.app.today, self.in_hand, self.bank, self._note_deposit(id_).amount)
+            cheque = self._note_deposit(id_)
+            self._note_transfer(slip_id, self.app.today, self.undeposited, self.bank, cheque.amount)
 
     def do_cancel_slip(self) -> None:
         intact = [id_ for id_, ids in self.notes.slips.items() if set(ids) <= set(self.notes.payments)]
-        self.app.dues.undo_deposit_slip(slip_id := self._choose(intact))
-        self.notes.strike(slip_id)
+        slip_id = self._choose(intact)
+        self.app.dues.undo_deposit_slip(slip_id)
+        self.notes.remove_movements(slip_id)
         for id_ in self.notes.slips.pop(slip_id):
             cheque = self.notes.payments[id_]
-            cheque.account_id = None if cheque.was_held else self.in_hand
+            cheque.account_id = None if cheque.was_held else self.undeposited
             if cheque.was_held:
-                self.notes.strike(id_)
+                self.notes.remove_movements(id_)
 
     def do_deposit_without_slip(self) -> None:
-        self.app.dues.mark_cheques_deposited(ids := self._choose_cheques())
+        ids = self._choose_cheques()
+        self.app.dues.mark_cheques_deposited(ids)
         for id_ in ids:
             amount = self._note_deposit(id_).amount
             received_on = next(movement.on for movement in self.notes.movements if movement.source == id_)
             is_locked = received_on <= (self.app.closing.locked_until() or date.min)
-            self._note_transfer(id_, self.app.today if is_locked else received_on, self.in_hand, self.bank, amount)
+            self._note_transfer(id_, self.app.today if is_locked else received_on, self.undeposited, self.bank, amount)
 
     # What is owed
 
     def do_adjust_due(self) -> None:
-        due = self._receivable(ReceivableKind.DUE, is_open=False)
-        amount = self._amount(1500)
-        values = {"amount": amount, "reason": "Accord", "keep_credit": self.chance.random() < 0.5}
+        due = self._choose_receivable(ReceivableKind.DUE, is_open=False)
+        amount = self._choose_amount(1500)
+        values = {"amount": amount, "reason": "Accord", "keep_credit": self.random.random() < 0.5}
         self.app.dues.adjust_due(
             commands.AdjustDue(id=due.id, version=due.version, changed_on=self.app.today, **values)
         )
         self.notes.billed.append((self.app.today, amount - due.amount))
 
     def do_cancel_due(self) -> None:
-        due = self._receivable(ReceivableKind.DUE)
+        due = self._choose_receivable(ReceivableKind.DUE)
         self.app.dues.cancel_dues(
             [commands.CancelDue(id=due.id, version=due.version, reason="Départ", changed_on=self.app.today)]
         )
         self.notes.billed.append((self.app.today, -due.amount))
 
     def do_sell_or_owe(self) -> None:
-        category = self.chance.choice(self.categories)
-        day = self._day()
-        amount = self._amount() * (1 if category.kind is CategoryKind.INCOME else -1)
-        values = {"party_id": self.chance.choice((*self.members, None)), "counterparty": "Untel", "description": "Dû"}
+        category = self.random.choice(self.categories)
+        day = self._choose_day()
+        amount = self._choose_amount() * (1 if category.kind is CategoryKind.INCOME else -1)
+        values = {"party_id": self.random.choice((*self.members, None)), "counterparty": "Untel", "description": "Dû"}
         self.app.ledger.save_receivable(SaveReceivable(called_on=day, amount=amount, category_id=category.id, **values))
         self.notes.billed.append((day, amount))
 
     def do_give_up(self) -> None:
-        self.app.ledger.cancel_receivable((row := self._receivable(ReceivableKind.OTHER)).id, self.app.today)
+        row = self._choose_receivable(ReceivableKind.OTHER)
+        self.app.ledger.cancel_receivable(row.id, self.app.today)
         self.notes.billed.append((self.app.today, -row.balance))
 
     def do_settle(self) -> None:
         """Receive or pay all or half of a sale, a bill or a claim."""
-        row = self._receivable(ReceivableKind.OTHER)
-        day = self._day()
-        method = self.chance.choice((CHEQUE, TRANSFER))
-        amount = self.chance.choice((row.balance, round(row.balance / 2, 2)))
+        row = self._choose_receivable(ReceivableKind.OTHER)
+        day = self._choose_day()
+        method = self.random.choice((CHEQUE, TRANSFER))
+        amount = self.random.choice((row.balance, round(row.balance / 2, 2)))
         command = SaveTransaction(
             paid_on=day, splits=(SplitDraft(amount, row.id),), party_id=row.party_id, method=method
         )
@@ -360,28 +380,28 @@ class Treasurer:
             self._note(id_, day, self.bank, amount)
 
     def do_invoice(self) -> None:
-        row = self._receivable(ReceivableKind.DUE, ReceivableKind.OTHER, is_open=False)
+        row = self._choose_receivable(ReceivableKind.DUE, ReceivableKind.OTHER, is_open=False)
         self.app.service(InvoicesService).issue_invoices(IssueInvoices(due_ids=(row.id,), taxation=Taxation.VAT))
 
     def do_credit_invoice(self) -> None:
         service = self.app.service(InvoicesService)
-        is_still_owed = self.chance.random() < 0.6
+        is_still_owed = self.random.random() < 0.6
         invoice = self._choose(row for row in service.invoices().rows if row.is_active)
         service.credit_invoice(CreditInvoice(id=invoice.id, reason="Erreur", is_still_owed=is_still_owed))
         self.notes.billed.append((self.app.today, ZERO if is_still_owed else -invoice.total))
 
     def do_sell_ticket(self) -> None:
-        price = self._amount(40)
-        held_on = self.app.today + timedelta(days=self.chance.choice((1, 40)))
+        price = self._choose_amount(40)
+        held_on = self.app.today + timedelta(days=self.random.choice((1, 40)))
         event_id = self.app.events.create_event(draft(f"Atelier {price}", held_on, guest_price=price))
         self.app.events.register(RegisterParticipant(event_id=event_id, name="Luc Roy"))
         self.notes.billed.append((self.app.today, price))
 
     def do_pay_or_cancel_ticket(self) -> None:
-        row = self._receivable(ReceivableKind.TICKET)
-        day = self._day()
+        row = self._choose_receivable(ReceivableKind.TICKET)
+        day = self._choose_day()
         (registration,) = self.app.events.registrations(row.event_id or 0)
-        if self.chance.random() < 0.3:
+        if self.random.random() < 0.3:
             self.app.events.cancel_registration(registration.id)
             self.notes.billed.append((self.app.today, -row.amount))
             return
@@ -390,19 +410,19 @@ class Treasurer:
 
     def do_win_grant(self) -> None:
         service = self.app.service(GrantsService)
-        day = self._day()
-        amount = self._amount(5000)
+        day = self._choose_day()
+        amount = self._choose_amount(5000)
         command = SaveGrant(funder="Région", action=f"Action {amount}", asked=amount, year_from=day.year)
         service.record_decision(
             RecordGrantDecision(subsidy_id=service.save_grant(command), done_on=day, granted=amount)
         )
         open_on = (self.app.closing.locked_until() or date.min) + timedelta(days=1)
-        self.notes.billed.append((max(day, open_on), amount))  # a notice says so
+        self.notes.billed.append((max(day, open_on), amount))  # counted on the first day that is not locked
 
     def do_receive_grant(self) -> None:
-        row = self._receivable(ReceivableKind.GRANT)
-        day = self._day()
-        amount = min(row.balance, self._amount(3000))
+        row = self._choose_receivable(ReceivableKind.GRANT)
+        day = self._choose_day()
+        amount = min(row.balance, self._choose_amount(3000))
         command = SaveGrantInstalment(subsidy_id=row.grant_id or 0, amount=amount, done_on=day, is_another=True)
         self.app.service(GrantsService).save_instalment(command)
         self._note(("grant", row.id), day, self.bank, amount)
@@ -411,39 +431,42 @@ class Treasurer:
 
     def do_record(self, **corrected: Any) -> None:
         """Record an income, an expense or a transfer."""
-        own, other = self.chance.sample((self.bank, self.savings, self.cash), 2)
-        day = self._day()
-        amount = self._amount()
-        category = self.chance.choice(self.categories)
+        account_id, other_id = self.random.sample((self.bank, self.savings, self.cash), 2)
+        day = self._choose_day()
+        amount = self._choose_amount()
+        category = self.random.choice(self.categories)
         amount *= 1 if category.kind is CategoryKind.INCOME else -1
-        is_transfer = self.chance.random() < 0.3
-        split = SplitDraft(amount, account_id=other) if is_transfer else SplitDraft(amount, category_id=category.id)
+        is_transfer = self.random.random() < 0.3
+        split = SplitDraft(amount, account_id=other_id) if is_transfer else SplitDraft(amount, category_id=category.id)
+
         id_ = self.app.ledger.save_transaction(
-            SaveTransaction(paid_on=day, splits=(split,), account_id=own, **corrected)
+            SaveTransaction(paid_on=day, splits=(split,), account_id=account_id, **corrected)
         )
-        self.notes.strike(id_)
-        self.notes.plain_ids += [] if corrected else [id_]
+        self.notes.remove_movements(id_)
+        if not corrected:
+            self.notes.plain_ids.append(id_)
         if is_transfer:
-            self._note_transfer(id_, day, other, own, amount)
+            self._note_transfer(id_, day, other_id, account_id, amount)
         else:
-            self._note(id_, day, own, amount, amount)
+            self._note(id_, day, account_id, amount, amount)
 
     def do_correct(self) -> None:
         (row,) = self.app.ledger.transactions(TransactionFilter(ids=(self._choose(self.notes.plain_ids),)))
         self.do_record(id=row.id, version=row.version)
 
     def do_delete(self) -> None:
-        self.app.ledger.delete_transactions([id_ := self._choose(self.notes.plain_ids)])
-        self.notes.strike(id_)
+        id_ = self._choose(self.notes.plain_ids)
+        self.app.ledger.delete_transactions([id_])
+        self.notes.remove_movements(id_)
         self.notes.plain_ids.remove(id_)
 
     def do_change_basis(self) -> None:
-        self.app.ledger.set_basis(self.chance.choice(list(AccountingBasis)))
+        self.app.ledger.set_basis(self.random.choice(list(AccountingBasis)))
 
     # Actions whose effect the notes cannot follow
 
     def add_tax(self) -> None:
-        due = self._receivable(ReceivableKind.DUE, is_open=False)
+        due = self._choose_receivable(ReceivableKind.DUE, is_open=False)
         self.app.dues.add_due_lines(commands.AddDueLines(id=due.id, version=due.version, vat_rate=Decimal(20)))
 
     def cancel_as_mistake(self) -> None:
@@ -451,11 +474,11 @@ class Treasurer:
         self.app.dues.cancel_payment(commands.CancelPayment(id=row.id, version=row.version, reason="Erreur"))
 
     def undo_any_action(self) -> None:
-        self.app.undo(self.chance.choice(self.app.history(limit=60)).id)
+        self.app.undo(self.random.choice(self.app.history(limit=60)).id)
 
 
 class NothingToChooseError(Exception):
-    """Raised when an action has nothing to be done to yet."""
+    """Signal that an action has nothing to act on yet."""
 
 
 def read_figures(app: Application, span: AccountingPeriod) -> object:
@@ -463,11 +486,14 @@ def read_figures(app: Application, span: AccountingPeriod) -> object:
     owed = [(row.reference, row.balance) for row in accounts.owed]
     lists = (accounts.payments, accounts.dues, accounts.cheques, len(accounts.invoices))
     reports = [app.ledger.report(span.first_on.year, basis) for basis in AccountingBasis if accounts.year]
-    totals = [(report.accounts, [row.amount for row in report.categories], sum_held(report)) for report in reports]
+    totals = [
+        (report.accounts, [row.amount for row in report.categories], compute_cash_result_gap(report))
+        for report in reports
+    ]
     return accounts.entries, accounts.basis, accounts.totals, accounts.figures, lists, owed, totals
 
 
-def sum_held(report: FinancialReport) -> Decimal:
+def compute_cash_result_gap(report: FinancialReport) -> Decimal:
     """Return what is in the accounts without being a result yet, less what is a result without being in them."""
     unpaid = report.owed - report.to_pay - report.deferred if report.basis is AccountingBasis.ACCRUAL else ZERO
     return report.credits + report.advance_dues + report.vat - unpaid
@@ -478,10 +504,10 @@ def assert_report_adds_up(app: Application, year: int, basis: AccountingBasis, n
     before = app.ledger.report(year - 1, basis)
     period = report.period
     moved = sum(row.closing - row.opening for row in report.accounts)
-    assert report.result == moved - (sum_held(report) - sum_held(before))
+    assert report.result == moved - (compute_cash_result_gap(report) - compute_cash_result_gap(before))
 
-    def sum_filter(**chosen: Any) -> Decimal:
-        rows = app.ledger.transactions(TransactionFilter(first_on=period.first_on, last_on=period.last_on, **chosen))
+    def sum_filter(**criteria: Any) -> Decimal:
+        rows = app.ledger.transactions(TransactionFilter(first_on=period.first_on, last_on=period.last_on, **criteria))
         return sum((row.share for row in rows), ZERO)
 
     for category in report.categories:
@@ -492,15 +518,17 @@ def assert_report_adds_up(app: Application, year: int, basis: AccountingBasis, n
     assert sum_filter(category_kind=CategoryKind.EXPENSE, basis=basis) == -report.expenses
     for account in report.accounts:
         assert sum_filter(account_id=account.id) == account.closing - account.opening
+
     if notes is None:
         return
     assert {row.id: row.closing for row in report.accounts if row.closing} == notes.compute_balances(period.last_on)
     assert {row.id: row.opening for row in report.accounts if row.opening} == notes.compute_balances(period.day_before)
+
     if basis is AccountingBasis.ACCRUAL:
         direct = sum(movement.direct for movement in notes.movements if period.contains(movement.on))
         billed = sum(amount for on, amount in notes.billed if period.contains(on))
-        papers = [row for row in app.service(InvoicesService).invoices().rows if period.contains(row.issued_on)]
-        vat = sum(-row.tax if row.cancels else row.tax for row in papers)
+        invoices = [row for row in app.service(InvoicesService).invoices().rows if period.contains(row.issued_on)]
+        vat = sum(-row.tax if row.cancels else row.tax for row in invoices)
         assert report.vat - before.vat == vat
         deferred = report.deferred + report.advance_dues - before.deferred - before.advance_dues
         assert report.result == direct + billed - vat - deferred
@@ -512,6 +540,7 @@ def assert_fec_agrees(app: Application, span: AccountingPeriod, archive: Path) -
     report = app.ledger.report(span.first_on.year, accounts.basis)
     app.closing.export_archive(archive, span, [AccountingDocumentKind.JOURNAL])
     rows = sample.fec_rows(sample.files_in(archive)[f"751437872FEC{span.last_on:%Y%m%d}.txt"])
+
     by_entry = Counter[str]()
     by_number = Counter[str]()
     for row in rows:
@@ -520,6 +549,7 @@ def assert_fec_agrees(app: Application, span: AccountingPeriod, archive: Path) -
     assert by_entry == Counter()
     assert list(by_entry) == [str(number) for number in range(1, len(by_entry) + 1)], "FEC-3: in a row"
     assert [row["EcritureDate"] for row in rows] == sorted(row["EcritureDate"] for row in rows)
+
     numbers = {("account", row.id): row.ledger_number for row in app.ledger.accounts()}
     numbers |= {("category", row.id): row.ledger_number for row in app.ledger.categories()}
     for category in report.categories:
@@ -527,9 +557,11 @@ def assert_fec_agrees(app: Application, span: AccountingPeriod, archive: Path) -
         assert by_number[numbers["category", category.id]] == sign * category.amount
     for account in report.accounts:
         assert by_number[numbers["account", account.id]] == account.closing
+
     assert (by_number["445710"], by_number["419100"] + by_number["471000"]) == (-report.vat, -report.credits)
     if accounts.basis is AccountingBasis.ACCRUAL:
         assert sum(by_number[number] for number in ("401000", "411000", "441000")) == report.owed - report.to_pay
+
     before, called, received, advances, after = (total.amount for total in accounts.totals)
     assert before + called - received + advances == after == sum(row.balance for row in app.dues.debts(span.last_on))
 
@@ -545,8 +577,8 @@ def test_generated_years_add_up_everywhere_and_locked_figures_stay(
 
     def work_until(last_on: date, days: int) -> None:
         while app.today <= last_on:
-            treasurer.work()
-            set_clock_date(clock, app.today + timedelta(days=treasurer.chance.randint(0, 2 * days)))
+            treasurer.act_once()
+            set_clock_date(clock, app.today + timedelta(days=treasurer.random.randint(0, 2 * days)))
 
     def assert_all_agrees(notes: Notebook | None) -> None:
         assert {span: read_figures(app, span) for span in locked} == locked
@@ -569,19 +601,22 @@ def test_generated_years_add_up_everywhere_and_locked_figures_stay(
     work_until(date(2028, 3, 15), 1)
     work_until(date(2028, 11, 15), 6)
     assert_all_agrees(treasurer.notes)
-    assert treasurer.locked_out, "nothing tried to move a locked figure"
+    assert treasurer.lock_refusal_count, "nothing tried to move a locked figure"
     assert len(treasurer.accepted) > 15
 
     def act_without_notes() -> None:
         for _step in range(40):
             actions = (treasurer.add_tax, treasurer.cancel_as_mistake, treasurer.undo_any_action, app.redo)
-            treasurer.attempt(treasurer.chance.choice((*actions, treasurer.undo_any_action)))
+            treasurer.attempt(treasurer.random.choice((*actions, treasurer.undo_any_action)))
 
     act_without_notes()
     assert_all_agrees(None)
+
+    # A payment in a locked year is refused and writes nothing.
     tables = dump_tables(app.store)
     assert not treasurer.attempt(lambda: pay(app, None, 5, YEAR.last_on, payer="Untel"))
     assert dump_tables(app.store) == tables
+
     app.closing.unlock(UnlockAccounts(first_on=YEAR.first_on, reason="Un oubli"))
     locked.clear()
     act_without_notes()

@@ -1,4 +1,4 @@
-"""What is said of the accounts is what they hold."""
+"""Test the closing issues, summaries and statements that the accounts give to the accountant."""
 
 from __future__ import annotations
 
@@ -18,23 +18,24 @@ from tests.helpers.services.bank_sample import statement as bank_file
 from tests.helpers.services.dues_sample import prepare_with_dues
 
 
-def test_a_year_is_not_complete_while_nothing_was_checked_against_the_bank(app: Application) -> None:
+def test_bank_money_without_any_statement_is_a_closing_issue(app: Application) -> None:
     members = prepare_with_dues(app)
 
-    def lacks() -> bool:
+    def lacks_statement() -> bool:
         return ClosingIssueKind.NO_STATEMENT in {gap.lack for gap in app.closing.accounts(YEAR).gaps}
 
     pay(app, members["Caillou"], 300, method=PaymentMethod.CASH)
-    assert not lacks()
+    assert not lacks_statement()
     pay(app, members["Brume"], 600)
-    assert lacks()
+    assert lacks_statement()
     statement(app, (app.today, "VIR BRUME", 600))
-    assert not lacks()
+    assert not lacks_statement()
 
 
-def test_what_came_in_and_what_went_out_are_not_added_up(app: Application) -> None:
+def test_the_issue_of_unmatched_lines_states_income_and_expenses_separately(app: Application) -> None:
     prepare_with_dues(app)
     statement(app, (date(2027, 5, 3), "VIR INCONNU", 250), (date(2027, 5, 4), "PRLV LOYER", -900))
+
     accounts = app.closing.accounts(YEAR)
     (gap,) = (gap for gap in accounts.gaps if gap.lack is ClosingIssueKind.LINES)
     assert (
@@ -48,19 +49,23 @@ def test_what_came_in_and_what_went_out_are_not_added_up(app: Application) -> No
     )
 
 
-def test_the_file_holds_the_statements_of_its_period_as_they_came(app: Application, tmp_path: Path) -> None:
+def test_the_archive_holds_the_original_statements_of_its_period(app: Application, tmp_path: Path) -> None:
     prepare_with_dues(app)
-    sent = [bank_file(f"{day};VIR BRUME;;600,00") for day in ("15/12/2026", "15/03/2027", "15/04/2027")]
-    for content in (*sent, sent[1]):
+    statements = [bank_file(f"{day};VIR BRUME;;600,00") for day in ("15/12/2026", "15/03/2027", "15/04/2027")]
+    for content in (*statements, statements[1]):
         app.service(BankService).import_file(content, file_name="../export.csv")
 
-    def originals(*pieces: AccountingDocumentKind) -> list[bytes]:
+    def export_originals(*pieces: AccountingDocumentKind) -> list[bytes]:
         app.closing.export_archive(tmp_path / "a.zip", YEAR, pieces)
-        held = {name: content for name, content in files_in(tmp_path / "a.zip").items() if "/" in name}
-        assert all(name.count("/") == 1 for name in held)
-        return list(held.values())
+        attachments = {name: content for name, content in files_in(tmp_path / "a.zip").items() if "/" in name}
+        assert all(name.count("/") == 1 for name in attachments)
+        return list(attachments.values())
 
-    assert (originals(AccountingDocumentKind.LINES), originals(AccountingDocumentKind.DUES)) == (sent[1:], [])
+    assert (export_originals(AccountingDocumentKind.LINES), export_originals(AccountingDocumentKind.DUES)) == (
+        statements[1:],
+        [],
+    )
+
     for _step in ("an archive", "the other one", "the import of April"):
         app.undo()
-    assert originals(AccountingDocumentKind.LINES) == sent[1:2]
+    assert export_originals(AccountingDocumentKind.LINES) == statements[1:2]

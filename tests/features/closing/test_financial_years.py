@@ -117,7 +117,7 @@ def test_two_years_that_start_in_one_calendar_year_have_a_budget_each(app: Appli
     assert app.ledger.report(2026).previous_period == LAST_SEASON
 
 
-def test_a_change_is_taken_back_by_choosing_the_former_closing(app: Application, anne: int) -> None:
+def test_choosing_the_former_closing_date_cancels_a_change_of_financial_year(app: Application, anne: int) -> None:
     app.closing.lock(LAST_SEASON.last_on)
     close_in_december(app, SHORT)
     assert SEASON in app.closing.settings().list_transitions(8)
@@ -128,7 +128,9 @@ def test_a_change_is_taken_back_by_choosing_the_former_closing(app: Application,
 
 
 @pytest.mark.parametrize("transition", [None, AccountingPeriod(LAST_SEASON.first_on, SHORT.last_on)])
-def test_a_locked_year_is_not_redrawn(app: Application, anne: int, transition: AccountingPeriod | None) -> None:
+def test_the_dates_of_a_locked_year_cannot_change(
+    app: Application, anne: int, transition: AccountingPeriod | None
+) -> None:
     app.closing.lock(LAST_SEASON.last_on)
 
     assert app.closing.settings().list_transitions(12)[:2] == [SHORT, LONG]
@@ -136,7 +138,7 @@ def test_a_locked_year_is_not_redrawn(app: Application, anne: int, transition: A
         close_in_december(app, transition)
 
 
-def test_undo_does_not_redraw_a_year_that_was_locked_since(app: Application, anne: int) -> None:
+def test_undo_cannot_change_the_dates_of_a_year_that_was_locked_since(app: Application, anne: int) -> None:
     close_in_december(app, SHORT)
     (change,) = app.history(limit=1)
     app.closing.lock(SHORT.last_on)

@@ -1,4 +1,4 @@
-"""« Banque » on the demonstration: a statement comes in, and is explained with the keys."""
+"""Test the page « Banque » on the demonstration: importing a statement and matching its lines by keyboard."""
 
 from __future__ import annotations
 
@@ -34,20 +34,22 @@ pytestmark = pytest.mark.leaves_home
 READ_MS = 500  # what a line takes to be read
 
 
-def owing(app: Application) -> list[DueRow]:
-    """Members who owe one year, and whose dues are late."""
+def list_single_late_dues(app: Application) -> list[DueRow]:
+    """List the late dues of the members who owe nothing else."""
     debts = app.dues.debts()
     return [due for due in debts if due.overdue and sum(debt.party_id == due.party_id for debt in debts) == 1]
 
 
-def statement(app: Application, folder: Path) -> Path:
-    """Three recognised lines, then a name, dues with a meal, a stranger, a grant and a rent."""
+def write_statement(app: Application, folder: Path) -> Path:
+    """Write a statement of three certain lines, then a name, dues with a meal, a stranger, a grant and a rent."""
     transfers = [payment for payment in app.dues.payments() if payment.method is PaymentMethod.TRANSFER]
     for transfer in transfers[:6]:  # few owe in this small association
         app.dues.cancel_payment(CancelPayment(id=transfer.id, version=transfer.version, reason="Essai"))
-    dues = owing(app)
+
+    dues = list_single_late_dues(app)
     balance = compute_sample_opening(app, app.today)
     rows = ["Date;Libellé;Montant;Solde"]
+
     lines = [
         *((f"VIR SEPA RECU {due.name.upper()} {due.reference}", due.balance) for due in dues[:3]),
         (f"VIR INST RECU {dues[3].name.upper()} COTISATION", dues[3].balance),
@@ -56,6 +58,7 @@ def statement(app: Application, folder: Path) -> Path:
         ("VIR SEPA RECU REGION ARVENNE SUBV 2027-0418", Decimal(8_000)),
         ("PRLV SEPA SCI DES ATELIERS MAI", Decimal(-820)),
     ]
+
     for text, amount in lines:
         balance += amount
         rows.append(f"{app.today};{text};{amount:.2f};{balance:.2f}".replace(".", ","))
@@ -64,22 +67,22 @@ def statement(app: Application, folder: Path) -> Path:
     return file
 
 
-def shown(window: MainWindow) -> BankView:
+def get_bank_view(window: MainWindow) -> BankView:
     page = window.current_page()
     assert isinstance(page, BankView)
     assert page.isVisible()
     return page
 
 
-def notice(window: MainWindow) -> str:
+def read_notice(window: MainWindow) -> str:
     return " ".join(window.overlay.notice.text.text().split())
 
 
 @pytest.fixture
 def view(demo_window: MainWindow, user: SimulatedUser, tmp_path: Path) -> BankView:
-    demo_window.go_to(BankLinesRoute(statement(get_app(demo_window), tmp_path)))
+    demo_window.go_to(BankLinesRoute(write_statement(get_app(demo_window), tmp_path)))
     user.wait(READ_MS)
-    return shown(demo_window)
+    return get_bank_view(demo_window)
 
 
 def press(user: SimulatedUser, *keys: str) -> None:
@@ -88,19 +91,21 @@ def press(user: SimulatedUser, *keys: str) -> None:
         user.wait(READ_MS)
 
 
-def test_a_whole_statement_is_explained_with_the_keys(
-    demo_window: MainWindow, user: SimulatedUser, view: BankView
-) -> None:
+def test_a_whole_statement_is_matched_by_keyboard(demo_window: MainWindow, user: SimulatedUser, view: BankView) -> None:
     app = get_app(demo_window)
-    dues = owing(app)
+    dues = list_single_late_dues(app)
     assert view.certain.accept.text() == "Valider les 3 lignes"
     assert view.account_pane.title.text() == f"Relevé de {format_month_year(app.today)}"
     assert_accessible(view)
     assert_no_cut_text(view, allow_elided=True)
+
+    # Enter accepts the three certain lines.
     press(user, "Return")
-    assert (notice(demo_window)[:20], view.line.title.text()) == ("3 lignes rapprochées", "Ligne 1 sur 5")
+    assert (read_notice(demo_window)[:20], view.line.title.text()) == ("3 lignes rapprochées", "Ligne 1 sur 5")
     assert_accessible(view)
     assert_no_cut_text(view, allow_elided=True)
+
+    # The next two proposals are accepted, then the group's transfer is split between two members.
     press(user, "Return", "Return", "R")
     assert_accessible(view)
     user.type(dues[5].number)
@@ -109,12 +114,15 @@ def test_a_whole_statement_is_explained_with_the_keys(
     user.press("Return", "Tab")
     user.type(dues[6].number)
     user.press("Tab")
+
+    # The split is saved and the grant accepted, then the rent is classed by hand.
     press(user, "Return", "Return", "N", "A")
     user.type("Loyer")
     press(user, "Return")
+
     assert view.done.title.text() == "Toutes les lignes sont rapprochées."
     assert view.done.text.text() == "Vos comptes correspondent au relevé."
-    assert owing(app) == dues[7:]
+    assert list_single_late_dues(app) == dues[7:]
     classed = [
         (share.category_key, share.label)
         for row in app.service(BankService).matched_lines()
@@ -124,78 +132,77 @@ def test_a_whole_statement_is_explained_with_the_keys(
     assert classed == [(CategoryKey.EVENTS, ""), (CategoryKey.GRANTS, ""), (CategoryKey.RENT, "Loyer")]
 
 
-def test_a_doubled_key_or_click_decides_nothing_that_was_not_seen(
+def test_a_double_key_press_or_click_matches_no_line_that_was_not_shown_yet(
     demo_window: MainWindow, user: SimulatedUser, view: BankView
 ) -> None:
     user.press_twice("Return")
     assert len(get_app(demo_window).service(BankService).unmatched_lines()) == 5
+
     user.wait(READ_MS)
     user.double_click(view.line.match)
     assert len(get_app(demo_window).service(BankService).unmatched_lines()) == 4
+
     user.wait(view._input_guard.interval())
     press(user, "R")
     assert view.line.split_card is not None
-    last = get_app(demo_window).history(limit=1)[0].id
+    last_entry_id = get_app(demo_window).history(limit=1)[0].id
     user.double_click(view.line.split_card.save)
-    assert (
-        len(get_app(demo_window).service(BankService).unmatched_lines()),
-        get_app(demo_window).history(limit=2)[1].id,
-    ) == (
-        3,
-        last,
-    )
+    assert len(get_app(demo_window).service(BankService).unmatched_lines()) == 3
+    assert get_app(demo_window).history(limit=2)[1].id == last_entry_id
 
 
-def test_an_unticked_line_is_left_to_decide_and_undo_brings_the_others_back(
+def test_an_unticked_certain_line_stays_unmatched_and_undo_restores_the_accepted_ones(
     demo_window: MainWindow, user: SimulatedUser, view: BankView
 ) -> None:
     app = get_app(demo_window)
     first = app.service(BankService).unmatched_lines()[0]
     before = app.dues.debts()
+
     press(user, "Space", "Return")
     assert (view.line.row, view.line.title.text()) == (first, "Ligne 1 sur 6")
+
     press(user, "Ctrl+Z")
     assert [due.balance for due in app.dues.debts()] == [due.balance for due in before]
     assert (view.certain.isVisible(), view.certain.accept.text()) == (True, "Valider les 2 lignes")
 
 
-def test_the_box_of_the_header_and_ctrl_a_untick_every_line_and_tick_them_again(
+def test_the_header_checkbox_unticks_every_line_and_ctrl_a_ticks_them_again(
     demo_window: MainWindow, user: SimulatedUser, view: BankView
 ) -> None:
     header = view.certain.table.horizontalHeader()
     waiting = get_app(demo_window).service(BankService).unmatched_lines()
+
     QTest.mouseClick(header.viewport(), Qt.MouseButton.LeftButton, pos=QPoint(20, header.height() // 2))
     press(user, "Return")
     assert (len(view.certain.unticked), get_app(demo_window).service(BankService).unmatched_lines()) == (3, waiting)
+
     press(user, "Ctrl+A")
     assert view.certain.accept.text() == "Valider les 3 lignes"
 
 
-def test_another_member_is_searched_for_and_an_ignored_line_can_be_decided_again(
+def test_a_line_offers_a_searched_member_and_can_be_ignored_then_reopened(
     demo_window: MainWindow, user: SimulatedUser, view: BankView
 ) -> None:
     app = get_app(demo_window)
-    other = owing(app)[8]
+    other = list_single_late_dues(app)[8]
+
     press(user, "Return", "/")
     user.type(other.number)
     press(user, "Return")
     assert view.line.proposals[0].shares[0].party_id == other.party_id
     assert len(app.service(BankService).unmatched_lines()) == 5
+
     press(user, "Esc", "Esc", "I")
     (ignored,) = (row for row in app.service(BankService).matched_lines() if row.shares[0].kind is MatchKind.IGNORED)
+
     view.account_pane.table.select_id(ignored.id)
     user.wait(READ_MS)
-    user.click(
-        next(
-            button
-            for button in view.line.findChildren(type(view.line.match))
-            if button.text() == "Annuler le rapprochement"
-        )
-    )
+    buttons = view.line.findChildren(type(view.line.match))
+    user.click(next(button for button in buttons if button.text() == "Annuler le rapprochement"))
     assert ignored.id in {row.id for row in app.service(BankService).unmatched_lines()}
 
 
-def test_shares_that_do_not_add_up_are_refused_where_they_are_typed(
+def test_shares_that_do_not_add_up_are_refused_in_the_split_card(
     demo_window: MainWindow, user: SimulatedUser, view: BankView
 ) -> None:
     press(user, "Return", "R")
@@ -203,13 +210,11 @@ def test_shares_that_do_not_add_up_are_refused_where_they_are_typed(
     press(user, "Ctrl+Return")
     assert view.line.split_card is not None
     assert "à répartir" in view.line.split_card.problem.text.text()
-    assert (
-        view.line.split_card.parts[0].amount.value(),
-        len(get_app(demo_window).service(BankService).unmatched_lines()),
-    ) == (12, 5)
+    assert view.line.split_card.parts[0].amount.value() == 12
+    assert len(get_app(demo_window).service(BankService).unmatched_lines()) == 5
 
 
-def test_a_transfer_for_places_asks_which(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_a_transfer_for_tickets_asks_which_receivable_it_pays(demo_window: MainWindow, user: SimulatedUser) -> None:
     app = get_app(demo_window)
     price = Decimal(37)
     category = classed(app, 0, CategoryKey.EVENTS).counterpart
@@ -225,61 +230,67 @@ def test_a_transfer_for_places_asks_which(demo_window: MainWindow, user: Simulat
     import_bank_lines(app, f"{app.today:%d/%m/%Y};VIR M UNTEL;;{price:.0f},00")
     demo_window.go_to(BankLinesRoute())
     user.wait(READ_MS)
+
     press(user, "N", "E", "Ctrl+Return")
-    card = shown(demo_window).line.split_card
+    card = get_bank_view(demo_window).line.split_card
     assert card is not None
     assert card.problem.text.text() == "Choisissez la somme due ou l’opération qui correspond à ce montant."
     assert_accessible(card)
-    places = card.parts[0].record
-    places.setCurrentIndex(places.findText("Nadia Nasri", Qt.MatchFlag.MatchContains))
+
+    receivable_picker = card.parts[0].record
+    receivable_picker.setCurrentIndex(receivable_picker.findText("Nadia Nasri", Qt.MatchFlag.MatchContains))
     press(user, "Ctrl+Return")
     assert [share.kind for share in app.service(BankService).matched_lines()[0].shares] == [MatchKind.PAYMENT]
 
 
-def test_who_accepts_what_a_colleague_just_did_is_told(
+def test_accepting_a_line_that_a_colleague_just_matched_shows_a_notice_with_the_colleagues_name(
     demo_window: MainWindow, user: SimulatedUser, view: BankView
 ) -> None:
     app = get_app(demo_window)
     with other_workstation(app) as other:
         accept_first_proposals(other, other.service(BankService).unmatched_lines()[0])
+
     view.certain.accept.click()
     user.wait(READ_MS)
-    assert "Basile Cordier" in notice(demo_window)
+    assert "Basile Cordier" in read_notice(demo_window)
     assert view.certain.accept.text() == "Valider les 2 lignes"
 
 
-def test_a_statement_dropped_on_any_page_comes_here_and_twice_brings_nothing(
+def test_a_statement_dropped_on_any_page_opens_the_bank_page_and_is_imported_once(
     demo_window: MainWindow, user: SimulatedUser, tmp_path: Path
 ) -> None:
-    file = statement(get_app(demo_window), tmp_path)
+    file = write_statement(get_app(demo_window), tmp_path)
     for message in ("8 nouvelles lignes.", "Ces 8 lignes ont déjà été importées."):
         demo_window.go_to(HomeRoute())
         demo_window.opening.open_or_import(file)
         user.wait(READ_MS)
-        assert (shown(demo_window).certain.isVisible(), notice(demo_window)) == (True, message)
+        assert (get_bank_view(demo_window).certain.isVisible(), read_notice(demo_window)) == (True, message)
 
 
-def test_what_a_file_does_not_tell_is_asked_and_its_balance_is_typed(
+def test_an_ambiguous_file_raises_questions_and_its_balance_can_be_typed(
     demo_window: MainWindow, user: SimulatedUser, tmp_path: Path
 ) -> None:
     demo_window.go_to(BankLinesRoute())
     user.wait(READ_MS)
-    view = shown(demo_window)
+    view = get_bank_view(demo_window)
     assert view.empty.isVisible()
+
     file = tmp_path / "autre.csv"
     file.write_text("Date;Texte;Somme\n22/03/2027;VIR;12,00\n", encoding="utf-8")
     view.import_panel.import_file(file)
     user.wait(READ_MS)
     assert view.import_panel.question.isVisible()
     press(user, "Return")
+
     user.type("112", into=view.account_pane.balance)
-    last = get_app(demo_window).history(limit=1)[0].id
+    last_entry_id = get_app(demo_window).history(limit=1)[0].id
     with user.slow_computer():
         user.press("Return", "Return")
     user.wait(READ_MS)
-    assert get_app(demo_window).history(limit=2)[1].id == last
+    assert get_app(demo_window).history(limit=2)[1].id == last_entry_id
     assert [account.balance for account in get_app(demo_window).service(BankService).accounts()] == [112]
     assert not view.account_pane.balance.isVisible()
+
     file.write_text("Date;Libellé;Montant;Solde\n22/05/2027;FRAIS;-5,00;300,00\n", encoding="utf-8")
     view.import_panel.import_file(file)
     user.wait(READ_MS)
@@ -302,17 +313,17 @@ def test_a_narrow_window_has_one_column_and_the_same_keys(
     assert_no_cut_text(view, allow_elided=True)
 
 
-def test_the_keys_that_are_shown_work_after_a_click_on_the_name_of_the_part(
+def test_shortcuts_work_after_clicking_the_bank_subtab(
     demo_window: MainWindow, user: SimulatedUser, view: BankView
 ) -> None:
-    for part in ("accountant", "bank"):
-        user.click(demo_window.subtabs._tabs[part])
+    for subtab_key in ("accountant", "bank"):
+        user.click(demo_window.subtabs._tabs[subtab_key])
         user.wait(READ_MS)
     press(user, "Return")
     assert len(get_app(demo_window).service(BankService).unmatched_lines()) == 5
 
 
-def test_a_doubled_key_answers_no_question_and_a_file_is_removed_from_its_menu(
+def test_a_double_enter_skips_no_import_question_and_a_statement_is_removed_from_its_menu(
     demo_window: MainWindow, user: SimulatedUser, tmp_path: Path
 ) -> None:
     app = get_app(demo_window)
@@ -323,18 +334,21 @@ def test_a_doubled_key_answers_no_question_and_a_file_is_removed_from_its_menu(
     (tmp_path / "autre.csv").write_text("Date;Texte;Somme\n17/04/2026;VIR SORBIER;50,00\n", encoding="utf-8")
     demo_window.go_to(BankLinesRoute(tmp_path / "autre.csv"))
     user.wait(READ_MS)
-    view = shown(demo_window)
+    view = get_bank_view(demo_window)
+
     user.press_twice("Return")
     user.wait(READ_MS)
     assert (view.import_panel.question.isVisible(), "autre nom" in view.import_panel.question.text()) == (True, True)
+
     press(user, "Return")
     assert len(app.service(BankService).lines()) == 4
     assert "SORBIER" in view.account_pane.status_label.text()
+
     view.account_pane.files.click()
     view.account_pane.files_menu.actions()[0].trigger()
     view.account_pane.files_menu.close()
     user.wait(READ_MS)
-    assert (len(app.service(BankService).lines()), notice(demo_window)) == (3, "Relevé « autre.csv » retiré")
+    assert (len(app.service(BankService).lines()), read_notice(demo_window)) == (3, "Relevé « autre.csv » retiré")
     assert not view.line.category_buttons[CategoryKey.GRANTS].isVisible(), "money that was spent is no grant"
     assert view.line._find_quick_category(CategoryKey.EVENTS).key is CategoryKey.EVENT_COSTS
 
@@ -342,82 +356,93 @@ def test_a_doubled_key_answers_no_question_and_a_file_is_removed_from_its_menu(
 def test_the_demonstration_offers_a_statement_to_try(demo_window: MainWindow, user: SimulatedUser) -> None:
     demo_window.go_to(BankLinesRoute())
     user.wait(READ_MS)
-    user.click(shown(demo_window).sample)
+    user.click(get_bank_view(demo_window).sample)
     user.wait(READ_MS)
-    assert (notice(demo_window), shown(demo_window).certain.isVisible()) == ("7 nouvelles lignes.", True)
+    assert (read_notice(demo_window), get_bank_view(demo_window).certain.isVisible()) == ("7 nouvelles lignes.", True)
 
 
-def test_orders_of_people_who_join_lead_on_to_their_records(
+def test_importing_membership_orders_of_unknown_payers_opens_the_member_import(
     demo_window: MainWindow, user: SimulatedUser, tmp_path: Path
 ) -> None:
     demo_window.go_to(BankLinesRoute())
     user.wait(READ_MS)
-    asked: list[object] = []
-    demo_window.context.go_to = asked.append
+    routes: list[object] = []
+    demo_window.context.go_to = routes.append
+
     for name, product in (("repas", "Repas"), ("adhesions", "Adhésion")):
         file = tmp_path / f"{name}.csv"
         file.write_text(f"Date;Nom;Email;Formule;Montant\n22/03/2027;Odin;{name}@x.example;{product};61,00\n", "utf-8")
-        shown(demo_window).import_panel.import_file(file)
+        get_bank_view(demo_window).import_panel.import_file(file)
         user.wait(READ_MS)
-    assert asked == [MembersImportRoute(file, ("adhesions@x.example",))]
+    assert routes == [MembersImportRoute(file, ("adhesions@x.example",))]
 
 
-def test_enter_takes_no_guess_until_it_is_chosen(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_enter_accepts_an_uncertain_proposal_only_once_it_is_selected(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
     app = get_app(demo_window)
-    due = owing(app)[0]
+    due = list_single_late_dues(app)[0]
     app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=due.called + 17, reason="Essai"))
     import_bank_lines(app, f"{app.today:%d/%m/%Y};VIR M UNTEL;;{due.balance + 17:.0f},00")
     demo_window.go_to(BankLinesRoute())
     user.wait(READ_MS)
-    assert_no_cut_text(shown(demo_window), allow_elided=True)
+    assert_no_cut_text(get_bank_view(demo_window), allow_elided=True)
+
     press(user, "Return")
     assert len(app.service(BankService).unmatched_lines()) == 1
+
     press(user, "1", "Return")
     assert not app.service(BankService).unmatched_lines()
 
 
-def test_a_transfer_of_helloasso_asks_for_its_payments_and_ctrl_i_brings_them(
+def test_enter_does_not_accept_a_payout_without_its_payments_and_ctrl_i_opens_the_import(
     demo_window: MainWindow, user: SimulatedUser, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     app = get_app(demo_window)
-    asked = []
-    monkeypatch.setattr(demo_window.context, "ask_open", lambda _owner, title, *_kinds: asked.append(title))
+    dialog_titles = []
+    monkeypatch.setattr(demo_window.context, "ask_open", lambda _owner, title, *_kinds: dialog_titles.append(title))
     import_bank_lines(app, f"{app.today:%d/%m/%Y};VIR SEPA RECU HELLOASSO;;61300,00")  # more than it holds
     demo_window.go_to(BankLinesRoute())
     user.wait(READ_MS)
+
     press(user, "Return", "Ctrl+I")
-    assert (len(app.service(BankService).unmatched_lines()), asked) == (1, ["Importer un relevé"])
+    assert (len(app.service(BankService).unmatched_lines()), dialog_titles) == (1, ["Importer un relevé"])
+
     press(user, "1", "Return")
     assert not app.service(BankService).unmatched_lines()
 
 
-def go_to_the_part_before(demo_window: MainWindow, user: SimulatedUser) -> list[str]:
-    """Open the part that precedes « Banque », and return the keys of the tab's parts."""
+def open_subtab_before_bank(demo_window: MainWindow, user: SimulatedUser) -> list[str]:
+    """Open the subtab that precedes « Banque », and return the keys of all the subtabs."""
     demo_window.go_to(AccountingRoute())
     user.wait(READ_MS)
-    parts = list(demo_window.subtabs._tabs)
-    user.click(demo_window.subtabs._tabs[parts[parts.index("bank") - 1]])
+    subtab_keys = list(demo_window.subtabs._tabs)
+    user.click(demo_window.subtabs._tabs[subtab_keys[subtab_keys.index("bank") - 1]])
     user.wait(READ_MS)
-    return parts
+    return subtab_keys
 
 
-def test_arrows_pass_over_the_bank_to_the_next_tab(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_arrow_keys_move_past_the_bank_subtab_to_the_next_one(demo_window: MainWindow, user: SimulatedUser) -> None:
     app = get_app(demo_window)
     import_bank_lines(app, f"{app.today:%d/%m/%Y};VIR M UNTEL;;17,00")
-    parts = go_to_the_part_before(demo_window, user)
+    subtab_keys = open_subtab_before_bank(demo_window, user)
     next(button for button in demo_window.subtabs.findChildren(QAbstractButton) if button.isChecked()).setFocus()
     press(user, "Right", "Right")
-    assert demo_window.subtabs.current() == parts[parts.index("bank") + 1]
+    assert demo_window.subtabs.current() == subtab_keys[subtab_keys.index("bank") + 1]
 
 
-def test_a_key_leads_into_the_next_part_and_round_to_the_first(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_ctrl_pgdown_focuses_the_next_subtab_and_ctrl_tab_wraps_to_the_first(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
     import_sample_statement(get_app(demo_window))
-    parts = go_to_the_part_before(demo_window, user)
+    subtab_keys = open_subtab_before_bank(demo_window, user)
+
     user.press("Ctrl+PgDown")
     user.wait(READ_MS)
     assert demo_window.page("bank").isAncestorOf(demo_window.focusWidget())
-    user.press(*["Ctrl+Tab"] * (len(parts) - parts.index("bank")))
-    assert demo_window.subtabs.current() == parts[0]
+
+    user.press(*["Ctrl+Tab"] * (len(subtab_keys) - subtab_keys.index("bank")))
+    assert demo_window.subtabs.current() == subtab_keys[0]
 
 
 def test_a_line_pays_the_grant_of_its_funder(demo_window: MainWindow, user: SimulatedUser, tmp_path: Path) -> None:
@@ -425,14 +450,15 @@ def test_a_line_pays_the_grant_of_its_funder(demo_window: MainWindow, user: Simu
     file = tmp_path / "mai.csv"
     granted(app, 4321, funder="Ademe")
     file.write_text(f"Date;Libellé;Débit;Crédit\n{app.today};VIR ADEME;;4321,00", encoding="utf-8")
+
     demo_window.go_to(BankLinesRoute(file))
     user.wait(READ_MS)
     press(user, "Return")
-    assert "Ademe" in notice(demo_window)
+    assert "Ademe" in read_notice(demo_window)
     assert app.service(BankService).matched_lines()[0].shares[0].kind is MatchKind.PAYMENT
 
 
-def test_table_taken_for_something_else_is_imported_with_the_chosen_columns_which_are_remembered(
+def test_an_unrecognised_table_is_imported_with_the_chosen_columns_which_are_remembered(
     demo_window: MainWindow, user: SimulatedUser, tmp_path: Path
 ) -> None:
     file = tmp_path / "dons.csv"
@@ -442,14 +468,16 @@ def test_table_taken_for_something_else_is_imported_with_the_chosen_columns_whic
     user.wait(READ_MS)
     dialog = QApplication.activeModalWidget()
     assert (dialog.review.keys(), dialog.problem.isVisible()) == (("day", "", "email", "", ""), True)
+
     for position, key in ((1, "text"), (3, "amount")):
         dialog.review.choosers[position].choose(key)
     user.click(dialog.import_button)
     user.wait(READ_MS)
     assert [(line.text, line.amount) for line in bank.lines()] == [("Odin", 61)]
     assert bank.import_file(file).added_count == 0
+
     demo_window.context.ask_open = lambda *_given: file
-    shown(demo_window).account_pane.columns_requested.emit()
+    get_bank_view(demo_window).account_pane.columns_requested.emit()
     user.wait(READ_MS)
     assert QApplication.activeModalWidget().review.keys() == ("day", "text", "email", "amount", "")
     user.press("Esc")
