@@ -6,12 +6,13 @@ from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
-from sqlalchemy import Select, func, select
+from sqlalchemy import func, select
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from secretariat.core.field_copying import copy_fields
+from secretariat.db.statement_cache import Query
 from secretariat.features.association.queries import load_territory
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.models import Committee, Mandate
@@ -35,8 +36,6 @@ from secretariat.features.projects.rows import (
     ReviewRow,
 )
 from secretariat.features.projects.rules import ProjectLeadTimes, ScoringGrid, compute_project_deadlines
-
-SelectT = TypeVar("SelectT", bound="Select[*tuple[Any, ...]]")
 
 
 class ProjectConflict(NamedTuple):
@@ -265,7 +264,7 @@ def load_projects(session: Session, project_id: int | None = None) -> tuple[Proj
     return _add_news_requests(session, [build_row(project, carrier) for project, carrier in results])
 
 
-def _filter_by_project(query: SelectT, column: InstrumentedAttribute[int], project_id: int | None) -> SelectT:
+def _filter_by_project(query: Query, column: InstrumentedAttribute[int], project_id: int | None) -> Query:
     return query if project_id is None else query.where(column == project_id)
 
 

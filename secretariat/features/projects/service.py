@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
+from decimal import Decimal
+from typing import NamedTuple
 
 from sqlalchemy import select
 
@@ -62,6 +64,7 @@ from secretariat.features.projects.commands import (
 from secretariat.features.projects.documents import ATTESTATION, ProjectLeadLetters, write_attestation
 from secretariat.features.projects.models import Examination, FollowUp, LabelRules, Project, ProjectPartner, Review
 from secretariat.features.projects.queries import (
+    ProjectConflict,
     find_last_committee_id,
     load_conflicted_people,
     load_open_committee_meetings,
@@ -87,7 +90,16 @@ from secretariat.features.projects.text import NEWS, NOTIFICATION
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.sectioned_summary import write_summary
 
-_UNJUDGED = (ProjectStage.REVIEW, ProjectStage.READY, ProjectStage.SCHEDULED)
+_UNJUDGED_STAGES = (ProjectStage.REVIEW, ProjectStage.READY, ProjectStage.SCHEDULED)
+_NEWS_REQUEST_LEAD = timedelta(days=30)
+
+
+class LetterEligibility(NamedTuple):
+    """Say whether to send the letter with an outbox ``reference``. A skipped letter may be sent if ``is_possible``."""
+
+    reference: str
+    skip_reason: Reason | None = None
+    is_possible: bool = True
 
 
 class ProjectLeadNotMemberError(UserError):
@@ -119,36 +131,45 @@ class ProjectsService(LetterServiceBase):
     def save_project(self, command: SaveProject) -> int:
         """Add or update a project and return its id; a new one is received today by default.
 
-        Raises ``ValidationError`` if a change contradicts the vote or the certificate.
+        Raises ``ValidationError`` if an amount or the label's date is invalid, if a change contradicts the vote or the
+        certificate, or if it creates a conflict of interest for a rapporteur.
         """
         message = N_("Project “{title}” changed") if command.project_id else N_("Project “{title}” recorded")
         with self._store.write(message, title=command.title) as unit:
             assert command.carrier_id is not None
             unit.get(Party, command.carrier_id)
-            _check_amounts(unit, command, "budget", "asked")
+            _check_amounts(unit, {"budget": command.budget, "asked": command.asked})
             before = load_project(unit, command.project_id) if command.project_id else None
             is_settled = before is not None and _check_settled_fields(before, command)
             _check_granted_label(before, command, self._today(unit))
+
             received_on = command.received_on or (before.received_on if before else self._today(unit))
             project = _save_project_record(unit, command, received_on)
             _sync_partners(unit, project, command.partners, is_settled=is_settled)
             conflicts = load_conflicted_people(unit.session, project, self._today(unit))
             if before is not None:
                 _check_reviewer_conflicts(before, conflicts)
+
             if command.follows_id is not None and load_project(unit, command.follows_id).adjournment:
                 old = unit.get(Project, command.follows_id)
                 old.stop = ProjectStopReason.SUPERSEDED
                 old.stopped_on = self._today(unit)
                 old.stop_reason = command.call_title
+
             sync_project_resolution(unit, project.id)
             return project.id
 
     def admit(self, project_id: int) -> None:
-        """Mark a project's application as admissible today. Raises ``ProjectLeadNotMemberError``."""
+        """Mark a project's application as admissible today.
+
+        Raises ``ProjectStageError`` if the project is stopped or already admitted, and ``ProjectLeadNotMemberError`` if
+        the rules require its carrier to be an active member.
+        """
         with self._store.write() as unit:
             project, row = lock_active_project(unit, project_id, N_("Project “{title}” is admissible"))
             if row.admitted_on is not None:
                 raise ProjectStageError(N_("“{title}” has already been declared admissible."), title=row.title)
+
             state = unit.session.scalar(
                 select_current_memberships(Membership.state).where(Membership.party_id == project.carrier_id)
             )
@@ -157,44 +178,34 @@ class ProjectsService(LetterServiceBase):
                     N_("{name} is not an active member. Admit them first, or change the label rules."),
                     name=row.carrier,
                 )
+
             project.admitted_on = self._today(unit)
 
     def name_rapporteurs(self, command: NameRapporteurs) -> None:
-        """Appoint the two reviewers, rejecting anybody linked to the carrier or a partner (NET-35)."""
+        """Appoint the two reviewers.
+
+        Raises ``ValidationError`` for anybody linked to the carrier or a partner (NET-35), and ``ProjectStageError`` if
+        the project is stopped, decided or not yet admitted.
+        """
         with self._store.write() as unit:
             project, row = lock_active_project(unit, command.project_id, N_("Rapporteurs appointed for “{title}”"))
             check_project_undecided(row)
             _check_admitted(row)
             check_value_unchanged(command.over, frozenset(review.person_id for review in row.reviews))
+
             chosen = {"first_id": command.first_id, "second_id": command.second_id}
             reviewer_ids = {key: person_id for key, person_id in chosen.items() if person_id is not None}
-            conflicts = load_conflicted_people(unit.session, project, self._today(unit))
-            errors = {
-                key: UserError(
-                    N_("{name} is linked to {firm}, which takes part in the project. Choose somebody else."),
-                    name=unit.get(Party, person_id).name,
-                    firm=conflicts[person_id][0],
-                )
-                for key, person_id in reviewer_ids.items()
-                if person_id in conflicts
-            }
-            if errors:
-                raise ValidationError(errors)
-            kept_reviews = {
-                review.person_id: review.id for review in row.reviews if review.person_id in reviewer_ids.values()
-            }
-            for review in row.reviews:
-                if review.id not in kept_reviews.values():
-                    unit.delete(unit.get(Review, review.id))
-            for person_id in reviewer_ids.values():
-                if person_id not in kept_reviews:
-                    unit.add(Review(project_id=project.id, person_id=unit.get(Party, person_id).id))
-            if not any(review.marks for review in row.reviews if review.id in kept_reviews.values()):
-                project.grid = None
+            _check_new_reviewers(unit, reviewer_ids, load_conflicted_people(unit.session, project, self._today(unit)))
+
+            _replace_reviews(unit, project, row, reviewer_ids.values())
             sync_project_resolution(unit, project.id)
 
     def give_marks(self, command: SaveReviewScores) -> None:
-        """Record one reviewer's marks; the first marks freeze the project's scoring grid."""
+        """Record one reviewer's marks; the first marks freeze the project's scoring grid.
+
+        Raises ``ProjectStageError`` if the project is stopped or decided or the marks do not fit the grid, and
+        ``UserError`` if the reviewer has a conflict of interest.
+        """
         with self._store.write() as unit:
             review = unit.get(Review, command.review_id)
             project_id = review.project_id
@@ -207,55 +218,65 @@ class ProjectsService(LetterServiceBase):
                 raise UserError(
                     N_("{name} is a rapporteur and is linked to {firm}. Appoint another rapporteur first."),
                     name=unit.get(Party, review.person_id).name,
-                    firm=conflicts[review.person_id][0],
+                    firm=conflicts[review.person_id].party_name,
                 )
 
             if len(command.marks) != len(row.grid.criteria):
                 raise ProjectStageError(
                     N_("The grid has {count} criteria. Enter a score for each."), count=len(row.grid.criteria)
                 )
+
             project.grid = row.grid.to_json()
             unit.save(Review, command.review_id, command, marks=list(command.marks))
             sync_project_resolution(unit, project_id)
 
     def save_follow_up(self, command: SaveFollowUp) -> int:
-        """Add or correct a labelled project's progress report and funding; return the report's id."""
+        """Add or correct a labelled project's progress report and funding; return the report's id.
+
+        Raises ``ProjectStageError`` if the project is stopped or not labelled, and ``ValidationError`` for an invalid
+        amount or a date that is not between the label and today.
+        """
         with self._store.write() as unit:
             project, row = lock_active_project(unit, command.project_id, N_("Update on “{title}” saved"))
             if row.labelled_on is None:
                 raise ProjectStageError(
                     N_("“{title}” is not labelled: there is nothing to follow up."), title=row.title
                 )
-            _check_amounts(unit, command, "aid")
+
+            _check_amounts(unit, {"aid": command.aid})
             if command.aid is not None and project.budget is not None and command.aid > project.budget:
                 raise ValidationError(
                     {"aid": UserError(N_("The aid exceeds the project’s budget. Check both amounts."))}
                 )
-            error = UserError(
-                N_("Enter a date between the opinion ({date}) and today."), date=format_date(row.labelled_on)
-            )
-            days = {"noted_on": command.noted_on, "aid_on": command.aid_on}
-            today = self._today(unit)
-            if errors := {key: error for key, day in days.items() if day and not row.labelled_on <= day <= today}:
-                raise ValidationError(errors)
+            _check_follow_up_dates(command, row.labelled_on, self._today(unit))
+
             check_value_unchanged(command.over, (project.aid, project.aid_on))
             project.aid = command.aid
             project.aid_on = command.aid_on
             return unit.save(FollowUp, command.follow_up_id, command).id
 
     def remove_follow_up(self, follow_up_id: int, version: int | None = None) -> None:
-        """Delete a progress report; deleting the only one also clears the project's funding."""
+        """Delete a progress report; deleting the only one also clears the project's funding.
+
+        Raises ``ProjectStageError`` if the project is stopped.
+        """
         with self._store.write() as unit:
             follow_up = unit.load(FollowUp, follow_up_id, version)
             project, row = lock_active_project(unit, follow_up.project_id, N_("Update on “{title}” deleted"))
             if len(row.follow_ups) == 1:
-                project.aid = project.aid_on = None
+                project.aid = None
+                project.aid_on = None
             unit.delete(follow_up)
 
     def stop(self, command: StopProject) -> None:
-        """End a project as inadmissible, withdrawn by its carrier, or stripped of its label."""
+        """End a project as inadmissible, withdrawn by its carrier, or stripped of its label.
+
+        Raises ``ProjectStageError`` if it is already stopped, on an agenda, or decided without a label, and
+        ``ValidationError`` if the reason does not suit it.
+        """
         with self._store.write() as unit:
             project, row = lock_active_project(unit, command.project_id, N_("Project “{title}” stopped"))
+
             if row.stage is ProjectStage.SCHEDULED:
                 raise ProjectStageError(
                     N_("“{title}” is on a meeting’s agenda. Remove it from the agenda first."), title=row.title
@@ -267,12 +288,13 @@ class ProjectsService(LetterServiceBase):
                     N_("Choose “Label withdrawn” for a labelled project, and another reason for any other project.")
                 )
                 raise ValidationError({"stop": error})
+
             project.stop = command.stop
             project.stop_reason = command.reason.strip()
             project.stopped_on = command.on or self._today(unit)
 
     def resume(self, project_id: int) -> None:
-        """Reopen a project that was ended."""
+        """Reopen a project that was stopped. Raises ``ProjectStageError`` for any other."""
         with self._store.write() as unit:
             project = unit.get(Project, project_id)
             unit.label(N_("Project “{title}” resumed"), title=project.title)
@@ -295,6 +317,7 @@ class ProjectsService(LetterServiceBase):
                     ),
                     title=project.title,
                 )
+
             for kind in (ProjectPartner, Review, Examination, FollowUp):
                 for record in load_records_by(unit.session, kind.project_id, project_id):
                     unit.delete(record)
@@ -309,6 +332,10 @@ class ProjectsService(LetterServiceBase):
         """Put a project and its resolution on an agenda, with recusals; return the meeting id.
 
         A new meeting without ``body_id`` belongs to the labelling committee, which is created if missing.
+
+        Raises ``ProjectStageError`` if the project is stopped, decided, not yet admitted or already on an agenda, or if
+        the meeting is not a commission's or a committee's. Raises ``ValidationError`` if the meeting is after the call
+        closes, or would duplicate another.
         """
         with self._store.write() as unit:
             _project, row = lock_active_project(unit, command.project_id, N_("Project “{title}” put on the agenda"))
@@ -318,6 +345,7 @@ class ProjectsService(LetterServiceBase):
                 raise ProjectStageError(
                     N_("“{title}” is on a meeting’s agenda. Remove it from the agenda first."), title=row.title
                 )
+
             meeting = _get_or_create_meeting(unit, command)
             if row.closes_on is not None and meeting.held_on > row.closes_on:
                 error = UserError(
@@ -328,13 +356,17 @@ class ProjectsService(LetterServiceBase):
                     date=format_date(row.closes_on),
                 )
                 raise ValidationError({"meeting_id" if command.meeting_id else "held_on": error})
+
             _seat_members(unit, meeting, command.members, min(self._today(unit), meeting.held_on))
             _add_examination(unit, row, meeting)
             sync_project_resolution(unit, row.id)
             return meeting.id
 
     def unschedule(self, project_id: int) -> None:
-        """Take a project off its agenda; once voting has begun, its resolution stays as withdrawn."""
+        """Take a project off its agenda; once voting has begun, its resolution stays as withdrawn.
+
+        Raises ``ProjectStageError`` if the project is stopped or on no agenda, or if its own vote has begun.
+        """
         with self._store.write() as unit:
             _project, row = lock_active_project(unit, project_id, N_("Project “{title}” taken off the agenda"))
             current = _require_awaited_opinion(row)
@@ -342,6 +374,7 @@ class ProjectsService(LetterServiceBase):
                 raise ProjectStageError(
                     N_("The committee has already voted on “{title}”. Submit another opinion."), title=row.title
                 )
+
             meeting = unit.get(Meeting, current.meeting_id)
             vote = unit.get(Resolution, current.resolution_id)
             check_meeting_editable(meeting)
@@ -352,6 +385,7 @@ class ProjectsService(LetterServiceBase):
             if is_begun or vote.agenda_item_id is None or meeting.first_meeting_id is not None:
                 vote.state = ResolutionState.WITHDRAWN
                 return
+
             item = unit.get(MeetingAgendaItem, vote.agenda_item_id)
             unit.delete(unit.get(Examination, current.id))
             delete_votes(unit, meeting.id, item.id)
@@ -363,12 +397,16 @@ class ProjectsService(LetterServiceBase):
 
         Until it is notified, an adopted opinion can get its missing reasons or advice; its verdict can be set only if
         the resolution leaves it unclear.
+
+        Raises ``ProjectStageError`` if the project is stopped or on no agenda, its vote is in progress or its opinion
+        was sent, and ``ValidationError`` if the command contradicts what was voted.
         """
         with self._store.write() as unit:
             _project, row = lock_active_project(unit, command.project_id, N_("Opinion on “{title}” written"))
             current = row.current_opinion
             if current is None or not current.is_voted:
                 current = _require_awaited_opinion(row)
+
             reasons = command.reasons.strip()
             advice = command.advice.strip()
             examination = unit.load(Examination, current.id, command.version)
@@ -380,16 +418,11 @@ class ProjectsService(LetterServiceBase):
                 check_meeting_editable(meeting)
                 if current.state is ResolutionState.REJECTED:
                     examination = _add_examination(unit, row, meeting)
-                    for recusal in load_recusal_rows(unit.session, current.resolution_id):
-                        unit.add(
-                            Recusal(
-                                resolution_id=examination.resolution_id,
-                                party_id=recusal.party_id,
-                                reason=recusal.reason,
-                            )
-                        )
+                    _copy_recusals(unit, current.resolution_id, examination.resolution_id)
                 text = projects_text.format_opinion_resolution(row, command.opinion, reasons, advice)
-                examination.text = unit.get(Resolution, examination.resolution_id).text = text
+                unit.get(Resolution, examination.resolution_id).text = text
+                examination.text = text
+
             examination.opinion = command.opinion
             examination.reasons = reasons
             examination.advice = advice
@@ -407,10 +440,12 @@ class ProjectsService(LetterServiceBase):
             unnumbered = [project.label for project in projects if project.label and project.awaits_number(meeting_id)]
             if not unnumbered:
                 raise ProjectStageError(N_("No project of this meeting needs a certificate."))
+
             today = self._today(unit)
             numbers = []
             for opinion in sorted(unnumbered, key=lambda label: unit.get(Resolution, label.resolution_id).number):
                 numbers.append(_assign_label_number(unit, opinion, today))
+
             if len(numbers) == 1:
                 unit.label(N_("Certificate {number} issued"), number=numbers[0])
             else:
@@ -427,15 +462,9 @@ class ProjectsService(LetterServiceBase):
         """
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
-            projects = [
-                project
-                for project in load_projects(unit.session)
-                if project.stop is None
-                and project.current_opinion
-                and project.current_opinion.meeting_id == meeting_id
-                and project.current_opinion.is_voted
-            ]
+            projects = [project for project in load_projects(unit.session) if _is_decided_at(project, meeting_id)]
             letters = self._build_letters(unit, NOTIFICATION, projects, _assess_notification, project_id)
+
             has_label = any(project.label for project in projects)
             attestations = (Enclosure(key=ATTESTATION, label=_("Label certificate")),) if has_label else ()
             subtitle = _("{meeting} of {date}", meeting=meeting.title, date=format_date(meeting.held_on))
@@ -508,9 +537,11 @@ class ProjectsService(LetterServiceBase):
         assess: Callable[[ProjectRow], LetterEligibility],
         first_id: int | None,
     ) -> ProjectLeadLetters:
-        order = sorted(projects, key=lambda project: (project.id == first_id, assess(project)[1] is None))
+        # The last project of a carrier wins: ``first_id`` if it is one, otherwise one whose letter is not skipped.
+        order = sorted(projects, key=lambda project: (project.id == first_id, assess(project).skip_reason is None))
         by_carrier = {project.carrier_id: project for project in order}
         recipients = load_addressees(unit.session, self._today(unit), party_ids=by_carrier)
+
         letter_addressees = []
         for party_id, reader in recipients.items():
             reference, skip_reason, is_possible = assess(by_carrier[party_id])
@@ -518,6 +549,7 @@ class ProjectsService(LetterServiceBase):
             letter_addressees.append(
                 replace(recipient, document_number=reference, may_be_included=recipient.may_be_included and is_possible)
             )
+
         return ProjectLeadLetters(
             **self._load_letter_fields(unit, kind, recipients.values(), attach_letter=kind is NOTIFICATION),
             title=_(kind.label),
@@ -537,9 +569,11 @@ def _check_settled_fields(before: ProjectRow, command: SaveProject) -> bool:
     current = before.current_opinion
     if current is None or current.state not in (ResolutionState.OPEN, ResolutionState.ADOPTED):
         return False
+
     changed = {key for key in Project.list_announced_columns() if getattr(before, key) != getattr(command, key)}
     if set(map(name_key, before.partners)) != set(map(name_key, command.partners)):
         changed.add("partners")
+
     if current.is_label and current.number:
         error = UserError(
             N_(
@@ -552,10 +586,12 @@ def _check_settled_fields(before: ProjectRow, command: SaveProject) -> bool:
         return False
     else:
         error = UserError(N_("The committee voted on this point. To change it, submit the project again."))
-        amended = (
-            key for key in ("title", "call_title") if name_key(getattr(before, key)) not in name_key(current.voted_text)
-        )
-        changed -= {"closes_on", *amended}
+        # The call's closing date was not voted on, nor is a title that the adopted text no longer contains.
+        changed.discard("closes_on")
+        for key, text in (("title", before.title), ("call_title", before.call_title)):
+            if name_key(text) not in name_key(current.voted_text):
+                changed.discard(key)
+
     if changed:
         raise ValidationError(dict.fromkeys(sorted(changed), error))
     return True
@@ -563,15 +599,36 @@ def _check_settled_fields(before: ProjectRow, command: SaveProject) -> bool:
 
 def _check_granted_label(before: ProjectRow | None, command: SaveProject, today: date) -> None:
     """Check the date of a label that is only noted."""
+    message = ""
     if command.granted_on is None:
-        is_followed = before is not None and before.granted_on is not None and before.follow_ups
-        message = N_("This project has updates. Delete them first, or withdraw the label.") if is_followed else ""
+        if before is not None and before.granted_on is not None and before.follow_ups:
+            message = N_("This project has updates. Delete them first, or withdraw the label.")
     elif before is not None and before.current_opinion is not None:
         message = N_("This project was submitted to the committee. Only its vote can award the label.")
-    else:
-        message = N_("This date is still in the future.") if command.granted_on > today else ""
+    elif command.granted_on > today:
+        message = N_("This date is still in the future.")
+
     if message:
         raise ValidationError({"granted_on": UserError(message)})
+
+
+def _check_follow_up_dates(command: SaveFollowUp, labelled_on: date, today: date) -> None:
+    error = UserError(N_("Enter a date between the opinion ({date}) and today."), date=format_date(labelled_on))
+    days = {"noted_on": command.noted_on, "aid_on": command.aid_on}
+    if errors := {key: error for key, day in days.items() if day and not labelled_on <= day <= today}:
+        raise ValidationError(errors)
+
+
+def _is_decided_at(project: ProjectRow, meeting_id: int) -> bool:
+    """Return whether a project that is not stopped got its current opinion by a vote of this meeting."""
+    opinion = project.current_opinion
+    return project.stop is None and opinion is not None and opinion.meeting_id == meeting_id and opinion.is_voted
+
+
+def _copy_recusals(unit: WriteUnit, source_id: int, target_id: int) -> None:
+    """Give the resolution ``target_id`` the recusals of the resolution ``source_id``."""
+    for recusal in load_recusal_rows(unit.session, source_id):
+        unit.add(Recusal(resolution_id=target_id, party_id=recusal.party_id, reason=recusal.reason))
 
 
 def _seat_members(unit: WriteUnit, meeting: Meeting, members: Sequence[CommitteePersonChoice | str], on: date) -> None:
@@ -592,24 +649,56 @@ def _seat_members(unit: WriteUnit, meeting: Meeting, members: Sequence[Committee
             unit.add(mandate)
 
 
-def _check_reviewer_conflicts(before: ProjectRow, conflicts: dict[int, tuple[str, bool]]) -> None:
-    """Check that no reviewer's organisation joins a project that is still to be judged."""
-    if before.stage not in _UNJUDGED:
-        return
-    for review in before.reviews:
-        firm, carries = conflicts.get(review.person_id, (before.carrier, True))
-        if firm not in (before.carrier, *before.partners):
-            message = N_("{name} is a rapporteur and is linked to {firm}. Appoint another rapporteur first.")
-            raise ValidationError(
-                {"carrier_id" if carries else "partners": UserError(message, name=review.name, firm=firm)}
+def _check_new_reviewers(
+    unit: WriteUnit, reviewer_ids: Mapping[str, int], conflicts: Mapping[int, ProjectConflict]
+) -> None:
+    """Check that no reviewer, given by form field, has a conflict of interest."""
+    errors = {}
+    for key, person_id in reviewer_ids.items():
+        if person_id in conflicts:
+            errors[key] = UserError(
+                N_("{name} is linked to {firm}, which takes part in the project. Choose somebody else."),
+                name=unit.get(Party, person_id).name,
+                firm=conflicts[person_id].party_name,
             )
+    if errors:
+        raise ValidationError(errors)
 
 
-def _check_amounts(unit: WriteUnit, command: object, *names: str) -> None:
+def _replace_reviews(unit: WriteUnit, project: Project, row: ProjectRow, person_ids: Collection[int]) -> None:
+    """Give a project one review for each person. Those who already have one keep it."""
+    kept_reviews = {review.person_id: review for review in row.reviews if review.person_id in person_ids}
+    for review in row.reviews:
+        if review not in kept_reviews.values():
+            unit.delete(unit.get(Review, review.id))
+    for person_id in person_ids:
+        if person_id not in kept_reviews:
+            unit.add(Review(project_id=project.id, person_id=unit.get(Party, person_id).id))
+
+    # Without marks, the project follows the association's current grid again.
+    if not any(review.marks for review in kept_reviews.values()):
+        project.grid = None
+
+
+def _check_reviewer_conflicts(before: ProjectRow, conflicts: Mapping[int, ProjectConflict]) -> None:
+    """Check that no reviewer's organisation joins a project that is still to be judged."""
+    if before.stage not in _UNJUDGED_STAGES:
+        return
+
+    for review in before.reviews:
+        conflict = conflicts.get(review.person_id)
+        if conflict is not None and conflict.party_name not in (before.carrier, *before.partners):
+            message = N_("{name} is a rapporteur and is linked to {firm}. Appoint another rapporteur first.")
+            error = UserError(message, name=review.name, firm=conflict.party_name)
+            raise ValidationError({"carrier_id" if conflict.is_carrier else "partners": error})
+
+
+def _check_amounts(unit: WriteUnit, amounts: Mapping[str, Decimal | None]) -> None:
+    """Check the amounts, given by form field, against the association's currency."""
     money = get_currency(load_association_detail(unit.session).currency)
-    for name in names:
+    for name, amount in amounts.items():
         try:
-            if (amount := getattr(command, name)) is not None:
+            if amount is not None:
                 check_amount(amount, money)
         except UserError as error:
             raise ValidationError({name: error}) from error
@@ -621,25 +710,30 @@ def _sync_partners(unit: WriteUnit, project: Project, names: tuple[str, ...], *,
     Free-text names may be respelt until the project is settled.
     """
     typed = {name_key(name): collapse_spaces(name) for name in names if name.strip()}
+
     is_changed = False
     for partner in load_records_by(unit.session, ProjectPartner.project_id, project.id):
         name = unit.get(Party, partner.party_id).name if partner.party_id else partner.name
-        if (spelt := typed.pop(name_key(name), None)) is None or partner.party_id == project.carrier_id:
+        spelt = typed.pop(name_key(name), None)
+        if spelt is None or partner.party_id == project.carrier_id:
             unit.delete(partner)
             is_changed = True
         elif spelt != name and not (partner.party_id or is_settled):
             partner.name = spelt
             is_changed = True
+
     ids_by_name = defaultdict(list)
     if typed:
         query = select(Party.id, Party.name).where(Party.id.in_(select_current_memberships(Membership.party_id)))
         for party_id, name in unit.session.execute(query.where(Party.is_archived.is_(False))):
             ids_by_name[name_key(name)].append(party_id)
+
     for key, name in typed.items():
         matched_id = ids_by_name[key][0] if len(ids_by_name[key]) == 1 else None
         if matched_id != project.carrier_id:
             unit.add(ProjectPartner(project_id=project.id, party_id=matched_id, name="" if matched_id else name))
             is_changed = True
+
     if is_changed:
         unit.touch(project)
 
@@ -675,42 +769,50 @@ def _check_matches_vote(adopted: OpinionRow, command: WriteOpinion) -> None:
             opinion=_(adopted.opinion.label) if adopted.opinion else "",
         )
         raise ValidationError({"opinion": error})
+
     voted = projects_text.get_adopted_parts(adopted)
-    if changed_keys := [key for key, text in voted.items() if getattr(command, key).split() != text.split()]:
-        raise ValidationError(
-            dict.fromkeys(
-                changed_keys, UserError(N_("The committee voted on this text, so it can no longer be changed."))
-            )
-        )
+    typed = {"reasons": command.reasons, "advice": command.advice}
+    if changed_keys := [key for key, text in voted.items() if typed[key].split() != text.split()]:
+        error = UserError(N_("The committee voted on this text, so it can no longer be changed."))
+        raise ValidationError(dict.fromkeys(changed_keys, error))
 
 
 def _get_or_create_meeting(unit: WriteUnit, command: ScheduleProjectReview) -> Meeting:
-    """Return the chosen meeting, or create one at the committee's last venue or the head office."""
+    """Return the chosen meeting, or create one for the chosen committee or else for the labelling committee."""
     if command.meeting_id is not None:
         meeting = unit.get(Meeting, command.meeting_id)
         check_meeting_editable(meeting)
-        body = unit.get(Committee, meeting.body_id)
-    elif command.body_id is not None:
+        _check_may_examine(unit.get(Committee, meeting.body_id))
+        return meeting
+
+    if command.body_id is not None:
         body = unit.get(Committee, command.body_id)
     else:
         name = _("Labelling committee")
         existing = unit.session.scalar(select(Committee).where(Committee.name == name))
         body = existing or unit.add(Committee(kind=CommitteeKind.COMMITTEE, name=name, is_by_admission=True))
+    _check_may_examine(body)
+    return _create_meeting(unit, body, command)
+
+
+def _check_may_examine(body: Committee) -> None:
     if body.kind not in JOINABLE_KINDS:
         raise ProjectStageError(
             N_("Projects are examined by a commission or a committee: choose one of their meetings.")
         )
-    if command.meeting_id is not None:
-        return meeting
+
+
+def _create_meeting(unit: WriteUnit, body: Committee, command: ScheduleProjectReview) -> Meeting:
+    """Create a committee's meeting at its last venue or the head office, unless it already meets at that time."""
     for planned in load_open_committee_meetings(unit.session):
-        if (planned.body_id, planned.held_on) == (body.id, command.held_on) and (
-            unit.get(Meeting, planned.id).starts == command.starts
-        ):
+        is_same_day = planned.body_id == body.id and planned.held_on == command.held_on
+        if is_same_day and unit.get(Meeting, planned.id).starts == command.starts:
             error = UserError(
                 N_("“{title}” already meets at that time. Choose that meeting above, or another date."),
                 title=planned.title,
             )
             raise ValidationError({"held_on": error})
+
     last = unit.session.scalar(select(Meeting).where(Meeting.body_id == body.id).order_by(Meeting.id.desc()).limit(1))
     venue = last or load_association_detail(unit.session)
     meeting_command = SaveMeeting(
@@ -728,31 +830,24 @@ def _get_or_create_meeting(unit: WriteUnit, command: ScheduleProjectReview) -> M
 def _add_examination(unit: WriteUnit, row: ProjectRow, meeting: Meeting) -> Examination:
     """Add an examination, reusing the agenda item and resolution that a reconvened meeting has."""
     about = f"project:{row.id}"
-    item = next(
-        (agenda_item for agenda_item in load_agenda_records(unit.session, meeting.id) if agenda_item.about == about),
-        None,
-    )
+    item = next((item for item in load_agenda_records(unit.session, meeting.id) if item.about == about), None)
     if item is None:
         check_agenda_not_fixed(meeting)
         item = MeetingAgendaItem(title=format_project_agenda_title(row), ballot=Ballot.OPEN, about=about)
         insert_agenda_item(unit, meeting, item)
-    votes = (
-        resolution for resolution in load_resolutions(unit.session, meeting.id) if resolution.agenda_item_id == item.id
-    )
-    vote = next((resolution for resolution in votes if resolution.state is ResolutionState.PENDING), None)
-    vote = vote or add_resolution(unit, meeting, item.id, item.title)
+
+    votes = [vote for vote in load_resolutions(unit.session, meeting.id) if vote.agenda_item_id == item.id]
+    pending = next((vote for vote in votes if vote.state is ResolutionState.PENDING), None)
+    vote = pending or add_resolution(unit, meeting, item.id, item.title)
     examination = Examination(project_id=row.id, resolution_id=vote.id, text=vote.text)
-    # reuse the opinion drafted for a vote that never took place
-    if row.opinions and not (last := row.opinions[-1]).figures:
+
+    # Reuse the opinion drafted for a vote that never took place.
+    last = row.opinions[-1] if row.opinions else None
+    if last is not None and not last.figures:
         examination.opinion = last.opinion
         examination.reasons = last.reasons
         examination.advice = last.advice
     return unit.add(examination)
-
-
-_NEWS_REQUEST_LEAD = timedelta(days=30)
-LetterEligibility = tuple[str, Reason | None, bool]
-"""Tuple of (outbox reference, reason to skip the letter or None, whether it may still be sent)."""
 
 
 def is_project_letter_stale(message: PendingMessage) -> bool:
@@ -761,7 +856,10 @@ def is_project_letter_stale(message: PendingMessage) -> bool:
     ended = session.scalars(
         select(Project.id).where(Project.carrier_id.in_(message.party_ids), Project.stop.is_not(None))
     )
-    rows = [row for project_id in ended.all() for row in load_projects(session, project_id)]
+    rows: list[ProjectRow] = []
+    for project_id in ended.all():
+        rows += load_projects(session, project_id)
+
     references = [row.current_opinion.reference for row in rows if row.current_opinion]
     references += [row.news_reference for row in rows if row.labelled_on]
     query = select(Message.id).where(Message.mailing_id == message.mailing.id, Message.paper.in_(references))
@@ -772,14 +870,14 @@ def _assess_notification(project: ProjectRow) -> LetterEligibility:
     opinion = project.current_opinion
     assert opinion is not None
     if not opinion.is_complete:
-        return opinion.reference, (N_("has an opinion to complete on the page of its project"), {}), False
+        message = N_("has an opinion to complete on the page of its project")
+        return LetterEligibility(opinion.reference, (message, {}), is_possible=False)
     if opinion.is_label and not opinion.number:
-        return (
-            opinion.reference,
-            (N_("has no certificate yet: click “Send the opinion” on the project’s page"), {}),
-            False,
-        )
-    return opinion.reference, _build_already_sent_reason(opinion.notified_on) if opinion.is_written else None, True
+        message = N_("has no certificate yet: click “Send the opinion” on the project’s page")
+        return LetterEligibility(opinion.reference, (message, {}), is_possible=False)
+    if opinion.is_written:
+        return LetterEligibility(opinion.reference, _build_already_sent_reason(opinion.notified_on))
+    return LetterEligibility(opinion.reference)
 
 
 def _build_already_sent_reason(sent_on: date | None) -> Reason:
@@ -789,11 +887,9 @@ def _build_already_sent_reason(sent_on: date | None) -> Reason:
 
 
 def _assess_news_request(project: ProjectRow) -> LetterEligibility:
-    return (
-        project.news_reference,
-        _build_already_sent_reason(project.asked_on) if project.has_news_request else None,
-        True,
-    )
+    if project.has_news_request:
+        return LetterEligibility(project.news_reference, _build_already_sent_reason(project.asked_on))
+    return LetterEligibility(project.news_reference)
 
 
 def _save_project_record(unit: WriteUnit, command: SaveProject, received_on: date) -> Project:

@@ -83,9 +83,9 @@ _SENTENCES_WITHOUT_CALL = {
 
 def format_score(score: Fraction) -> str:
     """Format a score with two decimals: « 3,60 »."""
-    cut = truncate_score(score)
+    # The locale's separator is the second character of one half, as in « 0,5 ».
     decimal_separator = format_number(truncate_score(Fraction(1, 2)))[1]
-    return f"{cut:.2f}".replace(".", decimal_separator)
+    return f"{truncate_score(score):.2f}".replace(".", decimal_separator)
 
 
 def format_score_out_of_five(score: Fraction) -> str:
@@ -100,8 +100,8 @@ def get_advice_title(opinion: Opinion | None) -> str:
 
 def format_opinion_resolution(project: ProjectRow, opinion: Opinion | None, reasons: str, advice: str) -> str:
     """Build the resolution on a project: a paragraph each for decision, reasons and advice."""
-    sentence = (_DECISION_SENTENCES if project.call_title else _SENTENCES_WITHOUT_CALL)[opinion]
-    paragraphs = [_(sentence, title=project.title, carrier=project.carrier, call=project.call_title)]
+    sentences = _DECISION_SENTENCES if project.call_title else _SENTENCES_WITHOUT_CALL
+    paragraphs = [_(sentences[opinion], title=project.title, carrier=project.carrier, call=project.call_title)]
     for title, text in ((_("Reasons"), reasons), (get_advice_title(opinion), advice)):
         if text:
             paragraphs.append(_("{title}: {text}", title=title, text=text))
@@ -112,7 +112,8 @@ def parse_opinion_resolution(text: str) -> dict[str, str]:
     """Extract ``reasons`` and ``advice`` from a resolution's text; missing parts are empty."""
     titles = {_("Reasons"): "reasons", **{get_advice_title(opinion): "advice" for opinion in (Opinion.RESERVES, None)}}
     sections: dict[str, list[str]] = {"reasons": [], "advice": []}
-    lines: list[str] = []
+
+    lines: list[str] = []  # The lines before the first title belong to no section.
     for line in text.splitlines():
         title, colon, rest = line.partition(":")
         if colon and title.strip() in titles:
@@ -157,13 +158,13 @@ def format_project_state(project: ProjectRow) -> str:
         return _(project.follow_ups[-1].advance.label)
     if project.granted_on is not None:
         return _(Opinion.LABELLED.label)
-    if (
-        stage in (ProjectStage.READY, ProjectStage.FOLLOWED, ProjectStage.CLOSED)
-        and current is not None
-        and current.opinion is not None
-    ):
+
+    shows_opinion = stage in (ProjectStage.READY, ProjectStage.FOLLOWED, ProjectStage.CLOSED)
+    if shows_opinion and current is not None and current.opinion is not None:
         return _(current.opinion.label)
-    return _("Rapporteurs to appoint") if stage is ProjectStage.REVIEW and not project.reviews else _(stage.label)
+    if stage is ProjectStage.REVIEW and not project.reviews:
+        return _("Rapporteurs to appoint")
+    return _(stage.label)
 
 
 def format_project_call(project: ProjectRow) -> str:
@@ -186,6 +187,7 @@ def format_grid_proposal(project: ProjectRow) -> str:
         second=second,
         third=third,
     )
+
     if project.note is None or project.proposal is None:
         text = _("Each rapporteur scores each criterion from 0 to 5.")
     else:

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from datetime import date
+from decimal import Decimal
 from functools import partial
 from typing import Any
 
@@ -31,6 +32,7 @@ from secretariat.ui.design_tokens import LabelRole
 from secretariat.ui.kit.master_detail_page import DetailHeading
 from secretariat.ui.permissions import restrict
 from secretariat.ui.widgets.basic_controls import (
+    LayoutItem,
     Pill,
     ThemedIcon,
     button,
@@ -53,6 +55,10 @@ ProjectActionHandler = Callable[..., Any]
 """Callback taking a ``ProjectPageAction`` and, optionally, the review or follow-up concerned."""
 _RIGHT = Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter
 _TOP = Qt.AlignmentFlag.AlignTop
+_MAX_NAME_LENGTH = 20
+_RIGHT_WIDTH = 320
+_STACKED_BELOW = 820
+_UNLIMITED_WIDTH = 16_777_215  # Qt's QWIDGETSIZE_MAX
 
 
 def _build_card(
@@ -92,22 +98,21 @@ def build_application_card(project: ProjectRow, currency: str, on_action: Projec
         )
     if project.summary:
         card.add(label(project.summary, wrap=True))
+
     partners = _("with {names}", names=format_list(project.partners)) if project.partners else ""
     card.add(_build_icon_row("building", "text2", project.carrier, partners))
     if project.budget or project.asked:
-        requested_text = (
-            _("{amount} of aid requested", amount=format_money(project.asked, currency)) if project.asked else ""
-        )
-        if project.budget is None:
-            card.add(_build_icon_row("euro", "text2", requested_text))
-        else:
-            share = f"{requested_text} · {format_percent(project.asked / project.budget)}" if project.asked else ""
-            card.add(
-                _build_icon_row(
-                    "euro", "text2", _("Budget of {amount}", amount=format_money(project.budget, currency)), share
-                )
-            )
+        card.add(_build_budget_row(project.budget, project.asked, currency))
     return card
+
+
+def _build_budget_row(budget: Decimal | None, asked: Decimal | None, currency: str) -> QWidget:
+    requested_text = _("{amount} of aid requested", amount=format_money(asked, currency)) if asked else ""
+    if budget is None:
+        return _build_icon_row("euro", "text2", requested_text)
+
+    detail = f"{requested_text} · {format_percent(asked / budget)}" if asked else ""
+    return _build_icon_row("euro", "text2", _("Budget of {amount}", amount=format_money(budget, currency)), detail)
 
 
 def build_scores_card(project: ProjectRow, on_action: ProjectActionHandler) -> CardPanel:
@@ -122,42 +127,51 @@ def build_scores_card(project: ProjectRow, on_action: ProjectActionHandler) -> C
     if project.proposal is not None:
         text, tone, sign = workflow_display.get_opinion_pill(project.proposal)
         heading.insert(Pill(_("Suggested: {opinion}", opinion=text.lower()), tone, sign, small=True))
-    table = QGridLayout()
+
+    table = _build_marks_table(project, on_action if is_open else None)
+    card.add(table, label(projects_text.format_grid_proposal(project), "small", wrap=True))
+    for review in project.reviews:
+        if review.comment:
+            card.add(_build_titled_label(review.name, review.comment, "small"))
+    return card
+
+
+def _build_marks_table(project: ProjectRow, on_action: ProjectActionHandler | None) -> QGridLayout:
+    """Lay out a header, a row per criterion and the scores. Each reviewer has a column after the name and weight."""
     grid = project.grid
     disputed_indexes = find_disputed_criteria(project.mark_sets)
+    divider_row = len(grid.criteria) + 1
+    score_row = divider_row + 1
+
+    table = QGridLayout()
     set_layout_spacing(table, spacing=3)
     table.setHorizontalSpacing(16)
     table.setColumnStretch(0, 1)
     table.addWidget(label(_("Criterion"), "small"), 0, 0)
     table.addWidget(label(_("Weight"), "small"), 0, 1, _RIGHT)
-    last = len(grid.criteria) + 2
+
     for rank, (name, weight) in enumerate(grid.criteria):
-        flag = (Pill(_("To discuss"), "warn", "act", small=True),) if rank in disputed_indexes else ()
-        table.addLayout(row(ElidedLabel(name), *flag, None), rank + 1, 0)
+        widgets: list[QWidget] = [ElidedLabel(name)]
+        if rank in disputed_indexes:
+            widgets.append(Pill(_("To discuss"), "warn", "act", small=True))
+        table.addLayout(row(*widgets, None), rank + 1, 0)
         table.addWidget(label(str(weight), "muted"), rank + 1, 1, _RIGHT)
-    table.addWidget(divider_line(), last - 1, 0, 1, 2 + len(project.reviews))
-    table.addWidget(label(_("Score out of 5"), "strong"), last, 0)
+    table.addWidget(divider_line(), divider_row, 0, 1, 2 + len(project.reviews))
+    table.addWidget(label(_("Score out of 5"), "strong"), score_row, 0)
+
     for column_index, review in enumerate(project.reviews, start=2):
-        table.addWidget(_build_reviewer_header(review, on_action if is_open else None), 0, column_index, _RIGHT)
+        table.addWidget(_build_reviewer_header(review, on_action), 0, column_index, _RIGHT)
         for rank, (name, _weight) in enumerate(grid.criteria):
-            mark = label(str(review.marks[rank]) if review.marks else "—", "medium" if review.marks else "muted")
+            mark = label(str(review.marks[rank]), "medium") if review.marks else label("—", "muted")
             mark.setAccessibleDescription(f"{name}, {review.name}")
             table.addWidget(mark, rank + 1, column_index, _RIGHT)
-        table.addWidget(
-            label(projects_text.format_score(grid.compute_score(review.marks)) if review.marks else "—", "strong"),
-            last,
-            column_index,
-            _RIGHT,
-        )
-    card.add(table, label(projects_text.format_grid_proposal(project), "small", wrap=True))
-    card.add(
-        *(_build_titled_label(review.name, review.comment, "small") for review in project.reviews if review.comment)
-    )
-    return card
+        score = projects_text.format_score(grid.compute_score(review.marks)) if review.marks else "—"
+        table.addWidget(label(score, "strong"), score_row, column_index, _RIGHT)
+    return table
 
 
 def _build_reviewer_header(review: ReviewRow, on_action: ProjectActionHandler | None) -> QWidget:
-    name = review.name if len(review.name) <= 20 else f"{review.name[:19]}…"
+    name = review.name if len(review.name) <= _MAX_NAME_LENGTH else f"{review.name[: _MAX_NAME_LENGTH - 1]}…"
     if on_action is None:
         return label(name, "small")
     return button(
@@ -180,17 +194,20 @@ def build_opinion_card(project: ProjectRow, opinion: OpinionRow, on_action: Proj
         title, _("Edit") if is_open else "", partial(on_action, ProjectPageAction.OPINION), "edit"
     )
     heading.insert(Pill(*workflow_display.get_opinion_vote_pill(opinion), small=True))
+
     if opinion.is_amended or (opinion.is_voted and opinion.opinion is None):
         message = _("The resolution was written during the meeting. Choose the matching opinion.")
         card.add(_build_icon_row("alert", "warn", message, opinion.voted_text))
     elif not opinion.is_given and opinion.opinion is not None:
         card.add(_build_titled_label(_("Put to the vote"), _(opinion.opinion.label).lower()))
+
     if opinion.reasons:
         card.add(_build_titled_label(_("Reasons"), opinion.reasons))
     elif is_open:
         card.add(label(_("The reasons are still to be written."), "small", wrap=True))
     if opinion.advice:
         card.add(_build_titled_label(projects_text.get_advice_title(opinion.opinion), opinion.advice))
+
     facts = (
         projects_text.format_opinion_vote(opinion),
         _("Attestation {number}", number=opinion.number) if opinion.number else "",
@@ -218,26 +235,20 @@ def build_follow_up_card(
                 _("notified by the funder on {date}", date=format_date(project.aid_on)),
             )
         )
+
     for news in reversed(project.follow_ups):
         jobs = ngettext("{count} job created", "{count} jobs created", news.jobs) if news.jobs else ""
         title = join_details(format_date(news.noted_on), _(news.advance.label), jobs)
-        tools = (
-            (
-                icon_button(
-                    "edit",
-                    _("Edit"),
-                    on=partial(on_action, ProjectPageAction.NEWS, news),
-                    compact=True,
-                    needs=Permission.SECRETARIAT,
-                ),
-                _TOP,
-            ),
-            (
-                icon_button("trash", _("Remove"), on=partial(remove, news), compact=True, needs=Permission.SECRETARIAT),
-                _TOP,
-            ),
-        )
-        card.add(row((_build_icon_row("note", "text2", title, news.text), 1), *(tools if is_open else ()), spacing=0))
+        items: list[LayoutItem] = [(_build_icon_row("note", "text2", title, news.text), 1)]
+        if is_open:
+            edit = partial(on_action, ProjectPageAction.NEWS, news)
+            edit_button = icon_button("edit", _("Edit"), on=edit, compact=True, needs=Permission.SECRETARIAT)
+            remove_button = icon_button(
+                "trash", _("Remove"), on=partial(remove, news), compact=True, needs=Permission.SECRETARIAT
+            )
+            items += [(edit_button, _TOP), (remove_button, _TOP)]
+        card.add(row(*items, spacing=0))
+
     if project.follow_up_on is not None:
         message = _("Next update due by {date}.", date=format_date(project.follow_up_on))
         if project.asked_on is not None:
@@ -278,18 +289,20 @@ def build_project_deadlines_card(project: ProjectRow, delays: ProjectLeadTimes, 
     meeting_note = ""
     if current is not None and current.given_on != days.committee_on:
         meeting_note = _("meeting on {date}", date=format_long_date(current.given_on))
-    for title, day, is_met, more in (
-        (_("Complete file"), days.file_on, project.admitted_on is not None, ""),
-        (_("Rapporteurs' scores"), days.review_on, project.note is not None, ""),
-        (_("Committee, at the latest"), days.committee_on, is_voted, meeting_note),
-    ):
+
+    def add_deadline(title: str, day: date, *, is_met: bool, note: str = "") -> None:
+        detail = join_details(format_long_date(day), note)
         if is_met:
-            look = ("checkcircle", "ok")
+            card.add(_build_icon_row("checkcircle", "ok", title, detail))
         elif day < today and not is_over:
-            look = ("alert", "bad")
+            card.add(_build_icon_row("alert", "bad", title, detail))
         else:
-            look = None
-        card.add(_build_icon_row(*(look or ("clock", "text2")), title, join_details(format_long_date(day), more)))
+            card.add(_build_icon_row("clock", "text2", title, detail))
+
+    add_deadline(_("Complete file"), days.file_on, is_met=project.admitted_on is not None)
+    add_deadline(_("Rapporteurs' scores"), days.review_on, is_met=project.note is not None)
+    add_deadline(_("Committee, at the latest"), days.committee_on, is_met=is_voted, note=meeting_note)
+
     card.add(
         _build_icon_row("calendar", "text2", _("Call closing date"), format_long_date(project.closes_on)),
         explanation,
@@ -307,6 +320,7 @@ def build_committee_card(opinion: OpinionRow, on_action: ProjectActionHandler) -
         needs=None,
     )
     card.add(_build_icon_row("meeting", "text2", opinion.meeting, format_long_date(opinion.given_on)))
+
     if opinion.figures is not None and (quorum := opinion.figures.quorum).threshold is not None:
         message = _(
             "{counted} of {base} on this item, {threshold} required",
@@ -316,12 +330,10 @@ def build_committee_card(opinion: OpinionRow, on_action: ProjectActionHandler) -
         )
         look = ("checkcircle", "ok") if quorum.counted >= quorum.threshold else ("alert", "bad")
         card.add(_build_icon_row(*look, _("Quorum"), message))
-    card.add(
-        *(
-            _build_icon_row("door", "text2", _("{name} is recused", name=name), reason)
-            for name, reason in opinion.recused
-        )
-    )
+
+    for name, reason in opinion.recused:
+        card.add(_build_icon_row("door", "text2", _("{name} is recused", name=name), reason))
+
     if opinion.is_awaited:
         message = _(
             "Members linked to the project leader or a partner are recused automatically. Record a competitor’s "
@@ -329,11 +341,6 @@ def build_committee_card(opinion: OpinionRow, on_action: ProjectActionHandler) -
         )
         card.add(label(message, "small", wrap=True))
     return card
-
-
-_RIGHT_WIDTH = 320
-_STACKED_BELOW = 820
-_UNLIMITED_WIDTH = 16_777_215
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -358,20 +365,25 @@ class ProjectView(QFrame):
         self.project: ProjectRow | None = None
         self._shown_state: object = None
         self._next_action = ProjectPageAction.EDIT
+
         self.pill = Pill()
         self.more = icon_button("more", _("Other actions"), kind="secondary")
         self.documents_button = button(_("Documents"), icon="file")
         self.documents_button.setAccessibleName(_("Documents"))
         self.main = button("", "primary", on=lambda: self._request_action(self._next_action))
         self.heading = DetailHeading(self.more, self.documents_button, self.main, pill=self.pill)
+
         self.rail = ProgressStepper()
         self.rail.chosen.connect(lambda name: self._request_action(ProjectPageAction[name]))
         head = Panel("surface", margins=(20, 12, 20, 12), spacing=14)
         head.add(self.heading, self.rail)
-        self._left, self._right = (Panel("window", margins=(0,), spacing=12) for _side in range(2))
+
+        self._left = Panel("window", margins=(0,), spacing=12)
+        self._right = Panel("window", margins=(0,), spacing=12)
         self._columns = QBoxLayout(QBoxLayout.Direction.TopToBottom)
         set_layout_spacing(self._columns, spacing=16)
         fill_layout(self._columns, (self._left, 1), self._right)
+
         body = Panel("window", margins=(20, 12, 20, 16), spacing=0)
         body.add(self._columns)
         self._scroller = ScrollColumn(body)
@@ -381,36 +393,61 @@ class ProjectView(QFrame):
         """Display a project, rebuilding the cards only if something changed."""
         if self._shown_state == (project, loaded.rules, loaded.today):
             return
+
         if self.project is None or self.project.id != project.id:
             self._scroller.verticalScrollBar().setValue(0)
         self.project = project
         self._shown_state = (project, loaded.rules, loaded.today)
+
         self.heading.title.setText(project.title)
         self._update_heading()
         self.rail.set_steps(workflow_display.build_project_steps(project, loaded.today))
         self._next_action = workflow_display.choose_next_project_action(project, loaded.today)
         self.main.setText(_(self._next_action.value))
         restrict(self._next_action.permission, self.main)
-        if (focused := QApplication.focusWidget()) is not None and self._scroller.isAncestorOf(focused):
+
+        # The cards are about to be deleted, so none may keep the focus.
+        focused = QApplication.focusWidget()
+        if focused is not None and self._scroller.isAncestorOf(focused):
             self.main.setFocus()
-        on_action = self._request_action
+
         opinions = [opinion for opinion in project.opinions if opinion.figures or opinion.is_awaited]
-        left = [build_opinion_card(project, opinion, on_action) for opinion in opinions[-1:]]
-        if project.granted_on or (project.label is not None and (project.label.notified_on or project.follow_ups)):
-            left.append(build_follow_up_card(project, loaded.currency, on_action, self.news_removed.emit))
-        cards = [build_application_card(project, loaded.currency, on_action)]
-        if project.granted_on is None:
-            cards.insert(0 if opinions else 1, build_scores_card(project, on_action))
-        left += cards
-        left += [build_opinion_card(project, opinion, on_action) for opinion in reversed(opinions[:-1])]
-        has_deadlines = project.days is not None and project.granted_on is None
-        right = [build_project_deadlines_card(project, loaded.rules.delays, loaded.today)] if has_deadlines else []
-        right += [build_committee_card(opinion, on_action) for opinion in opinions[-1:]]
+        left = self._build_main_cards(project, opinions, loaded.currency)
+        right = self._build_side_cards(project, opinions, loaded)
         for side, side_cards in ((self._left, left), (self._right, right)):
             clear_layout(side.content)
             side.add(*side_cards, None)
             show_added_widgets(side.content)
         self._right.setVisible(bool(right))
+
+    def _build_main_cards(self, project: ProjectRow, opinions: Sequence[OpinionRow], currency: str) -> list[CardPanel]:
+        """Build the left column: the last opinion, the follow-up, the application and marks, then older opinions."""
+        on_action = self._request_action
+        cards = []
+        if opinions:
+            cards.append(build_opinion_card(project, opinions[-1], on_action))
+        if project.granted_on or (project.label is not None and (project.label.notified_on or project.follow_ups)):
+            cards.append(build_follow_up_card(project, currency, on_action, self.news_removed.emit))
+
+        application = build_application_card(project, currency, on_action)
+        if project.granted_on is not None:
+            cards.append(application)
+        elif opinions:
+            cards += [build_scores_card(project, on_action), application]
+        else:
+            cards += [application, build_scores_card(project, on_action)]
+
+        return cards + [build_opinion_card(project, opinion, on_action) for opinion in reversed(opinions[:-1])]
+
+    def _build_side_cards(
+        self, project: ProjectRow, opinions: Sequence[OpinionRow], loaded: ProjectsPageData
+    ) -> list[CardPanel]:
+        cards = []
+        if project.days is not None and project.granted_on is None:
+            cards.append(build_project_deadlines_card(project, loaded.rules.delays, loaded.today))
+        if opinions:
+            cards.append(build_committee_card(opinions[-1], self._request_action))
+        return cards
 
     def _request_action(self, action: ProjectPageAction, target: object = None) -> None:
         self.action_requested.emit(action.name, target)
@@ -420,14 +457,17 @@ class ProjectView(QFrame):
         is_narrow = self.width() < _STACKED_BELOW
         self.documents_button.setText("" if is_narrow else _("Documents"))
         self.documents_button.setToolTip(_("Documents") if is_narrow else "")
-        if (project := self.project) is not None:
-            self.pill.set_state(*(("",) if is_narrow else workflow_display.get_project_state_pill(project)))
-            subtitle_parts = (
-                projects_text.format_project_state(project) if is_narrow else "",
-                project.carrier,
-                projects_text.format_project_call(project),
-            )
-            self.heading.subtitle.setText(join_details(*subtitle_parts))
+        project = self.project
+        if project is None:
+            return
+
+        if is_narrow:
+            self.pill.set_state("")
+            state = projects_text.format_project_state(project)
+        else:
+            self.pill.set_state(*workflow_display.get_project_state_pill(project))
+            state = ""
+        self.heading.subtitle.setText(join_details(state, project.carrier, projects_text.format_project_call(project)))
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Refit the heading, and stack the two columns when the view is narrow."""

@@ -1,11 +1,12 @@
-"""Show labelled projects grouped by stage, and the selected one, under the meetings tab."""
+"""Show labelled projects grouped by stage, and the selected one."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import partial
 from typing import Any
 
+from PySide6.QtCore import QPoint
 from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.application import Application
@@ -27,7 +28,7 @@ from secretariat.features.projects.service import ProjectsService
 from secretariat.features.projects.ui import workflow_display
 from secretariat.features.projects.ui.detail_view import ProjectsPageData, ProjectView
 from secretariat.features.projects.ui.workflow_display import ProjectPageAction
-from secretariat.features.projects.ui.workflow_step_forms import ProjectForms
+from secretariat.features.projects.ui.workflow_step_forms import ProjectForms, ScheduleChoices
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.master_detail_page import MasterDetailPage
 from secretariat.ui.kit.menus import popup_under_button
@@ -43,6 +44,14 @@ from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 
 _SCORABLE_STAGES = (ProjectStage.REVIEW, ProjectStage.READY, ProjectStage.SCHEDULED)
+_ALWAYS_POSSIBLE_ACTIONS = (
+    ProjectPageAction.EDIT,
+    ProjectPageAction.AGAIN,
+    ProjectPageAction.ADMIT,
+    ProjectPageAction.RESUME,
+    ProjectPageAction.MEETING,
+    ProjectPageAction.SITTING,
+)
 
 
 def _load_page_data(app: Application) -> ProjectsPageData:
@@ -54,6 +63,16 @@ def _load_page_data(app: Application) -> ProjectsPageData:
     )
 
 
+def _load_schedule_choices(app: Application) -> ScheduleChoices:
+    service = app.service(ProjectsService)
+    return ScheduleChoices(
+        meetings=service.open_meetings(),
+        committees=app.committees.committees(),
+        last_committee_id=service.last_committee(),
+        people=app.committees.person_choices(),
+    )
+
+
 class ProjectsPage(MasterDetailPage):
     """List projects and run the workflow actions on the selected one."""
 
@@ -61,10 +80,12 @@ class ProjectsPage(MasterDetailPage):
         super().__init__(context, parent)
         self._loaded: ProjectsPageData | None = None
         self._pending_id: int | None = None
+
         self.search = SearchField(_("Project, leader…"))
         self.add = button(_("New project"), "primary", icon="plus", on=self.new_record, tip="Ctrl+N")
         header = PageHeader(_("Projects"), export=self.export_rows)
         header.add_main_action(self.add)
+
         self.model = RowTableModel(
             (workflow_display.build_project_list_column(),),
             search=workflow_display.build_project_search_key,
@@ -74,20 +95,23 @@ class ProjectsPage(MasterDetailPage):
         self.view = ProjectView()
         self.empty = EmptyState("tag", "")
         self._stack = make_stack(make_centred_panel(self.empty, "window"), self.view)
+
         top = Panel("surface", margins=(12,), spacing=0)
         top.add(self.search)
         self.rules = button(_("Grid and deadlines"), "link", on=self.edit_rules, tip=_("Label rules"))
         self.build_layout(header, top, self.table, self._stack, self.rules)
         self._live = LiveQuery(self, context, _load_page_data, self._show_data)
+        self._connect()
+
+    def _connect(self) -> None:
         self.search.connect_table(self.table)
         self.model.shown_changed.connect(self._restore_selection)
         self.table.current_changed.connect(self._on_current_changed)
         self.table.activated_row.connect(lambda _row: self.view.main.setFocus())
         self.table.edit_requested.connect(lambda _row: self.edit_record())
         self.table.remove_requested.connect(lambda _rows: self._remove())
-        self.table.menu_requested.connect(
-            lambda position, rows: self.build_actions_menu().popup(position) if rows else None
-        )
+        self.table.menu_requested.connect(self._show_context_menu)
+
         self.view.action_requested.connect(lambda name, about: self.run_project_action(ProjectPageAction[name], about))
         self.view.news_removed.connect(self._remove_news)
         self.view.more.clicked.connect(lambda: popup_under_button(self.build_actions_menu(), self.view.more))
@@ -143,17 +167,21 @@ class ProjectsPage(MasterDetailPage):
         """Select the pending project, else the previously shown one, else the first."""
         if self._loaded is None:
             return
+
         rows = self.table.shown_rows()
         previous = self.view.project
         if self._pending_id is not None and self.table.select_id(self._pending_id):
             self._pending_id = None
-        elif rows and self.table.current_row() is None and not (previous and self.table.select_id(previous.id)):
-            self.table.select_id(rows[0].id)
+        elif rows and self.table.current_row() is None:
+            is_restored = previous is not None and self.table.select_id(previous.id)
+            if not is_restored:
+                self.table.select_id(rows[0].id)
         self._on_current_changed(self.table.current_row())
 
     def _on_current_changed(self, project: ProjectRow | None) -> None:
         if self._loaded is None:
             return
+
         if project is not None:
             if self.table.hasFocus() and self.view.project is not None and self.view.project.id != project.id:
                 self.leave_editor()
@@ -171,6 +199,10 @@ class ProjectsPage(MasterDetailPage):
             self.empty.set_actions([button(_("New project"), on=self.new_record)])
         self._stack.setCurrentIndex(0 if project is None else 1)
 
+    def _show_context_menu(self, position: QPoint, rows: Sequence[ProjectRow]) -> None:
+        if rows:
+            self.build_actions_menu().popup(position)
+
     def _get_shown_project(self) -> ProjectRow | None:
         return self.view.project if self._stack.currentIndex() else None
 
@@ -186,9 +218,9 @@ class ProjectsPage(MasterDetailPage):
         app = self.app
         if project is None or not self.context.check_permission(action.permission):
             return
+
         current = project.current_opinion
         forms = self._create_forms()
-        go = self.context.go_to
         if obstacle := _find_obstacle(project, action):
             self.context.notify(obstacle, kind="refused")
         elif action in (ProjectPageAction.EDIT, ProjectPageAction.AGAIN):
@@ -205,15 +237,7 @@ class ProjectsPage(MasterDetailPage):
             )
             forms.open_marks_form(project, target or next_review)
         elif action is ProjectPageAction.SCHEDULE:
-            self.run_action(
-                lambda: (
-                    app.service(ProjectsService).open_meetings(),
-                    app.committees.committees(),
-                    app.service(ProjectsService).last_committee(),
-                    app.committees.person_choices(),
-                ),
-                partial(forms.open_schedule_form, project),
-            )
+            self.run_action(partial(_load_schedule_choices, app), partial(forms.open_schedule_form, project))
         elif action is ProjectPageAction.OPINION:
             forms.open_opinion_form(project)
         elif action is ProjectPageAction.NEWS:
@@ -224,7 +248,8 @@ class ProjectsPage(MasterDetailPage):
             self._compose_notifications(current.meeting_id, project.id)
         elif project.opinions:
             meeting_id = (current or project.opinions[-1]).meeting_id
-            go(LiveMeetingRoute(meeting_id) if action is ProjectPageAction.SITTING else MeetingRoute(meeting_id))
+            route = LiveMeetingRoute(meeting_id) if action is ProjectPageAction.SITTING else MeetingRoute(meeting_id)
+            self.context.go_to(route)
 
     def _edit_application(self, project: ProjectRow | None, *, is_copy: bool = False) -> None:
         app = self.app
@@ -267,12 +292,14 @@ class ProjectsPage(MasterDetailPage):
         """Build the menu of secondary actions on the displayed project."""
         menu = PlainMenu(self)
         project = self._get_shown_project()
-        go = self.context.go_to
+        go_to = self.context.go_to
         if project is None:
             return menu
+
         stage = project.stage
         menu.addAction(_(ProjectPageAction.EDIT.value), self.edit_record)
-        menu.addAction(_("Show the project leader"), lambda: go(MemberRoute(project.carrier_id)))
+        menu.addAction(_("Show the project leader"), lambda: go_to(MemberRoute(project.carrier_id)))
+
         if stage is ProjectStage.REVIEW:
             menu.addAction(
                 _(ProjectPageAction.SCHEDULE.value),
@@ -286,13 +313,16 @@ class ProjectsPage(MasterDetailPage):
             )
         if stage is ProjectStage.FOLLOWED:
             menu.addAction(
-                _("Request an update…"), lambda: go(RequestProjectNewsRoute(project.id)), needs=Permission.SECRETARIAT
+                _("Request an update…"),
+                lambda: go_to(RequestProjectNewsRoute(project.id)),
+                needs=Permission.SECRETARIAT,
             )
         menu.addAction(
             _("Submit for another call…"),
             lambda: self.run_project_action(ProjectPageAction.AGAIN),
             needs=Permission.SECRETARIAT,
         )
+
         menu.addSeparator()
         if project.stop is None and project.labelled_on is not None:
             menu.addAction(_("Withdraw the label"), self.end_project)
@@ -310,34 +340,23 @@ class ProjectsPage(MasterDetailPage):
         if project is None:
             return menu
 
-        def add_document(title: str, name: str, write: Callable[[Any], Any], is_available: object = True) -> None:
-            menu.addAction(
-                title,
-                lambda: preview_print(
-                    self.context,
-                    self,
-                    lambda target, _progress: write(target),
-                    title=title,
-                    file_name=f"{for_document(title)} - {name}.pdf",
-                    progress_title=title,
-                ),
-            ).setVisible(bool(is_available))
+        def add_document(title: str, name: str, write: Callable[[Any], Any], *, is_available: bool = True) -> None:
+            action = menu.addAction(title, lambda: self._preview_document(title, name, write))
+            action.setVisible(is_available)
 
         label = project.label
+        has_certificate = label is not None and bool(label.number) and project.stop is None
+        print_certificate = partial(service.print_attestation, project.id)
+        add_document(_("Label certificate"), project.title, print_certificate, is_available=has_certificate)
+        add_document(_("Grid for the committee"), project.title, partial(service.print_grid, project.id))
+
         current = project.current_opinion
         meeting_id = current.meeting_id if current is not None else 0
-        add_document(
-            _("Label certificate"),
-            project.title,
-            partial(service.print_attestation, project.id),
-            label and label.number and project.stop is None,
-        )
-        add_document(_("Grid for the committee"), project.title, partial(service.print_grid, project.id))
         add_document(
             _("Confidentiality agreement"),
             current.given_on.isoformat() if current else "",
             partial(service.print_undertaking, meeting_id),
-            current,
+            is_available=current is not None,
         )
         minutes = menu.addAction(
             _("Minutes"), lambda: self.context.go_to(MeetingRoute(meeting_id, MeetingStep.MINUTES))
@@ -345,24 +364,29 @@ class ProjectsPage(MasterDetailPage):
         minutes.setEnabled(current is not None and current.figures is not None)
         return menu
 
+    def _preview_document(self, title: str, name: str, write: Callable[[Any], Any]) -> None:
+        preview_print(
+            self.context,
+            self,
+            lambda target, _progress: write(target),
+            title=title,
+            file_name=f"{for_document(title)} - {name}.pdf",
+            progress_title=title,
+        )
+
 
 def _find_obstacle(project: ProjectRow, action: ProjectPageAction) -> str:
     """Return why an action is not possible now, or an empty string."""
     stage = project.stage
     current = project.current_opinion
-    if action in (
-        ProjectPageAction.EDIT,
-        ProjectPageAction.AGAIN,
-        ProjectPageAction.ADMIT,
-        ProjectPageAction.RESUME,
-        ProjectPageAction.MEETING,
-        ProjectPageAction.SITTING,
-    ):
+    if action in _ALWAYS_POSSIBLE_ACTIONS:
         return ""
+
     if project.stop is not None:
         return _("“{title}” was stopped. Resume it first.", title=project.title)
     if stage is ProjectStage.RECEIVED:
         return _("First decide whether the application for “{title}” is admissible.", title=project.title)
+
     if action in (ProjectPageAction.RAPPORTEURS, ProjectPageAction.MARKS) and stage not in _SCORABLE_STAGES:
         return _("The committee has voted, so the scores can no longer be changed.")
     if action is ProjectPageAction.OPINION and (current is None or stage is ProjectStage.READY):

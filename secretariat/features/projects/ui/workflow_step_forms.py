@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from datetime import date, time
 from decimal import Decimal
-from typing import Any
+from typing import Any, NamedTuple
 
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit
 
@@ -70,6 +70,15 @@ class ScoreEdit(ValueEdit[Decimal]):
 
     def _format(self, value: Decimal) -> str:
         return format_number(value)
+
+
+class ScheduleChoices(NamedTuple):
+    """Hold what the form that puts a project on an agenda offers. ``meetings`` are those that have not ended."""
+
+    meetings: Sequence[CommitteeMeetingChoice]
+    committees: Sequence[CommitteeRow]
+    last_committee_id: int | None
+    people: Sequence[CommitteePersonChoice]
 
 
 class ProjectForms:
@@ -256,15 +265,10 @@ class ProjectForms:
         )
         update_score()
 
-    def open_schedule_form(
-        self,
-        project: ProjectRow,
-        choices: tuple[Sequence[CommitteeMeetingChoice], Sequence[CommitteeRow], Any, Sequence[CommitteePersonChoice]],
-    ) -> None:
+    def open_schedule_form(self, project: ProjectRow, choices: ScheduleChoices) -> None:
         """Open the form that puts a project on a committee's agenda.
 
-        ``choices`` is (open meetings, committees, id of the committee used last, people). A committee without
-        members is asked who sits on it.
+        For a committee without members, the form also asks who sits on it.
         """
         meetings, committees, last_id, people = choices
         form = FormWidget()
