@@ -71,12 +71,14 @@ class SeasonMachine(RuleBasedStateMachine):
         self.folder = folder
         self.clock = FixedClock(datetime(2026, 9, 10, 10, tzinfo=UTC))
         self.app = Application(Store.create(folder / "club.secretariat", clock=self.clock, workstation="seat-1"))
+
         self.rate_ids = create_club(self.app, build_rates(FIRST_PRICES))
         self.app.dues.save_activities([PricedActivity(name=PIANO, amount=Decimal(FIRST_PRICES[PIANO]))])
         self.piano_ids = (self.app.dues.activities()[0].activity_id,)
         self.model = SeasonModel()
         add_invoicing_details(self.app)  # a FEC is named after the SIREN
         self.app.association.set_feature_enabled("bank", True)
+
         self.orders: list[SampleOrder] = []
         self.bank_lines: list[str] = []
         self.locked_figures: dict[int, YearFigures] = {}
@@ -108,13 +110,15 @@ class SeasonMachine(RuleBasedStateMachine):
 
         with answering(respond):
             yield answers
+
         assert len(asked) == len(answers)
         if not any(answers):
-            now = {due.id: due for due in self.load_dues()}
+            current_dues = {due.id: due for due in self.load_dues()}
             for due_id, due in paid.items():
-                has_grown = adds_enrolments and len(now[due_id].party_ids) > len(due.party_ids)
+                has_grown = adds_enrolments and len(current_dues[due_id].party_ids) > len(due.party_ids)
                 is_charged = adds_activity and due.year == self.model.find_latest_open_year()
-                assert has_grown or is_charged or now[due_id].called == due.called
+                assert has_grown or is_charged or current_dues[due_id].called == due.called
+
         if self.app.undo_log.next_undo() != last_entry_id:
             self.before_last_action = before
 
@@ -150,6 +154,7 @@ class SeasonMachine(RuleBasedStateMachine):
         balance = trial.price(planned) - planned.paid
         if not balance:
             return
+
         with self.action(adds_enrolments=True):
             bill = self.model.enrol(name, year)
             amount = balance if in_full else min(balance, 10)
@@ -163,6 +168,7 @@ class SeasonMachine(RuleBasedStateMachine):
             )
             payment_id = self.app.dues.record_payment(command)
             bill.payments.append(ModelPayment(payment_id, name, amount, is_cheque))
+
         if is_cheque:
             self.app.dues.create_deposit_slip([payment_id])
             self.before_last_action = None
@@ -184,11 +190,13 @@ class SeasonMachine(RuleBasedStateMachine):
     def import_order(self, name: str, ahead: int, gift: int) -> None:
         if not 4 <= self.app.today.month <= 8:
             ahead = 0  # an order placed before the spring is for the running season
+
         year = self.model.year + ahead
         record = self.model.records[name]
         planned = deepcopy(self.model).enrol(name, year)
         if planned.payers or planned.members != {name: record}:
             return
+
         with self.action(adds_enrolments=True):
             bill = self.model.enrol(name, year)
             amount = self.model.price(bill)
@@ -219,6 +227,7 @@ class SeasonMachine(RuleBasedStateMachine):
         if self.model.online:
             self.bank_lines.append(f"{day};VIR SEPA HELLOASSO {len(self.bank_lines)};;{self.model.online},00")
             self.model.online = 0
+
         with self.action():
             accept_first_proposals(self.app, *import_bank_lines(self.app, *self.bank_lines))
         self.before_last_action = None
@@ -295,6 +304,7 @@ class SeasonMachine(RuleBasedStateMachine):
         file = self.folder / "list.csv"
         file.write_text("\n".join(("Prénom;Nom;Tarif", *lines)), "utf-8")
         year = None if ahead is None else self.model.year + ahead
+
         with self.action(adds_enrolments=True):
             if year is not None:
                 for name in self.model.records:
@@ -306,6 +316,7 @@ class SeasonMachine(RuleBasedStateMachine):
         bill = self.model.find_bill(name, self.model.year)
         if bill is None:
             return
+
         with self.action():
             duplicate_id = add_person(self.app, f"{name}t", category_id=self.rate_ids["Enfant"])
             if has_paid and bill.paid < self.model.price(bill):
@@ -318,10 +329,10 @@ class SeasonMachine(RuleBasedStateMachine):
         self.before_last_action = None
 
     @precondition(lambda self: self.before_last_action is not None)
-    @rule(redoes=st.booleans())
-    def undo(self, redoes: bool) -> None:
+    @rule(is_redone=st.booleans())
+    def undo(self, is_redone: bool) -> None:
         self.app.undo()
-        if redoes:
+        if is_redone:
             self.app.redo()
         else:
             self.model = self.before_last_action
@@ -335,6 +346,7 @@ class SeasonMachine(RuleBasedStateMachine):
             for bill in model.bills
         ]
         assert sorted((due.year, due.party_ids, due.called, due.paid) for due in self.load_dues()) == sorted(expected)
+
         asked, received = model.sum_season(model.year)
         check_screens_agree(
             self.app,

@@ -1,4 +1,4 @@
-"""Test by hand-worked figures the cases in which generated histories once gave two different accounts."""
+"""Test, with hand-worked figures, the cases where the way that facts were entered once changed the accounts."""
 
 from dataclasses import replace
 from datetime import date
@@ -62,12 +62,12 @@ def treasurer(app: Application) -> Treasurer:
     return Treasurer(app, Bookkeeping(AccountingBasis.CASH, closes_in_december=False))
 
 
-def enter(treasurer: Treasurer, *facts: Fact) -> None:
+def enter_facts(treasurer: Treasurer, *facts: Fact) -> None:
     for fact in facts:
         enter_on(treasurer, fact.day, fact)
 
 
-def pay(day: date, amount: int, year: int | None) -> Pay:
+def build_payment(day: date, amount: int, year: int | None) -> Pay:
     return Pay(day, day.toordinal(), BEA, Decimal(amount), PaymentMethod.CASH, year)
 
 
@@ -75,7 +75,7 @@ def correct_after(treasurer: Treasurer, mistake: Mistake, *facts: Fact) -> Figur
     """Make a mistake, enter later facts, correct it the next spring, and read the figures."""
     treasurer.go_to(mistake.fact.day)
     mistake.make(treasurer)
-    enter(treasurer, *facts)
+    enter_facts(treasurer, *facts)
 
     treasurer.go_to(date(2028, 4, 1))
     mistake.correct(treasurer)
@@ -84,13 +84,13 @@ def correct_after(treasurer: Treasurer, mistake: Mistake, *facts: Fact) -> Figur
 
 def pay_for_the_wrong_season(treasurer: Treasurer, amount: int) -> None:
     treasurer.go_to(OCTOBER)
-    mistake = WrongPayment(pay(OCTOBER, amount, 2027), "year", 2026)
+    mistake = WrongPayment(build_payment(OCTOBER, amount, 2027), "year", 2026)
     mistake.make(treasurer)
     mistake.correct(treasurer)
 
 
 def test_an_advance_that_is_moved_to_a_season_enrols_for_it(treasurer: Treasurer) -> None:
-    enter(treasurer, JOINING, pay(FIRST_DAY, 60, 2026))
+    enter_facts(treasurer, JOINING, build_payment(FIRST_DAY, 60, 2026))
 
     pay_for_the_wrong_season(treasurer, 60)
 
@@ -98,7 +98,7 @@ def test_an_advance_that_is_moved_to_a_season_enrols_for_it(treasurer: Treasurer
 
 
 def test_a_payment_that_is_moved_to_a_paid_season_still_pays_an_older_debt(treasurer: Treasurer) -> None:
-    enter(treasurer, JOINING, pay(date(2027, 9, 5), 60, 2027))
+    enter_facts(treasurer, JOINING, build_payment(date(2027, 9, 5), 60, 2027))
 
     pay_for_the_wrong_season(treasurer, 45)
 
@@ -106,52 +106,58 @@ def test_a_payment_that_is_moved_to_a_paid_season_still_pays_an_older_debt(treas
 
 
 @pytest.mark.parametrize(
-    "mistake", [WrongPayment(pay(OCTOBER, 25, 2027), "amount", Decimal(50)), PaymentTwice(pay(OCTOBER, 25, 2027))]
+    "mistake",
+    [
+        WrongPayment(build_payment(OCTOBER, 25, 2027), "amount", Decimal(50)),
+        PaymentTwice(build_payment(OCTOBER, 25, 2027)),
+    ],
 )
 @pytest.mark.parametrize("is_ticked", [False, True])
 def test_a_later_payment_returns_to_its_season_when_an_earlier_one_is_corrected(
     treasurer: Treasurer, mistake: Mistake, is_ticked: bool
 ) -> None:
-    enter(treasurer, JOINING)
+    enter_facts(treasurer, JOINING)
 
-    figures = correct_after(treasurer, mistake, replace(pay(NOVEMBER, 40, 2027), is_ticked=is_ticked))
+    figures = correct_after(treasurer, mistake, replace(build_payment(NOVEMBER, 40, 2027), is_ticked=is_ticked))
 
     assert (figures["season 2026, received"], figures["season 2027, received"]) == (5, 60)
 
 
-def test_a_payment_moved_to_another_member_leaves_the_place_that_it_paid_by_itself(treasurer: Treasurer) -> None:
+def test_payment_moved_to_another_member_no_longer_pays_the_event_place_it_was_allocated_to(
+    treasurer: Treasurer,
+) -> None:
     dinner = HoldDinner(FIRST_DAY, "Repas", FIRST_DAY, Decimal(25), (LOU,))
-    enter(treasurer, JOINING, replace(JOINING, name=LOU, rate="Foyer"), dinner)
+    enter_facts(treasurer, JOINING, replace(JOINING, name=LOU, rate="Foyer"), dinner)
 
-    figures = correct_after(treasurer, WrongPayment(pay(FIRST_DAY, 60, None), "name", LOU))
+    figures = correct_after(treasurer, WrongPayment(build_payment(FIRST_DAY, 60, None), "name", LOU))
 
     assert (figures["season 2026, Bea Noel, paid"], figures["Repas, Lou Marin, left"]) == (60, 25)
 
 
-def test_a_season_that_the_date_chose_follows_the_corrected_date(treasurer: Treasurer) -> None:
-    enter(treasurer, JOINING)
+def test_season_deduced_from_the_payment_date_follows_the_corrected_date(treasurer: Treasurer) -> None:
+    enter_facts(treasurer, JOINING)
 
-    figures = correct_after(treasurer, WrongPayment(pay(OCTOBER, 40, None), "day", date(2026, 10, 5)))
+    figures = correct_after(treasurer, WrongPayment(build_payment(OCTOBER, 40, None), "day", date(2026, 10, 5)))
 
     assert figures["season 2027, received"] == 40
 
 
-def test_a_payment_that_is_exactly_the_corrected_price_renews(treasurer: Treasurer) -> None:
-    enter(treasurer, JOINING)
+def test_payment_equal_to_the_corrected_price_renews_the_member(treasurer: Treasurer) -> None:
+    enter_facts(treasurer, JOINING)
 
     figures = correct_after(
         treasurer,
         WrongSeasonPrices(OpenSeason(RENEWAL_DAY, 0), 5),
         Join(OCTOBER, LOU, 2027, "Adulte"),
-        pay(OCTOBER, 60, None),
+        build_payment(OCTOBER, 60, None),
     )
 
     assert figures["season 2027, received"] == 60
 
 
 def test_a_held_cheque_covers_a_corrected_price(treasurer: Treasurer) -> None:
-    enter(treasurer, JOINING)
-    cheque = replace(pay(OCTOBER, 70, 2027), method=PaymentMethod.CHEQUE, held_until=NOVEMBER)
+    enter_facts(treasurer, JOINING)
+    cheque = replace(build_payment(OCTOBER, 70, 2027), method=PaymentMethod.CHEQUE, held_until=NOVEMBER)
 
     correct_after(treasurer, WrongSeasonPrices(OpenSeason(RENEWAL_DAY, 10), -5), cheque)
 
@@ -160,23 +166,27 @@ def test_a_held_cheque_covers_a_corrected_price(treasurer: Treasurer) -> None:
 
 
 def test_a_renewal_dates_from_the_payment_that_is_moved_to_it(treasurer: Treasurer) -> None:
-    enter(treasurer, JOINING)
+    enter_facts(treasurer, JOINING)
 
-    correct_after(treasurer, WrongPayment(pay(OCTOBER, 25, 2027), "year", 2026), pay(NOVEMBER, 10, 2027))
+    correct_after(
+        treasurer, WrongPayment(build_payment(OCTOBER, 25, 2027), "year", 2026), build_payment(NOVEMBER, 10, 2027)
+    )
 
     assert [debt.balance for debt in treasurer.app.dues.debts(OCTOBER) if debt.year == 2027] == [35]
 
 
 def test_a_renewal_ends_with_its_mistaken_payment_even_after_new_prices(treasurer: Treasurer) -> None:
-    enter(treasurer, JOINING, OpenSeason(RENEWAL_DAY, 0))
+    enter_facts(treasurer, JOINING, OpenSeason(RENEWAL_DAY, 0))
 
     with answering(lambda question: question.alternative.startswith("Appliquer")):
-        figures = correct_after(treasurer, WrongPayment(pay(OCTOBER, 25, 2026), "year", 2027), OpenSeason(NOVEMBER, 10))
+        figures = correct_after(
+            treasurer, WrongPayment(build_payment(OCTOBER, 25, 2026), "year", 2027), OpenSeason(NOVEMBER, 10)
+        )
 
     assert "season 2027, asked" not in figures
 
 
-def test_an_agreed_amount_above_the_price_is_corrected_before_a_later_class(treasurer: Treasurer) -> None:
+def test_corrected_agreed_amount_counts_before_a_class_added_later(treasurer: Treasurer) -> None:
     mistake = WrongAgreedAmount(replace(JOINING, amount=Decimal(170)), excess=100)
 
     figures = correct_after(treasurer, mistake, Enrol(RENEWAL_DAY, BEA, 2026, starts=("Jazz",)))
@@ -184,8 +194,8 @@ def test_an_agreed_amount_above_the_price_is_corrected_before_a_later_class(trea
     assert figures["report 2026, owed"] == 470
 
 
-def test_a_corrected_price_reaches_the_year_before_a_place_was_cancelled(treasurer: Treasurer) -> None:
-    enter(treasurer, JOINING, pay(FIRST_DAY, 60, 2026))
+def test_corrected_ticket_price_changes_the_year_before_the_place_was_refunded(treasurer: Treasurer) -> None:
+    enter_facts(treasurer, JOINING, build_payment(FIRST_DAY, 60, 2026))
     price = Decimal(25)
     mistake = WrongDinnerPrice(HoldDinner(FIRST_DAY, "Repas", FIRST_DAY, price, (BEA,)), 52)
 
@@ -197,11 +207,11 @@ def test_a_corrected_price_reaches_the_year_before_a_place_was_cancelled(treasur
 
 
 @pytest.mark.parametrize("price", [0, 20, 52])
-def test_a_payment_that_paid_a_place_by_itself_follows_its_corrected_price(treasurer: Treasurer, price: int) -> None:
-    enter(treasurer, JOINING)
+def test_automatic_allocation_to_an_event_place_follows_its_corrected_price(treasurer: Treasurer, price: int) -> None:
+    enter_facts(treasurer, JOINING)
     mistake = WrongDinnerPrice(HoldDinner(FIRST_DAY, "Repas", FIRST_DAY, Decimal(25), (BEA,)), price)
 
-    figures = correct_after(treasurer, mistake, pay(RENEWAL_DAY, 100, 2026))
+    figures = correct_after(treasurer, mistake, build_payment(RENEWAL_DAY, 100, 2026))
 
     assert (figures["Repas, Bea Noel, paid"], figures["report 2026, advances"]) == (25, 15)
 
@@ -210,7 +220,7 @@ def test_a_class_ordered_last_season_is_not_owed_with_the_next_order(treasurer: 
     first = SampleOrder(1, FIRST_DAY, BEA, [OrderedMember(BEA, "Adulte", 60, {"Jazz": 300})])
     second = SampleOrder(2, OCTOBER, BEA, [OrderedMember(BEA, "Adulte", 60)])
 
-    enter(treasurer, MembersFile(FIRST_DAY, 2026, (first,)), MembersFile(OCTOBER, 2027, (second,)))
+    enter_facts(treasurer, MembersFile(FIRST_DAY, 2026, (first,)), MembersFile(OCTOBER, 2027, (second,)))
 
     assert read_figures(treasurer)["season 2027, asked"] == 60
 
@@ -218,19 +228,25 @@ def test_a_class_ordered_last_season_is_not_owed_with_the_next_order(treasurer: 
 def test_an_extra_transfer_of_march_that_is_found_late_enrols_for_no_season(treasurer: Treasurer) -> None:
     line = StatementLine(date(2027, 3, 13), "VIR BEA NOEL COTISATION", Decimal(45))
 
-    enter(treasurer, JOINING, pay(FIRST_DAY, 60, 2026), StatementFile(OCTOBER, (line,)), AcceptProposals(OCTOBER))
+    enter_facts(
+        treasurer,
+        JOINING,
+        build_payment(FIRST_DAY, 60, 2026),
+        StatementFile(OCTOBER, (line,)),
+        AcceptProposals(OCTOBER),
+    )
 
     figures = read_figures(treasurer)
     assert figures["report 2026, advances"] == 45
     assert "season 2027, asked" not in figures
 
 
-def test_a_corrected_price_reaches_the_year_before_a_class_was_added(treasurer: Treasurer) -> None:
-    enter(treasurer, JOINING, pay(FIRST_DAY, 60, 2026))
+def test_corrected_season_price_changes_the_year_before_a_class_was_added(treasurer: Treasurer) -> None:
+    enter_facts(treasurer, JOINING, build_payment(FIRST_DAY, 60, 2026))
     treasurer.go_to(RENEWAL_DAY)
     mistake = WrongSeasonPrices(OpenSeason(RENEWAL_DAY, 10), excess=-5)
     mistake.make(treasurer)
-    enter(treasurer, pay(RENEWAL_DAY, 70, 2027), Enrol(OCTOBER, BEA, 2027, starts=("Jazz",)))
+    enter_facts(treasurer, build_payment(RENEWAL_DAY, 70, 2027), Enrol(OCTOBER, BEA, 2027, starts=("Jazz",)))
 
     mistake.correct(treasurer)
 
@@ -243,7 +259,7 @@ def test_a_newcomer_who_stops_a_class_before_her_season_has_an_advance_from_then
     joining = Join(RENEWAL_DAY, BEA, 2027, "Adulte", ("Jazz",))
     stop = Enrol(date(2027, 7, 10), BEA, 2027, stops=("Jazz",))
 
-    for fact in (joining, pay(RENEWAL_DAY, 360, 2027), stop):
+    for fact in (joining, build_payment(RENEWAL_DAY, 360, 2027), stop):
         enter_on(treasurer, READING_DAY, fact)
 
     assert read_figures(treasurer)["report 2026, advances"] == 300
@@ -251,7 +267,7 @@ def test_a_newcomer_who_stops_a_class_before_her_season_has_an_advance_from_then
 
 @on_time_and_late
 def test_a_newcomer_of_july_for_next_season_is_a_member_from_september(treasurer: Treasurer, today: date) -> None:
-    enter(treasurer, JOINING)
+    enter_facts(treasurer, JOINING)
 
     enter_on(treasurer, today, Join(date(2027, 7, 1), LOU, 2027, "Adulte"))
 
@@ -272,12 +288,12 @@ def test_a_newcomer_for_next_season_is_a_guest_at_a_dinner_of_july(treasurer: Tr
 
 def accept_transfer(treasurer: Treasurer, today: date, day: date, amount: int) -> None:
     line = StatementLine(day, "VIR BEA NOEL COTISATION", Decimal(amount))
-    enter(treasurer, StatementFile(today, (line,)), AcceptProposals(today))
+    enter_facts(treasurer, StatementFile(today, (line,)), AcceptProposals(today))
 
 
 @on_time_and_late
 def test_dues_paid_again_in_april_before_any_renewal_are_an_advance(treasurer: Treasurer, today: date) -> None:
-    enter(treasurer, JOINING, pay(FIRST_DAY, 60, 2026))
+    enter_facts(treasurer, JOINING, build_payment(FIRST_DAY, 60, 2026))
 
     accept_transfer(treasurer, today, date(2027, 4, 13), 60)
 
@@ -286,7 +302,7 @@ def test_dues_paid_again_in_april_before_any_renewal_are_an_advance(treasurer: T
 
 @on_time_and_late
 def test_dues_paid_again_in_april_after_others_have_renewed_are_a_renewal(treasurer: Treasurer, today: date) -> None:
-    enter(treasurer, JOINING, pay(FIRST_DAY, 60, 2026), Join(FIRST_DAY, LOU, 2026, "Adulte"))
+    enter_facts(treasurer, JOINING, build_payment(FIRST_DAY, 60, 2026), Join(FIRST_DAY, LOU, 2026, "Adulte"))
     enter_on(treasurer, today, Enrol(date(2027, 4, 2), LOU, 2027))
 
     accept_transfer(treasurer, today, date(2027, 4, 13), 60)
@@ -296,7 +312,7 @@ def test_dues_paid_again_in_april_after_others_have_renewed_are_a_renewal(treasu
 
 @on_time_and_late
 def test_a_transfer_of_january_does_not_pay_a_renewal_of_june_first(treasurer: Treasurer, today: date) -> None:
-    enter(treasurer, JOINING, Enrol(RENEWAL_DAY, BEA, 2027, starts=("Licence",)))
+    enter_facts(treasurer, JOINING, Enrol(RENEWAL_DAY, BEA, 2027, starts=("Licence",)))
 
     accept_transfer(treasurer, today, date(2027, 1, 13), 110)
 
@@ -306,10 +322,12 @@ def test_a_transfer_of_january_does_not_pay_a_renewal_of_june_first(treasurer: T
 @pytest.mark.parametrize("is_member", [False, True])
 def test_a_ticket_bought_at_the_guest_price_leaves_nothing_to_refund(treasurer: Treasurer, is_member: bool) -> None:
     if is_member:
-        enter(treasurer, JOINING, pay(FIRST_DAY, 60, 2026))
+        enter_facts(treasurer, JOINING, build_payment(FIRST_DAY, 60, 2026))
     order = SampleOrder(1, FIRST_DAY, BEA, [OrderedMember(BEA, "Repas", 30)])
 
-    enter(treasurer, HoldDinner(FIRST_DAY, "Gala", RENEWAL_DAY, Decimal(25)), TicketsFile(FIRST_DAY, "Gala", (order,)))
+    enter_facts(
+        treasurer, HoldDinner(FIRST_DAY, "Gala", RENEWAL_DAY, Decimal(25)), TicketsFile(FIRST_DAY, "Gala", (order,))
+    )
 
     place = treasurer.find_place("Gala", BEA)
     assert (place.price, place.left) == (30, 0)
@@ -320,22 +338,28 @@ def build_family_order(*instalments: tuple[date, int]) -> SampleOrder:
     return SampleOrder(2, OCTOBER, BEA, members, instalments=instalments)
 
 
-def test_an_instalment_is_shared_anew_when_another_order_leaves_its_due(treasurer: Treasurer) -> None:
+def test_instalment_is_reallocated_when_another_order_moves_to_an_earlier_season(treasurer: Treasurer) -> None:
     yoga = SampleOrder(1, FIRST_DAY, BEA, [OrderedMember(BEA, "Yoga", 180)])
     family = build_family_order((OCTOBER, 160))
-    enter(treasurer, JOINING, pay(FIRST_DAY, 60, 2026), PaymentsFile(FIRST_DAY, (yoga,)), AcceptProposals(FIRST_DAY))
-    enter(treasurer, PaymentsFile(OCTOBER, (family,)), MembersFile(OCTOBER, 2027, (family,)))
+    enter_facts(
+        treasurer,
+        JOINING,
+        build_payment(FIRST_DAY, 60, 2026),
+        PaymentsFile(FIRST_DAY, (yoga,)),
+        AcceptProposals(FIRST_DAY),
+    )
+    enter_facts(treasurer, PaymentsFile(OCTOBER, (family,)), MembersFile(OCTOBER, 2027, (family,)))
 
-    enter(treasurer, MembersFile(OCTOBER, 2026, (yoga,)))
+    enter_facts(treasurer, MembersFile(OCTOBER, 2026, (yoga,)))
 
     assert read_figures(treasurer)["season 2027, Bea Noel, paid"] == 160
 
 
 def test_instalments_give_no_member_more_than_was_ordered_for_her(treasurer: Treasurer) -> None:
     family = build_family_order((OCTOBER, 160), (date(2027, 12, 5), 160))
-    enter(treasurer, Join(OCTOBER, BEA, 2027, "Adulte", ("Yoga",)))
+    enter_facts(treasurer, Join(OCTOBER, BEA, 2027, "Adulte", ("Yoga",)))
 
-    enter(treasurer, PaymentsFile(READING_DAY, (family,)), MembersFile(READING_DAY, 2027, (family,)))
+    enter_facts(treasurer, PaymentsFile(READING_DAY, (family,)), MembersFile(READING_DAY, 2027, (family,)))
 
     assert read_figures(treasurer)["season 2027, Bea Noel, paid"] == 260
 
@@ -354,9 +378,9 @@ def test_a_list_that_adds_members_and_payments_leaves_no_advance_beside_a_debt(t
     other = SampleOrder(3, OCTOBER, LOU, [OrderedMember(LOU, "Adulte", 60)])
     today = date(2027, 10, 12)
     enter_on(treasurer, today, order_yoga(today, 2027))
-    enter(treasurer, PaymentsFile(today, (family,)), AcceptProposals(today))
+    enter_facts(treasurer, PaymentsFile(today, (family,)), AcceptProposals(today))
 
-    enter(treasurer, MembersFile(today, 2027, (family, other)))
+    enter_facts(treasurer, MembersFile(today, 2027, (family, other)))
 
     assert read_figures(treasurer)["season 2027, received"] == 450
 
@@ -364,21 +388,23 @@ def test_a_list_that_adds_members_and_payments_leaves_no_advance_beside_a_debt(t
 def test_a_membership_of_december_imported_after_a_class_of_january_is_owed_in_december(app: Application) -> None:
     treasurer = Treasurer(app, Bookkeeping(AccountingBasis.ACCRUAL, closes_in_december=True))
 
-    enter(treasurer, order_yoga(date(2027, 1, 4), 2026), order_membership(date(2026, 12, 28), 2026))
+    enter_facts(treasurer, order_yoga(date(2027, 1, 4), 2026), order_membership(date(2026, 12, 28), 2026))
 
     figures = read_figures(treasurer)
     assert (figures["report 2026, Cotisations"], figures["report 2027, Cotisations"]) == (60, 180)
 
 
 def test_a_class_ordered_alone_takes_the_rate_of_last_season_imported_after_it(treasurer: Treasurer) -> None:
-    enter(treasurer, order_yoga(OCTOBER, 2027), order_membership(FIRST_DAY, 2026))
+    enter_facts(treasurer, order_yoga(OCTOBER, 2027), order_membership(FIRST_DAY, 2026))
 
     assert read_figures(treasurer)["season 2027, asked"] == 240
 
 
 @on_time_and_late
 def test_a_household_due_passes_to_the_member_who_stays(treasurer: Treasurer, today: date) -> None:
-    enter(treasurer, Join(FIRST_DAY, LOU, 2026, "Foyer"), Join(FIRST_DAY, "Mia Marin", 2026, "Foyer", housemate=LOU))
+    enter_facts(
+        treasurer, Join(FIRST_DAY, LOU, 2026, "Foyer"), Join(FIRST_DAY, "Mia Marin", 2026, "Foyer", housemate=LOU)
+    )
 
     enter_on(treasurer, today, Leave(date(2027, 5, 31), LOU))
 
@@ -389,7 +415,7 @@ def test_a_household_due_passes_to_the_member_who_stays(treasurer: Treasurer, to
 def test_a_part_payment_for_the_season_in_its_label_enrols_a_member_in_arrears(treasurer: Treasurer) -> None:
     line = StatementLine(OCTOBER, "VIR BEA NOEL COTISATION 2027-2028", Decimal(25))
 
-    enter(treasurer, JOINING, StatementFile(NOVEMBER, (line,)), Reconcile(NOVEMBER, (line,)))
+    enter_facts(treasurer, JOINING, StatementFile(NOVEMBER, (line,)), Reconcile(NOVEMBER, (line,)))
 
     figures = read_figures(treasurer)
     assert (figures["season 2027, asked"], figures["season 2027, received"]) == (60, 25)
@@ -397,25 +423,25 @@ def test_a_part_payment_for_the_season_in_its_label_enrols_a_member_in_arrears(t
 
 def test_a_renewal_misdated_before_its_season_is_owed_from_its_corrected_date(app: Application) -> None:
     treasurer = Treasurer(app, Bookkeeping(AccountingBasis.ACCRUAL, closes_in_december=True))
-    enter(treasurer, JOINING)
+    enter_facts(treasurer, JOINING)
 
-    figures = correct_after(treasurer, WrongPayment(pay(date(2028, 2, 6), 60, 2027), "day", date(2027, 7, 6)))
+    figures = correct_after(treasurer, WrongPayment(build_payment(date(2028, 2, 6), 60, 2027), "day", date(2027, 7, 6)))
 
     assert figures["report 2028, Cotisations"] == 60
 
 
-def test_an_advance_leaves_a_renewal_whose_date_is_corrected(treasurer: Treasurer) -> None:
+def test_advance_stops_paying_a_renewal_whose_date_is_corrected(treasurer: Treasurer) -> None:
     yoga = Enrol(date(2027, 7, 20), BEA, 2026, starts=("Yoga",))
-    enter(treasurer, JOINING, pay(FIRST_DAY, 100, 2026), yoga)
+    enter_facts(treasurer, JOINING, build_payment(FIRST_DAY, 100, 2026), yoga)
 
-    figures = correct_after(treasurer, WrongPayment(pay(date(2028, 2, 6), 60, 2027), "day", date(2027, 7, 6)))
+    figures = correct_after(treasurer, WrongPayment(build_payment(date(2028, 2, 6), 60, 2027), "day", date(2027, 7, 6)))
 
     assert (figures["season 2026, received"], figures["season 2027, received"]) == (100, 60)
 
 
 def test_a_payment_changes_season_although_its_excess_was_refunded(treasurer: Treasurer) -> None:
-    enter(treasurer, JOINING)
-    mistake = WrongPayment(pay(OCTOBER, 80, 2027), "year", 2026)
+    enter_facts(treasurer, JOINING)
+    mistake = WrongPayment(build_payment(OCTOBER, 80, 2027), "year", 2026)
 
     figures = correct_after(
         treasurer, mistake, RefundAdvance(NOVEMBER, 1, BEA, OCTOBER, Decimal(20), PaymentMethod.CASH)
@@ -425,21 +451,25 @@ def test_a_payment_changes_season_although_its_excess_was_refunded(treasurer: Tr
 
 
 def test_a_corrected_price_counts_from_before_a_class_added_in_the_same_year(treasurer: Treasurer) -> None:
-    enter(treasurer, JOINING)
+    enter_facts(treasurer, JOINING)
     mistake = WrongSeasonPrices(OpenSeason(RENEWAL_DAY, 0), 5)
 
-    figures = correct_after(treasurer, mistake, pay(OCTOBER, 100, 2027), Enrol(NOVEMBER, BEA, 2027, starts=("Jazz",)))
+    figures = correct_after(
+        treasurer, mistake, build_payment(OCTOBER, 100, 2027), Enrol(NOVEMBER, BEA, 2027, starts=("Jazz",))
+    )
 
     assert (figures["season 2026, received"], figures["season 2027, received"]) == (40, 60)
 
 
-def test_a_held_cheque_gets_back_the_place_that_a_duplicate_let_another_payment_take(treasurer: Treasurer) -> None:
-    enter(treasurer, JOINING, HoldDinner(FIRST_DAY, "Repas", FIRST_DAY, Decimal(25), (BEA,)))
-    mistake = PaymentTwice(replace(pay(FIRST_DAY, 60, 2026), is_ticked=True))
-    cheque = replace(pay(date(2027, 2, 1), 45, 2026), method=PaymentMethod.CHEQUE, held_until=date(2027, 6, 1))
+def test_held_cheque_pays_the_event_place_again_once_a_duplicate_payment_is_corrected(treasurer: Treasurer) -> None:
+    enter_facts(treasurer, JOINING, HoldDinner(FIRST_DAY, "Repas", FIRST_DAY, Decimal(25), (BEA,)))
+    mistake = PaymentTwice(replace(build_payment(FIRST_DAY, 60, 2026), is_ticked=True))
+    cheque = replace(
+        build_payment(date(2027, 2, 1), 45, 2026), method=PaymentMethod.CHEQUE, held_until=date(2027, 6, 1)
+    )
     yoga = Enrol(date(2027, 3, 1), BEA, 2026, starts=("Yoga",))
     deposit = Deposit(date(2027, 6, 1), 1, (cheque.number,))
 
-    figures = correct_after(treasurer, mistake, cheque, yoga, pay(date(2027, 4, 1), 180, 2026), deposit)
+    figures = correct_after(treasurer, mistake, cheque, yoga, build_payment(date(2027, 4, 1), 180, 2026), deposit)
 
     assert figures["report 2026, Événements"] == 25

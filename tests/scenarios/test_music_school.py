@@ -104,15 +104,15 @@ class School:
         self.app = self._open(day)
         return self.app
 
-    def find(self, first_name: str) -> int:
+    def find_member_id(self, first_name: str) -> int:
         return next(row.id for row in self.app.overview.rows() if row.first_name == first_name)
 
-    def find_rate(self, name: str) -> int:
+    def find_rate_id(self, name: str) -> int:
         return next(row.id for row in self.app.members.categories() if row.name == name)
 
     def make_adult(self, first_name: str) -> None:
         self.app.members.bulk_change(
-            BulkChange(party_ids=(self.find(first_name),), category_id=self.find_rate("Adulte"))
+            BulkChange(party_ids=(self.find_member_id(first_name),), category_id=self.find_rate_id("Adulte"))
         )
 
     def import_list(self, text: str) -> None:
@@ -122,7 +122,7 @@ class School:
 
     def pay(self, first_name: str, amount: int, **values: Any) -> int:
         payment = RecordPayment(
-            party_id=self.find(first_name), paid_on=self.app.today, amount=Decimal(amount), **values
+            party_id=self.find_member_id(first_name), paid_on=self.app.today, amount=Decimal(amount), **values
         )
         return self.app.dues.record_payment(payment)
 
@@ -139,9 +139,11 @@ class School:
         line = f"{app.today:%d/%m/%Y};{text};{Decimal(amount):.2f};{self._bank_balance:.2f}\n"
         self._statement += line.replace(".", ",")
         import_into_account(app, self._statement.encode(), "releve.csv")
+
         bank = app.service(BankService)
         (row,) = bank.unmatched_lines()
         accept_first_proposals(app, row)
+
         reconciliation = bank.detail().accounts[0].reconciliation
         assert reconciliation.book_balance == self._bank_balance
         assert (reconciliation.difference, reconciliation.outstanding) == (0, ())
@@ -162,9 +164,9 @@ class School:
     def list_debts(self) -> dict[str, Decimal]:
         return {due.name.split()[0]: due.balance for due in self.app.dues.debts()}
 
-    def tick(self, meeting_id: int, *first_names: str) -> None:
-        """Tick members as present, with the children who are offered."""
-        ids = [self.find(name) for name in first_names]
+    def mark_present(self, meeting_id: int, *first_names: str) -> None:
+        """Mark members as present, and accept the offer to add their children."""
+        ids = [self.find_member_id(name) for name in first_names]
         present = RecordPresence(meeting_id=meeting_id, party_id=ids[0], presence=AttendanceStatus.PRESENT)
         with answering(lambda question: question.highlights_alternative):
             self.app.meetings.record_presences(ids, present)
@@ -219,9 +221,13 @@ def test_three_seasons_give_the_figures_worked_out_by_hand(school: School, tmp_p
     app = school.reopen("2028-09-10")
     school.make_adult("Denis")
     school.pay("Denis", 95, method=CASH)
-    assert [(due.year, due.balance) for due in app.dues.member_dues(school.find("Denis"))] == [(2028, 0), (2026, 0)]
+    assert [(due.year, due.balance) for due in app.dues.member_dues(school.find_member_id("Denis"))] == [
+        (2028, 0),
+        (2026, 0),
+    ]
     assert school.list_debts() == {"Gaël": 45}
-    assert app.dues.dues_status(school.find("Zoé")).renewal == Decimal("181.80")
+    assert app.dues.dues_status(school.find_member_id("Zoé")).renewal == Decimal("181.80")
+
     others = {row.name for row in app.overview.rows()} - {"Denis Costa", "Farid Faure"}
     check_screens_agree(app, asked=Decimal(95), received=Decimal(95), earlier=Decimal(45), to_renew=others)
     for year, asked, received, gifts in ((2026, "861", "801", 10), (2027, "898.80", "853.80", 0)):
@@ -247,14 +253,15 @@ def play_first_season(school: School) -> None:
     app = school.reopen("2026-09-10")
     school.import_list(FIRST_LIST)
     for child in ("Léo", "Zoé"):
-        app.members.set_guardian(school.find(child), school.find("Alice"))
+        app.members.set_guardian(school.find_member_id(child), school.find_member_id("Alice"))
     record_statutes_and_officers(school)
+
     asked = {"Alice": 90, "Léo": 190, "Zoé": 171, "Bruno": 0, "Carla": 130, "Denis": 0, "Emma": 190, "Farid": 60}
     assert school.list_asked(2026) == asked
     check_screens_agree(app, asked=Decimal(831), received=ZERO, earlier=ZERO, to_renew=set())
 
     app = school.reopen("2026-09-12")
-    auberts = [school.find(name) for name in ("Léo", "Zoé", "Alice")]
+    auberts = [school.find_member_id(name) for name in ("Léo", "Zoé", "Alice")]
     app.dues.mark_paid(auberts, CHEQUE, app.today, single_payment=True)
     school.pay("Carla", 130, method=CASH)
 
@@ -280,8 +287,10 @@ def play_first_season(school: School) -> None:
     school.read_bank_line("2026-11-10", "VIR SEPA ANCV", 50)
     assert school.get_balance("Chèques-vacances") == 0
     assert school.app.ledger.report().income == income
+
     school.pay_rent("2026-12-01", 300)
     assert school.deposit("2027-01-05") == 70
+
     type_up_first_assembly(school, convene_first_assembly(school))
 
     import_members_list(school.reopen("2027-03-10"), build_members_list(MARCH_ORDER))
@@ -300,8 +309,8 @@ def renew_in_june(school: School) -> None:
 
     app = school.reopen("2027-06-15")
     school.make_adult("Emma")
-    app.dues.mark_paid([school.find("Emma")], CHEQUE, app.today, 2027)
-    dues = app.dues.member_dues(school.find("Emma"))
+    app.dues.mark_paid([school.find_member_id("Emma")], CHEQUE, app.today, 2027)
+    dues = app.dues.member_dues(school.find_member_id("Emma"))
     assert [(due.category, due.called, due.paid) for due in dues] == [("Adulte", 225, 225), ("Enfant", 190, 190)]
     assert school.deposit("2027-06-20") == 225
 
@@ -309,7 +318,7 @@ def renew_in_june(school: School) -> None:
     assert school.list_asked(2027) == {"Emma": 225, "Léo": 202, "Zoé": Decimal("181.80")}
 
     app = school.reopen("2027-06-28")
-    app.members.remove_from_household(school.find("Denis"))
+    app.members.remove_from_household(school.find_member_id("Denis"))
     check_screens_agree(app, asked=Decimal(861), received=Decimal(801), earlier=ZERO, to_renew=set())
     school.read_bank_line("2027-07-10", "VIR SEPA HELLOASSO", "383.80")
 
@@ -317,7 +326,7 @@ def renew_in_june(school: School) -> None:
 def play_second_season(school: School) -> None:
     app = school.reopen("2027-09-05")
     import_members_list(app, build_members_list(JUNE_ORDER, AUGUST_ORDER))
-    assert [due.year for due in app.dues.member_dues(school.find("Hana"))] == [2027]
+    assert [due.year for due in app.dues.member_dues(school.find_member_id("Hana"))] == [2027]
     school.read_bank_line("2027-09-10", "VIR SEPA HELLOASSO", 65)
 
     app = school.reopen("2027-09-20")
@@ -329,7 +338,7 @@ def play_second_season(school: School) -> None:
 
     app = school.reopen("2027-09-25")
     school.pay("Alice", 95)
-    app.dues.enrol([school.find("Bruno")])
+    app.dues.enrol([school.find_member_id("Bruno")])
     school.make_adult("Carla")
     cheque_id = school.pay("Carla", 65, method=CHEQUE)
     school.pay("Gaël", 20, method=CASH)
@@ -337,7 +346,7 @@ def play_second_season(school: School) -> None:
     assert school.deposit("2027-09-28") == 65
 
     app = school.reopen("2027-10-01")
-    record_departure(app, school.find("Farid"), writes_off=True)
+    record_departure(app, school.find_member_id("Farid"), writes_off=True)
 
     app = school.reopen("2027-10-05")
     (cheque,) = app.dues.payments(ids=[cheque_id])
@@ -358,9 +367,9 @@ def record_statutes_and_officers(school: School) -> None:
     set_rule(school.app, "majority", "2/3", MeetingKind.EXTRAORDINARY)
     set_rule(school.app, "majority_is_strict", False, MeetingKind.EXTRAORDINARY)
     officers = (
-        (MandateFunction.PRESIDENT, school.find("Bruno")),
-        (MandateFunction.TREASURER, school.find("Alice")),
-        (MandateFunction.SECRETARY, school.find("Carla")),
+        (MandateFunction.PRESIDENT, school.find_member_id("Bruno")),
+        (MandateFunction.TREASURER, school.find_member_id("Alice")),
+        (MandateFunction.SECRETARY, school.find_member_id("Carla")),
     )
     school.app.committees.name_officers(NameOfficers(officers=officers))
 
@@ -372,6 +381,7 @@ def convene_first_assembly(school: School) -> int:
     )
     for title, text in (("Cotisations", NEW_RATE), ("Budget", ""), ("Élection du conseil", "")):
         app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title=title, details=text))
+
     letters = app.meetings.convocation_letters(meeting_id)
     channels = {row.party_id: (Channel.EMAIL if row.email else Channel.HAND,) for row in letters.addressees}
     mailing_id = queue_mailing(
@@ -383,11 +393,13 @@ def convene_first_assembly(school: School) -> int:
         held_s=0,
         letters_to=school.folder / "letters.pdf",
     )
+
     sent_count = 0
     while (email := app.outbox.claim_next_email(USER)) is not None:
         app.outbox.record_outcome(email.number, MessageState.ACCEPTED)
         sent_count += 1
     app.outbox.mark_sent(mailing_id)
+
     assert sent_count == 3  # Emma, Farid, and one for the three Auberts
     auberts = [row for row in app.outbox.messages(mailing_id) if row.address == "aubert@example.org"]
     convocation = " ".join(read_pdf_body(file.content) for file in app.outbox.message_content(auberts[0].id).files)
@@ -398,25 +410,29 @@ def convene_first_assembly(school: School) -> int:
 
     app = school.reopen("2027-01-20")
     app.proxies.record(
-        RecordProxy(meeting_id=meeting_id, giver_id=school.find("Carla"), holder_id=school.find("Bruno"))
+        RecordProxy(
+            meeting_id=meeting_id, giver_id=school.find_member_id("Carla"), holder_id=school.find_member_id("Bruno")
+        )
     )
     return meeting_id
 
 
 def type_up_first_attendance(school: School, meeting_id: int) -> None:
     meetings = school.app.meetings
-    school.tick(meeting_id, "Alice", "Bruno")
+    school.mark_present(meeting_id, "Alice", "Bruno")
     (carla,) = (row for row in meetings.attendance(meeting_id) if row.name == "Carla Costa")
     assert (carla.presence, carla.represented_by) == (AttendanceStatus.REPRESENTED, "Bruno Blanc")
+
     for giver, holder in (("Denis", "Bruno"), ("Farid", "Emma")):
         meetings.record_presence(
             RecordPresence(
                 meeting_id=meeting_id,
                 presence=AttendanceStatus.REPRESENTED,
-                party_id=school.find(giver),
-                holder_id=school.find(holder),
+                party_id=school.find_member_id(giver),
+                holder_id=school.find_member_id(holder),
             )
         )
+
     assert {row.name: row.proxy.standing for row in meetings.attendance(meeting_id) if row.proxy} == {
         "Carla Costa": ProxyStatus.COUNTS,
         "Denis Costa": ProxyStatus.UNUSED,
@@ -428,6 +444,7 @@ def type_up_first_assembly(school: School, meeting_id: int) -> None:
     app = school.reopen("2027-01-30")
     type_up_first_attendance(school, meeting_id)
     school.begin_minutes(meeting_id)
+
     rate, renamed, election = app.meetings.detail(meeting_id).agenda
     app.minutes.write_topic(
         SaveAgendaItem(
@@ -437,6 +454,7 @@ def type_up_first_assembly(school: School, meeting_id: int) -> None:
             details="L’article 5 est supprimé.",
         )
     )
+
     for item, for_count in ((rate, 4), (renamed, 3)):
         tally = VoteTally(for_count=for_count, against_count=5 - for_count)
         app.minutes.correct_vote(
@@ -448,15 +466,18 @@ def type_up_first_assembly(school: School, meeting_id: int) -> None:
                 stated=StatedResult(),
             )
         )
-    denis = StatedCandidate(person=school.find("Denis"))
+
+    denis = StatedCandidate(person=school.find_member_id("Denis"))
     app.minutes.type_up_election(
         TypeUpElection(
             meeting_id=meeting_id, agenda_item_id=election.id, body_id=CommitteeKind.BOARD, candidates=(denis,)
         )
     )
+
     warnings = " ".join(check.text for check in app.minutes.checks(meeting_id) if not check.is_met)
     app.meetings.set_attendees_listed(meeting_id, True)
     minutes = school.finish_minutes(meeting_id)
+
     assert not find_missing_facts(warnings, "non compté de Denis Costa", "non compté de Farid Faure")
     assert not find_missing_facts(
         minutes,
@@ -481,29 +502,33 @@ def type_up_second_assembly(school: School) -> None:
         SaveMeeting(kind=MeetingKind.ORDINARY, held_on=date(2028, 1, 22), starts=None)
     )
     item_id = app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title="Élection du conseil"))
-    school.tick(meeting_id, "Alice", "Bruno", "Carla", "Gaël")
+    school.mark_present(meeting_id, "Alice", "Bruno", "Carla", "Gaël")
     school.begin_minutes(meeting_id)
-    bruno = StatedCandidate(person=school.find("Bruno"), offices=(MandateFunction.PRESIDENT,))
+
+    bruno = StatedCandidate(person=school.find_member_id("Bruno"), offices=(MandateFunction.PRESIDENT,))
     election = TypeUpElection(
         meeting_id=meeting_id,
         agenda_item_id=item_id,
         body_id=CommitteeKind.BOARD,
-        candidates=(bruno, StatedCandidate(person=school.find("Hana"))),  # a mistake: Gaël was elected
-        staying_ids=frozenset(map(school.find, ("Alice", "Carla"))),
-        leaving_ids=frozenset({school.find("Denis")}),
+        candidates=(bruno, StatedCandidate(person=school.find_member_id("Hana"))),  # a mistake: Gaël was elected
+        staying_ids=frozenset(map(school.find_member_id, ("Alice", "Carla"))),
+        leaving_ids=frozenset({school.find_member_id("Denis")}),
     )
     election_id = app.minutes.type_up_election(election)
+
     assert "élit Hana Henry" in school.finish_minutes(meeting_id)
     assert school.list_board() == ["Alice", "Bruno", "Carla", "Hana"]
 
     app = school.reopen("2028-02-05")
     app.minute_book.correct(meeting_id)
-    candidates = (bruno, StatedCandidate(person=school.find("Gaël")))
+    candidates = (bruno, StatedCandidate(person=school.find_member_id("Gaël")))
     app.minutes.type_up_election(replace(election, election_id=election_id, candidates=candidates))
     minutes = school.finish_minutes(meeting_id)
+
     assert not find_missing_facts(
         minutes, "Version 2", "réélit", "Bruno Blanc", "élit Gaël Girard", "Denis Costa quitte"
     )
+
     pack = [read_pdf_body(content) for _name, content in app.minute_book.build_filing_pack(meeting_id).files]
     _guide, filed_minutes, extract, officers = pack
     assert filed_minutes == minutes
@@ -523,18 +548,21 @@ def start_school(school: School, day: str = "2026-11-20") -> Application:
 def test_held_cheques_leave_only_what_they_do_not_cover_to_remind(school: School) -> None:
     app = start_school(school)
     school.import_list("Prénom;Nom;Tarif\nEmma;Durand;Adulte\n")
-    emma = school.find("Emma")
+    emma = school.find_member_id("Emma")
     school.pay("Emma", 40, method=CHEQUE, deposit_from=date(2027, 3, 1))
     assert app.dues_letters.prepare_reminders().debtors[emma].owed == 20
+
     school.pay("Emma", 20, method=CHEQUE, deposit_from=date(2027, 4, 1))
     assert not app.dues_letters.prepare_reminders().debtors
 
     app = school.reopen("2027-09-20")
     assert app.dues.dues_status(emma).standing is DuesStatus.TO_RENEW
+
     school.pay("Emma", 5, year=2027)
     debtor = app.dues_letters.prepare_reminders().debtors[emma]
     assert [(due.year, due.balance) for due in debtor.dues] == [(2027, 55)]
     assert debtor.find_hold(app.today, is_notice=False) is None
+
     school.deposit("2027-09-21")
     assert school.app.dues.dues_status(emma, date(2027, 1, 1)).standing is DuesStatus.CHEQUES_HELD
 
@@ -546,11 +574,13 @@ def test_undated_payments_are_part_of_the_opening_balance_of_that_day(
 ) -> None:
     app = start_school(school, day)
     opening = SaveAccount(name="Courant", opening_balance=Decimal(1360), opened_on=app.today)
+
     if is_balance_first:
         app.ledger.save_account(opening)
     school.import_list("Prénom;Nom;Tarif;Cotisation payée\nEmma;Durand;Adulte;oui\n")
     if not is_balance_first:
         app.ledger.save_account(opening)
+
     assert (app.ledger.accounts()[0].balance, app.ledger.report().income) == (1360, 60)
 
 
@@ -559,7 +589,9 @@ def test_a_season_paid_on_both_merged_records_pays_the_next_one(school: School) 
     school.import_list("Prénom;Nom;Tarif;Cotisation payée\nEmma;Durand;Adulte;oui\nManou;Petit;Adulte;oui\n")
     app = school.reopen("2027-09-20")
     school.pay("Emma", 5, year=2027)
-    merge_id = merge(app, school.find("Emma"), school.find("Manou"))
+
+    merge_id = merge(app, school.find_member_id("Emma"), school.find_member_id("Manou"))
     assert (school.list_debts(), app.dues.season_list().totals.credit) == ({}, 5)
+
     app.merge.unmerge(merge_id)
     assert (school.list_debts(), app.dues.season_list().totals.credit) == ({"Emma": 55}, 0)

@@ -1,4 +1,4 @@
-"""Test that today does not change yesterday. The readers and the changes are in ``tests/helpers/past``."""
+"""Test that later changes do not alter past figures. The readers and the changes are in ``tests/helpers/past``."""
 
 from collections.abc import Callable, Sequence
 from datetime import date

@@ -35,12 +35,12 @@ pytestmark = [pytest.mark.gate, pytest.mark.parametrize("seed", [*GATE_SEEDS, *R
 
 
 @pytest.fixture
-def careful(app: Application, seed: int) -> Treasurer:
+def careful_treasurer(app: Application, seed: int) -> Treasurer:
     return Treasurer(app, BOOKKEEPINGS[seed % len(BOOKKEEPINGS)])
 
 
 @pytest.fixture
-def careless(empty_file: Path, tmp_path: Path, seed: int) -> Iterator[Treasurer]:
+def careless_treasurer(empty_file: Path, tmp_path: Path, seed: int) -> Iterator[Treasurer]:
     """Yield the treasurer of the same club in a second file."""
     with skip_file_checks():
         store = Store.open(
@@ -55,37 +55,43 @@ def careless(empty_file: Path, tmp_path: Path, seed: int) -> Iterator[Treasurer]
         app.close_without_backup()
 
 
-def check_same_figures(careful: Treasurer, careless: Treasurer) -> None:
-    expected = read_figures(careful)
+def check_same_figures(careful_treasurer: Treasurer, careless_treasurer: Treasurer) -> None:
+    expected = read_figures(careful_treasurer)
     assert expected["season 2026, asked"], "an empty reading proves nothing"
 
-    if differences := list_differences(expected, read_figures(careless)):
+    if differences := list_differences(expected, read_figures(careless_treasurer)):
         pytest.fail("\n".join(differences), pytrace=False)
 
 
-def test_late_equals_on_time(careful: Treasurer, careless: Treasurer, seed: int) -> None:
+def test_facts_entered_late_give_the_same_accounts_as_facts_entered_on_time(
+    careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
+) -> None:
     random = Random(f"late {seed}")
-    facts = ClubLife(random, careful, refunds_orders=True).live()
+    facts = ClubLife(random, careful_treasurer, refunds_orders=True).live()
 
-    enter_late(random, careless, facts)
+    enter_late(random, careless_treasurer, facts)
 
-    check_same_figures(careful, careless)
+    check_same_figures(careful_treasurer, careless_treasurer)
 
 
-def test_corrected_equals_right_the_first_time(careful: Treasurer, careless: Treasurer, seed: int) -> None:
+def test_corrected_mistakes_give_the_same_accounts_as_correct_entries(
+    careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
+) -> None:
     random = Random(f"corrected {seed}")
-    facts = ClubLife(random, careful).live()
+    facts = ClubLife(random, careful_treasurer).live()
 
-    enter_with_mistakes(random, careless, facts)
+    enter_with_mistakes(random, careless_treasurer, facts)
 
-    check_same_figures(careful, careless)
+    check_same_figures(careful_treasurer, careless_treasurer)
 
 
-def test_any_order_of_files_gives_the_same_accounts(careful: Treasurer, careless: Treasurer, seed: int) -> None:
+def test_any_order_of_files_gives_the_same_accounts(
+    careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
+) -> None:
     random = Random(f"files {seed}")
     typed, files = draw_files(random)
 
-    import_files(careful, typed, files)
-    import_files(careless, typed, shuffle_files(random, files))
+    import_files(careful_treasurer, typed, files)
+    import_files(careless_treasurer, typed, shuffle_files(random, files))
 
-    check_same_figures(careful, careless)
+    check_same_figures(careful_treasurer, careless_treasurer)

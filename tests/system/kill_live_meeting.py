@@ -45,6 +45,7 @@ def _run_and_kill_child(file: str, meeting_id: int, resolution_id: int, rng: ran
             os.write(writing, (json.dumps(line) + "\n").encode())
         os._exit(0)
     os.close(writing)
+
     # Wait for the first line, then kill the child after a random delay.
     select.select([reading], [], [], 20)
     until = time.monotonic() + rng.uniform(0, MAX_LIFETIME)
@@ -52,6 +53,7 @@ def _run_and_kill_child(file: str, meeting_id: int, resolution_id: int, rng: ran
         select.select([], [], [], 0.005)
     os.kill(child, signal.SIGKILL)
     os.waitpid(child, 0)
+
     with os.fdopen(reading, "rb") as stream:
         return [json.loads(line) for line in stream.read().split(b"\n") if line.endswith(b"]")]
 
@@ -65,13 +67,16 @@ def _perform_actions(app: Application, meeting_id: int, resolution_id: int) -> I
             if elector.party_id in present:
                 app.live_meeting.check_out(MeetingCheckOut(meeting_id=meeting_id, party_id=elector.party_id))
                 yield ["left", elector.party_id]
+
             app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting_id, party_id=elector.party_id))
             yield ["arrived", elector.party_id]
+
             choice = random.choice((BallotChoice.FOR, BallotChoice.AGAINST))
             app.voting.record_named_votes(
                 RecordNamedVotes(resolution_id=resolution_id, choices={elector.party_id: choice})
             )
             yield ["vote", elector.party_id, str(choice)]
+
             note = app.live_meeting.take_note(TakeNote(meeting_id=meeting_id, text=f"Note de {elector.name}"))
             yield ["note", note]
 
@@ -81,6 +86,7 @@ def _read_saved_state(file: str, meeting_id: int) -> dict[str, Any]:
     detail = app.live_meeting.detail(meeting_id)
     integrity = app.store.check_integrity()
     app.store.close()
+
     with raw_connection(Path(file)) as connection:
         votes = {str(party): choice for party, choice in connection.execute("SELECT party_id, choice FROM named_vote")}
     return {

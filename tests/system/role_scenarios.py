@@ -63,41 +63,48 @@ from tests.helpers.services.privacy_sample import add_person_member
 from tests.helpers.services.voting_sample import board_in_session
 
 
-def test_members_whose_dues_follow(app: Application, tmp_path: Path) -> None:
+def test_member_actions_that_also_write_dues(app: Application, tmp_path: Path) -> None:
     rates = create_club(app)
     anne, twin, paul, marc, luc = (
         add_person(app, name) for name in ("Anne Roy", "Anne Roi", "Paul Fabre", "Marc Petit", "Luc Bon")
     )
     couple = [add_person(app, name, category_id=rates["Couple"]) for name in ("Michel Duval", "Annie Duval")]
     app.members.group_into_household(couple)
+
     app.dues.mark_paid([anne, twin], PaymentMethod.CHEQUE, app.today)
     app.merge.merge(MergeRecords(kept_id=anne, absorbed_id=twin))
     with answering(lambda _question: True):
         app.members.change_state(ChangeState(party_id=paul, state=State.RESIGNED, since=app.today))
     app.members.delete_members([marc, couple[0]])
+
     (due,) = app.dues.member_dues(luc)
     app.dues.cancel_dues([CancelDue(id=due.id, version=due.version, reason="Bénévole")])
     app.dues.remove_cancelled_enrolments([due.id])
+
     with app.store.read() as unit:
         scale_id = unit.session.scalar(select(Scale.id))
     app.dues.add_rate(Rate(name="Soutien", amount=Decimal(80)), scale_id)
+
     rows = [("Nom", "Prénom", "Tarif", "Payé 2026-2027"), ("Morel", "Eva", "Normal", "40")]
     app.imports.import_file(csv_file(tmp_path / "liste.csv", rows))
+
     app.dues.withdraw_payment(app.dues.payments_for(anne)[0].id)
     app.meetings.convene(add_assembly(app))
     app.privacy.anonymise([paul])
 
 
-def test_paying_event(app: Application) -> None:
+def test_payments_refunds_and_cancellation_of_a_paying_event(app: Application) -> None:
     create_club(app)
     event = app.events.create_event(draft("Concert", app.today, member_price=Decimal(8), guest_price=Decimal(12)))
     for name in ("Anne Roy", "Luc Bon"):
         app.events.register(RegisterParticipant(event_id=event, name=name))
+
     anne, luc = app.events.registrations(event)
     event_tickets.pay(app, anne, 12)
     event_tickets.pay(app, luc, 12)
     app.events.cancel_registration(anne.id)
     event_tickets.refund(app, anne, 12)
+
     app.events.save_attendance(event, [AttendanceListRow(name="Eva Morel", is_present=True)], charges_price=True)
     app.events.cancel_event(event)
     app.events.delete_events([app.events.create_event(draft("Répétition", app.today))])
@@ -109,25 +116,30 @@ def test_refund_and_waived_claim(app: Application) -> None:
     app.ledger.record_refund(
         RecordRefund(transaction_id=gift_id, amount=Decimal(5), refunded_on=app.today, account_id=1)
     )
+
     claim_id = add_claim(app, add_person_member(app, "Anne", "Roy"))
     app.ledger.waive_claim(WaiveClaim(id=claim_id, paid_on=app.today))
 
 
 def test_accounts_bank_and_budgets(app: Application) -> None:
     create_club(app)
-    finance = app.ledger
+    ledger = app.ledger
+
     import_bank_lines(app, "03/05/2027;VIR DUPONT;;40,00")
     with app.store.write("Upgraded") as unit:
         unit.add(ConversionNote(code="test", amount=Decimal(1)))
         statement_id = unit.session.scalars(select(BankStatement.id)).one()
     app.service(BankService).set_balance(statement_id, Decimal(140))
-    finance.save_report_comment(SaveTreasurerComment(year=2026, text="Bonne année."))
-    finance.mark_conversion_notes_read()
+
+    ledger.save_report_comment(SaveTreasurerComment(year=2026, text="Bonne année."))
+    ledger.mark_conversion_notes_read()
     vat = SaveTransaction(paid_on=app.today, splits=(SplitDraft(Decimal(-20), VAT_ROW_ID),), method=PaymentMethod.CASH)
-    finance.delete_transactions([app.service(TransactionListService).save(vat)])
-    finance.save_accounts([SaveAccount(name="Compte courant")])
-    finance.delete_account(finance.save_account(SaveAccount(name="Livret")))
-    finance.delete_category(finance.save_category(SaveFinanceCategory(name="Partitions", kind=CategoryKind.EXPENSE)))
+    ledger.delete_transactions([app.service(TransactionListService).save(vat)])
+
+    ledger.save_accounts([SaveAccount(name="Compte courant")])
+    ledger.delete_account(ledger.save_account(SaveAccount(name="Livret")))
+    ledger.delete_category(ledger.save_category(SaveFinanceCategory(name="Partitions", kind=CategoryKind.EXPENSE)))
+
     amounts = {grants.category_id(app, CategoryKey.GRANTS): Decimal(500)}
     service = app.service(GrantsService)
     grant_id = grants.asked(app)
@@ -144,13 +156,17 @@ def test_users_signatures_and_photos(app: Application, tmp_path: Path) -> None:
     service.remove_signature(charters.sign(app, charter, add_person(app, "Anne Roy")))
     line_ids = tuple(line.id for line in service.detail(charter).lines)
     service.record_signatures(RecordSignatures(pledge_id=charter, line_ids=line_ids, signed_on=app.today))
+
     app.service(PressService).remove_contact(press.contact(app, "Montagne"))
-    (photo := tmp_path / "photo.png").write_bytes(image())
+
+    photo = tmp_path / "photo.png"
+    photo.write_bytes(image())
     app.reports.delete_photo(app.reports.add_photo(2026, "president", photo))
+
     app.users.remove(app.users.save(SaveUserAccount(name="Paul", role=Role.MONEY)))
 
 
-def test_mail_that_waits(app: Application) -> None:
+def test_deferred_held_and_registered_mail(app: Application) -> None:
     mail_sample.add_association(app)
     email = mail_sample.build_email(mail_sample.add_recipient(app, "Brume", "a@example.org"), "Brume", "a@example.org")
     mail_sample.queue_messages(app, email)
@@ -160,13 +176,16 @@ def test_mail_that_waits(app: Application) -> None:
     with app.store.read() as unit:
         message_id = unit.session.scalars(select(Message.id).filter_by(state=MessageState.LATER)).one()
     app.outbox.stop_retrying(message_id)
+
     mailing_id = mail_sample.queue_messages(app, email)
     claimed = app.outbox.claim_next_email(mail_sample.USER)
     assert claimed is not None
     app.outbox.requeue(claimed.number, reply=HoldReason.DATE)
     app.outbox.release(mailing_id)
     app.outbox.mark_queued_uncertain(except_own=False)
+
     app.outbox.save_mailbox_position("INBOX", 12)
+
     mailing_id = mail_sample.queue_messages(app, replace(email, channel=Channel.REGISTERED))
     app.outbox.record_tracking(app.outbox.messages(mailing_id)[0].id, "1A 123")
 
@@ -175,6 +194,7 @@ def test_presences_and_first_statutes(app: Application) -> None:
     meeting, people = prepare_board(app)
     presence = RecordPresence(meeting_id=meeting, party_id=people["Basile"], presence=AttendanceStatus.EXCUSED)
     app.meetings.clear_presences(meeting, [app.meetings.record_presence(presence)])
+
     app.statutes.record_answer(AnswerQuestion(question="quorum", effective_on=date(2020, 1, 1)))
     app.statutes.apply_since_always()
 
@@ -182,6 +202,7 @@ def test_presences_and_first_statutes(app: Application) -> None:
 def test_amendment_and_tie(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     app.voting.amend(board.resolution, "Le budget est adopté.")
+
     election = voting_elections.add_election(
         board, seats=1, kind=ElectionKind.SEVERAL, rounds=1, tie_break=TieBreak.OLDEST
     )

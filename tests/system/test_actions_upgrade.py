@@ -1,4 +1,4 @@
-"""The actions of objectives are tasks after the upgrade, and their history can still be undone."""
+"""Test that the upgrade turns the actions of objectives into tasks, whose history can still be undone."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from tests.helpers.revisions import close_old_store, create_at_revision, open_ol
 
 pytestmark = pytest.mark.gate
 
-_ANY = {bool: False, int: 1, str: "", date: date(2027, 1, 1)}
+_DEFAULTS_BY_TYPE = {bool: False, int: 1, str: "", date: date(2027, 1, 1)}
 _SALON = {"name": "Salon", "objective_id": 1, "person_id": 1, "horizon": "medium", "state": "in_progress"}
 _DROPPED = {"state": "dropped", "closed_on": date(2027, 3, 1), "standing": "Trois inscrits."}
 
@@ -34,13 +34,15 @@ def _reflect(unit: WriteUnit, name: str) -> sa.Table:
 def _insert(unit: WriteUnit, table_name: str, /, **given: Any) -> None:
     table = _reflect(unit, table_name)
     needed = [column for column in table.columns if not column.nullable and column.name not in ("id", *given)]
-    values = {column.name: _ANY[column.type.python_type] for column in needed} | given
+    values = {column.name: _DEFAULTS_BY_TYPE[column.type.python_type] for column in needed} | given
     row = unit.session.execute(table.insert().values(values).returning(table)).mappings().one()
     unit.row_changes.append(RowChange(table_name, row["id"], row["id"], "insert", after=to_journal_value(dict(row))))
 
 
 @pytest.fixture(params=["sqlite", pytest.param("postgresql", marks=pytest.mark.postgresql)])
-def upgraded(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest) -> Iterator[Application]:
+def upgraded_app(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest
+) -> Iterator[Application]:
     target = str(tmp_path / "old.secretariat")
     if request.param == "postgresql":
         import psycopg
@@ -49,6 +51,7 @@ def upgraded(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, request: pytest.Fi
         with psycopg.connect(target.replace("/oldactions", "/postgres"), autocommit=True) as connection:
             connection.execute("DROP DATABASE IF EXISTS oldactions")
             connection.execute("CREATE DATABASE oldactions TEMPLATE template0")
+
     create_at_revision("0027", target, tmp_path, monkeypatch)
     store = open_old_store(target, actor="Camille Morel")
     with RetryableOperation(device="Téléphone 1").activate(), store.write("Sample") as unit:
@@ -67,6 +70,7 @@ def upgraded(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, request: pytest.Fi
         unit.session.execute(actions.update().where(actions.c.id == 2).values(_DROPPED))
         before = {"state": "to_do", "closed_on": None, "standing": ""}
         unit.row_changes.append(RowChange("action", 2, 2, "update", before, to_journal_value(_DROPPED)))
+
     close_old_store(store)
     monkeypatch.undo()
     app = Application(Store.open(target))
@@ -74,30 +78,36 @@ def upgraded(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, request: pytest.Fi
     app.close_without_backup()
 
 
-def test_actions_become_tasks_with_nothing_lost(upgraded: Application) -> None:
-    assert "mobile_checkin" in upgraded.enabled_features, "the file was used from a phone"
-    notes = upgraded.notes
+def test_actions_become_tasks_with_nothing_lost(upgraded_app: Application) -> None:
+    assert "mobile_checkin" in upgraded_app.enabled_features, "the file was used from a phone"
+
+    notes = upgraded_app.notes
     salon, stamps = notes.tasks()
     (mission,) = notes.tasks(done=True)
     (objective,) = notes.objectives()
+
     assert (salon.text, salon.objective, salon.term) == ("Salon", "Grandir", TaskTerm.MEDIUM)
     assert (salon.assignee, salon.due_on, salon.state) == ("Camille Morel", date(2027, 6, 2), TaskState.IN_PROGRESS)
     assert (mission.assignee, mission.state, mission.progress) == ("Le bureau", TaskState.DROPPED, "Trois inscrits.")
     assert mission.done_at == datetime(2027, 3, 1, 1, tzinfo=UTC), "noon in Nouméa"
     assert objective.details == "Plus d’adhérents.\nVoté par l’assemblée du 18/06/2026."
     assert (stamps.text, stamps.id, notes.save_task(SaveTask(text="Nouvelle"))) == ("Timbres", 3, 4)
+
     with pytest.raises(UserError, match="dépenses"):
         notes.remove_task(salon.id)
 
 
-def test_old_changes_of_actions_and_tasks_are_undone_and_redone(upgraded: Application) -> None:
-    before = [(task.id, task.text, task.state, task.done_at) for task in upgraded.notes.tasks(done=True)]
-    assert "modifiée" in upgraded.undo()
-    assert [task.state for task in upgraded.notes.tasks() if task.text == "Mission"] == [TaskState.TO_DO]
-    upgraded.undo()
-    upgraded.undo()
-    assert [task.text for task in upgraded.notes.tasks()] == ["Salon"]
+def test_old_changes_of_actions_and_tasks_are_undone_and_redone(upgraded_app: Application) -> None:
+    before = [(task.id, task.text, task.state, task.done_at) for task in upgraded_app.notes.tasks(done=True)]
+
+    assert "modifiée" in upgraded_app.undo()
+    assert [task.state for task in upgraded_app.notes.tasks() if task.text == "Mission"] == [TaskState.TO_DO]
+
+    upgraded_app.undo()
+    upgraded_app.undo()
+    assert [task.text for task in upgraded_app.notes.tasks()] == ["Salon"]
+
     for _step in range(3):
-        upgraded.redo()
-    assert [task.text for task in upgraded.notes.tasks()] == ["Salon", "Timbres"]
-    assert [(task.id, task.text, task.state, task.done_at) for task in upgraded.notes.tasks(done=True)] == before
+        upgraded_app.redo()
+    assert [task.text for task in upgraded_app.notes.tasks()] == ["Salon", "Timbres"]
+    assert [(task.id, task.text, task.state, task.done_at) for task in upgraded_app.notes.tasks(done=True)] == before

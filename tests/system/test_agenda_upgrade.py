@@ -1,4 +1,4 @@
-"""The items of older files are recognised once, by their titles."""
+"""Test that the upgrade gives the agenda items of older files a subject, deduced from their titles."""
 
 from __future__ import annotations
 
@@ -33,6 +33,8 @@ def test_the_items_of_an_older_file_get_their_subjects(tmp_path: Path, monkeypat
         for title in SUBJECTS:
             insert_raw_row(connection, "agenda_item", title=title, ballot="open")
         connection.commit()
+
     Store.open(file).close()
+
     with raw_connection(file) as connection:
         assert dict(connection.execute("SELECT title, subject FROM agenda_item").fetchall()) == SUBJECTS
