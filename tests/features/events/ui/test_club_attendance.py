@@ -1,4 +1,4 @@
-"""A club ticks who came on its list of members, and its events and report follow its season."""
+"""Test a club's attendance list, and that its events and report follow its season."""
 
 from __future__ import annotations
 
@@ -74,21 +74,25 @@ def test_ticking_all_but_one_and_a_guest_is_one_undo_step(
     user.click(screen.page.panel.tick)
     screen.settle()
     dialog = screen.page.findChild(EventAttendanceDialog)
+
     user.click(dialog.tick_all)
     user.click(dialog.table.viewport(), QPoint(150, 10))
     assert dialog.count.text() == "3 présents sur 4"
+
     user.type("bert", into=dialog.search)
     assert [person.name for person in dialog.model.shown_rows()] == ["Catherine Bertin", "Camille Robert"]
+
     dialog.search.setText("paul visiteur")
     user.click(dialog.add_guest)
     user.click(dialog.save)
     screen.settle()
+
     assert list_present(app, concert) == ["Catherine Bertin", "Yves Briand", "Camille Robert", "Paul Visiteur"]
     app.undo()
     assert app.events.registrations(concert) == ()
 
 
-def test_the_start_of_a_name_is_suggested_before_a_registered_persons_middle(
+def test_suggestions_prefer_the_start_of_a_name_to_the_middle_of_a_registered_one(
     qtbot: QtBot, app_theme: Theme, app: Application, user: SimulatedUser
 ) -> None:
     concert = add_concert(app)
@@ -96,10 +100,12 @@ def test_the_start_of_a_name_is_suggested_before_a_registered_persons_middle(
     assert (bertin.name, robert.name) == ("Catherine Bertin", "Camille Robert")
     app.events.register(RegisterParticipant(event_id=concert, person_id=robert.person_id))
     screen = show_event(qtbot, app_theme, app, concert)
+
     check_in = screen.page.panel.check_in
     user.type("bert", into=check_in.field)
     screen.settle()
     assert [link.text() for link in check_in.typing_suggestions.links if link.isVisible()] == ["Catherine Bertin"]
+
     user.press("Return")
     screen.settle()
     assert list_present(app, concert) == ["Catherine Bertin"]
@@ -127,9 +133,11 @@ def test_unticking_keeps_a_registration_and_ticking_again_adds_no_line(app: Appl
     concert = add_concert(app)
     app.events.register(RegisterParticipant(event_id=concert, person_id=app.events.search_people("yves")[0].person_id))
     tick_everybody(app, concert)
+
     app.events.save_attendance(concert, [replace(row, is_present=False) for row in app.events.attendance_list(concert)])
     kept = [row for row in app.events.registrations(concert) if row.state is not RegistrationState.CANCELLED]
     assert [(row.name, row.state) for row in kept] == [("Yves Briand", RegistrationState.REGISTERED)]
+
     tick_everybody(app, concert)
     assert [row.state for row in app.events.registrations(concert)] == [RegistrationState.PRESENT] * 4
 
@@ -154,11 +162,12 @@ def test_a_club_has_its_own_kinds_and_counts_events_by_season(app: Application) 
     assert {kind.kind for kind in app.events.kinds()} - {EventKind.COMMISSION} == {*CLUB_KINDS, EventKind.OTHER}
 
 
-def test_a_clubs_report_has_only_known_years_and_no_company_word(app: Application) -> None:
+def test_a_clubs_report_offers_only_known_years_and_uses_no_business_vocabulary(app: Application) -> None:
     tick_everybody(app, add_concert(app))
     detail = app.reports.detail()
     report = detail.report
     assert (detail.years, report.value("participations"), report.value("up_to_date")) == (((2026, "2026-2027"),), 4, 0)
+
     texts = [sentence.text for sentence in report.sentences.values()]
     for figure in report.figures:
         texts += (
@@ -181,21 +190,25 @@ def test_an_event_for_one_activity_lists_its_members_and_finds_the_others(
         unit.add(ActivityPrice(activity_id=team, year=2026, amount=Decimal(0)))
         unit.add(MemberActivity(party_id=player, activity_id=team))
     concert = add_concert(app, activity_id=team)
+
     screen = show_event(qtbot, app_theme, app, concert)
     screen.page.edit_record()
     user.type("Entraînement", into=screen.page.editor.form.fields["title"].control)
     user.press("Ctrl+Return")
     screen.settle()
     assert "Entraînement" in app.events.detail(concert).row.title
+
     user.click(screen.page.panel.tick)
     screen.settle()
     dialog = screen.page.findChild(EventAttendanceDialog)
     for text, name in (("u11", "Maël Roux"), ("poussines", "Zoé Blanc"), ("yves", "Yves Briand"), ("", "Maël Roux")):
         dialog.search.setText(text)
         assert [person.name for person in dialog.model.shown_rows()] == [name]
+
     user.type("clermont", into=dialog.search)
     user.press("Return")
     assert dialog.count.text() == "0 présent sur 1"
+
     dialog.search.clear()
     dialog.shows_all.click()
     assert dialog.model.shown_count() == 6
@@ -223,12 +236,14 @@ def test_an_enlarged_event_takes_the_page_until_escape(
     page = screen.page
     page.resize(*size)
     screen.settle()
+
     side_width = page.panel.width()
     user.click(page.panel.enlarge)
     screen.settle()
     people = page.panel.check_in.people
     assert page.panel.size().toTuple() == size
     assert people.viewport().height() // people.rowHeight(0) >= row_count
+
     user.press("Esc")
     screen.settle()
     assert (page.month.isVisible(), page.panel.isVisible(), page.panel.width()) == (True, True, side_width)

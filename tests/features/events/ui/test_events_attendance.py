@@ -1,4 +1,4 @@
-"""In the window: the door opened to telephones and closed, a badge scanned, the half-days ticked from their sheet."""
+"""Test mobile check-in, badge scanning and half-day attendance in the window."""
 
 from __future__ import annotations
 
@@ -53,46 +53,53 @@ def screen(qtbot: QtBot, app_theme: Theme, app: Application) -> Iterator[Screen]
     shown.page.panel.check_in.tools[0].close_keeping()
 
 
-def open_door(screen: Screen, user: SimulatedUser) -> MobileCheckInWindow:
+def open_mobile_check_in(screen: Screen, user: SimulatedUser) -> MobileCheckInWindow:
     user.click(screen.page.panel.check_in.tools[0].button)
     screen.settle()
     (window,) = screen.page.panel.check_in.tools[0].windows.values()
     return window
 
 
-def assert_nothing_listens(door: MobileCheckInServer) -> None:
+def assert_nothing_listens(server: MobileCheckInServer) -> None:
     with pytest.raises(ConnectionRefusedError):
-        request(door)
+        request(server)
 
 
-def test_the_door_listens_as_long_as_its_window_is_open(
+def test_the_check_in_server_listens_until_its_close_button_is_clicked(
     screen: Screen, user: SimulatedUser, app: Application, clock: FixedClock
 ) -> None:
-    window = open_door(screen, user)
+    window = open_mobile_check_in(screen, user)
     panel = screen.page.panel
-    door = window.server
+    server = window.server
+
     picture = window.code.grab().toImage().convertToFormat(QImage.Format.Format_RGBA8888)
-    seen = Image.frombytes("RGBA", (picture.width(), picture.height()), bytes(picture.constBits())).convert("L")
-    assert [code.text for code in zxingcpp.read_barcodes(seen)] == [door.link]
-    exchange(door, gesture("in", person=panel.detail.registrations[0].id))
+    image = Image.frombytes("RGBA", (picture.width(), picture.height()), bytes(picture.constBits())).convert("L")
+    assert [code.text for code in zxingcpp.read_barcodes(image)] == [server.link]
+
+    exchange(server, gesture("in", person=panel.detail.registrations[0].id))
     screen.settle()
     window.refresh()
     assert (panel.detail.row.counts.present, window.phones.text()) == (1, "1 téléphone connecté")
+
     clock.instant += timedelta(minutes=1)
     window.refresh()
     assert window.silent.text().startswith("Téléphone 1 ne répond plus")
-    for looked_at in (assert_accessible, assert_no_cut_text, assert_within_reach):
-        looked_at(window)
+
+    for check in (assert_accessible, assert_no_cut_text, assert_within_reach):
+        check(window)
+
+    # Escape leaves the server running.
     user.press("Esc")
-    assert (door.is_open, panel.check_in.tools[0].button.text()) == (True, "Pointage sur téléphone actif")
+    assert (server.is_open, panel.check_in.tools[0].button.text()) == (True, "Pointage sur téléphone actif")
     assert panel.check_in.field.hasFocus()
-    assert open_door(screen, user) is window
+    assert open_mobile_check_in(screen, user) is window
+
     user.click(window.close_button)
-    assert_nothing_listens(door)
+    assert_nothing_listens(server)
     assert panel.check_in.tools[0].button.text() == "Pointer sur téléphone"
 
 
-def test_a_place_that_a_telephone_frees_is_said_there_and_once_on_the_computer(
+def test_a_promotion_caused_by_a_phone_is_shown_on_the_phone_and_once_on_the_computer(
     screen: Screen, app: Application
 ) -> None:
     event_id = app.events.create_event(draft(starts=time(22), ends=time(23), capacity=1))
@@ -100,41 +107,46 @@ def test_a_place_that_a_telephone_frees_is_said_there_and_once_on_the_computer(
     app.events.register(RegisterParticipant(event_id=event_id, name="Zoé Attend", email="zoe@quai.example"))
     window = MobileCheckInWindow(screen.context, app.events.detail(event_id).row, screen.page)
     screen.settle()
+
     check_out = gesture("out", person=wrong.registration_id, version=wrong.version)
     reply = exchange(window.server, check_out, check_out)["answers"][check_out["id"]]
     window.refresh()
     window.close()
+
     assert (reply["tone"], "Zoé Attend" in reply["detail"], "@" in reply["detail"]) == ("warn", True, False)
     (notice,) = screen.notices
     assert (notice.kind, notice.action) == ("warning", "Écrire")
     assert notice.text.endswith("Zoé Attend · zoe@quai.example")
 
 
-def test_without_a_network_the_window_says_so_and_opens_once_there_is_one(
+def test_without_a_network_the_window_shows_a_message_and_starts_the_server_once_connected(
     screen: Screen, user: SimulatedUser, networks: list[tuple[str, str]]
 ) -> None:
     wifi = networks.pop()
-    window = open_door(screen, user)
+    window = open_mobile_check_in(screen, user)
     assert (window.server, window.code.isVisible(), "connecté à aucun réseau" in window.trouble.text()) == (
         None,
         False,
         True,
     )
+
     networks.append(wifi)
     window.refresh()
     screen.settle()
-    door = window.server
+    server = window.server
     assert urlsplit(window.code.link).hostname == "127.0.0.1"
+
     networks.clear()
     window.refresh()
-    assert (window.server, "déconnecté du réseau" in window.trouble.text()) == (door, True)
+    assert (window.server, "déconnecté du réseau" in window.trouble.text()) == (server, True)
 
 
 def test_a_finished_event_fits_its_panel_during_phone_check_in(
     screen: Screen, user: SimulatedUser, app: Application, clock: FixedClock
 ) -> None:
-    open_door(screen, user)
+    open_mobile_check_in(screen, user)
     panel = screen.page.panel
+
     clock.instant += timedelta(days=1)
     app.events.register(RegisterParticipant(event_id=panel.detail.row.id, name="Léa Roy"))
     screen.settle()
@@ -142,19 +154,21 @@ def test_a_finished_event_fits_its_panel_during_phone_check_in(
     assert panel.check_in.minimumSizeHint().width() <= panel.scroller.viewport().width()
 
 
-def test_no_door_outlives_its_association(demo_window: MainWindow) -> None:
+def test_closing_the_association_stops_the_check_in_server(demo_window: MainWindow) -> None:
     page, detail = find_training(demo_window)
     button = page.panel.check_in.tools[0]
     button.set_event(detail.row)
     button.open_mobile_checkin()
     settle(demo_window)
-    door = button.windows[detail.row.id].server
+    server = button.windows[detail.row.id].server
     demo_window.close_pages()
-    assert_nothing_listens(door)
+    assert_nothing_listens(server)
     QCoreApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)
 
 
-def test_a_badge_is_scanned_at_the_laptop(screen: Screen, user: SimulatedUser, app: Application) -> None:
+def test_a_badge_scanned_at_the_computer_checks_its_holder_in(
+    screen: Screen, user: SimulatedUser, app: Application
+) -> None:
     panel = screen.page.panel
     user.type(app.attendance.build_badges(panel.detail.row.id).badges[0].token, into=panel.check_in.field)
     user.press("Return")
@@ -162,7 +176,9 @@ def test_a_badge_is_scanned_at_the_laptop(screen: Screen, user: SimulatedUser, a
     assert panel.check_in.result.text.text().startswith("Zoé Aubert\u00a0: présence notée")
 
 
-def test_the_signed_sheet_is_typed_with_arrows_and_space(screen: Screen, user: SimulatedUser, app: Application) -> None:
+def test_half_day_attendance_is_ticked_with_the_arrow_keys_and_space(
+    screen: Screen, user: SimulatedUser, app: Application
+) -> None:
     user.click(screen.page.panel.half_days)
     screen.settle()
     dialog = screen.page.window().findChild(HalfDaysDialog)
@@ -170,6 +186,7 @@ def test_the_signed_sheet_is_typed_with_arrows_and_space(screen: Screen, user: S
     screen.settle()
     detail = dialog.grid.presences.detail
     assert {row.name: len(detail.attended[row.id]) for row in detail.people} == {"Zoé Aubert": 0, "Paul Martin": 1}
+
     user.press("Right", "Space")
     screen.settle()
     assert dialog.problems.isVisible(), "the afternoon has not begun"
@@ -180,17 +197,19 @@ def test_the_signed_sheet_is_typed_with_arrows_and_space(screen: Screen, user: S
 def test_the_firewall_is_explained_when_no_phone_has_connected_after_a_minute(
     screen: Screen, user: SimulatedUser, clock: FixedClock
 ) -> None:
-    window = open_door(screen, user)
+    window = open_mobile_check_in(screen, user)
     for seconds, is_explained in ((59, False), (1, True)):
         clock.instant += timedelta(seconds=seconds)
         window.refresh()
         assert window.firewall.isVisible() is is_explained
     assert "pare-feu" in window.firewall.text()
     assert_no_cut_text(window)
+
     opened: list[str] = []
     screen.page.open_help = opened.append
     window.guide_link.click()
     assert opened == ["telephones-bloques"]
+
     exchange(window.server)
     clock.instant += timedelta(minutes=5)  # a phone that falls silent did get through
     window.refresh()

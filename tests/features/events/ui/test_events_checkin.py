@@ -1,4 +1,4 @@
-"""The door of an event, served by hands: cards, numbers, names, pasted lists, and what is said of what follows."""
+"""Test the check-in panel of an event with cards, member numbers, typed names and pasted lists."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ DAY = date(2027, 6, 1)
 
 @pytest.fixture
 def people(app: Application) -> dict[str, tuple[int, int]]:
-    """Three contacts of two members, no. 0042 and 0043: the ids of person and organisation."""
+    """Create three contacts of two members, no. 0042 and 0043, and return their person and organisation ids by name."""
     by_name = {}
     with app.store.write("Members") as unit:
         category = unit.add(Category(name="Entreprises"))
@@ -71,8 +71,8 @@ def screen(qtbot: QtBot, app_theme: Theme, app: Application, people: dict[str, t
     return show(qtbot, app_theme, app)
 
 
-def result_text(door: EventCheckInPanel) -> str:
-    return f"{door.result.text.text()} / {door.result.detail.text()}".replace("\u00a0", " ")
+def result_text(check_in: EventCheckInPanel) -> str:
+    return f"{check_in.result.text.text()} / {check_in.result.detail.text()}".replace("\u00a0", " ")
 
 
 def scan(user: SimulatedUser, text: str) -> None:
@@ -82,144 +82,157 @@ def scan(user: SimulatedUser, text: str) -> None:
 
 
 @pytest.mark.quick
-def test_the_card_that_the_program_prints_checks_its_bearer_in(
-    screen: Screen, user: SimulatedUser, app: Application
-) -> None:
-    door = screen.page.panel.check_in
-    user.click(door.field)
+def test_scanning_a_membership_card_checks_its_holder_in(screen: Screen, user: SimulatedUser, app: Application) -> None:
+    check_in = screen.page.panel.check_in
+    user.click(check_in.field)
     (card,) = (card for card in app.cards.draft().cards if card.name == "Quai Libre")
     scan(user, build_card_code(app.association.detail().card_key, card.number, card.valid_until))
-    assert result_text(door).startswith("Yasmine Toumi : présence notée / Quai Libre · arrivée à 8 h 40")
-    assert door.field.text() == ""
+    assert result_text(check_in).startswith("Yasmine Toumi : présence notée / Quai Libre · arrivée à 8 h 40")
+    assert check_in.field.text() == ""
 
 
 def test_an_old_card_and_a_forged_one_are_refused_with_the_reason(
     screen: Screen, user: SimulatedUser, app: Application
 ) -> None:
-    door = screen.page.panel.check_in
+    check_in = screen.page.panel.check_in
     key = app.association.detail().card_key
-    user.click(door.field)
+    user.click(check_in.field)
+
     scan(user, build_card_code(key, "0042", date(2025, 12, 31)))
-    assert result_text(door).startswith("Cette carte a expiré le 31 décembre 2025. Cherchez la personne par son nom.")
+    assert result_text(check_in).startswith(
+        "Cette carte a expiré le 31 décembre 2025. Cherchez la personne par son nom."
+    )
+
     scan(user, "ASSO1|M0042|20271231|AAAAAAAAAAAAAAAA")
-    assert result_text(door).startswith("Ce QR code n’est pas reconnu")
+    assert result_text(check_in).startswith("Ce QR code n’est pas reconnu")
     assert screen.page.panel.detail is not None
     assert screen.page.panel.detail.row.counts.present == 0
 
 
-def test_a_card_that_is_not_on_the_list_never_opens_a_menu_that_the_next_one_would_choose_from(
+def test_scanning_the_card_of_an_unregistered_member_opens_no_menu_that_would_catch_the_next_scan(
     screen: Screen, user: SimulatedUser, app: Application
 ) -> None:
-    door = screen.page.panel.check_in
+    check_in = screen.page.panel.check_in
     key = app.association.detail().card_key
-    user.click(door.field)
+    user.click(check_in.field)
+
     scan(user, build_card_code(key, "0043-01", date(2027, 12, 31)))
-    assert result_text(door) == "Hugo Delmas n’est pas sur la liste / Abeille IA"
+    assert result_text(check_in) == "Hugo Delmas n’est pas sur la liste / Abeille IA"
+
     scan(user, build_card_code(key, "0043", date(2027, 12, 31)))
     assert (
-        result_text(door) == "Personne n’est inscrit au nom d’Abeille IA / Appuyez sur Entrée pour choisir la personne."
+        result_text(check_in)
+        == "Personne n’est inscrit au nom d’Abeille IA / Appuyez sur Entrée pour choisir la personne."
     )
+
     scan(user, build_card_code(key, "0042", date(2027, 12, 31)))
-    assert result_text(door).startswith("Yasmine Toumi : présence notée")
+    assert result_text(check_in).startswith("Yasmine Toumi : présence notée")
+
     scan(user, build_card_code(key, "0043-01", date(2027, 12, 31)))
-    user.click(door.result.next)
-    assert result_text(door).startswith("Hugo Delmas : présence notée")
-    assert not [menu for menu in door.findChildren(QMenu) if menu.isVisible()]
+    user.click(check_in.result.next)
+    assert result_text(check_in).startswith("Hugo Delmas : présence notée")
+    assert not [menu for menu in check_in.findChildren(QMenu) if menu.isVisible()]
 
 
-def test_two_cards_in_a_row_are_two_people_on_a_slow_computer_too(
+def test_two_cards_scanned_in_a_row_on_a_slow_computer_check_in_two_people(
     screen: Screen, user: SimulatedUser, app: Application
 ) -> None:
-    door = screen.page.panel.check_in
+    check_in = screen.page.panel.check_in
     key = app.association.detail().card_key
     person = app.events.search_people("Delmas")[0].person_id
     company = app.events.search_people("Delmas")[0].organisation_id
     app.events.register(RegisterParticipant(event_id=1, person_id=person, organisation_id=company))
-    user.click(door.field)
+
+    user.click(check_in.field)
     with user.slow_computer():
         for number in ("0042", "0043-01"):
             scan(user, build_card_code(key, number, date(2027, 12, 31)))
         user.type("ma")
     user.wait()
+
     assert [row.state for row in app.events.registrations(1)] == [RegistrationState.PRESENT] * 2
-    assert door.field.text() == "ma"
+    assert check_in.field.text() == "ma"
 
 
-def test_a_member_number_is_no_guest(screen: Screen, user: SimulatedUser) -> None:
-    door = screen.page.panel.check_in
-    user.click(door.field)
+def test_a_typed_number_is_read_as_a_member_number_and_never_as_a_guest(screen: Screen, user: SimulatedUser) -> None:
+    check_in = screen.page.panel.check_in
+    user.click(check_in.field)
     scan(user, "42")
-    assert result_text(door).startswith("Yasmine Toumi : présence notée")
+    assert result_text(check_in).startswith("Yasmine Toumi : présence notée")
     scan(user, "33")
-    assert result_text(door).startswith("Aucun adhérent n’a le numéro « 33 »")
+    assert result_text(check_in).startswith("Aucun adhérent n’a le numéro « 33 »")
 
 
-def test_the_cursor_is_where_names_are_typed(screen: Screen, user: SimulatedUser) -> None:
+def test_opening_an_event_puts_the_focus_in_the_name_field(screen: Screen, user: SimulatedUser) -> None:
     screen.page.show_record(2)
     user.wait()
     user.type("Inès")
     assert screen.page.panel.check_in.field.text() == "Inès"
 
 
-def test_the_place_that_passes_on_is_told_with_the_way_to_say_so(
+def test_a_withdrawal_shows_the_promoted_participant_and_offers_to_write_to_him(
     screen: Screen, user: SimulatedUser, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     opened: list[object] = []
     monkeypatch.setattr(screen.context, "go_to", opened.append)
+
     screen.page.show_record(2)
     user.wait()
-    door = screen.page.panel.check_in
-    user.click(door.field)
+    check_in = screen.page.panel.check_in
+    user.click(check_in.field)
     user.press("Down", "Delete")  # from the field into the list, then « Suppr »
-    assert result_text(door) == "La place libérée est attribuée à Hugo Delmas / 05 45 00 00 00 · hugo@abeille.example"
+    assert (
+        result_text(check_in) == "La place libérée est attribuée à Hugo Delmas / 05 45 00 00 00 · hugo@abeille.example"
+    )
     assert_no_cut_text(screen.page)
-    user.click(door.result.next)
-    (hugo,) = (row.id for row in door.model.rows if row.name == "Hugo Delmas")
+
+    user.click(check_in.result.next)
+    (hugo,) = (row.id for row in check_in.model.rows if row.name == "Hugo Delmas")
     assert opened == [WriteToParticipantsRoute(2, "registration", (hugo,))]
 
 
-def test_who_received_a_place_is_no_longer_named_once_that_was_undone(
+def test_undoing_a_withdrawal_hides_the_promotion_message(
     screen: Screen, user: SimulatedUser, app: Application
 ) -> None:
     screen.page.show_record(2)
     user.wait()
-    door = screen.page.panel.check_in
-    user.click(door.field)
+    check_in = screen.page.panel.check_in
+    user.click(check_in.field)
     user.press("Down", "Delete")
-    assert result_text(door).startswith("La place libérée est attribuée à Hugo Delmas")
-    assert door.result.isVisible()
+    assert result_text(check_in).startswith("La place libérée est attribuée à Hugo Delmas")
+    assert check_in.result.isVisible()
+
     app.undo()
     user.wait()
-    assert not door.result.isVisible()
+    assert not check_in.result.isVisible()
 
 
-def test_three_pasted_lines_are_three_people(screen: Screen, user: SimulatedUser, app: Application) -> None:
+def test_pasting_three_lines_registers_three_people(screen: Screen, user: SimulatedUser, app: Application) -> None:
     event_id = app.events.create_event(
         CreateEvent(title="Visite", starts_on=date(2027, 6, 9), starts=time(9), ends_on=date(2027, 6, 9), ends=time(11))
     )
+
     screen.page.show_record(event_id)
     user.wait()
+
     QGuiApplication.clipboard().setText(
         "Paul Martin, Atelier du Marais\nJulie Petit, Quai Libre\nMarc Fontanel, Dioptrix"
     )
     user.press("Ctrl+V", "Ctrl+Return")
+
     assert app.history(limit=1)[0].label.startswith("3 personnes inscrites")
     assert screen.page.panel.detail is not None
-    assert [
-        registration.name
-        for registration in screen.page.panel.detail.registrations
-        if registration.state is RegistrationState.REGISTERED
-    ] == [
-        "Julie Petit",
-        "Marc Fontanel",
-        "Paul Martin",
-    ]
+    registrations = screen.page.panel.detail.registrations
+    registered = [row.name for row in registrations if row.state is RegistrationState.REGISTERED]
+    assert registered == ["Julie Petit", "Marc Fontanel", "Paul Martin"]
 
 
-def test_a_list_pasted_on_the_day_registers_people_and_lets_nobody_arrive(screen: Screen, user: SimulatedUser) -> None:
-    door = screen.page.panel.check_in
-    assert door.is_check_in
-    user.click(door.field)
+def test_a_list_pasted_on_the_day_registers_people_without_checking_them_in(
+    screen: Screen, user: SimulatedUser
+) -> None:
+    check_in = screen.page.panel.check_in
+    assert check_in.is_check_in
+    user.click(check_in.field)
     QGuiApplication.clipboard().setText("Bonjour Sylvie,\nPaul Martin + 1\ntoumi yasmine\ndelmas hugo")
     user.press("Ctrl+V", "Ctrl+Return")
     assert screen.page.panel.detail is not None
@@ -233,22 +246,25 @@ def test_a_list_pasted_on_the_day_registers_people_and_lets_nobody_arrive(screen
     assert (counts.present, counts.expected) == (0, 4)
 
 
-def test_who_is_noted_afterwards_was_there(screen: Screen, user: SimulatedUser, clock: FixedClock) -> None:
+def test_a_check_in_after_the_event_shows_no_arrival_time(
+    screen: Screen, user: SimulatedUser, clock: FixedClock
+) -> None:
     clock.instant += timedelta(days=3)
     screen.page.activate()
     user.wait()
-    door = screen.page.panel.check_in
-    user.click(door.field)
+    check_in = screen.page.panel.check_in
+    user.click(check_in.field)
     scan(user, "toumi")
-    assert result_text(door) == "Yasmine Toumi : présence notée / Quai Libre"
+    assert result_text(check_in) == "Yasmine Toumi : présence notée / Quai Libre"
 
 
-def test_a_mistyped_name_is_offered_after_the_guest(screen: Screen, user: SimulatedUser) -> None:
-    """Entrée adds who was typed; the near name is there for the eyes."""
-    door = screen.page.panel.check_in
-    user.type("hugo delmass", into=door.field)
+def test_the_menu_for_a_mistyped_name_selects_the_guest_and_lists_the_near_name_below(
+    screen: Screen, user: SimulatedUser
+) -> None:
+    check_in = screen.page.panel.check_in
+    user.type("hugo delmass", into=check_in.field)
     user.press("Return")
-    (menu,) = (menu for menu in door.findChildren(QMenu) if menu.isVisible())
+    (menu,) = (menu for menu in check_in.findChildren(QMenu) if menu.isVisible())
     guest, heading, near = (action for action in menu.actions() if not action.isSeparator())
     assert "hugo delmass" in guest.text()
     assert menu.activeAction() is guest
@@ -256,32 +272,35 @@ def test_a_mistyped_name_is_offered_after_the_guest(screen: Screen, user: Simula
 
 
 @pytest.mark.parametrize("first", ["hugo delmass", "elmas", "abeille"])
-def test_entree_takes_nobody_who_was_offered_for_the_name_before(
+def test_typing_the_next_name_does_not_choose_from_the_menu_of_the_previous_one(
     screen: Screen, user: SimulatedUser, app: Application, first: str
 ) -> None:
-    """With forty people waiting nobody looks whether a list opened: the next name is typed at once."""
-    door = screen.page.panel.check_in
-    user.click(door.field)
+    """Test the case of a queue, where the next name is typed without noticing that a menu has opened."""
+    check_in = screen.page.panel.check_in
+    user.click(check_in.field)
     scan(user, first)
-    assert [menu for menu in door.findChildren(QMenu) if menu.isVisible()]
+    assert [menu for menu in check_in.findChildren(QMenu) if menu.isVisible()]
+
     scan(user, "toumi")
-    assert result_text(door).startswith("Yasmine Toumi : présence notée")
+    assert result_text(check_in).startswith("Yasmine Toumi : présence notée")
     assert screen.page.panel.detail is not None
     assert len(screen.page.panel.detail.registrations) == 1
+
     scan(user, "abeille")
     scan(user, " caron")
     user.press("Return")
-    assert result_text(door).startswith("Léa Caron : présence notée"), "after a space the same name goes on"
+    assert result_text(check_in).startswith("Léa Caron : présence notée"), "after a space the same name goes on"
 
 
-def test_somebody_else_may_bear_the_name_of_who_is_here(screen: Screen, user: SimulatedUser) -> None:
-    door = screen.page.panel.check_in
-    user.click(door.field)
+def test_a_name_that_is_already_checked_in_can_be_added_as_another_guest(screen: Screen, user: SimulatedUser) -> None:
+    check_in = screen.page.panel.check_in
+    user.click(check_in.field)
     for _twice in range(2):
         scan(user, "toumi")
-    assert "déjà pointée" in result_text(door)
-    user.click(door.result.next)
-    (menu,) = (menu for menu in door.findChildren(QMenu) if menu.isVisible())
+    assert "déjà pointée" in result_text(check_in)
+
+    user.click(check_in.result.next)
+    (menu,) = (menu for menu in check_in.findChildren(QMenu) if menu.isVisible())
     assert [action.text() for action in menu.actions() if action.text()] == [
         "Yasmine Toumi · Quai Libre",
         "Ajouter l’invité « toumi »",
@@ -289,46 +308,50 @@ def test_somebody_else_may_bear_the_name_of_who_is_here(screen: Screen, user: Si
 
 
 def test_a_guest_name_without_a_letter_is_refused_and_stays_in_the_field(screen: Screen, user: SimulatedUser) -> None:
-    door = screen.page.panel.check_in
-    user.click(door.field)
+    check_in = screen.page.panel.check_in
+    user.click(check_in.field)
     scan(user, "%_*(")
-    (menu,) = (menu for menu in door.findChildren(QMenu) if menu.isVisible())
+    (menu,) = (menu for menu in check_in.findChildren(QMenu) if menu.isVisible())
     user.click(menu, menu.actionGeometry(menu.actions()[-1]).center())
-    assert door.field.text() == "%_*("
-    assert "n’est pas un nom" in result_text(door)
+    assert check_in.field.text() == "%_*("
+    assert "n’est pas un nom" in result_text(check_in)
 
 
-def test_the_door_names_who_is_registered_under_a_near_name(screen: Screen, user: SimulatedUser) -> None:
-    door = screen.page.panel.check_in
-    user.type("yasmine tumi", into=door.field)
-    assert door.empty.text().endswith("Noms proches\u00a0: Yasmine Toumi")
+def test_a_name_without_a_match_lists_the_near_names_among_the_registered(screen: Screen, user: SimulatedUser) -> None:
+    check_in = screen.page.panel.check_in
+    user.type("yasmine tumi", into=check_in.field)
+    assert check_in.empty.text().endswith("Noms proches\u00a0: Yasmine Toumi")
 
 
-def test_a_name_that_is_typed_over_the_people_is_not_taken_for_the_chosen_one(
+def test_typing_in_the_list_checks_in_the_typed_name_and_not_the_selected_row(
     screen: Screen, app: Application, user: SimulatedUser
 ) -> None:
-    door = screen.page.panel.check_in
-    event_id = door.controller.detail.row.id
+    check_in = screen.page.panel.check_in
+    event_id = check_in.controller.detail.row.id
     app.events.register(RegisterParticipant(event_id=event_id, name="Zoé Ozanne"))
     user.wait()
-    door.people.select_id(next(row.id for row in door.model.rows if "Toumi" in row.name))
-    door.window().activateWindow()
-    door.people.setFocus()
+
+    check_in.people.select_id(next(row.id for row in check_in.model.rows if "Toumi" in row.name))
+    check_in.window().activateWindow()
+    check_in.people.setFocus()
     user.wait()
+
     user.type("oza")
     user.press("Return")
     assert [row.name for row in app.events.registrations(event_id) if row.state == "present"] == ["Zoé Ozanne"]
 
 
-def test_a_signed_sheet_is_gone_down_with_the_space_bar_in_its_own_order(
+def test_the_space_bar_marks_people_present_in_the_order_of_the_attendance_sheet(
     qtbot: QtBot, app_theme: Theme, user: SimulatedUser, app: Application
 ) -> None:
     past = app.events.create_event(CreateEvent(title="Tôt", starts_on=DAY, starts=time(6), ends_on=DAY, ends=time(7)))
     for name in ("Alice Zeller", "Bruno Martin", "Zoé Aubert"):
         app.events.register(RegisterParticipant(event_id=past, name=name))
+
     page = show(qtbot, app_theme, app).page
     page.go_to(EventRoute(past))
     user.wait(300)
+
     user.click(page.panel.check_in.field)
     user.press("Down", "Space", "Down", "Space")
     assert [
@@ -339,35 +362,38 @@ def test_a_signed_sheet_is_gone_down_with_the_space_bar_in_its_own_order(
         ("Bruno Martin", False),
         ("Alice Zeller", True),
     ]
+
     user.press("Home", "Space", "Space", "Space")
     assert app.events.detail(past).row.counts.present == 3, "who was present stays so"
 
 
-def test_who_came_for_the_morning_is_checked_in_again_after_lunch(
+def test_a_participant_of_the_morning_can_be_checked_in_again_after_lunch(
     screen: Screen, user: SimulatedUser, app: Application, clock: FixedClock
 ) -> None:
-    """A double click on who is present takes the arrival back: there is none yet for this half-day."""
+    """Test that withdrawing a check-in offers a new one when the current half-day has no arrival yet."""
     day = {"starts_on": app.today, "starts": time(9), "ends_on": app.today, "ends": time(17)}
     event_id = app.events.create_event(CreateEvent(title="RGPD", kind=EventKind.TRAINING, **day))
     luc = app.events.add_walk_in(RegisterParticipant(event_id=event_id, name="Luc Roy")).registration_id
     clock.instant += timedelta(hours=5)
+
     screen.page.show_record(event_id)
     user.wait()
-    door = screen.page.panel.check_in
-    door.controller.withdraw_check_in(luc)
+    check_in = screen.page.panel.check_in
+    check_in.controller.withdraw_check_in(luc)
     user.wait()
-    user.click(door.result.next)
+    user.click(check_in.result.next)
     user.wait()
     assert len(app.attendance.detail(event_id).attended[luc]) == 2
 
 
-def test_a_low_panel_shows_its_people_and_opens_on_who_was_looked_for(
+def test_a_short_panel_still_shows_its_list_and_selects_the_requested_participant(
     qtbot: QtBot, app_theme: Theme, user: SimulatedUser, app: Application
 ) -> None:
     (event_id,) = app.events.add_events_in_bulk([event(DAY + timedelta(days=7), "Dîner", EventKind.OTHER, hour=19)])
     for end in "abcdefgh":
         app.events.register(RegisterParticipant(event_id=event_id, name=f"Luc Roy{end}"))
     ids = sorted(registration.id for registration in app.events.registrations(event_id))
+
     page = show(qtbot, app_theme, app, (910, 420)).page
     page.go_to(EventRoute(event_id, ids[-1]))
     user.wait(300)
@@ -376,6 +402,7 @@ def test_a_low_panel_shows_its_people_and_opens_on_who_was_looked_for(
     assert (people.current_row().id, bar.maximum()) == (ids[-1], 0)
     assert people.viewport().rect().contains(people.visualRect(people.currentIndex()).center())
     assert (list_height := people.height()) >= 88
+
     user.click(page.panel.details)
     assert people.height() < list_height
     user.type("luc", page.panel.check_in.field)

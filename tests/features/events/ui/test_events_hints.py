@@ -1,4 +1,4 @@
-"""What the Événements tab tells without being asked: doubtful days, what tells one event from another, and prices."""
+"""Test the hints of the Événements tab: doubtful dates, shortened titles and prices."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def screen(qtbot: QtBot, app_theme: Theme, app: Application) -> Screen:
     return show(qtbot, app_theme, app)
 
 
-def plain(text: str) -> str:
+def replace_special_spaces(text: str) -> str:
     return text.replace("\u00a0", " ").replace("\u202f", " ")
 
 
@@ -38,31 +38,33 @@ def plain(text: str) -> str:
         ("14/07/2027", "Mercredi 14 juillet 2027 est un jour férié (Fête nationale)."),
     ],
 )
-def test_a_doubtful_day_is_told_while_it_is_typed_and_once_it_is_recorded(
+def test_a_past_date_or_holiday_shows_a_warning_while_typed_and_a_notice_once_saved(
     screen: Screen, user: SimulatedUser, app: Application, typed: str, expected: str
 ) -> None:
-    """An event in the past or on a public holiday is made, and said."""
     changes: list[Changes] = []
     app.changes.subscribe(changes.append)
     screen.page.new_record()
     screen.settle()
     user.type("Vœux")
+
     field = screen.page.editor.form.fields["starts_on"]
     user.click(field.control)
     user.press("Ctrl+A")
     user.type(typed)
     user.press("Tab")
-    assert plain(field.message) == expected
+    assert replace_special_spaces(field.message) == expected
+
     user.press("Ctrl+Return")
     screen.settle()
-    assert [plain(text) for change in changes for text in change.notices] == ([expected] if expected else [])
+    assert [replace_special_spaces(text) for change in changes for text in change.notices] == (
+        [expected] if expected else []
+    )
     assert [row.title for row in app.events.year_rows(int(typed[-4:]))] == ["Vœux"]
 
 
-def test_every_breakfast_is_told_from_the_others_in_the_month(
+def test_the_month_view_keeps_the_distinctive_part_of_titles_and_numbers_the_days_of_an_event(
     screen: Screen, app: Application, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Where a title does not fit, what is left of it is what the others do not have."""
     app.events.add_events_in_bulk(
         [
             event(date(2027, 6, 8), "Petit déjeuner Marketing", EventKind.BREAKFAST, hour=8),
@@ -71,14 +73,16 @@ def test_every_breakfast_is_told_from_the_others_in_the_month(
         ]
     )
     screen.settle()
+
     written: list[str] = []
     draw = QPainter.drawText
 
-    def note(painter: QPainter, *given: object) -> None:
-        written.append(str(given[-1]))
-        draw(painter, *given)  # type: ignore[call-overload]
+    def record_text(painter: QPainter, *arguments: object) -> None:
+        written.append(str(arguments[-1]))
+        draw(painter, *arguments)  # type: ignore[call-overload]
 
-    monkeypatch.setattr(QPainter, "drawText", note)
+    monkeypatch.setattr(QPainter, "drawText", record_text)
+
     for width in (560, 1366):
         written.clear()
         screen.page.month.resize(width, 560)
@@ -87,21 +91,25 @@ def test_every_breakfast_is_told_from_the_others_in_the_month(
         assert "Mark" in drawn_text
         assert "Comp" in drawn_text
         assert [part in drawn_text for part in ("1/3", "2/3", "3/3")] == [True] * 3
+
     screen.page.show_subtab("event_list")
     (entry,) = (entry for entry in screen.page.model.shown_rows() if entry.title == "Formation")
     (when,) = (column.text for column in screen.page.model.columns if column.key == "date")
-    assert plain(when(entry)) == "mar. 15 – jeu. 17"
+    assert replace_special_spaces(when(entry)) == "mar. 15 – jeu. 17"
 
 
-def test_what_people_pay_stands_beside_them_and_in_the_panel(screen: Screen, app: Application) -> None:
+def test_prices_show_in_the_panel_and_beside_each_participant(screen: Screen, app: Application) -> None:
     (event_id,) = app.events.add_events_in_bulk(
         [event(date(2027, 6, 8), "Dîner", EventKind.OTHER, member_price=Decimal(450), guest_price=Decimal(600))]
     )
     app.events.register(RegisterParticipant(event_id=event_id, name="Bruno Berger"))
     screen.page.show_record(event_id)
     screen.settle()
+
     panel = screen.page.panel
-    assert plain(panel._price.text()) == "450,00 € par adhérent, 600,00 € par invité\n600,00 € à recevoir"
+    assert (
+        replace_special_spaces(panel._price.text()) == "450,00 € par adhérent, 600,00 € par invité\n600,00 € à recevoir"
+    )
     (second,) = (column.second for column in panel.check_in.model.columns if column.key == "name")
-    assert "600,00 €" in plain(second(panel.check_in.model.rows[0]))
+    assert "600,00 €" in replace_special_spaces(second(panel.check_in.model.rows[0]))
     assert_no_cut_text(screen.page)

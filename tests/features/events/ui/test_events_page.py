@@ -1,4 +1,4 @@
-"""The Événements tab on a real file: the month, the list, the form, the door."""
+"""Test the Événements tab on a real file: the month, the list, the form and check-in."""
 
 from __future__ import annotations
 
@@ -19,6 +19,7 @@ from secretariat.db.store import Store
 from secretariat.features.events.rules.events import EventKind, EventState, EventStatus, RegistrationState
 from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.ui.theme import Theme
+from tests.helpers.simulated_user import SimulatedUser
 from tests.helpers.ui.events_page import PARIS, Screen, collect_menu_actions, event, show
 from tests.helpers.ui.events_page import app as app
 from tests.helpers.ui.events_page import clock as clock
@@ -27,8 +28,8 @@ from tests.helpers.ui.windows import preview_shown
 
 
 @pytest.fixture
-def filled(app: Application) -> Application:
-    """Six events of June, one of May: today's runs, with three people."""
+def app_with_events(app: Application) -> Application:
+    """Add six events in June and one in May. Today's event is running and has three participants."""
     app.events.add_events_in_bulk(
         [
             event(
@@ -53,11 +54,11 @@ def filled(app: Application) -> Application:
 
 
 @pytest.fixture
-def screen(qtbot: QtBot, app_theme: Theme, filled: Application) -> Screen:
-    return show(qtbot, app_theme, filled)
+def screen(qtbot: QtBot, app_theme: Theme, app_with_events: Application) -> Screen:
+    return show(qtbot, app_theme, app_with_events)
 
 
-def test_today_and_what_runs_are_shown_first(screen: Screen) -> None:
+def test_the_page_opens_on_today_and_its_running_event(screen: Screen) -> None:
     page = screen.page
     assert page.month.day == date(2027, 6, 1)
     assert page.panel.detail is not None
@@ -77,22 +78,22 @@ def test_the_screen_has_no_cut_text_and_every_control_a_name(screen: Screen) -> 
 
 @pytest.mark.parametrize("size", [(1366, 639), (900, 451), (1920, 1031)])
 def test_the_screen_fits_small_and_large_windows(
-    qtbot: QtBot, app_theme: Theme, filled: Application, size: tuple[int, int]
+    qtbot: QtBot, app_theme: Theme, app_with_events: Application, size: tuple[int, int]
 ) -> None:
-    screen = show(qtbot, app_theme, filled, size)
+    screen = show(qtbot, app_theme, app_with_events, size)
     assert (screen.page.width(), screen.page.height()) == size
     assert_no_cut_text(screen.page)
     screen.page.new_record()
     assert_no_cut_text(screen.page)
 
 
-def test_an_event_of_several_days_stands_on_each_and_midnight_ends_it(screen: Screen) -> None:
+def test_an_event_of_several_days_shows_until_its_last_day_only(screen: Screen) -> None:
     month = screen.page.month
     assert [entry.title for entry in month.entries_on(date(2027, 6, 25))] == ["Salon régional"]
     assert month.entries_on(date(2027, 6, 26)) == []
 
 
-def test_the_month_is_walked_with_the_keyboard(screen: Screen, qtbot: QtBot) -> None:
+def test_keys_move_through_the_month_and_space_cycles_through_the_events_of_a_day(screen: Screen, qtbot: QtBot) -> None:
     month = screen.page.month
     for key, day in (
         (Qt.Key.Key_Right, date(2027, 6, 2)),
@@ -105,6 +106,7 @@ def test_the_month_is_walked_with_the_keyboard(screen: Screen, qtbot: QtBot) -> 
         qtbot.keyClick(month, key)
         assert month.day == day
     assert "2 événements" in month.accessibleDescription()
+
     chosen = []
     for _press in range(2):
         qtbot.keyClick(month, Qt.Key.Key_Space)
@@ -118,20 +120,23 @@ def test_another_year_is_read_when_the_month_leaves_this_one(screen: Screen, qtb
     screen.page.month.set_day(date(2028, 1, 3))
     screen.settle()
     assert screen.page.bar.year.text() == "0 terminé sur 0 en 2028"
+
     screen.page._go_to_today()
     screen.settle()
     assert screen.page.bar.year.text() == "1 terminé sur 6 en 2027"
+
     screen.page.show_record(7)
     screen.settle()
     assert screen.page.month.day == date(2027, 5, 12)
 
 
-def test_an_event_is_opened_by_a_click_and_its_place_found(screen: Screen, qtbot: QtBot) -> None:
+def test_clicking_an_event_in_the_month_shows_its_state_and_place_in_the_panel(screen: Screen, qtbot: QtBot) -> None:
     month = screen.page.month
     month.grab()
     box, entry = next((box, entry) for box, entry in month._entry_rects if entry.title == "Club Cyber")
     qtbot.mouseClick(month, Qt.MouseButton.LeftButton, pos=box.center())
     screen.settle()
+
     panel = screen.page.panel
     assert panel.detail is not None
     assert panel.detail.row.title == entry.title
@@ -140,20 +145,22 @@ def test_an_event_is_opened_by_a_click_and_its_place_found(screen: Screen, qtbot
     assert panel.check_in.status_label.text() == "plus aucune place"
 
 
-def test_a_family_is_filtered_in_month_and_list(screen: Screen) -> None:
+def test_the_group_filter_applies_to_the_month_and_the_list(screen: Screen, user: SimulatedUser) -> None:
     page = screen.page
     page.show_subtab("event_list")
     assert len(screen.titles()) == 6
+
     page.bar.choose_group("club")
     assert screen.titles() == ["Club Cyber", "Salon régional"]
     assert page.month.entries_on(date(2027, 6, 8)) == []
+
     page.bar.choose_group("body")
-    page._move_month(-1)
+    user.click(page.bar.previous)
     assert not page.views.list.isVisible()
     assert "type" in page.views._empty.title.text()
 
 
-def test_the_list_stands_under_headings_of_time(screen: Screen) -> None:
+def test_the_list_is_grouped_under_today_this_week_and_this_month(screen: Screen) -> None:
     screen.page.show_subtab("event_list")
     model = screen.page.model
     headings = [model.heading_at(line) for line in model.heading_lines()]
@@ -169,18 +176,22 @@ def test_the_search_looks_through_the_whole_year(screen: Screen, qtbot: QtBot) -
     assert "Visite Galerne" not in screen.titles()
 
 
-def test_an_event_is_created_on_the_day_of_the_keyboard(screen: Screen, qtbot: QtBot, app: Application) -> None:
+def test_return_in_the_month_creates_an_event_on_the_selected_day(
+    screen: Screen, qtbot: QtBot, app: Application
+) -> None:
     page = screen.page
     page.month.set_day(date(2027, 6, 10))
     qtbot.keyClick(page.month, Qt.Key.Key_Return)
     form = page.editor.form
     assert form.value("starts_on") == date(2027, 6, 10)
+
     title = form.fields["title"].control
     qtbot.keyClicks(title, "Visite usine")
     qtbot.keyClick(title, Qt.Key.Key_Return)
     assert form.fields["kind"].control.hasFocus()
     qtbot.keyClick(title, Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
     screen.settle()
+
     assert page.panel.detail is not None
     assert page.panel.detail.row.title == "Visite usine"
     assert page.panel.detail.row.starts_at == datetime(2027, 6, 10, 9, tzinfo=PARIS)
@@ -188,7 +199,7 @@ def test_an_event_is_created_on_the_day_of_the_keyboard(screen: Screen, qtbot: Q
     assert page.bar.chips.chip("").text() == "Tous 7"
 
 
-def test_the_form_says_what_is_wrong_where_it_is(screen: Screen) -> None:
+def test_the_form_marks_each_invalid_field(screen: Screen) -> None:
     page = screen.page
     page.new_record()
     form = page.editor.form
@@ -197,6 +208,7 @@ def test_the_form_says_what_is_wrong_where_it_is(screen: Screen) -> None:
     page.editor.submit()
     assert form.invalid_keys() == ("title", "ends", "capacity")
     assert page.editor.problems.isVisible()
+
     for key, text in (("title", "Gala"), ("ends", "12h"), ("capacity", "")):
         form.fields[key].control.setText(text)
     form.fields["starts_on"].control.setText("28/3/2027")
@@ -207,7 +219,7 @@ def test_the_form_says_what_is_wrong_where_it_is(screen: Screen) -> None:
     assert form.invalid_keys() == ("starts",), "the clocks jump over this hour: only the service knows"
 
 
-def test_an_event_without_its_hours_is_asked_for_them(screen: Screen) -> None:
+def test_the_form_requires_the_start_and_end_times(screen: Screen) -> None:
     page = screen.page
     page.new_record()
     for key, text in (("title", "Gala"), ("starts", ""), ("ends", "")):
@@ -238,12 +250,13 @@ def test_an_event_that_an_older_file_dates_absurdly_is_shown_and_corrected(
     screen.settle()
     page.grab()
     assert page.month.day.year == (2200 if year > 2200 else 1800)
+
     page.edit_record()
     page.editor.submit()
     assert page.editor.form.invalid_keys() == ("starts_on", "ends_on")
 
 
-def test_a_start_moved_from_a_wrong_year_moves_the_end_without_harm(screen: Screen) -> None:
+def test_moving_the_start_from_an_implausible_year_does_not_crash_the_form(screen: Screen) -> None:
     page = screen.page
     page.new_record()
     form = page.editor.form
@@ -265,52 +278,56 @@ def test_the_end_follows_the_start(screen: Screen, qtbot: QtBot) -> None:
     assert (form.value("ends_on"), form.value("ends")) == (date(2027, 6, 12), time(19, 30))
 
 
-def test_what_was_typed_is_offered_again(screen: Screen, qtbot: QtBot) -> None:
+def test_the_form_keeps_its_draft_until_it_is_discarded(screen: Screen, qtbot: QtBot) -> None:
     page = screen.page
     page.new_record()
     title = page.editor.form.fields["title"].control
     assert isinstance(title, QLineEdit)
     qtbot.keyClicks(title, "Gala")
     page.editor.close_keeping()
+
     page.new_record()
     assert title.text() == "Gala"
     assert page.editor.form_footer.discard_button.isVisible()
+
     page.editor.discard_and_close()
     page.new_record()
     assert title.text() == ""
 
 
 def test_a_unique_name_is_checked_in_by_enter(screen: Screen, qtbot: QtBot) -> None:
-    door = screen.page.panel.check_in
-    qtbot.keyClicks(door.field, "toumi")
-    qtbot.keyClick(door.field, Qt.Key.Key_Return)
+    check_in = screen.page.panel.check_in
+    qtbot.keyClicks(check_in.field, "toumi")
+    qtbot.keyClick(check_in.field, Qt.Key.Key_Return)
     screen.settle()
-    assert door.result.text.text() == "Yasmine Toumi\u00a0: présence notée"
-    assert "8\u00a0h\u00a040" in door.result.detail.text()
-    assert door.field.text() == ""
+    assert check_in.result.text.text() == "Yasmine Toumi\u00a0: présence notée"
+    assert "8\u00a0h\u00a040" in check_in.result.detail.text()
+    assert check_in.field.text() == ""
+
     detail = screen.page.panel.detail
     assert detail is not None
     assert (detail.row.counts.present, detail.row.counts.expected) == (1, 2)
-    assert door.status_label.text().startswith("pointage en cours depuis")
-    qtbot.keyClicks(door.field, "toumi")
-    qtbot.keyClick(door.field, Qt.Key.Key_Return)
+    assert check_in.status_label.text().startswith("pointage en cours depuis")
+
+    qtbot.keyClicks(check_in.field, "toumi")
+    qtbot.keyClick(check_in.field, Qt.Key.Key_Return)
     screen.settle()
-    assert "déjà pointée" in door.result.text.text()
+    assert "déjà pointée" in check_in.result.text.text()
 
 
-def test_a_check_in_is_taken_back_at_once(screen: Screen, qtbot: QtBot, app: Application) -> None:
-    door = screen.page.panel.check_in
-    door.controller.check_in(door.model.rows[0].id)
+def test_the_undo_button_of_the_result_cancels_the_check_in(screen: Screen, qtbot: QtBot, app: Application) -> None:
+    check_in = screen.page.panel.check_in
+    check_in.controller.check_in(check_in.model.rows[0].id)
     screen.settle()
-    qtbot.mouseClick(door.result.undo, Qt.MouseButton.LeftButton)
+    qtbot.mouseClick(check_in.result.undo, Qt.MouseButton.LeftButton)
     screen.settle()
     assert screen.page.panel.detail is not None
     assert screen.page.panel.detail.row.counts.present == 0
-    assert not door.result.isVisible()
+    assert not check_in.result.isVisible()
 
 
-def menu_of(door: Any) -> QMenu:
-    menus = [menu for menu in door.findChildren(QMenu) if menu.isVisible()]
+def get_open_menu(check_in: Any) -> QMenu:
+    menus = [menu for menu in check_in.findChildren(QMenu) if menu.isVisible()]
     assert len(menus) == 1
     return menus[0]
 
@@ -320,77 +337,84 @@ def test_the_list_and_the_panel_count_the_registered_alike(screen: Screen, app: 
     page.show_subtab("event_list")
     assert page.panel.detail is not None
     excused = page.panel.detail.registrations[0]
+
     screen.context.runner.submit(
         lambda _progress: app.events.mark_registration(excused.id, RegistrationState.EXCUSED, excused.version)
     )
     screen.settle()
+
     assert page.panel.detail.row.counts.registered == 3
     (row,) = [entry for entry in page.model.shown_rows() if entry.title == "Petit déjeuner IA"]
     assert row.registered == "3 / 10"
 
 
-def test_two_people_who_answer_are_offered(screen: Screen, qtbot: QtBot) -> None:
-    door = screen.page.panel.check_in
-    qtbot.keyClicks(door.field, "hugo")
-    qtbot.keyClick(door.field, Qt.Key.Key_Return)
-    menu = menu_of(door)
+def test_a_name_that_matches_two_participants_offers_both(screen: Screen, qtbot: QtBot) -> None:
+    check_in = screen.page.panel.check_in
+    qtbot.keyClicks(check_in.field, "hugo")
+    qtbot.keyClick(check_in.field, Qt.Key.Key_Return)
+    menu = get_open_menu(check_in)
     assert [action.text() for action in menu.actions()] == ["Hugo Delmas · Quai Libre", "Hugo Perrin · Quai Libre"]
+
     menu.actions()[1].trigger()
     menu.close()
     screen.settle()
-    assert door.result.text.text() == "Hugo Perrin\u00a0: présence notée"
+    assert check_in.result.text.text() == "Hugo Perrin\u00a0: présence notée"
 
 
-def test_a_name_that_nobody_has_says_what_entree_does(screen: Screen, qtbot: QtBot) -> None:
-    door = screen.page.panel.check_in
-    qtbot.keyClicks(door.field, "zinedine")
-    assert not door.people.isVisible()
-    assert door.empty.isVisible()
-    assert door.empty.text() == "Aucun inscrit ne porte ce nom. Appuyez sur Entrée pour ajouter cette personne."
+def test_a_name_without_a_match_explains_that_return_adds_the_person(screen: Screen, qtbot: QtBot) -> None:
+    check_in = screen.page.panel.check_in
+    qtbot.keyClicks(check_in.field, "zinedine")
+    assert not check_in.people.isVisible()
+    assert check_in.empty.isVisible()
+    assert check_in.empty.text() == "Aucun inscrit ne porte ce nom. Appuyez sur Entrée pour ajouter cette personne."
     assert_no_cut_text(screen.page)
-    qtbot.keyClick(door.field, Qt.Key.Key_Escape)
-    assert door.people.isVisible()
-    assert not door.empty.isVisible()
+
+    qtbot.keyClick(check_in.field, Qt.Key.Key_Escape)
+    assert check_in.people.isVisible()
+    assert not check_in.empty.isVisible()
     screen.settle()  # typing started a job, which may still run on a slow computer
 
 
-def test_an_unknown_name_enters_as_a_guest(screen: Screen, qtbot: QtBot) -> None:
-    door = screen.page.panel.check_in
-    qtbot.keyClicks(door.field, "Olivier Perrot, Ville")
-    qtbot.keyClick(door.field, Qt.Key.Key_Return)
+def test_an_unknown_name_is_checked_in_as_a_guest(screen: Screen, qtbot: QtBot) -> None:
+    check_in = screen.page.panel.check_in
+    qtbot.keyClicks(check_in.field, "Olivier Perrot, Ville")
+    qtbot.keyClick(check_in.field, Qt.Key.Key_Return)
     screen.settle()
-    menu = menu_of(door)
+    menu = get_open_menu(check_in)
     menu.actions()[-1].trigger()
     menu.close()
     screen.settle()
-    assert door.result.detail.text().startswith("Ville")
+    assert check_in.result.detail.text().startswith("Ville")
     assert screen.page.panel.detail is not None
     assert screen.page.panel.detail.row.counts.present == 1
 
 
-def test_before_the_day_people_are_registered_up_to_the_waiting_list(screen: Screen, qtbot: QtBot) -> None:
+def test_before_the_day_a_name_typed_for_a_full_event_joins_the_waiting_list(screen: Screen, qtbot: QtBot) -> None:
     screen.page.show_record(2)
     screen.settle()
-    door = screen.page.panel.check_in
-    assert door.title.text() == "Inscriptions"
-    qtbot.keyClicks(door.field, "Ines Carlier")
-    qtbot.keyClick(door.field, Qt.Key.Key_Return)
+    check_in = screen.page.panel.check_in
+    assert check_in.title.text() == "Inscriptions"
+
+    qtbot.keyClicks(check_in.field, "Ines Carlier")
+    qtbot.keyClick(check_in.field, Qt.Key.Key_Return)
     screen.settle()
-    menu = menu_of(door)
+
+    menu = get_open_menu(check_in)
     menu.actions()[-1].trigger()
     menu.close()
     screen.settle()
-    assert door.result.text.text().startswith("Ines Carlier est en liste d’attente")
+
+    assert check_in.result.text.text().startswith("Ines Carlier est en liste d’attente")
     assert screen.page.panel.detail is not None
     assert screen.page.panel.detail.row.counts.waiting == 1
 
 
-def test_an_event_leaves_with_its_month(screen: Screen, qtbot: QtBot) -> None:
-    """The places of December's event were changed, beside the month of February."""
+def test_the_panel_closes_when_the_view_leaves_the_month_of_its_event(screen: Screen, qtbot: QtBot) -> None:
     page = screen.page
     assert page.panel.isVisible()
     page.month.set_day(page.month.day.replace(day=28))
     assert page.panel.isVisible()
+
     qtbot.keyClick(page, Qt.Key.Key_PageDown)
     screen.settle()
     assert not page.panel.isVisible()
@@ -398,7 +422,9 @@ def test_an_event_leaves_with_its_month(screen: Screen, qtbot: QtBot) -> None:
     assert not page.editor.isVisible()
 
 
-def test_delete_withdraws_a_registration_and_cancels_an_event(screen: Screen, qtbot: QtBot, app: Application) -> None:
+def test_the_delete_key_in_the_participants_withdraws_a_registration(
+    screen: Screen, qtbot: QtBot, app: Application
+) -> None:
     page = screen.page
     people = page.panel.check_in.people
     people.step(1)
@@ -407,6 +433,10 @@ def test_delete_withdraws_a_registration_and_cancels_an_event(screen: Screen, qt
     assert page.panel.detail is not None
     states = [row.state for row in page.panel.detail.registrations]
     assert states.count(RegistrationState.CANCELLED) == 1
+
+
+def test_the_delete_key_in_the_list_cancels_an_event(screen: Screen, qtbot: QtBot) -> None:
+    page = screen.page
     page.show_subtab("event_list")
     page.list.select_id("event:3")
     screen.settle()
@@ -415,7 +445,7 @@ def test_delete_withdraws_a_registration_and_cancels_an_event(screen: Screen, qt
     assert page.panel.detail.row.status is EventStatus.CANCELLED
 
 
-def test_the_menu_offers_what_makes_sense(screen: Screen) -> None:
+def test_the_menu_offers_deletion_only_for_an_event_without_registrations(screen: Screen) -> None:
     page = screen.page
     detail = page.panel.detail
     assert detail is not None
@@ -423,6 +453,7 @@ def test_the_menu_offers_what_makes_sense(screen: Screen) -> None:
     assert "Supprimer l’événement" not in texts, "it has registrations"
     assert texts[:4] == ["Modifier", "Dupliquer…", "Cocher les présents…", "Inscriptions"]
     assert "Fermer les inscriptions" in texts
+
     page.show_record(3)
     screen.settle()
     assert page.panel.detail is not None
@@ -432,7 +463,7 @@ def test_the_menu_offers_what_makes_sense(screen: Screen) -> None:
     assert page.bar.chips.chip("").text() == "Tous 5"
 
 
-def test_an_empty_file_explains_itself(qtbot: QtBot, app_theme: Theme, app: Application) -> None:
+def test_a_file_without_events_shows_the_empty_message(qtbot: QtBot, app_theme: Theme, app: Application) -> None:
     screen = show(qtbot, app_theme, app)
     page = screen.page
     assert page._right.isHidden()
@@ -441,7 +472,7 @@ def test_an_empty_file_explains_itself(qtbot: QtBot, app_theme: Theme, app: Appl
     assert_no_cut_text(page)
 
 
-def test_what_is_shown_is_exported(screen: Screen, tmp_path: Path) -> None:
+def test_the_shown_events_are_exported_as_csv(screen: Screen, tmp_path: Path) -> None:
     target = tmp_path / "juin.csv"
     screen.context.ask_save = lambda *_args: target
     screen.page.export_rows()
@@ -449,6 +480,9 @@ def test_what_is_shown_is_exported(screen: Screen, tmp_path: Path) -> None:
     text = target.read_text(encoding="utf-8-sig")
     assert text.splitlines()[0].startswith("Date;Heure;Événement;Lieu")
     assert "Petit déjeuner IA" in text
+
+
+def test_the_events_of_the_year_are_exported_as_a_calendar(screen: Screen, tmp_path: Path) -> None:
     target = tmp_path / "annee.ics"
     screen.context.ask_save = lambda *_args: target
     screen.page.export_rows()
@@ -456,13 +490,14 @@ def test_what_is_shown_is_exported(screen: Screen, tmp_path: Path) -> None:
     assert target.read_text(encoding="utf-8").count("BEGIN:VEVENT") == 7
 
 
-def test_a_spreadsheet_counts_the_people_of_events(screen: Screen, tmp_path: Path) -> None:
+def test_the_spreadsheet_export_has_real_dates_and_numbers_in_date_order(screen: Screen, tmp_path: Path) -> None:
     from python_calamine import CalamineWorkbook
 
     target = tmp_path / "juin.xlsx"
     screen.context.ask_save = lambda *_args: target
     screen.page.export_rows()
     screen.settle()
+
     headers, *rows = CalamineWorkbook.from_path(target).get_sheet_by_index(0).to_python()
     shown = [dict(zip(headers, row, strict=True)) for row in rows]
     breakfast = next(row for row in shown if "Petit déjeuner" in str(row["Événement"]))
@@ -481,6 +516,7 @@ def test_the_people_of_an_event_are_exported_as_a_table(screen: Screen, tmp_path
     menu = screen.page.record_actions.build_menu(detail, screen.page.edit_record)
     collect_menu_actions(menu)["Exporter les participants…"].trigger()
     screen.settle()
+
     headers, *lines = target.read_text("utf-8-sig").splitlines()
     assert headers == "Nom;Organisme;Numéro d’adhérent;E-mail;Prix à payer;Notes;État;Mode d’inscription"
     assert len(lines) == sum(row.state is not RegistrationState.CANCELLED for row in detail.registrations)
@@ -497,7 +533,7 @@ def test_a_change_made_elsewhere_is_shown(screen: Screen, app: Application, tmp_
     assert not screen.page.panel.check_in.field.isEnabled()
 
 
-def test_more_than_a_day_can_show_is_listed(screen: Screen, qtbot: QtBot) -> None:
+def test_the_day_menu_lists_the_events_of_the_day_with_their_times(screen: Screen, qtbot: QtBot) -> None:
     month = screen.page.month
     month.open_day_menu(date(2027, 6, 8), QPoint(10, 10))
     (menu,) = [menu for menu in month.findChildren(QMenu) if menu.isVisible()]
@@ -514,30 +550,33 @@ def test_a_meeting_shares_the_month_and_opens_on_its_own_tab(screen: Screen, app
     )
     screen.context.runner.submit(lambda _progress: app.meetings.save_meeting(command))
     screen.settle()
+
     (entry,) = screen.page.month.entries_on(date(2027, 6, 17))
     assert (entry.title, entry.tone, entry.hour) == ("AG ordinaire", "accent", "18\u00a0h\u00a030")
     assert screen.page.bar.chips.chip("body").text() == "Réunions 2"
-    went: list[Route] = []
-    screen.context.go_to = went.append
+
+    routes: list[Route] = []
+    screen.context.go_to = routes.append
     screen.page.month.entry_chosen.emit(entry)
-    assert went == [MeetingRoute(entry.record_id)]
+    assert routes == [MeetingRoute(entry.record_id)]
 
 
-def test_the_door_takes_the_focus_back_while_people_arrive(screen: Screen) -> None:
-    door = screen.page.panel.check_in
-    door._go_to_people()
-    assert door.people.hasFocus()
-    assert door._refocus_timer.isActive()
-    door._refocus_timer.timeout.emit()
-    assert door.field.hasFocus()
+def test_the_name_field_takes_the_focus_back_only_during_the_event(screen: Screen) -> None:
+    check_in = screen.page.panel.check_in
+    check_in._go_to_people()
+    assert check_in.people.hasFocus()
+    assert check_in._refocus_timer.isActive()
+    check_in._refocus_timer.timeout.emit()
+    assert check_in.field.hasFocus()
+
     screen.page.show_record(2)
     screen.settle()
-    door._go_to_people()
-    door._refocus_timer.timeout.emit()
-    assert door.people.hasFocus(), "nobody arrives before the day"
+    check_in._go_to_people()
+    check_in._refocus_timer.timeout.emit()
+    assert check_in.people.hasFocus(), "nobody arrives before the day"
 
 
-def printed(screen: Screen, target: Path) -> str:
+def print_to_text(screen: Screen, target: Path) -> str:
     """Print the current list to PDF and return its text."""
     screen.context.ask_save = lambda *_args: target
     screen.page.print_rows()
@@ -551,7 +590,7 @@ def printed(screen: Screen, target: Path) -> str:
 
 
 def test_the_month_is_printed_as_a_list(screen: Screen, tmp_path: Path) -> None:
-    text = printed(screen, tmp_path / "juin.pdf")
+    text = print_to_text(screen, tmp_path / "juin.pdf")
     assert "Petit déjeuner IA" in text
     assert "Lieu" in text
 
@@ -560,7 +599,7 @@ def test_the_list_is_printed_with_its_columns_and_its_filter(screen: Screen, tmp
     screen.page.search_field().setText("afterwork")
     screen.page.list.column_layout.set_shown("place", False)
     qtbot.waitUntil(lambda: len(screen.titles()) == 1)
-    text = printed(screen, tmp_path / "juin.pdf")
+    text = print_to_text(screen, tmp_path / "juin.pdf")
     assert "Afterwork" in text
     assert "Petit déjeuner IA" not in text
     assert "Lieu" not in text

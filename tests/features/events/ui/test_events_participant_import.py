@@ -1,4 +1,4 @@
-"""« Coller ou importer des inscrits » by the keyboard, and what the panel then says and gives of the people."""
+"""Test the « Coller ou importer des inscrits » dialog, and what the panel then shows of the participants."""
 
 from __future__ import annotations
 
@@ -75,42 +75,49 @@ def visible_dialog() -> QDialog:
     return dialog
 
 
-def drop(file: Path, on: QWidget, user: SimulatedUser) -> ParticipantImportDialog:
+def drop(file: Path, target: QWidget, user: SimulatedUser) -> ParticipantImportDialog:
+    """Drop the file on a widget and return the import dialog that opens."""
     data = QMimeData()
-    how = (Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier)
     data.setUrls([QUrl.fromLocalFile(str(file))])
-    QApplication.sendEvent(on, QDragEnterEvent(on.rect().center(), Qt.DropAction.CopyAction, data, *how))
-    QApplication.sendEvent(on, QDropEvent(QPointF(on.rect().center()), Qt.DropAction.CopyAction, data, *how))
+    centre = target.rect().center()
+    buttons = (Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier)
+    QApplication.sendEvent(target, QDragEnterEvent(centre, Qt.DropAction.CopyAction, data, *buttons))
+    QApplication.sendEvent(target, QDropEvent(QPointF(centre), Qt.DropAction.CopyAction, data, *buttons))
     user.wait()
+
     dialog = visible_dialog()
     assert isinstance(dialog, ParticipantImportDialog)
     return dialog
 
 
 @pytest.mark.parametrize("size", [(1366, 719), (911, 485)])
-def test_a_dropped_file_is_registered_in_two_keys_and_brings_nothing_the_second_time(
+def test_a_dropped_ticket_file_is_imported_from_the_keyboard_and_adds_nothing_the_second_time(
     screen: Screen, user: SimulatedUser, app: Application, tmp_path: Path, size: tuple[int, int]
 ) -> None:
-    gone_to: list[object] = []
-    screen.context.go_to = gone_to.append
+    routes: list[object] = []
+    screen.context.go_to = routes.append
     screen.page.resize(*size)
     file = write_ticket_file(tmp_path, HELLOASSO, *TWELVE_TICKETS)
+
     dialog = drop(file, screen.page.panel, user)
     assert dialog.choices.title.text() == "Quel Julien Marchand\u202f?"
     assert dialog.record.text() == "Inscrire 8 personnes"
     assert_no_cut_text(dialog, allow_elided=True)
     assert_within_reach(dialog)
     assert_accessible(dialog)
+
     user.type("é")  # 2, on a French keyboard
     user.press("Return")
     assert (dialog.record.text(), app.events.registrations(1)) == ("Inscrire 9 personnes", ())
+
     last = app.history(limit=1)[0].id
     with user.slow_computer():
         user.press("Ctrl+Return", "Ctrl+Return")
     rows = registrations_by_name(app, 1)
     assert (app.history(limit=1)[0].id, len(rows)) == (last + 1, 9)
     assert rows["Julien Marchand"].organisation_name == "Corail Interactive"
-    assert gone_to == [WriteToParticipantsRoute(1, "registration", tuple(sorted(row.id for row in rows.values())))]
+    assert routes == [WriteToParticipantsRoute(1, "registration", tuple(sorted(row.id for row in rows.values())))]
+
     again = drop(file, screen.page.panel.check_in.field, user)
     assert (again.empty.title.text().split()[:8], again.record.isEnabled()) == (
         ["Rien", "de", "nouveau", "dans", "cette", "liste", "depuis", "le"],
@@ -119,13 +126,14 @@ def test_a_dropped_file_is_registered_in_two_keys_and_brings_nothing_the_second_
     user.press("Esc")
 
 
-def test_a_pasted_text_is_coloured_follows_what_is_typed_and_outlives_echap(
+def test_a_pasted_text_highlights_its_names_survives_escape_and_updates_the_count(
     screen: Screen, user: SimulatedUser
 ) -> None:
     QGuiApplication.clipboard().setText("Bonjour 😀\nNadia Nasri\n")
     user.press("Ctrl+V")
     user.type("Paul Martin")
     user.press("Esc")
+
     screen.page.activateWindow()
     user.click(screen.page.panel.check_in.field)
     user.press("Ctrl+V")
@@ -133,10 +141,12 @@ def test_a_pasted_text_is_coloured_follows_what_is_typed_and_outlives_echap(
     assert isinstance(dialog, ParticipantImportDialog)
     coloured = [selection.cursor.selectedText() for selection in dialog.pasted.edit.extraSelections()]
     assert (coloured, dialog.record.text()) == (["Nadia Nasri", "Paul Martin"], "Inscrire 2 personnes")
+
     user.press("Tab", "Space")
     assert dialog.record.text() == "Inscrire 1 personne"
     table = dialog.findChild(ParticipantPreviewTable)
     assert sorted(map(table._format_action, table.shown_rows())) == ["Ignoré (non coché)", "Inscrire"]
+
     dialog.pasted.edit.clear()
     user.wait(200)
     assert (dialog.empty.title.text(), dialog.record.isEnabled()) == ("Aucune personne dans ce texte", False)
@@ -144,7 +154,7 @@ def test_a_pasted_text_is_coloured_follows_what_is_typed_and_outlives_echap(
 
 
 @pytest.mark.parametrize("size", [(1366, 719), (911, 485)])
-def test_the_text_stays_in_sight_of_who_chooses_a_namesake(
+def test_the_pasted_text_stays_visible_while_a_namesake_is_chosen(
     screen: Screen, user: SimulatedUser, size: tuple[int, int]
 ) -> None:
     screen.page.resize(*size)
@@ -156,6 +166,7 @@ def test_the_text_stays_in_sight_of_who_chooses_a_namesake(
     assert dialog.pasted.edit.firstVisibleBlock().text() == "Julien Marchand"
     assert not dialog.table.horizontalScrollBar().maximum()
     assert_within_reach(dialog)
+
     user.type("12")
     assert dialog.current_step().participant.organisation_name == "Corail Interactive", "a choice can be put right"
     user.press("Esc")
@@ -170,10 +181,10 @@ def test_the_text_stays_in_sight_of_who_chooses_a_namesake(
         ("atelier-facture-electronique-et-soiree-des-voeux", False),
     ],
 )
-def test_a_file_that_names_another_event_is_told(app: Application, name: str, is_reported: bool) -> None:
+def test_a_file_named_after_another_event_gets_a_warning(app: Application, name: str, is_reported: bool) -> None:
     app.events.create_event(draft("Soirée des vœux", date(2027, 6, 22)))
-    asked = build_list_import(1, HELLOASSO, TWELVE_TICKETS[2])
-    detail = app.tickets.preview_import(replace(asked, file=replace(asked.file, name=f"{name}.csv")))
+    command = build_list_import(1, HELLOASSO, TWELVE_TICKETS[2])
+    detail = app.tickets.preview_import(replace(command, file=replace(command.file, name=f"{name}.csv")))
     assert ("Soirée des vœux" in format_wrong_event_warning(detail)) is is_reported
 
 
@@ -186,11 +197,13 @@ def test_the_bar_of_a_coming_event_shows_the_places_taken(screen: Screen, app: A
         app.events.register(RegisterParticipant(event_id=event_id, name=name))
         screen.settle()
         image = bar.grab().toImage()
-        filled += [image.pixel(image.width() * at // 4, image.height() // 2) for at in (1, 3)]
+        filled += [image.pixel(image.width() * quarter // 4, image.height() // 2) for quarter in (1, 3)]
     assert [colour == filled[0] for colour in filled] == [True, False, True, True]
 
 
-def test_a_new_contact_is_the_same_typed_or_pasted(screen: Screen, user: SimulatedUser, app: Application) -> None:
+def test_typing_a_new_person_with_a_member_organisation_creates_a_contact(
+    screen: Screen, user: SimulatedUser, app: Application
+) -> None:
     user.type("Paul Ravel, Corail Interactive")
     user.press("Return")
     assert visible_dialog().record.text() == "Inscrire 1 personne"
@@ -199,7 +212,7 @@ def test_a_new_contact_is_the_same_typed_or_pasted(screen: Screen, user: Simulat
     assert row.person_id in [contact.person_id for contact in app.members.member(row.organisation_id).contacts]
 
 
-def test_tickets_that_another_event_has_and_a_refund_left_unticked_are_told(
+def test_the_dialog_warns_of_tickets_imported_for_another_event_and_of_an_unticked_refund(
     screen: Screen, user: SimulatedUser, app: Application, tmp_path: Path
 ) -> None:
     app.events.register(RegisterParticipant(event_id=1, name="Yves Lebrun", email="yves@courriel.example"))
@@ -207,6 +220,7 @@ def test_tickets_that_another_event_has_and_a_refund_left_unticked_are_told(
     app.tickets.import_participants(build_list_import(other, HELLOASSO, TWELVE_TICKETS[2]))
     assert not app.tickets.preview_import(build_list_import(other, HELLOASSO, TWELVE_TICKETS[2])).elsewhere
     screen.settle()
+
     dialog = drop(write_ticket_file(tmp_path, HELLOASSO, TWELVE_TICKETS[2], TWELVE_TICKETS[9]), screen.page.panel, user)
     assert any("Soirée" in widget.text() for widget in dialog.problem.findChildren(QLabel) if widget.isVisible())
     assert dialog.footer_hint.whole_text().startswith("1 personne s’est désistée")
@@ -232,13 +246,16 @@ def test_unknown_answer_is_explained_before_registering_and_kept_in_the_draft(
         "Luc Roy;Cobalt;Oui",
     )
     file = write_ticket_file(tmp_path, *lines)
+
     dialog = drop(file, screen.page.panel, user)
     (chooser,) = dialog.questions.choosers.values()
     assert (dialog.record.isEnabled(), chooser.hasFocus()) == (False, True)
+
     chooser.choose("coming")
     user.wait()
     assert (dialog.record.isEnabled(), dialog.record.text()) == (True, "Inscrire 2 personnes")
     assert dialog.choices.title.text().split() == ["Travaille", "chez", "Cobalt", "Sécurité", "?"]
+
     user.press("Esc")
     dialog = drop(file, screen.page.panel, user)
     assert (dialog.record.isEnabled(), dialog.record.text()) == (True, "Inscrire 2 personnes")
@@ -257,14 +274,14 @@ def test_doubtful_column_of_pasted_cells_is_checked_first(screen: Screen, user: 
 
 
 def test_tickets_imported_as_members_ask_for_their_event(screen: Screen, user: SimulatedUser, tmp_path: Path) -> None:
-    gone_to: list[object] = []
-    screen.context.go_to = gone_to.append
+    routes: list[object] = []
+    screen.context.go_to = routes.append
     open_member_import(screen.page, screen.context, write_ticket_file(tmp_path, HELLOASSO, *TWELVE_TICKETS))
     user.wait()
     user.click(visible_dialog().elsewhere)
     assert visible_dialog().windowTitle() == "Pour quel événement\u202f?"
     user.press("Return")
-    assert (type(visible_dialog()), gone_to) == (ParticipantImportDialog, [EventRoute(1)])
+    assert (type(visible_dialog()), routes) == (ParticipantImportDialog, [EventRoute(1)])
     user.press("Esc")
 
 
@@ -280,7 +297,7 @@ def test_a_misspelt_name_is_corrected_by_f2_with_its_price(
     assert (row.name, row.organisation_name, row.price) == ("Nadia Nasri", "Cobalt Sécurité", 45)
 
 
-def test_the_door_says_what_is_left_to_pay_and_notes_it(
+def test_check_in_shows_the_balance_and_offers_to_record_its_payment(
     screen: Screen, user: SimulatedUser, app: Application, clock: FixedClock
 ) -> None:
     app.tickets.import_participants(build_list_import(1, HELLOASSO, TWELVE_TICKETS[2]))
@@ -288,31 +305,39 @@ def test_the_door_says_what_is_left_to_pay_and_notes_it(
     clock.instant = clock.instant.replace(day=15)
     screen.page.show_record(1)
     user.wait()
+
     door = screen.page.panel.check_in
     user.type("quere")
     user.press("Return")
     assert door.result.detail.text().startswith("45,00\u00a0€ à payer")
     assert door.result.text.width() > door.result.width() * 0.6
+
     user.click(door.result.next)
     user.press("Ctrl+Return")
     (row,) = app.events.registrations(1)
     assert (row.left, row.payments[-1].method, row.payments[-1].on) == (0, "cash", date(2027, 6, 15))
 
 
-def test_exported_people_come_back_and_the_caterer_reads_no_address(app: Application, tmp_path: Path) -> None:
+def test_exported_participants_are_recognised_when_imported_again(app: Application, tmp_path: Path) -> None:
     app.tickets.import_participants(build_list_import(1, HELLOASSO, *TWELVE_TICKETS))
     detail = app.events.detail(1)
     write_list_spreadsheet(tmp_path / "a.csv", build_participant_list(detail), Progress())
     headers, *lines = (tmp_path / "a.csv").read_text("utf-8-sig").splitlines()
     assert headers.endswith("Prix à payer;Tarif;Payé;Reste dû;Déjeuner;Notes;État;Mode d’inscription")
     assert {step.action for step in plan_list_import(app, build_list_import(1, headers, *lines)).steps} == {"already"}
-    with ThreadPoolExecutor() as lane:
-        lane.submit(write_list_pdf, app, tmp_path / "a.pdf", build_caterer_list(detail)).result()
+
+
+def test_the_caterers_list_has_counts_and_no_email_address(app: Application, tmp_path: Path) -> None:
+    app.tickets.import_participants(build_list_import(1, HELLOASSO, *TWELVE_TICKETS))
+    detail = app.events.detail(1)
+    with ThreadPoolExecutor() as executor:
+        executor.submit(write_list_pdf, app, tmp_path / "a.pdf", build_caterer_list(detail)).result()
+
     text = " ".join(extract_pdf_text((tmp_path / "a.pdf").read_bytes()).split())
     assert ("8 personnes attendues" in text, "Déjeuner : Oui × 1" in text, "@" in text) == (True, True, False)
 
 
-def test_the_excused_are_among_the_registered_as_in_the_panel(screen: Screen, user: SimulatedUser) -> None:
+def test_the_import_dialog_counts_the_excused_as_registered_like_the_panel(screen: Screen, user: SimulatedUser) -> None:
     door = screen.page.panel.check_in
     door.controller.add(
         lambda: RegisterParticipant(event_id=door.controller.detail.row.id, name="Xavier Ailleurs"), is_here=False
@@ -322,6 +347,7 @@ def test_the_excused_are_among_the_registered_as_in_the_panel(screen: Screen, us
         next(row for row in door.model.rows if row.name == "Xavier Ailleurs"), RegistrationState.EXCUSED
     )
     user.wait()
+
     door.open_import("Nadia Nasri\nPaul Martin")
     user.wait()
     dialog = visible_dialog()
