@@ -1,4 +1,4 @@
-"""Type up an assembly of 237 members from its signed sheet, with the mouse and keyboard, in a file without members."""
+"""Test typing up an assembly of 237 members from its signed sheet, by mouse and keyboard, in an empty file."""
 
 from datetime import timedelta
 from io import BytesIO
@@ -32,7 +32,7 @@ class CountingUser:
     """Count each click and each key, apart from the characters of the values typed."""
 
     def __init__(self, user: SimulatedUser, page: MeetingsPage) -> None:
-        self._hands = user
+        self._user = user
         self._page = page
         self.count = 0
 
@@ -44,14 +44,14 @@ class CountingUser:
                 area.ensureWidgetVisible(widget)
 
         self.count += 1
-        self._hands.click(widget)
+        self._user.click(widget)
 
     def add(self, text: str) -> None:
         """Click an entry of « Ajouter ici »."""
         self.count += 1
         additions = self._page.minutes.missing.additions
         index = additions.model().index([entry.text for entry in additions.suggestions].index(text), 0)
-        self._hands.click(additions.viewport(), additions.visualRect(index).center())
+        self._user.click(additions.viewport(), additions.visualRect(index).center())
 
     def click_button(self, text: str) -> None:
         """Click the first visible button that has this text, in the dialog if one is open."""
@@ -61,7 +61,7 @@ class CountingUser:
 
     def press(self, *keys: str) -> None:
         self.count += len(keys)
-        self._hands.press(*keys)
+        self._user.press(*keys)
 
     def fill(self, **values: str) -> None:
         """Type values into the form in front, clicking each field that does not have the focus."""
@@ -70,7 +70,7 @@ class CountingUser:
             control = form.fields[key].control
             if not control.hasFocus():
                 self.click(control)
-            self._hands.type(text)
+            self._user.type(text)
 
 
 @pytest.fixture
@@ -169,7 +169,7 @@ def test_totals_are_typed_and_corrected_from_the_minutes_on_the_same_day(
     assert app.meetings.detail(meeting_id).totals is None
 
 
-def test_the_form_says_where_the_remote_members_of_the_sheet_go(page: MeetingsPage, user: SimulatedUser) -> None:
+def test_totals_form_says_where_to_count_remote_members(page: MeetingsPage, user: SimulatedUser) -> None:
     app = page.app
     meeting = SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today, video_link="https://visio.example/ag")
     meeting_id = app.meetings.save_meeting(meeting)

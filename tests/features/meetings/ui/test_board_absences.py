@@ -1,4 +1,4 @@
-"""The board page lists who has missed as many meetings without excuse as the statutes bear."""
+"""Test that the board page lists members whose unexcused absences reach the limit of the statutes."""
 
 # ruff: noqa: F811  (fixtures are taken by name from the module beside)
 from __future__ import annotations
@@ -37,7 +37,7 @@ def page(context: UiContext, meeting: int, settle: Settle) -> Iterator[Committee
     yield from show_page(CommitteesPage(context), settle)
 
 
-def test_a_seat_that_absences_cost_is_listed_with_the_computation_and_the_article(
+def test_member_at_the_absence_limit_is_listed_with_the_count_and_the_article(
     page: CommitteesPage, app: Application, meeting: int, settle: Settle
 ) -> None:
     set_rule(app, "absences_limit", 1)
@@ -46,12 +46,14 @@ def test_a_seat_that_absences_cost_is_listed_with_the_computation_and_the_articl
         RecordPresence(meeting_id=meeting, party_id=hugo.person_id, presence=AttendanceStatus.ABSENT)
     )
     settle()
+
     board = page.board
     shown = " ".join(widget.text() for widget in board.findChildren(QLabel))
     assert "Réunions manquées sans excuse par Hugo Delmas\u00a0: 1 sur 1 (17/06/2027)" in shown
     assert "Nombre d’absences qui fait perdre le poste selon les statuts\u00a0: 1 (art. 9)." in shown
     assert_accessible(page)
     assert_no_cut_text(page, allow_elided=True)
+
     edit = next(
         widget
         for widget in board.findChildren(QPushButton)

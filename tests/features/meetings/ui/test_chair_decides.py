@@ -1,4 +1,4 @@
-"""The chair opens and votes without a quorum; rare controls wait to be asked for; a scan only checks in."""
+"""Test opening and voting without a quorum, the link to other voting methods, and scanning during a vote."""
 
 # ruff: noqa: F811
 from __future__ import annotations
@@ -42,6 +42,7 @@ def test_a_meeting_without_a_quorum_opens_once_the_reason_is_given(assembly: Hel
     add_resolution(assembly.app, assembly.meeting)
     check_in_members(assembly, "Tramontane")
     assert_no_cut_text(assembly.page, allow_elided=True)
+
     assembly.page.opening.anyway.click()
     give_reason(assembly, "Urgence")
     assert assembly.app.live_meeting.detail(assembly.meeting).opening_reason == "Urgence"
@@ -53,8 +54,10 @@ def test_voting_goes_on_after_the_quorum_is_lost(assembly: Held) -> None:
     open_on_a_vote(assembly)
     vote = assembly.page.vote
     assert not vote.anyway.isVisible()
+
     assembly.page.meeting_actions.check_out(assembly.people["Perdue"], None)
     assembly.settle()
+
     vote.anyway.click()
     give_reason(assembly, "Dernier train")
     vote.proclaim.click()
@@ -62,7 +65,7 @@ def test_voting_goes_on_after_the_quorum_is_lost(assembly: Held) -> None:
     assert vote.is_running
 
 
-def test_other_ways_of_voting_wait_behind_one_link(assembly: Held) -> None:
+def test_other_voting_methods_are_shown_only_through_a_link(assembly: Held) -> None:
     open_on_a_vote(assembly)
     card = assembly.page.vote.card
     assert not card.voting_method_button.isVisible()
@@ -70,13 +73,14 @@ def test_other_ways_of_voting_wait_behind_one_link(assembly: Held) -> None:
     assert assembly.page.method_actions.popup.isVisible()
 
 
-def test_a_scanned_card_writes_nothing_but_the_arrival(assembly: Held, user: SimulatedUser) -> None:
+def test_card_scanned_during_a_vote_records_only_the_arrival(assembly: Held, user: SimulatedUser) -> None:
     open_on_a_vote(assembly)
     app = assembly.app
-    late = assembly.people["Abeille"]
+    latecomer = assembly.people["Abeille"]
     last = app.history(limit=1)[0].id
-    number = assembly.page.finder.elector(late).number
+    number = assembly.page.finder.elector(latecomer).number
+
     user.type(build_card_code(app.association.detail().card_key, number, date(2027, 12, 31)))
     user.press("Return")
-    assert assembly.page.live.is_present(late)
+    assert assembly.page.live.is_present(latecomer)
     assert len([entry for entry in app.history(limit=5) if entry.id > last]) == 1

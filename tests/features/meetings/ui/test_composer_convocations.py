@@ -1,4 +1,4 @@
-"""A meeting is convened from the desk: who gets the convocation, what it says, and what the register keeps."""
+"""Test convening a meeting from the mail composer: its recipients, its text and the record of its sending."""
 
 from __future__ import annotations
 
@@ -17,6 +17,7 @@ from secretariat.features.association.commands import SetTemplate
 from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.mail.ui.composer.preview import EmailBodyView
 from secretariat.features.mail.ui.shared import composer_page as composer_sending
+from secretariat.features.mail.ui.shared.recipients import format_exclusion_reason
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.routes import SendConvocationRoute
 from secretariat.features.meetings.rules.states import AssemblyPart, MeetingState
@@ -65,27 +66,25 @@ def composer(context: UiContext, sample: MeetingSample, user: SimulatedUser) -> 
     page = MailComposerPage(context)
     page.resize(1366, 728)
     page.show()
-    convene(page, user, sample)
+    open_convocation(page, user, sample)
     yield page
     user.wait()
     page.close()
     page.deleteLater()
 
 
-def convene(
+def open_convocation(
     composer: MailComposerPage, user: SimulatedUser, sample: MeetingSample, *, is_erratum: bool = False
 ) -> None:
     composer.go_to(SendConvocationRoute(sample.meeting_id, is_erratum=is_erratum))
     user.wait(200)
 
 
-def names(composer: MailComposerPage) -> list[str]:
+def selected_names(composer: MailComposerPage) -> list[str]:
     return [recipient.addressee.name for recipient in composer.recipients.selected()]
 
 
-def reasons(composer: MailComposerPage) -> dict[str, str]:
-    from secretariat.features.mail.ui.shared.recipients import format_exclusion_reason
-
+def exclusion_reasons(composer: MailComposerPage) -> dict[str, str]:
     return {
         excluded.recipient.addressee.name: format_exclusion_reason(excluded)
         for excluded in composer.recipients.exclusions()
@@ -93,7 +92,7 @@ def reasons(composer: MailComposerPage) -> dict[str, str]:
 
 
 def send(composer: MailComposerPage, user: SimulatedUser) -> None:
-    """Ctrl+Entrée; the letters are looked at, and their preview closed."""
+    """Press Ctrl+Enter, then close the print preview of the letters."""
     user.press("Ctrl+Return")
     user.wait(200)
     for widget in QApplication.topLevelWidgets():
@@ -102,56 +101,60 @@ def send(composer: MailComposerPage, user: SimulatedUser) -> None:
     user.wait()
 
 
-def left(app: Application) -> None:
-    """Somebody says that all drafts were sent and all letters posted."""
+def mark_all_sent(app: Application) -> None:
+    """Mark every draft and letter as sent."""
     for mailing in app.outbox.mailings():
         app.outbox.mark_sent(mailing.id)
 
 
-def test_who_cannot_be_convened_is_left_out_with_the_reason(composer: MailComposerPage) -> None:
-    assert names(composer) == ["Abeille Data", "Atelier Brume", "Doyenne", "L’Amie du numérique", "Tramontane"]
-    assert "Société Perdue" in reasons(composer)
+def test_unreachable_member_is_excluded_with_the_reason(composer: MailComposerPage) -> None:
+    assert selected_names(composer) == ["Abeille Data", "Atelier Brume", "Doyenne", "L’Amie du numérique", "Tramontane"]
+    assert "Société Perdue" in exclusion_reasons(composer)
     assert_accessible(composer)
     assert_no_cut_text(composer, allow_elided=True)
 
 
-def test_of_a_cancelled_meeting_only_that_is_written_to_those_who_were_convened(
+def test_cancelled_meeting_offers_a_cancellation_notice_to_those_convened(
     composer: MailComposerPage, app: Application, sample: MeetingSample, user: SimulatedUser
 ) -> None:
-    convened = names(composer)
+    convened = selected_names(composer)
     send(composer, user)
-    left(app)
+    mark_all_sent(app)
+
     app.meetings.end_meeting(sample.meeting_id, MeetingState.CANCELLED)
-    convene(composer, user, sample)
-    assert names(composer) == convened
+    open_convocation(composer, user, sample)
+    assert selected_names(composer) == convened
     assert composer.correspondence is not None
     assert composer.correspondence.kind == "cancellation"
 
 
-def test_who_will_have_left_by_then_is_named(
+def test_member_who_leaves_before_the_meeting_is_excluded_with_the_date(
     composer: MailComposerPage, app: Application, sample: MeetingSample, user: SimulatedUser
 ) -> None:
     leave = ChangeState(party_id=sample.members["Abeille"], state=State.RESIGNED, since=date(2027, 6, 16))
     app.members.change_state(leave)
     user.wait(200)
-    assert "Abeille Data" not in names(composer)
-    assert reasons(composer)["Abeille Data"] == "Quitte l’association le 16/06/2027"
+    assert "Abeille Data" not in selected_names(composer)
+    assert exclusion_reasons(composer)["Abeille Data"] == "Quitte l’association le 16/06/2027"
 
 
 @pytest.mark.quick
-def test_what_is_given_to_the_outbox_stands_in_the_register_and_convenes_once_it_left(
+def test_convocations_are_recorded_when_queued_and_convene_the_meeting_once_sent(
     composer: MailComposerPage, app: Application, sample: MeetingSample, user: SimulatedUser
 ) -> None:
     assert composer.foot.send.text().replace("\u00a0", " ") == "Préparer 4 brouillons et imprimer 1 lettre"
+
     send(composer, user)
     rows = {row.name: row for row in list_convocations(app, sample.meeting_id)}
     assert set(rows) == {"Abeille Data", "Atelier Brume", "Doyenne", "L’Amie du numérique", "Tramontane"}
     assert {row.channel for row in rows.values()} == {Channel.EMAIL, Channel.PAPER}
     assert app.meetings.detail(sample.meeting_id).state is MeetingState.DRAFT
-    left(app)
+
+    mark_all_sent(app)
     assert app.meetings.detail(sample.meeting_id).state is MeetingState.CONVENED
-    convene(composer, user, sample)
-    assert names(composer) == []  # nobody is convened twice by a second opening
+
+    open_convocation(composer, user, sample)
+    assert selected_names(composer) == []  # nobody is convened twice by a second opening
     assert not composer.foot.send.isEnabled()
 
 
@@ -162,12 +165,14 @@ def test_an_item_added_since_is_put_on_the_agenda_by_a_corrected_convocation(
     assert isinstance(clock, FixedClock)
     clock.instant += timedelta(hours=1)  # the agenda is older than the letters
     send(composer, user)
-    left(app)
+    mark_all_sent(app)
+
     clock.instant += timedelta(hours=1)
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=sample.meeting_id, title="Achat d’un local"))
     clock.instant += timedelta(hours=1)
-    convene(composer, user, sample, is_erratum=True)
-    assert len(names(composer)) == 5
+
+    open_convocation(composer, user, sample, is_erratum=True)
+    assert len(selected_names(composer)) == 5
     assert "Achat d’un local" in composer.message.mail.text.toPlainText()
 
 
@@ -181,7 +186,7 @@ def test_an_incomplete_convocation_says_what_is_missing(
     assert "la personne qui signe" in composer.foot.send.toolTip()
 
 
-# Its text
+# Editing the text of the convocation
 
 
 def open_text(composer: MailComposerPage, user: SimulatedUser) -> None:
@@ -189,10 +194,10 @@ def open_text(composer: MailComposerPage, user: SimulatedUser) -> None:
     user.wait(200)
 
 
-def test_a_text_that_is_kept_is_for_this_sending(
+def test_edited_text_applies_only_to_this_mailing(
     composer: MailComposerPage, app: Application, user: SimulatedUser
 ) -> None:
-    """What was written for the general assembly stood in all later convocations."""
+    """Regression: a text written for one assembly appeared in all later convocations."""
     open_text(composer, user)
     user.type("Chers amis, ")
     user.press("Ctrl+Return")
@@ -201,13 +206,14 @@ def test_a_text_that_is_kept_is_for_this_sending(
     assert "Chers amis" not in app.association.template("convocation")
 
 
-def test_a_text_that_is_kept_for_the_next_ones_too_is_used_from_then_on(
+def test_edited_text_saved_as_the_template_is_used_from_then_on(
     composer: MailComposerPage, app: Application, context: UiContext, user: SimulatedUser
 ) -> None:
     open_text(composer, user)
     user.type("Chers amis, ")
     user.wait(600)
     assert "Chers amis" in extract_pdf_text(composer.message.pages._source)
+
     user.click(composer.editing.editor.save_template_box)
     user.press("Ctrl+Return")
     user.wait(200)
@@ -216,7 +222,7 @@ def test_a_text_that_is_kept_for_the_next_ones_too_is_used_from_then_on(
     assert context.drafts.names() == ()
 
 
-def test_a_text_for_the_next_ones_replaces_that_of_a_colleague_only_once_she_agreed(
+def test_template_changed_by_a_colleague_is_replaced_only_after_confirmation(
     composer: MailComposerPage, app: Application, context: UiContext, user: SimulatedUser
 ) -> None:
     open_text(composer, user)
@@ -225,26 +231,29 @@ def test_a_text_for_the_next_ones_replaces_that_of_a_colleague_only_once_she_agr
         SetTemplate(name="convocation", body="Sien " + app.association.template("convocation"))
     )
     user.click(composer.editing.editor.save_template_box)
+
     for agrees, text in ((False, "Sien"), (True, "Mien")):
         context.ask = lambda *_question, answer=agrees, **_options: answer
         user.press("Ctrl+Return")
         assert app.association.template("convocation").startswith(text)
 
 
-def test_a_text_that_is_left_comes_back_as_a_draft(
+def test_text_left_with_escape_is_restored_as_a_draft(
     composer: MailComposerPage, app: Application, user: SimulatedUser
 ) -> None:
     open_text(composer, user)
     user.type("Chers amis, ")
     user.wait(600)
+
     composer.on_escape()
     user.wait(200)
     assert "Chers amis" not in app.association.template("convocation")
+
     open_text(composer, user)
     assert composer.editing.editor.body_editor.template().startswith("Chers amis")
 
 
-def test_a_text_that_is_given_up_is_as_before(
+def test_cancelled_edit_leaves_the_text_unchanged_and_no_draft(
     composer: MailComposerPage, context: UiContext, user: SimulatedUser
 ) -> None:
     open_text(composer, user)
@@ -256,7 +265,7 @@ def test_a_text_that_is_given_up_is_as_before(
     assert context.drafts.names() == ()
 
 
-def test_a_text_without_the_day_is_refused_in_words(
+def test_invalid_text_shows_an_error_and_is_not_saved(
     composer: MailComposerPage, app: Application, user: SimulatedUser
 ) -> None:
     before = app.association.template("convocation")
@@ -270,12 +279,12 @@ def test_a_text_without_the_day_is_refused_in_words(
     assert app.association.template("convocation") == before
 
 
-def test_ticking_everybody_leaves_out_who_cannot_be_reached(composer: MailComposerPage) -> None:
+def test_selecting_everybody_leaves_out_unreachable_members(composer: MailComposerPage) -> None:
     first = composer.recipients.selected()[0]
     composer.recipients.set_selected([first], False)
     composer.recipients.set_selected(composer.recipients.all.values(), True)
-    assert first.addressee.name in names(composer)
-    assert "Société Perdue" in reasons(composer), "who cannot be reached is not included with the others"
+    assert first.addressee.name in selected_names(composer)
+    assert "Société Perdue" in exclusion_reasons(composer), "who cannot be reached is not included with the others"
 
 
 def test_nothing_about_emails_is_shown_when_all_is_on_paper(
@@ -290,10 +299,12 @@ def test_nothing_about_emails_is_shown_when_all_is_on_paper(
         return about_emails & {widget.text() for widget in widgets if widget.isVisible()}
 
     assert list_shown() == about_emails
+
     composer.options.all_on_paper.click()
     composer.update_layout()
     user.wait(200)
     assert not list_shown()
+
     composer.options.all_on_paper.click()
     user.wait(200)
     assert list_shown() == about_emails

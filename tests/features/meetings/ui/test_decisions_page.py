@@ -1,4 +1,4 @@
-"""The list of decisions in the real window."""
+"""Test the list of decisions in the main window."""
 
 from datetime import date
 
@@ -19,11 +19,13 @@ def test_a_decision_is_added_and_found_and_its_task_leads_to_the_meeting(
     app = demo_window.context.opened
     meeting_id = board(app, date(2020, 5, 11))
     decision_id = app.decisions.save_decision(SaveDecision(meeting_id=meeting_id, text="Bilan validé"))
+
     demo_window.go_to(MeetingRoute(meeting_id, MeetingStep.DECISIONS))
     settle(demo_window)
     page = demo_window.current_page()
     assert isinstance(page, DecisionsPage)
     assert page.list.table.current_row().id == decision_id
+
     page.new_record()
     settle(demo_window)
     user.type("Piano")
@@ -31,13 +33,16 @@ def test_a_decision_is_added_and_found_and_its_task_leads_to_the_meeting(
     user.type("Zyx")
     user.press("Ctrl+S")
     settle(demo_window)
+
     page.list.model.set_search("zyx")
     assert [row.text for row in page.list.model.shown_rows()] == ["Piano"]
+
     demo_window.show_tab("home")
     settle(demo_window)
     (card,) = demo_window.findChildren(TasksCard)
     card.expand("all")
     settle(demo_window)
+
     next(line for line in card.list.lines() if line.task.text == "Piano").meeting.click()
     settle(demo_window)
     meetings = demo_window.current_page()

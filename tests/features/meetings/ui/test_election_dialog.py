@@ -1,4 +1,4 @@
-"""Elect officers from the minutes of an assembly that is typed up afterwards."""
+"""Test electing officers from the minutes of an assembly that is typed up afterwards."""
 
 from datetime import timedelta
 from pathlib import Path
@@ -42,10 +42,12 @@ def test_an_agenda_item_waits_for_its_officers_and_the_minutes_then_name_them(wi
     app.committees.name_officers(
         NameOfficers(officers=((MandateFunction.MEMBER, leaving_id), (MandateFunction.TREASURER, treasurer_id)))
     )
+
     held_on = app.today - timedelta(days=11)
     meeting_id = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=held_on, starts=None))
     item_id = app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title="Élection des dirigeants"))
     app.close_without_backup()
+
     open_on_blank_page(window, str(home / "club.secretariat"))
     window.go_to(MeetingRoute(meeting_id, MeetingStep.MINUTES))
     settle(window)
@@ -55,12 +57,15 @@ def test_an_agenda_item_waits_for_its_officers_and_the_minutes_then_name_them(wi
     page.attendance.next_button.click()
     view = page.minutes
     settle(window)
+
     view.text.go_to_fact(f"awaited {item_id}")
     next(addition for addition in view.missing.additions.suggestions if addition.text == "Élection").take()
     settle(window)
     (dialog,) = (child for child in window.findChildren(FactDialog) if child.isVisible())
     fields = dialog.form.fields
     assert fields["body_id"].isVisible()
+
+    # The name field completes a name that matches one person, and refuses one that matches several.
     president = fields["person_0"].control
     president.setText("Anne")
     dialog.submit()
@@ -73,6 +78,8 @@ def test_an_agenda_item_waits_for_its_officers_and_the_minutes_then_name_them(wi
     assert "Plusieurs" in fields["person_0"].message
     president.setText("Anne Dupont")
     assert president.value() == "Anne Dupont"
+
+    # Tab accepts the suggested name.
     president.clear()
     dialog.activateWindow()
     president.setFocus()
@@ -80,6 +87,7 @@ def test_an_agenda_item_waits_for_its_officers_and_the_minutes_then_name_them(wi
     QTest.keyClicks(president, "Anne A")
     QTest.keyClick(QApplication.activePopupWidget() or president, Qt.Key.Key_Tab)
     assert president.text() == "Anne Allain"
+
     assert fields[f"result_of_{leaving_id}"].control.value() == "stays"
     fields[f"result_of_{leaving_id}"].control.choose("leaves")
     next(child for child in dialog.findChildren(QPushButton) if child.text() == "Tous réélus").click()
@@ -89,6 +97,7 @@ def test_an_agenda_item_waits_for_its_officers_and_the_minutes_then_name_them(wi
         "L’assemblée réélit M. Bruno Caron comme trésorier et élit Mme Anne Allain comme présidente, par 4 voix pour. "
     )
     assert statement + "Yves Briand quitte ses fonctions." in editor_text(view)
+
     view.text.go_to_fact(next(key for key in view.text.page.entries if key.startswith("election")))
     view.actions_.correct_current_fact()
     submit_fact_dialog(lambda: settle(window), is_accepted=True)
@@ -107,6 +116,7 @@ def test_a_list_is_decided_by_the_weights_of_the_colleges(window: MainWindow, ho
         founders = unit.add(College(name="Fondateurs", weight="2/3"))
         for membership in unit.session.query(Membership):
             membership.college_id = founders.id if membership.party_id == people[0] else friends.id
+
     held_on = app.today - timedelta(days=11)
     meeting_id = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=held_on, starts=None))
     app.meetings.record_presences(
@@ -114,23 +124,28 @@ def test_a_list_is_decided_by_the_weights_of_the_colleges(window: MainWindow, ho
     )
     app.meetings.admit_voters(meeting_id, people)
     app.close_without_backup()
+
     open_on_blank_page(window, str(home / "club.secretariat"))
     window.go_to(MeetingRoute(meeting_id, MeetingStep.MINUTES))
     settle(window)
     app = window.context.opened
     page = window.findChildren(MeetingsPage)[0]
+
     open_election_dialog(page, meeting_id)
     submit_fact_dialog(lambda: settle(window), person_0="Yves Briand", college_0_for_count=2, college_1_against_count=1)
     ((election_id, statement),) = app.minutes.election_statements(meeting_id).items()
     assert "n’élit pas Yves Briand" in statement
     assert "1/3" in statement
     assert not app.committees.mandates()
+
     open_election_dialog(page, meeting_id, election_id=election_id)
     submit_fact_dialog(lambda: settle(window), college_1_for_count=1, college_1_against_count=0)
     assert [mandate.person for mandate in app.committees.mandates()] == ["Yves Briand"]
 
 
-def test_the_bureau_follows_a_renamed_board_and_asks_who_voted(window: MainWindow, home: Path) -> None:
+def test_elections_use_the_name_of_a_renamed_board_and_ask_which_body_elected_the_bureau(
+    window: MainWindow, home: Path
+) -> None:
     app = bootstrap.new_association(home / "club.secretariat", Settings(actor="Catherine Bertin"))
     create_club(app)
     person_id = add_person(app, "Anne Allain", civility="Madame")
@@ -138,6 +153,7 @@ def test_the_bureau_follows_a_renamed_board_and_asks_who_voted(window: MainWindo
     held_on = app.today - timedelta(days=11)
     meeting_id = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=held_on, starts=None))
     app.close_without_backup()
+
     open_on_blank_page(window, str(home / "club.secretariat"))
     window.go_to(MeetingRoute(meeting_id))
     settle(window)
@@ -154,6 +170,7 @@ def test_the_bureau_follows_a_renamed_board_and_asks_who_voted(window: MainWindo
     QTest.keyClick(QApplication.activePopupWidget() or fields["person_0"].control, Qt.Key.Key_Return)
     assert dialog.focusWidget() is fields["person_1"].control
     submit_fact_dialog(lambda: settle(window))
+
     dialog = open_dialog()
     dialog.form.fields["person_0"].control.setText("Allain")
     dialog.submit()
@@ -163,6 +180,7 @@ def test_the_bureau_follows_a_renamed_board_and_asks_who_voted(window: MainWindo
         "L’assemblée élit au Comité directeur Mme\u00a0Anne Allain.",
         "Le Comité directeur élit Mme\u00a0Anne Allain comme présidente.",
     ]
+
     app = window.context.opened
     held_on += timedelta(days=5)
     meeting_id = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=held_on, starts=None))
@@ -183,11 +201,10 @@ def open_club(window: MainWindow, home: Path) -> tuple[Club, MeetingsPage]:
     return club, window.findChildren(MeetingsPage)[0]
 
 
-def test_a_board_re_elected_at_its_first_recorded_assembly_is_nothing_to_declare(
-    window: MainWindow, home: Path
-) -> None:
+def test_board_reelected_at_its_first_recorded_assembly_needs_no_declaration(window: MainWindow, home: Path) -> None:
     club, page = open_club(window, home)
     club.name_first_officers()
+
     open_election_dialog(page, club.meeting_id)
     settle(window)
     (dialog,) = (child for child in window.findChildren(FactDialog) if child.isVisible())

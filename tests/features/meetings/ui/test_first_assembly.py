@@ -49,11 +49,13 @@ def test_first_convocation_offers_the_statutes_and_asks_for_the_sender(club: Mai
             kind=MeetingKind.ORDINARY, held_on=held_on, starts=time(20), room="Mairie", with_typical_agenda=True
         )
     )
+
     club.go_to(MeetingRoute(meeting_id))
     settle(club)
     (view,) = club.findChildren(MeetingView)
     assert view.statutes_offer.isVisible()
     assert view.guardian_warning.isVisible()
+
     view.main.click()
     dialog = find_dialog(club)
     dialog.form.set_values({"city": "Riom", "signatory": "Françoise Allain", "title": "Présidente"})
@@ -77,6 +79,7 @@ def test_notice_without_a_rule_is_never_shown_as_met(club: MainWindow, days: int
     )
     app.association.complete_sender(CompleteSender(city="Riom", signatory="Françoise Allain", title="Présidente"))
     app.meetings.convene(meeting_id, on=app.today - timedelta(days=days))
+
     for step in (MeetingStep.PREPARE, MeetingStep.SITTING):
         club.go_to(MeetingRoute(meeting_id, step))
         settle(club)
@@ -93,6 +96,7 @@ def test_officers_form_refuses_an_unknown_name_then_saves(club: MainWindow) -> N
     treasurer.setText("Inconnu")
     dialog.record.click()
     assert dialog.form.invalid_keys() == ("treasurer",)
+
     treasurer.setText("bria")
     dialog.record.click()
     dialog.record.click()
@@ -106,6 +110,7 @@ def test_first_step_opens_the_officers_form_which_adds_a_non_member(club: MainWi
     club.go_to(CommitteesRoute(asks_officers=True))
     settle(club)
     dialog = find_dialog(club)
+
     for office in ("treasurer", "secretary"):
         dialog.form.fields[office].control.setText("Yves Brion")
     assert "pas dans la liste" in dialog.form.fields["treasurer"].message
@@ -113,5 +118,6 @@ def test_first_step_opens_the_officers_form_which_adds_a_non_member(club: MainWi
     settle(club)
     assert [row.person for row in app.committees.mandates()].count("Yves Brion") == 1
     assert len(app.overview.rows()) == member_count
+
     app.undo()
     assert "Yves Brion" not in [choice.name for choice in app.committees.person_choices()]

@@ -1,4 +1,4 @@
-"""Assemblies of every kind held in the window: by college, with a casting vote, in two parts, closed and failed."""
+"""Test live assemblies in the window: by college, with a casting vote, mixed, closed and without quorum."""
 
 # ruff: noqa: F811  (imported fixtures are also parameters)
 
@@ -39,8 +39,8 @@ from tests.helpers.ui.live_meeting import Held, show_live_meeting
 ENTER = Qt.Key.Key_Return
 
 
-def begin(held: Held, *names: str) -> None:
-    """Check in, and open by Enter."""
+def check_in_then_open(held: Held, *names: str) -> None:
+    """Check the members in, and open the meeting with Enter."""
     check_in_members(held, *names)
     held.page.setFocus()
     held.key(ENTER)
@@ -48,18 +48,19 @@ def begin(held: Held, *names: str) -> None:
     assert held.page.live.is_open
 
 
-def test_a_card_scanned_beside_the_arrivals_is_an_arrival(assembly: Held) -> None:
-    """Coming back to a sitting left the cursor on « Quitter la séance »: twelve members were not counted."""
+def test_number_typed_while_a_button_has_the_focus_checks_the_member_in(assembly: Held) -> None:
+    """Regression: returning to a meeting left the focus on « Quitter la séance », and scans were lost."""
     page = assembly.page
     arrival = assembly.page.presence.check_in.arrival.field
     page.header.leave.setFocus()
     page.show_record(assembly.meeting)
     assembly.settle()
     assert page.focusWidget() is arrival
+
     assert page.live is not None
     numbers = {elector.party_id: elector.number for elector in page.live.detail.electors}
-    for name, other in (("Abeille", page.header.leave), ("Tramontane", page.opening.open)):
-        other.setFocus()
+    for name, focused in (("Abeille", page.header.leave), ("Tramontane", page.opening.open)):
+        focused.setFocus()
         assembly.type(numbers[assembly.people[name]])
         assembly.key(ENTER)
         assert page.live.is_present(assembly.people[name])
@@ -68,15 +69,17 @@ def test_a_card_scanned_beside_the_arrivals_is_an_arrival(assembly: Held) -> Non
 
 def test_a_vote_by_colleges_is_counted_and_proclaimed_from_the_keyboard(assembly: Held) -> None:
     enable_colleges(assembly)
-    begin(assembly, "Abeille", "Tramontane", "Perdue", "Doyenne")
+    check_in_then_open(assembly, "Abeille", "Tramontane", "Perdue", "Doyenne")
     assembly.key(ENTER)
     assert assembly.page.vote.table.isVisible()
+
     for votes in ("2", "0", "0", "0", "2", "0"):
         assembly.type(votes)
         assembly.key(ENTER)
     assert assembly.page.focusWidget() is assembly.page.vote.proclaim
     assert_accessible(assembly.page)
     assert_no_cut_text(assembly.page, allow_elided=True)
+
     assembly.page.vote.flush_autosave()
     assembly.settle()
     assert assembly.page.vote.proclaim.isEnabled()
@@ -99,8 +102,9 @@ def test_the_casting_vote_of_the_president_decides_a_tie(
     verdict: Verdict,
 ) -> None:
     set_assembly_rules(assembly, casting_vote=True)
-    begin(assembly, "Abeille", "Tramontane", "Perdue", "Doyenne")
+    check_in_then_open(assembly, "Abeille", "Tramontane", "Perdue", "Doyenne")
     vote = assembly.page.vote
+
     assembly.key(Qt.Key.Key_P)
     assembly.type("2")
     assembly.key(Qt.Key.Key_C)
@@ -108,12 +112,14 @@ def test_the_casting_vote_of_the_president_decides_a_tie(
     assert vote.casting_row.isVisible()
     assert not vote.proclaim.isEnabled()
     assert "président de séance" in vote.strip.text.text()
+
     assembly.key(ENTER)  # goes to the choice of the chair
     for key in keys:
         assembly.key(key)
     assert vote.proclaim.isEnabled()
     assert_accessible(assembly.page)
     assert_no_cut_text(assembly.page, allow_elided=True)
+
     assembly.key(ENTER)
     row = assembly.app.voting.resolutions(assembly.meeting)[0]
     assert row.figures is not None
@@ -122,7 +128,7 @@ def test_the_casting_vote_of_the_president_decides_a_tie(
 
 
 def test_a_tie_without_a_casting_vote_is_a_rejection(assembly: Held) -> None:
-    begin(assembly, "Abeille", "Tramontane")
+    check_in_then_open(assembly, "Abeille", "Tramontane")
     assembly.key(Qt.Key.Key_P)
     assembly.type("1")
     assembly.key(Qt.Key.Key_C)
@@ -151,8 +157,9 @@ def mixed(tmp_path: Path, runner: JobRunner, app_theme: Theme) -> Iterator[Held]
 
 
 def test_each_part_of_a_mixed_assembly_has_its_own_quorum(mixed: Held) -> None:
-    begin(mixed, "Abeille", "Tramontane")
+    check_in_then_open(mixed, "Abeille", "Tramontane")
     quorum = mixed.page.presence.quorum
+
     for key in (ENTER, Qt.Key.Key_R, ENTER):
         mixed.key(key)
     assert mixed.states()[0] is ResolutionState.ADOPTED
@@ -161,12 +168,14 @@ def test_each_part_of_a_mixed_assembly_has_its_own_quorum(mixed: Held) -> None:
     assert quorum.pill.text == "Non atteint"
     assert not mixed.page.vote.proclaim.isEnabled()
     assert_no_cut_text(mixed.page, allow_elided=True)
+
     mixed.page.setFocus()
     mixed.key(Qt.Key.Key_X)
     mixed.type("Quorum des deux tiers non atteint")
     mixed.key(ENTER)
     assert mixed.states()[1] is ResolutionState.NOT_PUT
     assert mixed.page.vote.card.title.text() == "Siège"
+
     check_in_members(mixed, "Perdue", "Doyenne")
     assert quorum.pill.text == "Atteint"
     mixed.page.setFocus()
@@ -180,21 +189,24 @@ def test_each_part_of_a_mixed_assembly_has_its_own_quorum(mixed: Held) -> None:
     assert str(figures.rule.fraction) == "2/3"
 
 
-def test_the_sitting_is_closed_without_a_question_once_all_is_voted(assembly: Held) -> None:
-    begin(assembly, "Abeille", "Tramontane", "Perdue")
+def test_meeting_closes_without_a_question_once_everything_is_voted(assembly: Held) -> None:
+    check_in_then_open(assembly, "Abeille", "Tramontane", "Perdue")
     for _resolution in range(3):
-        assembly.page.vote.proclaim.click()  # on the election, where nobody stands, Entrée asks for candidates
+        # On an election without candidates, Enter would ask for some, so the button is clicked.
+        assembly.page.vote.proclaim.click()
         assembly.settle()
         for key in (Qt.Key.Key_R, ENTER):
             assembly.key(key)
     assert set(assembly.states()) == {ResolutionState.ADOPTED}
     assert assembly.page.discussion.isVisible()
+
     assembly.clock.instant = evening(19, 45)
     assembly.page.header.end.click()
     assembly.settle()
     detail = assembly.app.live_meeting.detail(assembly.meeting)
     assert detail.closed_at == evening(19, 45)
     assert assembly.app.meetings.detail(assembly.meeting).state is MeetingState.CLOSED
+
     closed = assembly.page.closed
     assert closed.isVisible()
     assert "19\u00a0h\u00a045" in closed.title.text()
@@ -205,8 +217,8 @@ def test_the_sitting_is_closed_without_a_question_once_all_is_voted(assembly: He
     assert_no_cut_text(assembly.page, allow_elided=True)
 
 
-def test_a_sitting_whose_quorum_went_before_any_vote_ends_as_failed(assembly: Held) -> None:
-    begin(assembly, "Abeille", "Tramontane")
+def test_meeting_that_loses_its_quorum_before_any_vote_ends_as_failed(assembly: Held) -> None:
+    check_in_then_open(assembly, "Abeille", "Tramontane")
     for name in ("Abeille", "Tramontane"):
         assembly.app.live_meeting.check_out(
             MeetingCheckOut(meeting_id=assembly.meeting, party_id=assembly.people[name])
@@ -214,9 +226,11 @@ def test_a_sitting_whose_quorum_went_before_any_vote_ends_as_failed(assembly: He
     assembly.settle()
     asked: list[str] = []
     assembly.page.context.ask = lambda _parent, title, *_args, **_more: asked.append(title) or len(asked) > 1
+
     assembly.page.header.end.click()
     assembly.settle()
     assert assembly.app.meetings.detail(assembly.meeting).state is MeetingState.OPEN
+
     assembly.page.header.end.click()
     assembly.settle()
     assert asked == ["Lever la séance faute de quorum ?"] * 2
@@ -224,15 +238,17 @@ def test_a_sitting_whose_quorum_went_before_any_vote_ends_as_failed(assembly: He
     assert assembly.page.closed.second.isVisible()
 
 
-def test_a_sitting_that_decided_something_never_fails(assembly: Held) -> None:
-    begin(assembly, "Abeille", "Tramontane")
+def test_meeting_that_loses_its_quorum_after_a_vote_closes_normally(assembly: Held) -> None:
+    check_in_then_open(assembly, "Abeille", "Tramontane")
     for key in (ENTER, Qt.Key.Key_R, ENTER):
         assembly.key(key)
+
     for name in ("Abeille", "Tramontane"):
         assembly.app.live_meeting.check_out(
             MeetingCheckOut(meeting_id=assembly.meeting, party_id=assembly.people[name])
         )
     assembly.settle()
+
     assembly.page.context.ask = lambda *_args, **_more: True
     assembly.page.header.end.click()
     assembly.settle()

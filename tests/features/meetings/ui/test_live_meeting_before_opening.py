@@ -1,4 +1,4 @@
-"""Show the agenda of a meeting whose resolutions will only be created when it opens."""
+"""Test the agenda of a meeting whose resolutions will only be created when it opens."""
 
 from __future__ import annotations
 
@@ -22,6 +22,7 @@ def test_a_prepared_election_is_not_taken_for_the_only_vote(demo_window: MainWin
         )
     )
     app.voting.save_election(SaveElection(meeting_id=meeting_id, body_id=CommitteeKind.BOARD, seats=1))
+
     demo_window.go_to(LiveMeetingRoute(meeting_id))
     settle(demo_window)
     view = demo_window.findChild(LiveMeetingView)

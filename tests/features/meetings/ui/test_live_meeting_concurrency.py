@@ -1,4 +1,6 @@
-"""Two windows count the same vote at the same time: what one types is over what it read, not over the other's."""
+"""Test counting one vote in two windows at once: each saves only the figures that were typed in it."""
+
+# ruff: noqa: F811  (imported fixtures are also parameters)
 
 from __future__ import annotations
 
@@ -12,18 +14,20 @@ from tests.helpers.ui.live_meeting_election import elect
 from tests.helpers.workstations import other_workstation
 
 
-def test_a_vote_counted_in_two_windows_keeps_every_number(held: Held) -> None:  # noqa: F811
+def test_a_vote_counted_in_two_windows_keeps_every_number(held: Held) -> None:
     open_sitting(held)
     vote = held.page.vote
     held.key(Qt.Key.Key_P)
     held.type("12")
     vote.flush_autosave()
     held.settle()
+
     resolution = held.app.voting.resolutions(held.meeting)[0].id
     with other_workstation(held.app) as other:
         other.voting.record_counts(
             RecordCounts(resolution_id=resolution, counts=(GroupTally(tally=VoteTally(for_count=12, against_count=3)),))
         )
+
     held.key(Qt.Key.Key_A)
     held.type("2")
     vote.flush_autosave()
@@ -32,6 +36,7 @@ def test_a_vote_counted_in_two_windows_keeps_every_number(held: Held) -> None:  
     assert counted.tally == VoteTally(for_count=12, against_count=3, abstention_count=2)
     assert vote.entry is not None
     assert vote.entry.tally() == counted.tally
+
     held.key(Qt.Key.Key_A)
     held.key(Qt.Key.Key_Backspace)
     vote.flush_autosave()
@@ -39,24 +44,28 @@ def test_a_vote_counted_in_two_windows_keeps_every_number(held: Held) -> None:  
     assert held.app.voting.vote_detail(resolution).counts[0].tally == VoteTally(for_count=12, against_count=3)
 
 
-def test_a_round_counted_in_two_windows_keeps_every_number(held: Held) -> None:  # noqa: F811
+def test_a_round_counted_in_two_windows_keeps_every_number(held: Held) -> None:
     election = elect(held, 1, ("Basile", "Clémence"))
     open_sitting(held)
     held.page.choose_point(f"election:{election}")
     held.settle()
     held.page.setFocus()
     held.key(Qt.Key.Key_Return)
+
     view = held.page.election
     first, second = held.page.election.candidates.fields
     held.type("17")
     view._autosave_timer.timeout.emit()
     held.settle()
+
     round_id = held.app.voting.election(election).round_rows[0].id
     with other_workstation(held.app) as other:
         other.voting.record_round(RecordRound(round_id=round_id, ballot_count=17, blank_count=1, votes={first: 9}))
+
     view.candidates.fields[second].setFocus()
     held.type("7")
     view._autosave_timer.timeout.emit()
     held.settle()
+
     (round_,) = held.app.voting.election(election).round_rows
     assert (round_.ballot_count, round_.blank_count, round_.votes) == (17, 1, {first: 9, second: 7})

@@ -1,4 +1,4 @@
-"""A sitting does not ask again what the association knows."""
+"""Test that a live meeting proposes and completes what the association already knows."""
 
 # ruff: noqa: F811  (fixtures are taken by name from the module beside)
 from __future__ import annotations
@@ -37,17 +37,18 @@ KNOWN_NAMES = ("Camille Morel", "Jean-Paul Martin", "Léa Martin", "Aïssa N’D
         ("", ""),
     ],
 )
-def test_a_name_is_written_out_only_where_it_means_one_person(typed: str, whole: str) -> None:
+def test_name_is_completed_only_when_it_matches_one_person(typed: str, whole: str) -> None:
     assert complete_names(typed, KNOWN_NAMES) == whole
 
 
-def test_the_officers_are_named_in_one_word(typist: Typist) -> None:
-    """« morel » went to the minutes as it was typed."""
+def test_officers_of_the_meeting_are_completed_from_one_word(typist: Typist) -> None:
+    """Regression: « morel » went into the minutes as it was typed."""
     typist.enter("abei", "tram", "perd")
     typist.press(Qt.Key.Key_F6)
     typist.enter("aub", "khelifi", "martin, zoe")
     assert "zoe" in typist.page.opening.name_warning.text()
     assert typist.page.opening.name_warning.isVisible()
+
     typist.press(ENTER)
     detail = typist.app.live_meeting.detail(typist.sample.meeting_id)
     assert (detail.chaired_by, detail.secretary, detail.tellers) == (
@@ -58,7 +59,7 @@ def test_the_officers_are_named_in_one_word(typist: Typist) -> None:
 
 
 def test_tab_goes_from_one_officer_to_the_next(typist: Typist) -> None:
-    """A secretary's trial: it went to the answers, whence the secretary's name reached the door as an arrival."""
+    """Regression: Tab went to the search results, and the secretary's name was then taken as an arrival."""
     typist.enter("abei", "tram", "perd")
     typist.press(Qt.Key.Key_F6)
     opening = typist.page.opening
@@ -69,8 +70,7 @@ def test_tab_goes_from_one_officer_to_the_next(typist: Typist) -> None:
         assert following.hasFocus()
 
 
-def test_the_secretary_of_the_association_is_proposed_once_there(typist: Typist) -> None:
-    """The mandates are known."""
+def test_secretary_of_the_association_is_proposed_once_checked_in(typist: Typist) -> None:
     committees = typist.app.committees
     karim = next(choice for choice in committees.person_choices() if choice.name == "Karim Khelifi")
     bureau = next(committee for committee in committees.committees() if committee.kind is CommitteeKind.BUREAU)
@@ -84,14 +84,14 @@ def test_the_secretary_of_the_association_is_proposed_once_there(typist: Typist)
         )
     )
     settle(typist.main)
+
     typist.enter("abei")
     assert typist.page.opening.secretary.text() == ""
     typist.enter("tram")
     assert typist.page.opening.secretary.text() == "Karim Khelifi"
 
 
-def test_people_arrive_by_video_at_a_meeting_that_has_no_room(typist: Typist) -> None:
-    """« Salle » was its default."""
+def test_check_in_defaults_to_video_for_a_meeting_without_a_room(typist: Typist) -> None:
     assert typist.page.presence.check_in.chosen_mode is ParticipationMode.ROOM
     typist.main.go_to(
         LiveMeetingRoute(typist.app.meetings.save_meeting(build_assembly(room="", street="", postcode="", city="")))
@@ -100,33 +100,36 @@ def test_people_arrive_by_video_at_a_meeting_that_has_no_room(typist: Typist) ->
     assert typist.page.presence.check_in.chosen_mode is ParticipationMode.REMOTE
 
 
-def test_who_joined_that_evening_is_put_on_the_roll_at_the_door(typist: Typist) -> None:
-    door = typist.page.presence.check_in
+def test_new_member_is_added_to_the_roll_from_the_check_in_panel(typist: Typist) -> None:
+    panel = typist.page.presence.check_in
     typist.enter("abei")
-    assert door.newcomers.isHidden()
+    assert panel.newcomers.isHidden()
+
     typist.enter("tardi")
-    assert door.newcomers.isVisible()
-    late = join(typist.app, "Tardive", date(2027, 6, 17))
-    door.newcomers.click()
+    assert panel.newcomers.isVisible()
+
+    newcomer = join(typist.app, "Tardive", date(2027, 6, 17))
+    panel.newcomers.click()
     settle(typist.main)
     typist.enter("tardi")
-    assert late in typist.app.live_meeting.snapshot(typist.sample.meeting_id).present
+    assert newcomer in typist.app.live_meeting.snapshot(typist.sample.meeting_id).present
 
 
-def test_what_succeeded_is_the_last_thing_said_and_stays_in_sight(typist: Typist) -> None:
-    """A message of success was overwritten at once, by what the same key went on to record."""
+def test_success_notice_is_not_overwritten_by_what_follows(typist: Typist) -> None:
+    """Regression: the notice was overwritten at once by the next thing that the same key recorded."""
     notice = typist.main.overlay.notice.text
     typist.enter("abei", "tram", "perd")
     typist.page.opening.open.click()
     settle(typist.main)
     assert notice.text().startswith("Séance ouverte")
+
     typist.press(Qt.Key.Key_P, Qt.Key.Key_R, ENTER)
     assert typist.page.current_point().resolution.number == 2
     assert notice.text() == "Résolution 1 adoptée"
 
 
-def test_the_next_point_is_called_by_the_number_that_the_agenda_shows(typist: Typist) -> None:
-    """After the election, which is point 3, the button said « Passer à 3 »: the number of the resolution."""
+def test_next_item_is_named_by_its_agenda_number(typist: Typist) -> None:
+    """Regression: after the election, which is item 3, the button gave the number of the next resolution."""
     meeting = typist.sample.meeting_id
     typist.app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Local"))
     typist.app.voting.create_resolutions_from_agenda(meeting)
