@@ -7,11 +7,13 @@ from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 from decimal import Decimal
 from itertools import combinations
+from typing import TypeVar
 
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import normalize
 from secretariat.features.bank.rules.line_text_parsing import (
     INVOICE_PATTERN,
+    CategoryHint,
     ParsedBankLine,
     extract_references,
 )
@@ -28,6 +30,7 @@ from secretariat.features.bank.rules.matching_types import (
     MatchingContext,
     MatchKind,
     MatchProof,
+    MemberHeldCheque,
     TypedTransaction,
     UncalledDue,
     build_name_clue,
@@ -47,14 +50,36 @@ MAX_GAP_DAYS = 180
 _MAX_COMBINED_DUES = 8  # bounds the search for dues of several members that add up to a line
 _MAX_SAME_AMOUNT = 3
 _ADVANCE_DAYS = 60  # a due called longer than this after a line takes no part of it
-_AMOUNT_ONLY_SCORE = 45
+_CASHING_DAYS = 60  # days within which a cheque that was sent is cashed
+_MAX_CANDIDATES = 5
+_MAX_CLUES = 4
 
-# The penalties apply if the amount is not the one owed.
+# The scores of proposals for a line that names no payer.
+_AMOUNT_ONLY_SCORE = 45
+_UNNAMED_SCORE = 50
+_PURPOSE_SCORE = 76
+
+# The scores of a transaction that was entered by hand.
+_NAMED_TYPED_SCORE = 94
+_NEAR_TYPED_SCORE = 92
+_FAR_TYPED_SCORE = 72
+_UNLIKELY_TYPED_SCORE = 55
+
+# These change the payer's score. Changes of a few points, here and in the code, put her proposals in order.
+_RECORDED_BONUS = 2
+_EXACT_BONUS = 1
+_PURPOSE_BONUS = 2
+_OTHER_PURPOSE_PENALTY = 20
+
+# These penalties apply if the amount is not the one owed.
 _HINT_PENALTY = 4
 _EXCESS_PENALTY = 14
+_PARTIAL_REFUND_PENALTY = 14
 _PARTIAL_PENALTY = 18
 _NO_DUE_PENALTY = 22
 _UNOPENED_SEASON_PENALTY = _NO_DUE_PENALTY + 1
+
+T = TypeVar("T")
 
 
 class DuesMatcher:
@@ -66,20 +91,23 @@ class DuesMatcher:
         self._today = context.today
         self._first_renewals = _find_first_renewals(context.dues)
         self._categories = context.categories
-        self._open: defaultdict[int, dict[int, MatchableDue]] = defaultdict(dict)
-        self._by_amount: defaultdict[Decimal, list[MatchableDue]] = defaultdict(list)
-        self._recorded: defaultdict[tuple[int, Decimal], list[MatchablePayment]] = defaultdict(list)
+        self._held_cheques = {cheque.party_id: cheque for cheque in reversed(context.held_cheques)}
+        self._enrolled: set[tuple[int | None, int | None]] = set()  # the (party id, year) that earlier lines paid
+
         self._uncalled: defaultdict[int, list[UncalledDue]] = defaultdict(list)
         for uncalled_due in context.uncalled:
             for party_id in (uncalled_due.party_id, *uncalled_due.covered_ids):
                 self._uncalled[party_id].append(uncalled_due)
-        self._enrolled: set[tuple[int | None, int | None]] = set()  # the (party id, year) that earlier lines paid
-        self._held_cheques = {cheque.party_id: cheque for cheque in reversed(context.held_cheques)}
+
+        self._open: defaultdict[int, dict[int, MatchableDue]] = defaultdict(dict)  # by party id, then by due id
+        self._by_amount: defaultdict[Decimal, list[MatchableDue]] = defaultdict(list)
         for due in context.dues:
             if due.left > 0 and due.party_id in self._members:
                 for party_id in (due.party_id, *due.covered_ids):
                     self._open[party_id][due.id] = due
                 self._by_amount[due.left].append(due)
+
+        self._recorded: defaultdict[tuple[int, Decimal], list[MatchablePayment]] = defaultdict(list)
         for payment in context.payments:
             if payment.is_awaited:
                 for party_id in payment.party_ids:
@@ -101,75 +129,80 @@ class DuesMatcher:
         No proposal is certain for a member whose cheque is being held.
         """
         for proposal in self._iter_proposals(parsed, candidates):
-            cheques = (
-                (self._held_cheques.get(share.party_id or 0) for share in proposal.shares) if self._held_cheques else ()
-            )
-            if (cheque := next(filter(None, cheques), None)) is None:
+            cheque = self._find_held_cheque(proposal)
+            if cheque is None:
                 yield proposal
             else:
                 message = N_("a cheque of {amount} is already held until {day}")
                 clue = Clue(ClueTopic.AMOUNT, "against", message, {"amount": cheque.amount, "day": cheque.until})
-                yield proposal._replace(clues=(*proposal.clues[:3], clue), proof=None)
+                yield proposal._replace(clues=append_clue(proposal.clues, clue), proof=None)
+
+    def _find_held_cheque(self, proposal: BankMatchProposal) -> MemberHeldCheque | None:
+        for share in proposal.shares:
+            if share.party_id in self._held_cheques:
+                return self._held_cheques[share.party_id]
+        return None
 
     def _iter_proposals(
         self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
     ) -> Iterator[BankMatchProposal]:
         proposed = set()  # a household's due is proposed once, however many of its members the line names
-        for candidate in (candidate for candidate in candidates if self._members[candidate.party_id].is_member):
+        for candidate in candidates:
+            if not self._members[candidate.party_id].is_member:
+                continue
             for proposal in sorted(self._propose_for_member(parsed, candidate), key=lambda item: -item.score):
                 if proposal.shares not in proposed:
                     proposed.add(proposal.shares)
                     yield proposal
+
         yield from self._propose_several_members(parsed, candidates)
-        same_amount = self._by_amount.get(parsed.line.amount, ())
-        if len(same_amount) <= _MAX_SAME_AMOUNT and not (
-            parsed.hint or parsed.line.is_online or any(candidate.is_payer for candidate in candidates)
-        ):
-            for due in same_amount:
-                if due.id in self._open[due.party_id]:
-                    clues = (_build_exact_amount_clue(due), *MemberCandidate(due.party_id).clues)
-                    yield BankMatchProposal((self._build_due_share(due, due.left),), _AMOUNT_ONLY_SCORE, clues)
+        if is_anonymous_line(parsed, candidates):
+            yield from self._propose_by_amount(parsed.line.amount)
+
+    def _propose_by_amount(self, amount: Decimal) -> Iterator[BankMatchProposal]:
+        """Propose the dues of exactly this amount, if there are only a few."""
+        same_amount = self._by_amount.get(amount, ())
+        if len(same_amount) > _MAX_SAME_AMOUNT:
+            return
+
+        for due in same_amount:
+            if due.id in self._open[due.party_id]:
+                clues = (_build_exact_amount_clue(due), *MemberCandidate(due.party_id).clues)
+                yield BankMatchProposal((self._build_due_share(due, due.left),), _AMOUNT_ONLY_SCORE, clues)
 
     def propose_recorded_payments(
         self, parsed: ParsedBankLine, candidate: MemberCandidate
     ) -> Iterator[BankMatchProposal]:
         """Yield a payer's payments of the line's amount that were entered by hand."""
-        for payment in self._recorded.get((candidate.party_id, parsed.line.amount), ()):
-            if payment.account_id not in (None, parsed.line.account_id):
+        line = parsed.line
+        for payment in self._recorded.get((candidate.party_id, line.amount), ()):
+            if payment.account_id not in (None, line.account_id):
                 continue
-            days = abs((parsed.line.booked_on - payment.paid_on).days)
+
+            days = abs((line.booked_on - payment.paid_on).days)
             quoted = next((due for due in candidate.quoted if due.id in payment.due_ids), None)
+            proof = None
             if payment.ended_on is not None:  # the original receipt or a new payment: the user must decide
-                if (
-                    since := (parsed.line.booked_on - payment.ended_on).days
-                ) <= USUAL_GAP_DAYS and days <= MAX_GAP_DAYS:
-                    clues = (
-                        *candidate.clues,
-                        build_payment_date_clue(payment, parsed.line, self._open_on),
-                        _build_reference_clue(parsed, candidate, quoted),
-                    )
-                    yield BankMatchProposal(
-                        (build_payment_share(payment),), candidate.score + (1 if since <= 0 else -1), clues
-                    )
-            elif quoted or days <= MAX_GAP_DAYS:
-                is_near = days <= USUAL_GAP_DAYS and not (payment.is_cheque or payment.is_cash)
-                clues = (
-                    *candidate.clues,
-                    build_payment_date_clue(payment, parsed.line, self._open_on),
-                    _build_reference_clue(parsed, candidate, quoted),
-                )
-                if is_near:
-                    score = candidate.score + 1
-                elif quoted:
-                    score = candidate.score - 1
-                else:
-                    score = candidate.score - _EXCESS_PENALTY
-                yield BankMatchProposal(
-                    (build_payment_share(payment),),
-                    score,
-                    clues,
-                    _find_proof(parsed, candidate, quoted) if is_near else None,
-                )
+                days_since_reversal = (line.booked_on - payment.ended_on).days
+                if days_since_reversal > USUAL_GAP_DAYS or days > MAX_GAP_DAYS:
+                    continue
+                score = candidate.score + (1 if days_since_reversal <= 0 else -1)
+            elif days <= USUAL_GAP_DAYS and not (payment.is_cheque or payment.is_cash):
+                score = candidate.score + 1
+                proof = _find_proof(parsed, candidate, quoted)
+            elif quoted:
+                score = candidate.score - 1
+            elif days <= MAX_GAP_DAYS:
+                score = candidate.score - _EXCESS_PENALTY
+            else:
+                continue
+
+            clues = (
+                *candidate.clues,
+                build_payment_date_clue(payment, line, self._open_on),
+                _build_reference_clue(parsed, candidate, quoted),
+            )
+            yield BankMatchProposal((build_payment_share(payment),), score, clues, proof)
 
     def _list_uncalled(self, parsed: ParsedBankLine, party_id: int, amount: Decimal | None = None) -> list[UncalledDue]:
         """List by season the expected dues that a line names, or else those that could be paid on its date.
@@ -191,14 +224,12 @@ class DuesMatcher:
         """List a member's open dues, without those that came long after the line if it has anything else to pay."""
         debts = list(self._open[candidate.party_id].values())
         day = parsed.line.booked_on
-        timely = [
-            due
-            for due in debts
-            if due.called_on <= day
-            or not was_too_far_ahead(due.starts_on or due.called_on, day, self._today)
-            or due in candidate.quoted
-            or parsed.names_season(due.year, due.label)
-        ]
+        timely = []
+        for due in debts:
+            is_payable = due.called_on <= day or not was_too_far_ahead(due.starts_on or due.called_on, day, self._today)
+            if is_payable or due in candidate.quoted or parsed.names_season(due.year, due.label):
+                timely.append(due)
+
         if timely or self._list_uncalled(parsed, candidate.party_id):
             return timely
         return debts
@@ -208,10 +239,30 @@ class DuesMatcher:
         line = parsed.line
         debts = self._list_debts(parsed, candidate)
         renewals = self._list_uncalled(parsed, candidate.party_id, line.amount)
+        if renewals:
+            yield from self._propose_renewals(parsed, candidate, renewals, debts)
+
+        if not debts and any(renewal.starts_on <= line.booked_on for renewal in renewals):
+            return
+        if debts and not candidate.quoted and all(parsed.names_other_season(due.year, due.label) for due in debts):
+            yield from self._propose_for_other_year(parsed, candidate, renewals)
+        else:
+            yield from self._propose_single_member(parsed, candidate)
+
+    def _propose_renewals(
+        self,
+        parsed: ParsedBankLine,
+        candidate: MemberCandidate,
+        renewals: Sequence[UncalledDue],
+        debts: Sequence[MatchableDue],
+    ) -> Iterator[BankMatchProposal]:
+        """Propose to enrol a member for each season, ranked against her debts and her payments entered by hand."""
+        line = parsed.line
         is_for_debt = any(
             due.left == line.amount or line.amount in due.parts or due in candidate.quoted for due in debts
         )
-        is_typed = bool(renewals) and any(self.propose_recorded_payments(parsed, candidate))
+        is_typed = any(self.propose_recorded_payments(parsed, candidate))
+
         for renewal in renewals:
             proposal = self._propose_uncalled_due(parsed, candidate, renewal)
             is_exact = renewal.amount == line.amount
@@ -227,15 +278,11 @@ class DuesMatcher:
             elif not debts or (renewal.amount is not None and not is_for_debt):
                 yield proposal
             elif is_exact:
+                # The line fits a debt too, so this is only ranked just above or just below it.
                 is_meant = not (candidate.quoted or is_typed) and _is_year_compatible(parsed, renewal)
                 yield proposal._replace(score=proposal.score + (1 if is_meant else -1), proof=None)
             elif parsed.names_season(renewal.year, renewal.label) and renewal.amount and not candidate.quoted:
                 yield proposal._replace(score=candidate.score + (-1 if is_typed else 1))
-        if debts or all(renewal.starts_on > line.booked_on for renewal in renewals):
-            if debts and not candidate.quoted and all(parsed.names_other_season(due.year, due.label) for due in debts):
-                yield from self._propose_for_other_year(parsed, candidate, renewals)
-            else:
-                yield from self._propose_single_member(parsed, candidate)
 
     def _was_open(self, renewal: UncalledDue, day: date) -> bool:
         """Return whether anything shows that a season took renewals on a day, months before its start."""
@@ -267,7 +314,7 @@ class DuesMatcher:
         clue = Clue(ClueTopic.TEXT, "against", N_("the payer names another year: {year}"), {"year": str(year)})
         for proposal in self._propose_single_member(parsed, candidate):
             score = proposal.score - _EXCESS_PENALTY if is_later and candidate.is_payer else proposal.score
-            yield proposal._replace(score=score, clues=(*proposal.clues[:3], clue), proof=None)
+            yield proposal._replace(score=score, clues=append_clue(proposal.clues, clue), proof=None)
 
     def _build_enrolment_share(self, due: UncalledDue, amount: Decimal) -> BankLineShare:
         return BankLineShare(
@@ -282,75 +329,76 @@ class DuesMatcher:
         )
 
     def _propose_uncalled_due(
-        self, parsed: ParsedBankLine, candidate: MemberCandidate, newcomer: UncalledDue
+        self, parsed: ParsedBankLine, candidate: MemberCandidate, due: UncalledDue
     ) -> BankMatchProposal:
+        """Propose to enrol a member, or to keep her money as credit if her price is unknown."""
         amount = parsed.line.amount
-        party_id, year, owed, price, bracket, label, *_others = newcomer
-        name = self._members[party_id].name
-        is_exact = amount == owed
+        owed = due.amount
+        name = self._members[due.party_id].name
+        year_label = format_year_label(due.year, due.label)
         if owed is None:
             message = N_("{year} dues not requested (no headcount or rate): the amount will be kept as credit")
-            clues = (
-                *candidate.clues,
-                Clue(ClueTopic.AMOUNT, "open", message, {"year": format_year_label(year, label)}),
-            )
-            return BankMatchProposal(
-                (BankLineShare(MatchKind.PAYMENT, amount, party_id, name=name),),
-                candidate.score - _EXCESS_PENALTY,
-                clues,
-            )
-        share = self._build_enrolment_share(newcomer, amount)
-        message = N_("{owed} expected for {year}")
-        values = {"owed": owed, "year": format_year_label(year, label)}
-        if price is not None:  # the due is corrected once the headcount is known
+            clue = Clue(ClueTopic.AMOUNT, "open", message, {"year": year_label})
+            credit = BankLineShare(MatchKind.PAYMENT, amount, due.party_id, name=name)
+            return BankMatchProposal((credit,), candidate.score - _EXCESS_PENALTY, (*candidate.clues, clue))
+
+        share = self._build_enrolment_share(due, amount)
+        values = {"owed": owed, "year": year_label}
+        if due.price is not None:  # the due is corrected once the headcount is known
             message = N_("no headcount known: bracket {bracket} by the amount, {owed} owed for {year}")
-            is_exact = False
-            values = values | {"bracket": bracket}
-        clues = (*candidate.clues, Clue(ClueTopic.AMOUNT, "for" if is_exact else "open", message, values))
-        if is_exact:
-            return BankMatchProposal(
-                (share,),
-                candidate.score,
-                clues,
-                _find_proof(parsed, candidate, None) if _is_year_compatible(parsed, newcomer) else None,
-            )
-        if parsed.hint and price is None and amount > owed:
-            category = self._categories[parsed.hint[0]]
-            rest = BankLineShare(MatchKind.CLASSED, amount - owed, party_id, counterpart=category, name=name)
+            clue = Clue(ClueTopic.AMOUNT, "open", message, values | {"bracket": due.bracket})
+            return BankMatchProposal((share,), candidate.score - _EXCESS_PENALTY, (*candidate.clues, clue))
+
+        clue = Clue(ClueTopic.AMOUNT, "for" if amount == owed else "open", N_("{owed} expected for {year}"), values)
+        clues = (*candidate.clues, clue)
+        if amount == owed:
+            proof = _find_proof(parsed, candidate, None) if _is_year_compatible(parsed, due) else None
+            return BankMatchProposal((share,), candidate.score, clues, proof)
+        if parsed.hint and amount > owed:
+            category = self._categories[parsed.hint.category]
+            rest = BankLineShare(MatchKind.CLASSED, amount - owed, due.party_id, counterpart=category, name=name)
             return BankMatchProposal((share._replace(amount=owed), rest), candidate.score - _HINT_PENALTY, clues)
         return BankMatchProposal((share,), candidate.score - _EXCESS_PENALTY, clues)
 
     def _propose_single_member(self, parsed: ParsedBankLine, candidate: MemberCandidate) -> Iterator[BankMatchProposal]:
-        amount = parsed.line.amount
-        quoted = {due.id for due in candidate.quoted}
+        """Propose each of a member's dues that equals the line, or else to spread the line over her dues."""
+        quoted_ids = {due.id for due in candidate.quoted}
         dues = sorted(
             self._list_debts(parsed, candidate),
-            key=lambda due: (due.id not in quoted, str(due.year) not in parsed.words),
+            key=lambda due: (due.id not in quoted_ids, str(due.year) not in parsed.words),
         )
-        exact = [due for due in dues if due.left == amount]
+        exact = [due for due in dues if due.left == parsed.line.amount]
 
         # What the payer names comes before another debt that happens to equal the amount.
-        meant = [due for due in dues if due.id in quoted or parsed.names_season(due.year, due.label)]
+        meant = [due for due in dues if due.id in quoted_ids or parsed.names_season(due.year, due.label)]
         is_overruled = bool(meant) and set(meant).isdisjoint(exact)
         for rank, due in enumerate(exact):
-            named = due if due.id in quoted else None
-            clues = (*candidate.clues, _build_exact_amount_clue(due), _build_reference_clue(parsed, candidate, named))
-            proof = _find_proof(parsed, candidate, named) if named or _is_year_compatible(parsed, due) else None
-            score = candidate.score - (_PARTIAL_PENALTY if rank and exact[0].id in quoted else rank)
+            penalty = _PARTIAL_PENALTY if rank and exact[0].id in quoted_ids else rank
+            proposal = self._propose_exact_due(parsed, candidate, due, penalty, is_quoted=due.id in quoted_ids)
             if is_overruled:
-                score -= _NO_DUE_PENALTY
-                proof = None
-            if due.called_on > parsed.line.booked_on:
-                early = Clue(ClueTopic.DATE, "against", N_("before the dues request of {day}"), {"day": due.called_on})
-                clues = (*clues[:3], early)
-                proof = None
-            yield BankMatchProposal((self._build_due_share(due, amount),), score, clues, proof)
-        dues = [due for due in dues if due in meant or _is_called_in_time(due, parsed.line)]
-        if (exact and not is_overruled) or not (
-            candidate.is_payer or candidate.quoted or (candidate.name_match and dues)
-        ):
+                proposal = proposal._replace(score=proposal.score - _NO_DUE_PENALTY, proof=None)
+            yield proposal
+        if exact and not is_overruled:
             return
-        yield self._spread_over_dues(parsed, candidate, dues)
+
+        dues = [due for due in dues if due in meant or _is_called_in_time(due, parsed.line)]
+        if candidate.is_payer or candidate.quoted or (candidate.name_match and dues):
+            yield self._spread_over_dues(parsed, candidate, dues)
+
+    def _propose_exact_due(
+        self, parsed: ParsedBankLine, candidate: MemberCandidate, due: MatchableDue, penalty: int, *, is_quoted: bool
+    ) -> BankMatchProposal:
+        quoted = due if is_quoted else None
+        clues = (*candidate.clues, _build_exact_amount_clue(due), _build_reference_clue(parsed, candidate, quoted))
+        proof = None
+        if due.called_on > parsed.line.booked_on:
+            early = Clue(ClueTopic.DATE, "against", N_("before the dues request of {day}"), {"day": due.called_on})
+            clues = append_clue(clues, early)
+        elif is_quoted or _is_year_compatible(parsed, due):
+            proof = _find_proof(parsed, candidate, quoted)
+
+        share = self._build_due_share(due, parsed.line.amount)
+        return BankMatchProposal((share,), candidate.score - penalty, clues, proof)
 
     def _spread_over_dues(
         self, parsed: ParsedBankLine, candidate: MemberCandidate, dues: Sequence[MatchableDue]
@@ -360,43 +408,74 @@ class DuesMatcher:
         shares = []
         rest = amount
         for due in dues:
+            # If the line names another purpose too, only the first due may be paid in part.
             if rest > 0 and (due is dues[0] or not parsed.hint or due.left <= rest):
                 shares.append(self._build_due_share(due, min(rest, due.left)))
                 rest -= shares[-1].amount
-        owed = sum((due.left for due in dues), ZERO)
-        if rest:
-            party_id = dues[0].party_id if dues else candidate.party_id
-            spare = BankLineShare(MatchKind.PAYMENT, rest, party_id, name=self._members[party_id].name)
-            if parsed.hint and dues:
-                shares.append(spare._replace(kind=MatchKind.CLASSED, counterpart=self._categories[parsed.hint[0]]))
-            else:
-                shares.append(spare._replace(is_credit=True))
-            message = N_("{rest} more than the amount owed") if dues else N_("this member owes nothing")
-            if not dues:
-                penalty = _NO_DUE_PENALTY
-            elif parsed.hint:
-                penalty = _HINT_PENALTY
-            else:
-                penalty = _EXCESS_PENALTY
-            clue = Clue(ClueTopic.AMOUNT, "open" if dues else "against", message, {"rest": rest})
+
+        if rest and not dues:
+            shares.append(self._build_excess_share(rest, candidate.party_id, None))
+            penalty = _NO_DUE_PENALTY
+            clue = Clue(ClueTopic.AMOUNT, "against", N_("this member owes nothing"), {"rest": rest})
+        elif rest:
+            shares.append(self._build_excess_share(rest, dues[0].party_id, parsed.hint))
+            penalty = _HINT_PENALTY if parsed.hint else _EXCESS_PENALTY
+            clue = Clue(ClueTopic.AMOUNT, "open", N_("{rest} more than the amount owed"), {"rest": rest})
         elif not shares[-1].left:
             penalty = 1
-            clue = _build_sum_clue(shares)
+            clue = build_sum_clue(shares)
         elif amount in dues[0].parts:
             penalty = 1
             clue = Clue(ClueTopic.AMOUNT, "for", N_("equal to an instalment"))
         else:
             penalty = _PARTIAL_PENALTY
+            owed = sum((due.left for due in dues), ZERO)
             clue = Clue(ClueTopic.AMOUNT, "open", N_("part of the {owed} owed"), {"owed": owed})
+
         reference = _build_reference_clue(parsed, candidate, next(iter(candidate.quoted), None))
         return BankMatchProposal(tuple(shares), candidate.score - penalty, (*candidate.clues, clue, reference))
+
+    def _build_excess_share(self, amount: Decimal, party_id: int, hint: CategoryHint | None) -> BankLineShare:
+        """Build the share of what exceeds the dues: an income of the suggested category, or else credit."""
+        share = BankLineShare(MatchKind.PAYMENT, amount, party_id, name=self._members[party_id].name)
+        if hint:
+            return share._replace(kind=MatchKind.CLASSED, counterpart=self._categories[hint.category])
+        return share._replace(is_credit=True)
 
     def _propose_several_members(
         self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
     ) -> Iterator[BankMatchProposal]:
         """Propose dues of several members that add up to the line. These proposals are never certain."""
         amount = parsed.line.amount
-        payers: dict[BankLineShare, MemberCandidate] = {}
+        payers = self._find_smaller_dues(parsed, candidates)
+        quoted_ids = {due.id for candidate in candidates for due in candidate.quoted}
+        pool = sorted(payers, key=lambda share: (share.receivable_id not in quoted_ids, share.is_called))
+        pool = pool[:_MAX_COMBINED_DUES]
+        if sum(share.amount for share in pool) < amount:
+            return
+
+        for shares in _iter_groups(pool):
+            if sum(share.amount for share in shares) != amount:
+                continue
+            chosen = [payers[share] for share in shares]
+            if not _are_distinct_members(chosen):
+                continue
+
+            first = chosen[0]
+            mean_score = sum(candidate.score for candidate in chosen) // len(chosen)
+            clues = (
+                *chosen[-1].clues[:1],
+                build_sum_clue(shares),
+                _build_reference_clue(parsed, first, next(iter(first.quoted), None)),
+            )
+            yield BankMatchProposal(shares, max(mean_score, min(first.score, PROBABLE_SCORE) - 1), clues)
+
+    def _find_smaller_dues(
+        self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
+    ) -> dict[BankLineShare, MemberCandidate]:
+        """Return a share for each due or first enrolment that costs less than the line, with who would pay it."""
+        amount = parsed.line.amount
+        payers = {}
         for candidate in candidates:
             for due in self._open[candidate.party_id].values():
                 if due.left < amount and (due in candidate.quoted or _is_called_in_time(due, parsed.line)):
@@ -404,28 +483,31 @@ class DuesMatcher:
             for renewal in self._list_uncalled(parsed, candidate.party_id)[:1]:
                 if renewal.amount and renewal.amount < amount:
                     payers[self._build_enrolment_share(renewal, renewal.amount)] = candidate
-        quoted_ids = {due.id for candidate in candidates for due in candidate.quoted}
-        pool = sorted(payers, key=lambda share: (share.receivable_id not in quoted_ids, share.is_called))
-        pool = pool[:_MAX_COMBINED_DUES]
-        if sum(share.amount for share in pool) < amount:
-            return
-        for size in range(2, len(pool) + 1):
-            for shares in combinations(pool, size):
-                if sum(share.amount for share in shares) != amount:
-                    continue
-                chosen = [payers[share] for share in shares]
-                if _are_distinct_members(chosen):
-                    score = sum(candidate.score for candidate in chosen) // size
-                    first = chosen[0]
-                    clues = (
-                        *chosen[-1].clues[:1],
-                        _build_sum_clue(shares),
-                        _build_reference_clue(parsed, first, next(iter(first.quoted), None)),
-                    )
-                    yield BankMatchProposal(shares, max(score, min(first.score, PROBABLE_SCORE) - 1), clues)
+        return payers
 
     def _build_due_share(self, due: MatchableDue, amount: Decimal) -> BankLineShare:
         return build_receivable_share(due, amount, self._members[due.party_id].name)
+
+
+def is_anonymous_line(parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]) -> bool:
+    """Return whether a line is a bank's, and shows neither its payer nor its purpose."""
+    return not (parsed.hint or parsed.line.is_online or any(candidate.is_payer for candidate in candidates))
+
+
+def append_clue(clues: Sequence[Clue], clue: Clue) -> tuple[Clue, ...]:
+    """Add a last clue, dropping those before it that would exceed the maximum."""
+    return (*clues[: _MAX_CLUES - 1], clue)
+
+
+def build_word_clue(word: str) -> Clue:
+    """Build the clue that a line's text contains a word that suggests its purpose."""
+    return build_name_clue(word)._replace(about=ClueTopic.TEXT)
+
+
+def _iter_groups(items: Sequence[T]) -> Iterator[tuple[T, ...]]:
+    """Yield every combination of two items or more, the smallest first."""
+    for size in range(2, len(items) + 1):
+        yield from combinations(items, size)
 
 
 def _find_first_renewals(dues: Sequence[MatchableDue]) -> dict[int, date]:
@@ -443,12 +525,13 @@ def _is_called_in_time(due: MatchableDue, line: BankMovement) -> bool:
 
 def build_payment_date_clue(payment: MatchablePayment, line: BankMovement, open_on: date) -> Clue:
     """Build the clue giving a recorded payment's date and whether the bank's date will replace it."""
-    days = abs((line.booked_on - payment.paid_on).days)
-    message = N_("a payment of the same amount was entered for {day}")
     if payment.ended_on is not None:
         message = N_("payment received on {day}, then reversed on {ended}")
         return Clue(ClueTopic.DATE, "open", message, {"day": payment.paid_on, "ended": payment.ended_on})
-    is_moved = line.booked_on < payment.paid_on or (days and payment.is_transfer)
+
+    days = abs((line.booked_on - payment.paid_on).days)
+    message = N_("a payment of the same amount was entered for {day}")
+    is_moved = line.booked_on < payment.paid_on or (days > 0 and payment.is_transfer)
     if is_moved and min(line.booked_on, payment.paid_on) >= open_on:
         message = N_("payment entered for {day}: the statement’s date will replace it")
     return Clue(ClueTopic.DATE, "for" if days <= USUAL_GAP_DAYS else "open", message, {"day": payment.paid_on})
@@ -471,9 +554,11 @@ def _find_proof(parsed: ParsedBankLine, candidate: MemberCandidate, quoted: Matc
     """
     if parsed.has_other_purpose and (quoted is None or quoted.category is CategoryKey.DUES):
         return None
+
     if quoted is not None:
         is_from_payer = candidate.is_payer or not (parsed.key or parsed.identifiers)
         return MatchProof.REFERENCE if is_from_payer and _find_quoted_number(parsed.references, quoted) else None
+
     is_about_more = (parsed.hint and not parsed.campaign_type) or parsed.references or parsed.damaged_references
     if candidate.is_identified and not (is_about_more or INVOICE_PATTERN.search(parsed.folded)):
         return MatchProof.EMAIL if parsed.line.is_online else MatchProof.PAYER
@@ -503,7 +588,8 @@ def _build_exact_amount_clue(due: MatchableDue) -> Clue:
     )
 
 
-def _build_sum_clue(shares: Sequence[BankLineShare]) -> Clue:
+def build_sum_clue(shares: Sequence[BankLineShare]) -> Clue:
+    """Build the clue that several shares add up to the line."""
     values = {"parts": tuple(share.amount for share in shares), "total": sum(share.amount for share in shares)}
     return Clue(ClueTopic.AMOUNT, "for", N_("{parts} = {total}"), values)
 
@@ -525,16 +611,6 @@ def _build_reference_clue(parsed: ParsedBankLine, candidate: MemberCandidate, qu
     if parsed.references:
         return Clue(ClueTopic.REFERENCE, "against", N_("the description gives another reference"))
     return Clue(ClueTopic.REFERENCE, "open", N_("not in the description"))
-
-
-# These are added to the member's score.
-_RECORDED_BONUS = 2
-_EXACT_BONUS = 1
-_PARTIAL_ADJUSTMENT = -14
-
-_UNNAMED_SCORE = 50
-_MAX_CANDIDATES = 5
-_CASHING_DAYS = 60  # days within which a cheque that was sent is cashed
 
 
 class CreditRefundMatcher:
@@ -565,13 +641,14 @@ class CreditRefundMatcher:
 def _propose_refunds(
     line: BankMovement, payer_credits: Iterable[MatchableCredit], score: int, clues: Sequence[Clue]
 ) -> Iterator[BankMatchProposal]:
+    """Propose each recorded refund of the line's amount, then a new refund if the credits cover it."""
     shares = []
     rest = -line.amount
-    held = ZERO
+    total_credit = ZERO
     for credit in payer_credits:
         share = BankLineShare(MatchKind.CREDIT, line.amount, name=credit.name, number=credit.number)
         if credit.refund_id is None:
-            held += credit.amount
+            total_credit += credit.amount
             if part := min(rest, credit.amount):
                 shares.append(share._replace(amount=-part, payment_id=credit.payment_id))
                 rest -= part
@@ -580,22 +657,14 @@ def _propose_refunds(
             yield BankMatchProposal(
                 (share._replace(transaction_id=credit.refund_id),), score + _RECORDED_BONUS, (*clues, clue)
             )
-    if not rest:
-        is_exact = held == -line.amount
-        clue = Clue(
-            ClueTopic.AMOUNT,
-            "for" if is_exact else "open",
-            N_("this member has a credit of {amount}"),
-            {"amount": held},
-        )
-        yield BankMatchProposal(
-            tuple(shares), score + (_EXACT_BONUS if is_exact else _PARTIAL_ADJUSTMENT), (*clues, clue)
-        )
+    if rest:
+        return
 
-
-_PURPOSE_BONUS = 2
-_OTHER_PURPOSE_PENALTY = 20
-_PURPOSE_SCORE = 76
+    is_exact = total_credit == -line.amount
+    message = N_("this member has a credit of {amount}")
+    clue = Clue(ClueTopic.AMOUNT, "for" if is_exact else "open", message, {"amount": total_credit})
+    score += _EXACT_BONUS if is_exact else -_PARTIAL_REFUND_PENALTY
+    yield BankMatchProposal(tuple(shares), score, (*clues, clue))
 
 
 class ReceivableMatcher:
@@ -603,18 +672,22 @@ class ReceivableMatcher:
 
     def __init__(self, context: MatchingContext, payers: PayerIndex) -> None:
         self._members = payers.members
+        self._open_on = context.open_on
+
         receivables = [owed for owed in context.receivables if owed.left and owed.party_id in payers.members]
+        self._grants = [owed for owed in receivables if owed.category is CategoryKey.GRANTS]
         self._open: defaultdict[int, list[MatchableDue]] = defaultdict(list)
         self._by_amount: defaultdict[Decimal, list[MatchableDue]] = defaultdict(list)
-        self._dues: defaultdict[int, list[MatchableDue]] = defaultdict(list)
-        self._grants = [owed for owed in receivables if owed.category is CategoryKey.GRANTS]
         for owed in receivables:
             self._by_amount[owed.left].append(owed)
             for party_id in (owed.party_id, *owed.covered_ids):
                 self._open[party_id].append(owed)
-        for due in (due for due in context.dues if due.left > 0 and due.party_id in self._open):
-            self._dues[due.party_id].append(due)
-        self._open_on = context.open_on
+
+        self._dues: defaultdict[int, list[MatchableDue]] = defaultdict(list)
+        for due in context.dues:
+            if due.left > 0 and due.party_id in self._open:
+                self._dues[due.party_id].append(due)
+
         self._awaited: defaultdict[int, list[MatchablePayment]] = defaultdict(list)
         for payment in context.payments:
             if payment.is_awaited and not (payment.ended_on or payment.is_cheque or payment.is_cash):
@@ -623,46 +696,78 @@ class ReceivableMatcher:
 
     def propose(self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]) -> Iterator[BankMatchProposal]:
         """Yield the receivables that a line may settle. A name and an amount are never certain."""
-        amount = parsed.line.amount
         for candidate in candidates:
             yield from self._propose_for(parsed, candidate)
-        if parsed.line.is_online or any(candidate.is_payer for candidate in candidates):
-            return
-        same = [owed for owed in self._by_amount.get(amount, ()) if not parsed.hint or owed.category is parsed.hint[0]]
-        word = (build_name_clue(parsed.hint[1].upper())._replace(about=ClueTopic.TEXT),) if parsed.hint else ()
-        if len(same) <= _MAX_SAME_AMOUNT:
-            for owed in same:
-                yield self._build([owed], _PURPOSE_SCORE if word else _AMOUNT_ONLY_SCORE, word)
-        if not same and parsed.hint and parsed.hint[0] is CategoryKey.GRANTS:
-            for owed in (grant for grant in self._grants if grant.left > amount):
-                yield self._build_part(owed, amount, _UNNAMED_SCORE, word)
+        if not parsed.line.is_online and not any(candidate.is_payer for candidate in candidates):
+            yield from self._propose_by_amount(parsed.line.amount, parsed.hint)
+
+    def _propose_by_amount(self, amount: Decimal, hint: CategoryHint | None) -> Iterator[BankMatchProposal]:
+        """Propose the few receivables of an amount and of the suggested category, or else a part of a grant."""
+        same_amount = self._by_amount.get(amount, [])
+        score = _AMOUNT_ONLY_SCORE
+        clues = []
+        if hint:
+            same_amount = [owed for owed in same_amount if owed.category is hint.category]
+            score = _PURPOSE_SCORE
+            clues.append(build_word_clue(hint.word.upper()))
+
+        if len(same_amount) <= _MAX_SAME_AMOUNT:
+            for owed in same_amount:
+                yield self._propose_in_full([owed], score, clues)
+
+        if not same_amount and hint and hint.category is CategoryKey.GRANTS:
+            for grant in self._grants:
+                if grant.left > amount:
+                    yield self._propose_in_part(grant, amount, _UNNAMED_SCORE, clues)
 
     def _propose_for(self, parsed: ParsedBankLine, candidate: MemberCandidate) -> Iterator[BankMatchProposal]:
         amount = parsed.line.amount
-        stated = parsed.stated_purpose
-        pool = [  # a ticket bears the address of its buyer, who may order for others
-            owed
-            for owed in self._open.get(candidate.party_id, ())
-            if owed.left * amount > 0
-            and (stated is None or owed.category is stated)
-            and not (parsed.ticket and owed.participant and not parsed.mentions(owed.participant))
-        ]
+        pool = self._list_payable(parsed, candidate)
+
+        # A quoted invoice that the line pays in full leaves no other proposal.
         for quoted in candidate.quoted:
-            places = [owed for owed in pool if owed.invoice and owed.invoice == quoted.invoice]
-            if len(places) > 1 and sum(place.left for place in places) == amount:
+            invoiced = [owed for owed in pool if owed.invoice and owed.invoice == quoted.invoice]
+            if len(invoiced) > 1 and sum(owed.left for owed in invoiced) == amount:
                 reasons = (*candidate.clues, _build_reference_clue(parsed, candidate, quoted))
-                whole_invoice = self._build(places, candidate.score + _PURPOSE_BONUS, reasons)
+                whole_invoice = self._propose_in_full(invoiced, candidate.score + _PURPOSE_BONUS, reasons)
                 yield whole_invoice._replace(proof=_find_proof(parsed, candidate, quoted))
                 return
+
         yield from self._propose_each(parsed, candidate, pool)
+        # These are too many for the search among combinations.
         if len(pool) > _MAX_COMBINED_DUES and sum(owed.left for owed in pool) == amount:
-            yield self._build(pool, candidate.score, candidate.clues)
+            yield self._propose_in_full(pool, candidate.score, candidate.clues)
         yield from self._propose_with_recorded(parsed.line, candidate, pool)
-        dues = self._dues.get(candidate.party_id, []) if pool and stated is None and amount > 0 else []
-        pool = [owed for owed in (*dues, *pool) if abs(owed.left) < abs(amount)][:_MAX_COMBINED_DUES]
-        for chosen in (chosen for size in range(2, len(pool) + 1) for chosen in combinations(pool, size)):
+        yield from self._propose_combinations(parsed, candidate, pool)
+
+    def _list_payable(self, parsed: ParsedBankLine, candidate: MemberCandidate) -> list[MatchableDue]:
+        """List a payer's receivables that have the line's sign and fit what a website's file says of it."""
+        stated = parsed.stated_purpose
+        payable = []
+        for owed in self._open.get(candidate.party_id, ()):
+            has_same_sign = owed.left * parsed.line.amount > 0
+            if not has_same_sign or (stated is not None and owed.category is not stated):
+                continue
+            # A ticket bears the address of its buyer, who may order for others.
+            if parsed.ticket and owed.participant and not parsed.mentions(owed.participant):
+                continue
+            payable.append(owed)
+        return payable
+
+    def _propose_combinations(
+        self, parsed: ParsedBankLine, candidate: MemberCandidate, pool: Sequence[MatchableDue]
+    ) -> Iterator[BankMatchProposal]:
+        """Propose several receivables that add up to the line, with or without some of the payer's dues."""
+        amount = parsed.line.amount
+        dues = []
+        if pool and parsed.stated_purpose is None and amount > 0:
+            dues = self._dues.get(candidate.party_id, [])
+
+        smaller = [owed for owed in (*dues, *pool) if abs(owed.left) < abs(amount)]
+        for chosen in _iter_groups(smaller[:_MAX_COMBINED_DUES]):
+            # The dues come first, so a group that ends with one has nothing else.
             if sum(owed.left for owed in chosen) == amount and chosen[-1] not in dues:
-                yield self._build(chosen, candidate.score, candidate.clues)
+                yield self._propose_in_full(chosen, candidate.score, candidate.clues)
 
     def _propose_each(
         self, parsed: ParsedBankLine, candidate: MemberCandidate, pool: Sequence[MatchableDue]
@@ -670,11 +775,9 @@ class ReceivableMatcher:
         """Propose each receivable that the line pays in full or in part."""
         amount = parsed.line.amount
         stated = parsed.stated_purpose
-        purpose = stated or (parsed.hint[0] if parsed.hint else None)
+        purpose = stated or (parsed.hint.category if parsed.hint else None)
         for owed in pool:
             is_quoted = owed in candidate.quoted
-            clues = candidate.clues
-            proof = None
             is_meant = is_quoted or (purpose is not None and owed.category is purpose)
             if is_meant:
                 change = _PURPOSE_BONUS
@@ -682,18 +785,22 @@ class ReceivableMatcher:
                 change = -_OTHER_PURPOSE_PENALTY
             else:
                 change = -1
+
+            clues = candidate.clues
+            proof = None
             if is_quoted:
                 clues = (*clues, _build_reference_clue(parsed, candidate, owed))
                 proof = _find_proof(parsed, candidate, owed)
             elif candidate.is_identified and stated is owed.category is CategoryKey.EVENTS:
                 proof = MatchProof.TICKET
+
             if owed.left == amount:
                 if amount < 0 and not candidate.quoted:
                     change = max(change, -1)  # a creditor's name and exact amount say more than a word like « frais »
-                yield self._build([owed], candidate.score + change, clues)._replace(proof=proof)
+                yield self._propose_in_full([owed], candidate.score + change, clues)._replace(proof=proof)
             elif abs(amount) < abs(owed.left):
                 penalty = _EXCESS_PENALTY if is_meant else _PARTIAL_PENALTY
-                yield self._build_part(owed, amount, candidate.score + change - penalty, clues)
+                yield self._propose_in_part(owed, amount, candidate.score + change - penalty, clues)
 
     def _propose_with_recorded(
         self, line: BankMovement, candidate: MemberCandidate, pool: Sequence[MatchableDue]
@@ -701,36 +808,37 @@ class ReceivableMatcher:
         """Propose a payment entered by hand together with one, or all, of its payer's open receivables."""
         if line.amount <= 0:
             return
+
         groups = [[owed] for owed in pool]
         if len(pool) > 1:
             groups.append(list(pool))
+
         for payment in self._awaited.get(candidate.party_id, ()):
             is_near = abs((line.booked_on - payment.paid_on).days) <= USUAL_GAP_DAYS
             if not is_near or payment.account_id not in (None, line.account_id):
                 continue
             for chosen in groups:
                 if payment.amount + sum(owed.left for owed in chosen) == line.amount:
-                    shares = (build_payment_share(payment), *self._build(chosen, 0, ()).shares)
+                    shares = (build_payment_share(payment), *self._build_full_shares(chosen))
                     dated = build_payment_date_clue(payment, line, self._open_on)
                     yield BankMatchProposal(
-                        shares, candidate.score - 1, (*candidate.clues, _build_sum_clue(shares), dated)
+                        shares, candidate.score - 1, (*candidate.clues, build_sum_clue(shares), dated)
                     )
 
-    def _build(self, chosen: Sequence[MatchableDue], score: int, clues: Sequence[Clue]) -> BankMatchProposal:
-        shares = tuple(build_receivable_share(owed, owed.left, self._members[owed.party_id].name) for owed in chosen)
-        exact = Clue(ClueTopic.AMOUNT, "for", N_("equal to the balance"))
-        return BankMatchProposal(shares, score, (*clues, _build_sum_clue(shares) if shares[1:] else exact))
+    def _build_full_shares(self, chosen: Sequence[MatchableDue]) -> tuple[BankLineShare, ...]:
+        return tuple(build_receivable_share(owed, owed.left, self._members[owed.party_id].name) for owed in chosen)
 
-    def _build_part(self, owed: MatchableDue, amount: Decimal, score: int, clues: Sequence[Clue]) -> BankMatchProposal:
+    def _propose_in_full(self, chosen: Sequence[MatchableDue], score: int, clues: Sequence[Clue]) -> BankMatchProposal:
+        shares = self._build_full_shares(chosen)
+        exact = Clue(ClueTopic.AMOUNT, "for", N_("equal to the balance"))
+        return BankMatchProposal(shares, score, (*clues, build_sum_clue(shares) if len(shares) > 1 else exact))
+
+    def _propose_in_part(
+        self, owed: MatchableDue, amount: Decimal, score: int, clues: Sequence[Clue]
+    ) -> BankMatchProposal:
         clue = Clue(ClueTopic.AMOUNT, "open", N_("part of the {owed} owed"), {"owed": abs(owed.left)})
         share = build_receivable_share(owed, amount, self._members[owed.party_id].name)
         return BankMatchProposal((share,), score, (*clues, clue))
-
-
-_NAMED_TYPED_SCORE = 94
-_NEAR_TYPED_SCORE = 92
-_FAR_TYPED_SCORE = 72
-_UNLIKELY_TYPED_SCORE = 55
 
 
 class TypedMatcher:
@@ -771,29 +879,42 @@ class TypedMatcher:
         line = parsed.line
         payer_ids = {candidate.party_id for candidate in candidates if candidate.is_payer}
         for rank, typed in enumerate(self._nearest[line.id]):
-            if (days := abs(line.booked_on - typed.booked_on).days) > MAX_GAP_DAYS:
+            days = abs(line.booked_on - typed.booked_on).days
+            if days > MAX_GAP_DAYS:
                 return
+
             is_near = days <= USUAL_GAP_DAYS
-            is_here = typed.account_id == line.account_id
-            names = [name for name in (typed.payer, typed.name) if parsed.mentions(name)][:1]
             best_line = self._best_lines.get(typed, line)
             has_better_line = best_line != line and _measure_distance(typed, best_line) < _measure_distance(typed, line)
             if has_better_line and not is_near:
                 continue
-            if has_better_line or (payer_ids and not names and typed.party_id not in payer_ids) or days > _CASHING_DAYS:
+
+            name = next((name for name in (typed.payer, typed.name) if parsed.mentions(name)), None)
+            names_other_payer = bool(payer_ids) and name is None and typed.party_id not in payer_ids
+            if has_better_line or names_other_payer or days > _CASHING_DAYS:
                 score = _UNLIKELY_TYPED_SCORE
-            elif is_near and is_here:
-                score = _NAMED_TYPED_SCORE if names else _NEAR_TYPED_SCORE
+            elif is_near and typed.account_id == line.account_id:
+                score = _NEAR_TYPED_SCORE if name is None else _NAMED_TYPED_SCORE
             else:
                 score = _FAR_TYPED_SCORE
-            dated = build_entry_date_clue(typed.booked_on, line, self._open_on)
-            moved = Clue(ClueTopic.TEXT, "open", N_("entered in another account: it will move to this one"))
-            clues = (*map(build_name_clue, names), dated, *(() if is_here else (moved,)))
-            if has_better_line:
-                message = N_("the line of {day} fits this transaction better")
-                clues = (*clues, Clue(ClueTopic.DATE, "against", message, {"day": best_line.booked_on}))
+
+            clues = self._build_clues(typed, line, name, best_line if has_better_line else None)
             proof = MatchProof.TYPED if score == _NAMED_TYPED_SCORE else None
             yield BankMatchProposal((build_typed_share(typed),), score - rank, clues, proof)
+
+    def _build_clues(
+        self, typed: TypedTransaction, line: BankMovement, name: str | None, better_line: BankMovement | None
+    ) -> tuple[Clue, ...]:
+        clues = []
+        if name is not None:
+            clues.append(build_name_clue(name))
+        clues.append(build_entry_date_clue(typed.booked_on, line, self._open_on))
+        if typed.account_id != line.account_id:
+            clues.append(Clue(ClueTopic.TEXT, "open", N_("entered in another account: it will move to this one")))
+        if better_line is not None:
+            message = N_("the line of {day} fits this transaction better")
+            clues.append(Clue(ClueTopic.DATE, "against", message, {"day": better_line.booked_on}))
+        return tuple(clues)
 
 
 def _measure_distance(typed: TypedTransaction, line: BankMovement) -> tuple[bool, bool, int]:
