@@ -261,8 +261,8 @@ class DuplicateLineDetector:
         for line in self._deferred:
             if line.fingerprint in paired_fingerprints:
                 continue
-            if line_id := self._find_duplicate_id(line):
-                self._pair(line_id, line)
+            if duplicate_id := self._find_duplicate_id(line):
+                self._pair(duplicate_id, line)
             else:
                 undecided.append(line)
         self._deferred = undecided

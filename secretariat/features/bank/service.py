@@ -1,8 +1,8 @@
-"""Import and remove bank statements, and match their lines with the transactions of the book."""
+"""Import and remove bank statements, and match their lines with the transactions of the ledger."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, timedelta
 from decimal import Decimal
 from pathlib import Path
@@ -76,11 +76,14 @@ class ReconciliationActions(BaseService):
             return reconciliation_lines.load_member_proposals(unit.session, self._today(unit), line_id, party_id)
 
     def matched_lines(self, year: int | None = None) -> tuple[ReconciliationLineRow, ...]:
-        """Return the matched, categorised or ignored bank lines, optionally for one year."""
+        """Return the matched, categorised or ignored bank lines, optionally for one financial year."""
         with self._store.read() as unit:
-            period = None if year is None else load_financial_years(unit.session).get(year)
-            conditions = () if period is None else (BankLine.booked_on.between(period.starts_on, period.ends_on),)
-            return reconciliation_lines.load_matched_lines(unit.session, *conditions)
+            if year is None:
+                return reconciliation_lines.load_matched_lines(unit.session)
+
+            period = load_financial_years(unit.session).get(year)
+            in_year = BankLine.booked_on.between(period.starts_on, period.ends_on)
+            return reconciliation_lines.load_matched_lines(unit.session, in_year)
 
     def match(self, commands: Sequence[MatchLine]) -> Decimal:
         """Match bank lines in one action, all or none, and return their total amount.
@@ -91,6 +94,7 @@ class ReconciliationActions(BaseService):
         with self._store.write(N_("{count} bank lines matched"), count=len(commands)) as unit:
             acquire_bank_lock(unit)
             recorder = BankMatchRecorder(unit, commands, self._today(unit))
+
             if len(commands) == 1:
                 line = recorder.lines[commands[0].line_id]
                 confirm_new_entry(unit.session, line, commands[0], self._today(unit))
@@ -98,6 +102,7 @@ class ReconciliationActions(BaseService):
                 unit.label(
                     N_("Bank line of {day} matched: {amount}"), day=format_short_date(line.booked_on), amount=amount
                 )
+
             ids = recorder.apply()
             if recorder.has_taken_numbers:
                 unit.set_undo_handler(UNMATCH_ACTION, first_id=ids[0], last_id=ids[-1])
@@ -142,16 +147,34 @@ def delete_statement(unit: WriteUnit, statement: BankStatement) -> None:
     An account that only this file had brought is deleted too. Raises ``LineStillMatchedError``.
     """
     session = unit.session
-    # serialise with concurrent matches and imports
+    # Serialise with concurrent matches and imports.
     session.execute(select(Association.id).with_for_update())
     others = select(BankStatement).filter_by(account_id=statement.account_id).where(BankStatement.id != statement.id)
-    new_owners = {
-        id_: other for other in session.scalars(others.order_by(BankStatement.id)) for id_ in get_shared_line_ids(other)
-    }
+    _delete_or_move_lines(unit, statement, session.scalars(others.order_by(BankStatement.id)))
+
+    for layout in session.scalars(select(BankLayout).filter_by(layout=statement.layout)).all():
+        layout.answers = {}  # a wrong answer may be the reason for the removal
+    session.flush()
+
+    account = unit.get(Account, statement.account_id)
+    take_back_opening_balance(unit, account, statement)
+    unit.delete(statement)
+    give_opening_balance(unit, account)
+
+    if session.scalar(others.limit(1)) is None:
+        _release_account(unit, account)
+
+
+def _delete_or_move_lines(unit: WriteUnit, statement: BankStatement, others: Iterable[BankStatement]) -> None:
+    """Move each line of a statement to the last of the others that contains it, or else delete it."""
+    session = unit.session
+    new_owners = {line_id: other for other in others for line_id in get_shared_line_ids(other)}
     in_statement = BankLine.statement_id == statement.id
     matched_ids = set(session.scalars(select(BankMatch.line_id).join(BankLine).where(in_statement)))
+
     for line in session.scalars(select(BankLine).where(in_statement).order_by(BankLine.id)).all():
-        if (new_owner := new_owners.get(line.id)) is not None and new_owner.shared is not None:
+        new_owner = new_owners.get(line.id)
+        if new_owner is not None and new_owner.shared is not None:
             line.statement_id = new_owner.id
             line.fingerprint = new_owner.shared["prints"].get(str(line.id), line.fingerprint)
         elif line.id in matched_ids:
@@ -159,22 +182,25 @@ def delete_statement(unit: WriteUnit, statement: BankStatement) -> None:
             raise LineStillMatchedError(message, text=line.text, day=format_short_date(line.booked_on))
         else:
             session.delete(line)
-    for layout in session.scalars(select(BankLayout).filter_by(layout=statement.layout)).all():
-        layout.answers = {}  # a wrong answer may be the reason for the removal
+
+
+def _release_account(unit: WriteUnit, account: Account) -> None:
+    """Delete an account that has lost its last statement or, if it is in use, forget its number."""
+    session = unit.session
+    for layout in session.scalars(select(BankLayout).filter_by(account_id=account.id)).all():
+        layout.account_id = None
     session.flush()
-    account = unit.get(Account, statement.account_id)
-    take_back_opening_balance(unit, account, statement)
-    unit.delete(statement)
-    give_opening_balance(unit, account)
-    if session.scalar(others.limit(1)) is None:
-        for layout in session.scalars(select(BankLayout).filter_by(account_id=statement.account_id)).all():
-            layout.account_id = None
-        session.flush()
-        uses = (select(kind.id).filter_by(account_id=account.id).limit(1) for kind in (Transaction, Split))
-        if account.opened_on or account.id == load_default_account_id(session) or any(map(session.scalar, uses)):
-            account.number = ""  # the file may have been of another account
-        else:
-            unit.delete(account)
+
+    is_used = (
+        account.opened_on
+        or account.id == load_default_account_id(session)
+        or session.scalar(select(Transaction.id).filter_by(account_id=account.id).limit(1))
+        or session.scalar(select(Split.id).filter_by(account_id=account.id).limit(1))
+    )
+    if is_used:
+        account.number = ""  # the file may have been of another account
+    else:
+        unit.delete(account)
 
 
 def check_no_shared_lines(unit: WriteUnit, changes: Sequence[RowChange]) -> None:
@@ -182,6 +208,7 @@ def check_no_shared_lines(unit: WriteUnit, changes: Sequence[RowChange]) -> None
     blocks = [change for change in changes if change.table == BankLine.__tablename__ and change.operation == "block"]
     if unit.kind != "undo" or not blocks:
         return
+
     undone_ids = {change.first_id for change in changes if change.table == BankStatement.__tablename__}
     for later in unit.session.scalars(select(BankStatement).where(BankStatement.id.not_in(undone_ids))):
         id_ranges = (later.shared or {}).get("runs", ())
@@ -258,12 +285,15 @@ class BankService(ReconciliationActions):
 
         progress = progress or Progress()
         name = file_name or (source.name if isinstance(source, Path) else "?")
+
+        # The file is checked whole before anything is written.
         with self._store.read() as unit:
             remembered = load_layout_answers(unit.session)
         content = read_import_file(source, progress) if isinstance(source, Path) else source
         file = open_statement(content, file_name=name, answers=answers, remembered=remembered, progress=progress)
         if file.question is not None:
             raise UnansweredImportQuestionError(file.question)
+
         try:
             with self._store.write(N_("Bank statement “{file}” imported"), file=name) as write:
                 importer = StatementImporter(write, file, name, account_id=account_id, may_add_account=adds_account)
@@ -278,6 +308,7 @@ class BankService(ReconciliationActions):
                     raise _DryRunRollbackError
         except _DryRunRollbackError:
             pass
+
         last_on = max((result.last_on for result in results if result.last_on and result.added_count), default=date.max)
         return for_screen(
             BankImportResult(

@@ -52,14 +52,15 @@ QUESTIONS = {
 PER_FILE_QUESTIONS = frozenset(("bare", "direction", "end", "twins"))
 """Topics of the questions whose answers are not remembered for later files."""
 _MAX_DUPLICATES_SHOWN = 8
+_MAX_FINDINGS_SHOWN = 2
 
 
 def format_bank_amount(amount: Decimal, code: str) -> str:
     """Format an amount in a bank account's currency, which may be any currency code."""
     currency = get_input_currency(code)
-    return format_money(
-        amount, currency if code in ("", currency.code) else Currency(code=code, decimals=2, symbol=code)
-    )
+    if code not in ("", currency.code):
+        currency = Currency(code=code, decimals=2, symbol=code)
+    return format_money(amount, currency)
 
 
 def get_input_currency(code: str) -> Currency:
@@ -73,6 +74,7 @@ def format_statement_issue(account_finding: AccountFinding) -> str:
     first = format_short_date(finding.first_on)
     last = format_short_date(finding.last_on)
     amount = format_bank_amount(finding.amount, account_finding.account.currency) if finding.amount is not None else ""
+
     if finding.kind is FindingKind.SUM:
         return _(
             "Lines are missing from the statement from {first} to {last}. The difference is {amount}.",
@@ -80,17 +82,20 @@ def format_statement_issue(account_finding: AccountFinding) -> str:
             last=last,
             amount=amount,
         )
+
     if account_finding.line is not None:
+        file_name, other_file_name = account_finding.files
         return _(
             "“{file}” has a line that is not in “{other}”: {text}, {amount} on {day}. Remove the wrong file.",
-            file=account_finding.files[0],
-            other=account_finding.files[1],
+            file=file_name,
+            other=other_file_name,
             text=account_finding.line.text,
             day=format_short_date(account_finding.line.booked_on),
             amount=format_bank_amount(account_finding.line.amount, account_finding.account.currency),
         )
     if finding.kind is FindingKind.DIFFERENT:
         return _("Two statements disagree from {first} to {last}", first=first, last=last) + "."
+
     if finding.first_on == finding.last_on:
         message = _("Transactions are missing before {day}", day=first)
     else:
@@ -111,7 +116,7 @@ def describe_balance_check(detail: BankAccountDetail) -> tuple[OptionalTone, str
     The tone is ``ok`` only if the check was possible and passed.
     """
     last = detail.statement
-    warnings = list(map(format_statement_issue, detail.findings[-2:]))
+    warnings = list(map(format_statement_issue, detail.findings[-_MAX_FINDINGS_SHOWN:]))
     if last is not None and last.unread_count:
         warnings.append(
             ngettext(
@@ -123,10 +128,12 @@ def describe_balance_check(detail: BankAccountDetail) -> tuple[OptionalTone, str
         )
     if warnings:
         return "warn", " ".join(warnings)
+
     if detail.online_totals is not None:
         if detail.online_totals.balance < 0 and not detail.waiting_count:
             return "warn", _("This account is below zero: payments are missing, or a refund came after its payout.")
         return "", _("Compare this balance with the one on the website.")
+
     if detail.reconciliation is None:
         return "", _("This account is in another currency and is not part of your books.")
     if last is None or last.closing is None:
@@ -152,6 +159,7 @@ def _describe_reconciliation(reconciliation: BankReconciliation, currency: str) 
                 day=format_short_date(reconciliation.postdated[0]),
             )
         return "warn", f"{gap} {advice}"
+
     if reconciliation.overdue:
         return "warn", ngettext(
             "{count} transaction should be on a statement by now. Check its account, and that it was not "
@@ -160,6 +168,7 @@ def _describe_reconciliation(reconciliation: BankReconciliation, currency: str) 
             "entered twice.",
             len(reconciliation.overdue),
         )
+
     if not reconciliation.has_two_balances:
         return "", _("The balance is saved. It will be used to check the next statement.")
     if reconciliation.outstanding:
@@ -187,6 +196,7 @@ def build_duplicates_question(pairs: Sequence[tuple[BankMovement, str]], currenc
         )
         for line, stored_text in pairs[:_MAX_DUPLICATES_SHOWN]
     )
+
     other = ngettext("Add this transaction", "Add these {count} transactions", len(pairs))
     same = ngettext("It is the same transaction", "They are the same {count} transactions", len(pairs))
     return StatementQuestion("twins", (("other", other), ("same", same)), examples)
@@ -201,6 +211,7 @@ def format_bank_import_result(result: BankImportResult) -> str:
             "These {count} lines were already imported.",
             existing_count,
         )
+
     message = ngettext("{count} new line", "{count} new lines", result.added_count)
     if existing_count:
         message += ngettext(", {count} already imported", ", {count} already imported", existing_count)
@@ -214,21 +225,25 @@ def format_bank_import_result(result: BankImportResult) -> str:
 
 def format_skipped_line_notices(statements: Sequence[StatementImportResult]) -> list[str]:
     """Return messages about the lines that an import skipped as pending or in a foreign currency."""
-    pending = sum(statement.pending_count for statement in statements)
-    foreign = sum(statement.foreign_count for statement in statements)
-    messages = (
-        ngettext(
-            "{count} line that is pending, refused, refunded or paid offline was left out.",
-            "{count} lines that are pending, refused, refunded or paid offline were left out.",
-            pending,
-        ),
-        ngettext(
-            "{count} line in another currency was left out.",
-            "{count} lines in another currency were left out.",
-            foreign,
-        ),
-    )
-    return [text for text, count in zip(messages, (pending, foreign), strict=True) if count]
+    messages = []
+    if pending := sum(statement.pending_count for statement in statements):
+        messages.append(
+            ngettext(
+                "{count} line that is pending, refused, refunded or paid offline was left out.",
+                "{count} lines that are pending, refused, refunded or paid offline were left out.",
+                pending,
+            )
+        )
+
+    if foreign := sum(statement.foreign_count for statement in statements):
+        messages.append(
+            ngettext(
+                "{count} line in another currency was left out.",
+                "{count} lines in another currency were left out.",
+                foreign,
+            )
+        )
+    return messages
 
 
 def format_match_clue(clue: Clue, currency: str) -> str:
@@ -247,26 +262,20 @@ def format_match_clue(clue: Clue, currency: str) -> str:
 def format_match_proof(proposal: BankMatchProposal) -> str:
     """Return the label explaining why a proposal is certain; empty if it has no proof."""
     if proposal.proof is MatchProof.HABIT:
-        return _(proposal.proof.label, month=format_month_year(proposal.clues[0].values["day"]).rpartition(" ")[0])
+        month, _space, _year = format_month_year(proposal.clues[0].values["day"]).rpartition(" ")
+        return _(proposal.proof.label, month=month)
     return _(proposal.proof.label) if proposal.proof else ""
 
 
 def format_share_labels(share: BankLineShare) -> tuple[str, str]:
     """Return ``(title, detail)`` for a share of a bank line, e.g. the member's name and the due paid."""
     if share.kind is MatchKind.CLASSED:
-        name = share.counterpart.name if share.counterpart else ""
-        if share.account_kind is not None:
-            name = _("Transfer from {name}", name=name) if share.amount > 0 else _("Transfer to {name}", name=name)
-        elif share.category_key is CategoryKey.GIFTS and share.amount < 0:
-            name = _("Refund of a gift")
-        if share.label:
-            return share.label, name
-        direction = _("Money in") if share.amount > 0 else _("Expense")
-        return name, "" if share.account_kind else share.name or direction
+        return _format_classed_labels(share)
     if share.kind is MatchKind.SLIP:
         return _("Slip {number}", number=share.number), _("Cheque deposits")
     if share.kind is MatchKind.IGNORED:
         return pgettext("bank line", "Ignored"), ""
+
     if share.kind is MatchKind.CREDIT:
         if share.transaction_id is not None:  # it may return a gift as well as a credit
             return share.name, join_details(_("Refund paid"), share.number)
@@ -274,6 +283,7 @@ def format_share_labels(share: BankLineShare) -> tuple[str, str]:
     if share.kind is not MatchKind.PAYMENT:
         message = _("{number} bounced") if share.kind is MatchKind.BOUNCE else _("{number} refunded")
         return share.name, message.format(number=share.number)
+
     if share.label:
         return share.name, share.label
     if share.transaction_id is not None:
@@ -281,6 +291,21 @@ def format_share_labels(share: BankLineShare) -> tuple[str, str]:
     if share.is_called:
         return share.name, _("Enrolment for {year}", year=share.number)
     return share.name, _("Dues {number}", number=share.number) if share.receivable_id else _("Kept as credit")
+
+
+def _format_classed_labels(share: BankLineShare) -> tuple[str, str]:
+    name = share.counterpart.name if share.counterpart else ""
+    if share.account_kind is not None:
+        name = _("Transfer from {name}", name=name) if share.amount > 0 else _("Transfer to {name}", name=name)
+    elif share.category_key is CategoryKey.GIFTS and share.amount < 0:
+        name = _("Refund of a gift")
+
+    if share.label:
+        return share.label, name
+    if share.account_kind:
+        return name, ""
+    direction = _("Money in") if share.amount > 0 else _("Expense")
+    return name, share.name or direction
 
 
 def format_shares_summary(shares: Sequence[BankLineShare]) -> str:
@@ -316,8 +341,9 @@ def format_match_confirmation(line: BankMovement, shares: Sequence[BankLineShare
         return _("{amount} refunded to {name}", amount=amount, name=first.name) + "."
     if first.kind is MatchKind.IGNORED:
         return _("Line of {amount} ignored: it stays in the list.", amount=amount)
-    names = format_list(list(dict.fromkeys(format_share_labels(share)[0] for share in shares)))
-    return _("{amount} recorded: {names}.", amount=amount, names=names)
+
+    titles = [title for title, _detail in map(format_share_labels, shares)]
+    return _("{amount} recorded: {names}.", amount=amount, names=format_list(list(dict.fromkeys(titles))))
 
 
 def format_accepted_lines(count: int, total: Decimal, currency: str) -> str:

@@ -95,7 +95,7 @@ _CLASSED_KINDS = (TransactionKind.OTHER, TransactionKind.PAYMENT)
 
 def select_bank_movements(*extra_columns: Any) -> Select[Any]:
     """Build a query for the columns of ``BankMovement`` and any extra columns, ordered by date."""
-    joined = select(
+    columns: list[Any] = [
         BankLine.id,
         BankLine.booked_on,
         BankLine.amount,
@@ -106,8 +106,8 @@ def select_bank_movements(*extra_columns: Any) -> Select[Any]:
         BankLine.reference,
         (Account.kind == AccountKind.ONLINE).label("is_online"),
         BankLine.account_id,
-        *extra_columns,
-    ).select_from(BankLine)
+    ]
+    joined = select(*columns, *extra_columns).select_from(BankLine)
     return joined.join(Account, Account.id == BankLine.account_id).order_by(BankLine.booked_on, BankLine.id)
 
 
@@ -304,7 +304,7 @@ def _iter_members(session: Session, since: date) -> Iterator[MatchableMember]:
         )
 
 
-def _select_possible_payers(since: date, group_head_ids: set[int]) -> Select[Any]:
+def _select_possible_payers(since: date, group_head_ids: set[int]) -> Select[int, str, str, bool, str, str]:
     is_member = exists().where(Membership.party_id == Party.id)
     has_money = (
         exists().where(Receivable.party_id == Party.id)
@@ -448,7 +448,7 @@ def _iter_payments(
         for part in parts:
             party_ids.update(covered_ids_by_due.get(part.receivable_id, ()))
 
-        ended_on, is_gone = ended.get(payment.id, (None, False))
+        ended_on, is_reversal_matched = ended.get(payment.id, (None, False))
         yield MatchablePayment(
             id=payment.id,
             number=payment.number,
@@ -465,7 +465,7 @@ def _iter_payments(
             is_transfer=payment.method is PaymentMethod.TRANSFER,
             is_cash=payment.method is PaymentMethod.CASH,
             ended_on=ended_on,
-            is_gone=is_gone,
+            is_reversal_matched=is_reversal_matched,
             refunded=-refunded.get(payment.id, ZERO),
             account_id=None if payment.account_id in default_ids else payment.account_id,
             reference=payment.reference,

@@ -182,7 +182,7 @@ class _Matcher:
         for payment in sorted(context.payments, key=_PAID_ON):
             if payment.is_awaited:
                 self._index_awaited(payment)
-            if not payment.is_gone and payment.refunded != payment.amount:
+            if not payment.is_reversal_matched and payment.refunded != payment.amount:
                 self._index_reversible(payment)
 
         # The earlier matches, by (key of the text, whether money came in).

@@ -48,7 +48,7 @@ class Counterpart(NamedTuple):
         return amount > 0 or not self.is_income
 
     def can_be_chosen(self, amount: Decimal) -> bool:
-        """Return whether the full list has it for an amount. For money going out, the gifts stand for a refund."""
+        """Return whether the user may pick it for an amount. For money going out, the gifts stand for a refund."""
         return self.key is not CategoryKey.BAD_DEBTS and (self.accepts(amount) or self.key is CategoryKey.GIFTS)
 
 
@@ -100,7 +100,10 @@ class MatchableMember(NamedTuple):
 
 
 class MatchableDue(NamedTuple):
-    """Describe a due or another receivable, with its signed unpaid amount (``left``) and instalments (``parts``)."""
+    """Describe a due or another receivable, with its signed unpaid amount (``left``) and instalments (``parts``).
+
+    ``year`` is the starting year of a due's season, or the calendar year in which another receivable was called.
+    """
 
     id: int
     party_id: int
@@ -123,7 +126,7 @@ class MatchableDue(NamedTuple):
 
 
 class UncalledDue(NamedTuple):
-    """Describe the due for ``year`` that enrolling a member would create, net of her credit.
+    """Describe the due that enrolling a member for the season starting in ``year`` would create, net of her credit.
 
     ``amount`` is None if the scale cannot determine it. A member of unknown headcount also has one entry per
     ``bracket`` and ``price``.
@@ -141,12 +144,7 @@ class UncalledDue(NamedTuple):
 
 
 class MatchablePayment(NamedTuple):
-    """Describe a recorded payment with the members and dues that it covers.
-
-    ``is_awaited``: it has no bank line or deposit slip yet. ``is_spare``: it is allocated to no due. ``ended_on``: date
-    on which it was reversed. ``is_gone``: the reversal has its bank line. ``refunded``: amount refunded earlier.
-    ``account_id`` is None if it is in the default account of its method, so that any account's line may confirm it.
-    """
+    """Describe a recorded payment with the members and dues that it covers."""
 
     id: int
     number: str
@@ -157,14 +155,14 @@ class MatchablePayment(NamedTuple):
     due_ids: tuple[int, ...] = ()
     cheque_number: str = ""
     is_cheque: bool = False
-    is_awaited: bool = True
-    is_spare: bool = False
+    is_awaited: bool = True  # it has no bank line or deposit slip yet
+    is_spare: bool = False  # it is allocated to nothing
     is_transfer: bool = False
     is_cash: bool = False
-    ended_on: date | None = None
-    is_gone: bool = False
+    ended_on: date | None = None  # the date of its reversal
+    is_reversal_matched: bool = False
     refunded: Decimal = Decimal(0)
-    account_id: int | None = None
+    account_id: int | None = None  # None for a default account, so that any account's line may confirm it
     reference: str = ""
     purposes: tuple[CategoryKey | None, ...] = (CategoryKey.DUES,)
     is_from_order: bool = False  # so a website gave its date
@@ -310,9 +308,10 @@ class BankLineShare(NamedTuple):
     """Assign a signed part of a bank line to the existing transaction ``transaction_id``, or to a new one.
 
     A new payment names its receivable, or its member: her season is then paid first and the rest becomes credit.
-    ``is_called`` first enrols her for ``year``; ``is_credit`` pays no due. A bounce or a refund names the payment that
-    it follows. A classed share has a counterpart, and may name a party and an event. ``name``, ``number`` (a reference,
-    or the season of an enrolment) and ``left`` (the receivable's balance afterwards) are for display.
+    ``is_called`` first enrols her for the season starting in ``year``; ``is_credit`` pays no due. A bounce or a refund
+    names the payment that it follows. A classed share has a counterpart, and may name a party and an event. ``name``,
+    ``number`` (a reference, or the season of an enrolment) and ``left`` (the receivable's balance afterwards) are for
+    display.
     """
 
     kind: MatchKind
@@ -366,30 +365,34 @@ def needs_explicit_choice(proposals: Sequence[BankMatchProposal]) -> bool:
     """Return whether the best proposal is too doubtful to be preselected.
 
     That is so if only the amount supports it, if the next one scores the same, or if it is a payout whose payments are
-    missing, which would leave paid dues open. Only the user knows, too, whether money dated long after the line is the
-    same or other money.
+    missing, which would leave paid dues open. It is also so if one of the first two is money dated long after the
+    line: only the user knows whether that is the same money.
     """
-    if len(proposals) > 1:
-        first, second = proposals[:2]
-        if first.is_postdated and second.score >= NAMED_SCORE:
-            return True
-        if second.is_postdated and not first.shares[0].transaction_id:
-            return True
+    if not proposals:
+        return False
 
-    scores = [proposal.score for proposal in proposals[:2]]
-    return bool(scores) and (scores[0] < NAMED_SCORE or scores[1:] == scores[:1] or proposals[0].lacks_payments)
+    first = proposals[0]
+    if first.score < NAMED_SCORE or first.lacks_payments:
+        return True
+    if len(proposals) == 1:
+        return False
+
+    second = proposals[1]
+    if first.is_postdated and second.score >= NAMED_SCORE:
+        return True
+    if second.is_postdated and not first.shares[0].transaction_id:
+        return True
+    return second.score == first.score
 
 
 def attribute_to_payer(share: BankLineShare, proposals: Sequence[BankMatchProposal]) -> BankLineShare:
     """Put an income under the person whom a line's proposals recognise as its payer, if there is exactly one."""
     topics = (ClueTopic.NAME, ClueTopic.PAYER)
-    names = {
-        part.party_id: part.name
-        for proposal in proposals
-        if any(clue.about in topics and clue.verdict == "for" for clue in proposal.clues)
-        for part in proposal.shares
-        if part.party_id
-    }
+    names = {}
+    for proposal in proposals:
+        if any(clue.about in topics and clue.verdict == "for" for clue in proposal.clues):
+            names |= {part.party_id: part.name for part in proposal.shares if part.party_id}
+
     if len(names) != 1 or share.amount <= 0 or share.account_kind:
         return share
     ((party_id, name),) = names.items()

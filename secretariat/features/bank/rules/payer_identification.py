@@ -19,7 +19,15 @@ from secretariat.features.bank.rules.line_text_parsing import (
     extract_references,
     normalize_payer_identifier,
 )
-from secretariat.features.bank.rules.matching_types import CERTAIN_SCORE, Clue, ClueTopic, MatchableDue, MatchingContext
+from secretariat.features.bank.rules.matching_types import (
+    CERTAIN_SCORE,
+    Clue,
+    ClueTopic,
+    MatchableDue,
+    MatchableMember,
+    MatchingContext,
+    is_party_id,
+)
 
 _IDENTIFIER_SCORE = 88
 _USUAL_PAYER_SCORE = 84
@@ -54,7 +62,7 @@ class MemberCandidate:
 
     @property
     def is_in_directory(self) -> bool:
-        return self.party_id > 0
+        return is_party_id(self.party_id)
 
     @property
     def is_payer(self) -> bool:
@@ -78,17 +86,20 @@ class MemberCandidate:
             clues.append(Clue(ClueTopic.PAYER, "for", N_("{name}, legal guardian"), {"name": self.guardian}))
         elif self.relative:
             clues.append(Clue(ClueTopic.PAYER, "open", N_("of the same group as {name}"), {"name": self.relative}))
-        if self.name_match is not None:
-            score, name, _indexes = self.name_match
-            clues.append(
-                Clue(
-                    ClueTopic.NAME,
-                    "for" if score > PARTIAL_NAME_SCORE else "open",
-                    _NAME_MESSAGES[score],
-                    {"name": name},
-                )
-            )
+
+        if (match := self.name_match) is not None:
+            is_sure = match.score > PARTIAL_NAME_SCORE
+            message = _NAME_MESSAGES[match.score]
+            clues.append(Clue(ClueTopic.NAME, "for" if is_sure else "open", message, {"name": match.name}))
         return tuple(clues) or (Clue(ClueTopic.PAYER, "against", N_("has never paid for this member")),)
+
+
+class _Candidates(dict[int, MemberCandidate]):
+    """Hold the candidates of one line by party id, creating each on first use."""
+
+    def __missing__(self, party_id: int) -> MemberCandidate:
+        self[party_id] = MemberCandidate(party_id)
+        return self[party_id]
 
 
 class PayerIndex:
@@ -97,11 +108,13 @@ class PayerIndex:
     def __init__(self, context: MatchingContext) -> None:
         self.members = {member.id: member for member in context.members}
         self._names = MemberNameIndex(context.members)
-        self._dues_by_reference = {
-            key: due
-            for due in (*context.dues, *context.receivables)
-            for key in extract_references(normalize(f"{due.reference} {due.invoice}"))
-        }
+
+        self._dues_by_reference: dict[str, MatchableDue] = {}
+        for due in (*context.dues, *context.receivables):
+            for reference in extract_references(normalize(f"{due.reference} {due.invoice}")):
+                self._dues_by_reference[reference] = due
+
+        # Both give, by party id, the date on which this payer paid for her; None if it is only in her record.
         self._by_identifier: defaultdict[str, dict[int, date | None]] = defaultdict(dict)
         self._by_payer_key: defaultdict[str, dict[int, date | None]] = defaultdict(dict)
         self._groups: defaultdict[int, list[int]] = defaultdict(list)
@@ -109,6 +122,7 @@ class PayerIndex:
             self._groups[member.group_id or member.id].append(member.id)
             for identifier in filter(None, member.identifiers):
                 self._by_identifier[normalize_payer_identifier(identifier)][member.id] = None
+
         for past_match in context.past_matches:
             if past_match.party_ids:
                 parsed = ParsedBankLine(past_match.line)
@@ -123,44 +137,61 @@ class PayerIndex:
 
         Drops the line's hint if its word is part of a name, as in « DON BOSCO ».
         """
-        candidates: dict[int, MemberCandidate] = {}
+        candidates = _Candidates()
+        self._add_quoted(candidates, parsed)
+        self._add_named(candidates, parsed)
+        self._add_known_payers(candidates, parsed)
+        for party_id in candidates.keys() - self.members.keys():
+            del candidates[party_id]
 
-        def get_candidate(party_id: int) -> MemberCandidate:
-            return candidates.setdefault(party_id, MemberCandidate(party_id))
+        payers = [candidate for candidate in candidates.values() if candidate.is_payer]
+        for payer in payers:
+            self._add_related(candidates, self.members[payer.party_id])
 
-        references = dict.fromkeys((*parsed.references, *parsed.damaged_references))
-        for due in dict.fromkeys(filter(None, map(self._dues_by_reference.get, references))):
-            get_candidate(due.party_id).quoted.append(due)
+        name_indexes = [payer.name_match.word_indexes for payer in payers if payer.name_match is not None]
+        for candidate in candidates.values():
+            candidate.score = _score_candidate(candidate, name_indexes, has_payer=bool(payers))
+        return sorted(candidates.values(), key=lambda item: (-item.score, item.party_id))[:_MAX_MEMBERS]
+
+    def _add_quoted(self, candidates: _Candidates, parsed: ParsedBankLine) -> None:
+        for reference in (*parsed.references, *parsed.damaged_references):
+            due = self._dues_by_reference.get(reference)
+            if due is not None and due not in candidates[due.party_id].quoted:
+                candidates[due.party_id].quoted.append(due)
+
+    def _add_named(self, candidates: _Candidates, parsed: ParsedBankLine) -> None:
+        """Add the members whom a line names, and look for its hint again without the words of their names."""
+        name_indexes: set[int] = set()
         for party_id, name_match in self._names.find_matches(parsed).items():
-            get_candidate(party_id).name_match = name_match
+            candidates[party_id].name_match = name_match
+            if name_match.score > PARTIAL_NAME_SCORE:
+                name_indexes |= name_match.word_indexes
+
         if parsed.hint is not None:
-            matches = filter(None, (candidate.name_match for candidate in candidates.values()))
-            names = (match.word_indexes for match in matches if match.score > PARTIAL_NAME_SCORE)
-            parsed.hint = parsed.find_hint(frozenset[int]().union(*names))
+            parsed.hint = parsed.find_hint(name_indexes)
+
+    def _add_known_payers(self, candidates: _Candidates, parsed: ParsedBankLine) -> None:
+        """Add the members known by the line's IBAN or e-mail, or else those for whom the same text has paid."""
         identified = [
             self._by_identifier[identifier] for identifier in parsed.identifiers if identifier in self._by_identifier
         ]
         for paid in identified or [self._by_payer_key.get(parsed.payer_key, {})]:
             if len(paid) <= _MAX_MEMBERS:
                 for party_id, paid_on in paid.items():
-                    get_candidate(party_id).paid_on = paid_on
-                    get_candidate(party_id).is_identified = bool(identified)
-        candidates = {party_id: candidate for party_id, candidate in candidates.items() if party_id in self.members}
-        payers = [candidate for candidate in candidates.values() if candidate.is_payer]
-        for payer in payers:
-            member = self.members[payer.party_id]
-            for child_id in member.child_ids:
-                if child_id in self.members:
-                    get_candidate(child_id).guardian = member.name
-            group = self._groups[member.group_id or member.id]
-            if len(group) <= _MAX_MEMBERS:
-                for party_id in group:
-                    if party_id != member.id:
-                        get_candidate(party_id).relative = member.name
-        named = [candidate.name_match.word_indexes for candidate in payers if candidate.name_match is not None]
-        for candidate in candidates.values():
-            candidate.score = _score_candidate(candidate, named, has_payer=bool(payers))
-        return sorted(candidates.values(), key=lambda item: (-item.score, item.party_id))[:_MAX_MEMBERS]
+                    candidates[party_id].paid_on = paid_on
+                    candidates[party_id].is_identified = bool(identified)
+
+    def _add_related(self, candidates: _Candidates, payer: MatchableMember) -> None:
+        """Add a payer's children, and the other companies of her group."""
+        for child_id in payer.child_ids:
+            if child_id in self.members:
+                candidates[child_id].guardian = payer.name
+
+        group = self._groups[payer.group_id or payer.id]
+        if len(group) <= _MAX_MEMBERS:
+            for party_id in group:
+                if party_id != payer.id:
+                    candidates[party_id].relative = payer.name
 
 
 def _score_candidate(candidate: MemberCandidate, name_indexes: list[frozenset[int]], *, has_payer: bool) -> int:
@@ -170,6 +201,7 @@ def _score_candidate(candidate: MemberCandidate, name_indexes: list[frozenset[in
     """
     is_misquoted = has_payer and not (candidate.is_payer or candidate.relative)
     quoted_score = _MISQUOTED_SCORE if is_misquoted else _QUOTED_SCORE
+
     if candidate.is_identified:
         payer_score = _IDENTIFIER_SCORE
     elif candidate.paid_on:
@@ -178,17 +210,19 @@ def _score_candidate(candidate: MemberCandidate, name_indexes: list[frozenset[in
         payer_score = _GROUP_SCORE
     else:
         payer_score = 0
+
     scores = [
         payer_score,
         _GUARDIAN_SCORE if candidate.guardian else 0,
         candidate.name_match.score if candidate.name_match else 0,
         quoted_score if candidate.quoted else 0,
     ]
-    score = max(scores) + _CONFIRMATION_BONUS * (sum(map(bool, scores)) - 1)
-    if (
-        candidate.name_match
-        and candidate.name_match.score > PARTIAL_NAME_SCORE
-        and any(max(other) < min(candidate.name_match.word_indexes) for other in name_indexes)
-    ):
-        score += _BENEFICIARY_BONUS
+    evidence_count = sum(1 for score in scores if score)
+    score = max(scores) + _CONFIRMATION_BONUS * (evidence_count - 1)
+
+    match = candidate.name_match
+    if match and match.score > PARTIAL_NAME_SCORE:
+        is_named_later = any(max(other) < min(match.word_indexes) for other in name_indexes)
+        if is_named_later:
+            score += _BENEFICIARY_BONUS
     return min(score, CERTAIN_SCORE - 1)

@@ -1,4 +1,4 @@
-"""Propose for a bank line the money that is dated long after it, since a form offers the day of typing."""
+"""Propose for a bank line the money that was entered with a much later date, typically the day of typing."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
@@ -43,7 +43,7 @@ class _Entry(NamedTuple):
 
 
 class PostdatedEntries:
-    """Offer what is left once every line has its usual proposals. Nothing here is certain."""
+    """Offer the entries that are left once every line has its usual proposals. None is ever certain."""
 
     def __init__(self, context: MatchingContext) -> None:
         self._open_on = context.open_on
@@ -105,7 +105,7 @@ class PostdatedEntries:
             if (payers and entry.party_ids) or not _is_postdated(entry, line):
                 continue
 
-            if name := next(filter(parsed.mentions, filter(None, (share.name, share.label))), None):
+            if name := next((name for name in (share.name, share.label) if name and parsed.mentions(name)), None):
                 yield self._build(entry, line, _SUPPORTED_SCORE, [build_name_clue(name)])
             elif share.kind is MatchKind.SLIP and is_cheques:
                 yield self._build(entry, line, _SUPPORTED_SCORE)
@@ -139,7 +139,11 @@ def _is_postdated(entry: _Entry, line: BankMovement) -> bool:
 
 
 def _outranks(postdated: BankMatchProposal, usual: BankMatchProposal) -> bool:
-    """Return whether an entry comes first. With more than its amount, it does before a keyword, habit or credit."""
+    """Return whether a postdated entry ranks before a line's best usual proposal.
+
+    With a lower score, it still does if more than its amount supports it and the other is only a keyword, a habit or a
+    credit.
+    """
     if postdated.score > usual.score:
         return True
     share = usual.shares[0]

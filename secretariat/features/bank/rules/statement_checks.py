@@ -9,9 +9,11 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from decimal import Decimal
 from itertools import pairwise
-from typing import Protocol
+from typing import NamedTuple, Protocol
 
 _MIN_NUMBER_LENGTH = 6
+_MIN_UNMASKED_LENGTH = 3
+_KEY_LENGTH = 2
 _MAX_INACTIVITY = timedelta(days=31)
 """Longest plausible time without transactions. Without balances, a longer interval is reported as a gap."""
 _COMMON_TEXT = """
@@ -61,12 +63,24 @@ class StatementSummary(Protocol):
     def closing_on(self) -> date | None: ...
 
 
-def is_same_account(one: str, other: str) -> bool:
+class _ClosingBalance(NamedTuple):
+    on: date
+    amount: Decimal
+    is_period_end: bool
+
+
+def is_same_account(first: str, second: str) -> bool:
     """Return whether two numbers identify the same account; each may be an IBAN, a part of one, or masked."""
-    short, long = sorted((re.sub(r"[^0-9A-Z]", "", number.upper()) for number in (one, other)), key=len)
-    if "*" in one + other:  # masked: only the last digits are known, and an IBAN adds a two-digit key
-        end = min((number.rpartition("*")[2] for number in (one, other) if "*" in number), key=len)
-        return len(end) > 2 and all(number.endswith(end) or number[:-2].endswith(end) for number in (one, other))
+    numbers = (first, second)
+    unmasked_ends = [number.split("*")[-1] for number in numbers if "*" in number]
+    if unmasked_ends:
+        # Only the last digits are known, and an IBAN adds a key after them.
+        end = min(unmasked_ends, key=len)
+        if len(end) < _MIN_UNMASKED_LENGTH:
+            return False
+        return all(number.endswith(end) or number[:-_KEY_LENGTH].endswith(end) for number in numbers)
+
+    short, long = sorted((re.sub(r"[^0-9A-Z]", "", number.upper()) for number in numbers), key=len)
     return short == long or (len(short) >= _MIN_NUMBER_LENGTH and short in long)
 
 
@@ -79,25 +93,35 @@ def find_statement_gaps(
     """
     period_findings = list(_find_period_gaps(statements, sums))
     yield from period_findings
-    closed = sorted(
-        (statement.closing_on or statement.last_on, statement.closing, _has_period_end_balance(statement))
+
+    # Two balances that are not both at the end of their period are compared through the lines between them.
+    balances = sorted(
+        _ClosingBalance(
+            statement.closing_on or statement.last_on, statement.closing, _has_period_end_balance(statement)
+        )
         for statement in statements
         if statement.closing is not None
     )
-    for (first, before, is_end), (last, after, is_end_too) in pairwise(closed):
-        if not (is_end and is_end_too) and not any(
-            first <= finding.last_on and finding.first_on <= last for finding in period_findings
-        ):
-            # A balance taken on the download date may lack that day's later transactions.
-            difference = after - before - sum(amount for day, amount in sums.items() if first < day <= last)
-            if difference not in {a - b for a in (0, sums.get(first, 0)) for b in (0, sums.get(last, 0))}:
-                yield _build_gap(last, last, difference)
+    for earlier, later in pairwise(balances):
+        is_reported = any(earlier.on <= found.last_on and found.first_on <= later.on for found in period_findings)
+        if is_reported or (earlier.is_period_end and later.is_period_end):
+            continue
+
+        moved = sum(amount for day, amount in sums.items() if earlier.on < day <= later.on)
+        difference = later.amount - earlier.amount - moved
+
+        # A balance taken on the download date may lack that day's transactions.
+        first_day_total = sums.get(earlier.on, 0)
+        last_day_total = sums.get(later.on, 0)
+        if difference not in (0, first_day_total, -last_day_total, first_day_total - last_day_total):
+            yield _build_gap(later.on, later.on, difference)
 
 
 def _find_period_gaps(
     statements: Sequence[StatementSummary], sums: Mapping[date, Decimal]
 ) -> Iterator[StatementFinding]:
-    previous: StatementSummary | None = None
+    """Yield the statements that do not add up, and those that do not start where the earlier ones end."""
+    previous: StatementSummary | None = None  # the last one with a known opening balance
     covered_until: date | None = None
     for current in sorted(statements, key=lambda statement: (statement.first_on, statement.last_on)):
         if current.opening is not None and current.closing is not None and _has_period_end_balance(current):
@@ -106,6 +130,7 @@ def _find_period_gaps(
                 yield StatementFinding(
                     kind=FindingKind.SUM, first_on=current.first_on, last_on=current.last_on, amount=difference
                 )
+
         opening = _compute_opening_balance(current)
         if previous is not None and opening is not None:
             expected = (_compute_opening_balance(previous) or Decimal(0)) + sum(
@@ -119,7 +144,9 @@ def _find_period_gaps(
                 )
         elif covered_until is not None and current.first_on - covered_until > _MAX_INACTIVITY:
             yield _build_gap(covered_until, current.first_on)
-        previous = current if opening is not None else previous
+
+        if opening is not None:
+            previous = current
         covered_until = max(covered_until or current.last_on, current.last_on)
 
 
@@ -131,11 +158,8 @@ def find_statement_contradictions(
         overlapping = [
             statement for statement in statements if statement.first_on <= last and statement.last_on >= first
         ]
-        if (
-            first < last
-            and len(overlapping) > 1
-            and all(first <= statement.first_on and statement.last_on <= last for statement in overlapping)
-        ):
+        are_enclosed = all(first <= statement.first_on and statement.last_on <= last for statement in overlapping)
+        if first < last and len(overlapping) > 1 and are_enclosed:
             total = sum(amount for day, amount in sums.items() if first <= day <= last)
             if all(statement.total != total for statement in overlapping):
                 yield StatementFinding(kind=FindingKind.DIFFERENT, first_on=first, last_on=last)
@@ -144,8 +168,9 @@ def find_statement_contradictions(
 def _build_gap(after: date, before: date, amount: Decimal | None = None) -> StatementFinding:
     """Build a gap for the dates strictly between two dates, or for the later one if there are none."""
     one_day = timedelta(days=1)
-    first, last = (after + one_day, before - one_day) if before - after > one_day else (before, before)
-    return StatementFinding(kind=FindingKind.GAP, first_on=first, last_on=last, amount=amount)
+    if before - after <= one_day:
+        return StatementFinding(kind=FindingKind.GAP, first_on=before, last_on=before, amount=amount)
+    return StatementFinding(kind=FindingKind.GAP, first_on=after + one_day, last_on=before - one_day, amount=amount)
 
 
 def _has_period_end_balance(statement: StatementSummary) -> bool:

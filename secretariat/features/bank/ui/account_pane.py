@@ -49,6 +49,7 @@ from secretariat.ui.widgets.table_view import RowTableView
 from secretariat.ui.widgets.value_edits import MoneyEdit
 
 _MAX_NAMED_ITEMS = 5
+_MAX_MONTH_DAYS = 31
 _STATUS_ICONS = {"ok": ("check", "ok_fill"), "warn": ("alert", "warn_fill"), "": ("minus", "text2")}
 
 
@@ -57,7 +58,7 @@ def format_statement_title(detail: BankAccountDetail) -> str:
     last = detail.statement
     if last is None or detail.account.is_online:
         return detail.account.name
-    if (last.last_on - last.first_on).days > 31:
+    if (last.last_on - last.first_on).days > _MAX_MONTH_DAYS:
         return _("Statement until {day}", day=format_short_date(last.last_on))
     return _("Statement of {month}", month=format_month_year(last.last_on))
 
@@ -92,6 +93,7 @@ class AccountPane(Panel):
         self._names = list[tuple[int, str]]()
         self._statement: StatementRow | None = None
         self._statements: Sequence[StatementRow] = ()
+
         self.title = ElidedLabel("", "sub")
         self._subtitle = ElidedLabel("", "small")
         self.files = button(
@@ -105,21 +107,25 @@ class AccountPane(Panel):
             on=self.members_requested.emit,
             needs=Permission.MONEY,
         )
+
         self._accounts = column()
         self._figures = column(spacing=2)
         self.outstanding_button = button(
             _("See the transactions"), "link", on=self.outstanding_requested.emit, compact=True
         )
+
         self.model = RowTableModel(build_bank_line_columns(), group=lambda entry: entry.group, parent=self)
         self.table = _BankLineTable(self.model, row_height=44, name=_("Bank lines"))
         self.table.handle_key = handle_key
         self.table.setSelectionMode(QAbstractItemView.SelectionMode.SingleSelection)
         self.table.horizontalHeader().hide()
+
         self._status_icon = ThemedIcon("check", "ok_fill")
         self.status_label = label("", "small", wrap=True)
         self.balance = with_accessible_name(MoneyEdit(), _("Balance at the end of the statement"), width=130)
         self.balance.setPlaceholderText(_("Balance to enter"))
         self.balance.returnPressed.connect(self._on_balance_entered)
+
         head = row((column(self.title, self._subtitle, spacing=0), 1), self.files)
         foot = row(
             (self._status_icon, Qt.AlignmentFlag.AlignVCenter),
@@ -135,8 +141,10 @@ class AccountPane(Panel):
 
     def show_detail(self, detail: BankAccountDetail, all_accounts: Sequence[BankAccountDetail]) -> None:
         """Show one account, with a selector for all accounts. The parent view fills the table."""
-        last = self._statement = detail.statement
+        last = detail.statement
+        self._statement = last
         self.title.setText(format_statement_title(detail))
+
         subtitle = ""
         if last is not None:
             subtitle = ngettext(
@@ -149,15 +157,18 @@ class AccountPane(Panel):
             if detail.account.line_count != last.line_count:
                 subtitle += " · " + _("{count} in all", count=detail.account.line_count)
         self._subtitle.setText(subtitle)
+
         self._show_accounts(detail, all_accounts)
         self._statements = detail.statements
         self.files.setVisible(bool(detail.statements))
         self.add_members_button.setVisible(bool(detail.unknown_payer_lines))
+
         clear_layout(self._figures)
         for title, figure in _build_summary_figures(detail):
             self._figures.addWidget(wrap_layout(row((ElidedLabel(title, "small"), 1), label(figure, "strong"))))
         show_added_widgets(self._figures)
         self._show_status(*describe_balance_check(detail))
+
         self.balance.set_currency(get_input_currency(detail.currency))
         needs_balance = (
             last is not None and last.closing is None and not (detail.account.is_online or self._is_read_only)
@@ -198,6 +209,7 @@ class AccountPane(Panel):
             self.chips.chosen.connect(lambda key: self.account_selected.emit(int(key)))
             self._accounts.addWidget(self.chips)
             self.chips.setVisible(bool(names))
+
         if names:
             for other in all_accounts:
                 chip = self.chips.chip(str(other.account.id))
@@ -242,6 +254,7 @@ def _build_reconciliation_figures(
     figures = [
         (_("Statement balance on {day}", day=day), "—" if stated is None else format_bank_amount(stated, currency))
     ]
+
     for item in reconciliation.outstanding[:name_count]:
         name = item.name or (_("Money in") if item.amount > 0 else _("Expense"))
         figures.append((join_details(format_short_date(item.booked_on), name), format_term(item.amount)))
@@ -252,6 +265,7 @@ def _build_reconciliation_figures(
         figures.append((_("Statement lines to match"), format_term(-reconciliation.waiting_total)))
     if reconciliation.difference:
         figures.append((_("Difference"), format_term(reconciliation.difference)))
+
     figures.append(
         (_("Balance in your accounts on {day}", day=day), format_bank_amount(reconciliation.book_balance, currency))
     )

@@ -23,12 +23,16 @@ from secretariat.ui.widgets.layout_containers import Panel, wrap_in_card
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_model import RowTableModel
 
+_MARGINS = (24, 12, 24, 12)
+_NARROW_MARGINS = (16, 0, 16, 8)
+
 
 def build_key_hints(*hints: tuple[str, str]) -> QWidget:
     """Build a row of keyboard hints from ``(key, description)`` pairs."""
-    return wrap_layout(
-        row(*(item for key, text in hints for item in (KeyCap(key), label(text, "small"), 6)), None, spacing=6)
-    )
+    items: list[QWidget | int] = []
+    for key, text in hints:
+        items += (KeyCap(key), label(text, "small"), 6)
+    return wrap_layout(row(*items, None, spacing=6))
 
 
 class _Table(CheckableTableView):
@@ -51,21 +55,24 @@ class CertainMatchesPane(Panel):
     ticks_changed = Signal()
 
     def __init__(self) -> None:
-        super().__init__("window", margins=(24, 12, 24, 12), spacing=10)
+        super().__init__("window", margins=_MARGINS, spacing=10)
         self.unticked: set[int] = set()
         self.model = RowTableModel(build_certain_match_columns(self._is_ticked), parent=self)
         self.table = _Table(self.model, self._is_ticked, row_height=48, name=_("Automatic matches"))
+
         self.title = ElidedLabel("", "title")
         self._kinds = ElidedLabel("", "small")
         self.accept = button("", "primary", icon="check", on=self._accept)
         self._hints = build_key_hints(
             ("Space", _("untick to match the line separately")), ("Ctrl+Z", _("undo them all"))
         )
+
         self.accept_box = wrap_layout(row(KeyCap("Return"), self.accept))
         self._head_row = row((column(self.title, self._kinds, spacing=0), 1), self.accept_box)
         self._head = wrap_layout(self._head_row)
         self.add(self._head, (wrap_in_card(self.table), 1), self._hints)
         self._hints.setProperty("is_needed", True)
+
         self.table.ticked.connect(self._on_ticked)
         self.table.entered.connect(self.accept.click)
 
@@ -78,11 +85,13 @@ class CertainMatchesPane(Panel):
 
     def set_narrow(self, is_narrow: bool, bar: QBoxLayout) -> None:
         """Switch the narrow layout, which hides the header and hints and moves the accept button to ``bar``."""
-        if (target_layout := bar if is_narrow else self._head_row).indexOf(self.accept_box) < 0:
+        target_layout = bar if is_narrow else self._head_row
+        if target_layout.indexOf(self.accept_box) < 0:
             target_layout.addWidget(self.accept_box)
+
         self._hints.setVisible(not is_narrow)
         self._head.setVisible(not is_narrow)
-        self.content.setContentsMargins(*((16, 0, 16, 8) if is_narrow else (24, 12, 24, 12)))
+        self.content.setContentsMargins(*(_NARROW_MARGINS if is_narrow else _MARGINS))
 
     def _is_ticked(self, line: ReconciliationLineRow) -> bool:
         return line.id not in self.unticked
