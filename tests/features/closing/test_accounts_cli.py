@@ -8,6 +8,8 @@ from decimal import Decimal
 from pathlib import Path
 from typing import Any
 
+import pytest
+
 from tests.helpers.cli.runner import Run
 from tests.helpers.proofreading import extract_pdf_text
 

@@ -1,4 +1,4 @@
-"""Once the accounts are locked, nothing changes what was true on a locked day: no action, no undoing, no redoing."""
+"""Test that no action, undo or redo changes the figures of a locked period."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ JUNE = date(2027, 6, 1)
 YEAR_END = date(2027, 12, 31)
 TODAY = date(2028, 1, 20)
 JANUARY = datetime(2028, 1, 20, 9, tzinfo=ZoneInfo("Europe/Paris"))
-NO_FIGURES = {
+TABLES_OUTSIDE_THE_ACCOUNTS = {
     "activity_price",
     "enrolment",
     "enrolment_activity",
@@ -92,12 +92,13 @@ def pay(app: Application, party_id: int, amount: str, paid_on: date = JUNE, **mo
     return app.dues.record_payment(RecordPayment(party_id=party_id, paid_on=paid_on, amount=Decimal(amount), **more))
 
 
-def lock(app: Application, clock: FixedClock) -> None:
+def lock_2027(app: Application, clock: FixedClock) -> None:
     clock.instant = JANUARY
     app.closing.lock(YEAR_END)
 
 
-def refused(app: Application, action: Callable[[], object]) -> PeriodLockedError:
+def assert_refused_by_lock(app: Application, action: Callable[[], object]) -> PeriodLockedError:
+    """Check that the action raises ``PeriodLockedError`` and writes nothing, and return the error."""
     before = dump_tables(app.store)
     with pytest.raises(PeriodLockedError) as error:
         action()
@@ -105,18 +106,21 @@ def refused(app: Application, action: Callable[[], object]) -> PeriodLockedError
     return error.value
 
 
-def test_a_locked_year_takes_no_payment_and_gives_none_back(app: Application, clock: FixedClock) -> None:
-    """In January a payment of June was cancelled and another recorded, and 31 December changed."""
+def test_a_payment_cannot_be_recorded_or_cancelled_on_a_locked_date(app: Application, clock: FixedClock) -> None:
     members = prepare_with_dues(app)
     payment = pay(app, members["Caillou"], "300")
-    lock(app, clock)
+    lock_2027(app, clock)
     before = app.dues.debts(YEAR_END)
-    late = refused(app, lambda: pay(app, members["Brume"], "600", YEAR_END))
-    assert isinstance(late, LockedDateError)
-    assert set(late.errors) == {"paid_on"}
-    assert ("31/12/2027" in str(late), "01/01/2028" in str(late)) == (True, True)
-    back = CancelPayment(id=payment, version=1, reason="Impayé", ended_on=JUNE)
-    assert refused(app, lambda: app.dues.cancel_payment(back)).payment_id == payment
+
+    date_error = assert_refused_by_lock(app, lambda: pay(app, members["Brume"], "600", YEAR_END))
+    assert isinstance(date_error, LockedDateError)
+    assert set(date_error.errors) == {"paid_on"}
+    assert ("31/12/2027" in str(date_error), "01/01/2028" in str(date_error)) == (True, True)
+
+    cancellation = CancelPayment(id=payment, version=1, reason="Impayé", ended_on=JUNE)
+    assert assert_refused_by_lock(app, lambda: app.dues.cancel_payment(cancellation)).payment_id == payment
+
+    # Changes dated after the lock are accepted, and leave the debts of 31 December as they were.
     app.dues.cancel_payment(CancelPayment(id=payment, version=1, reason="Impayé"))
     pay(app, members["Brume"], "500", date(2028, 1, 1))
     (due,) = app.dues.member_dues(members["Nacelle"])
@@ -125,90 +129,101 @@ def test_a_locked_year_takes_no_payment_and_gives_none_back(app: Application, cl
 
 
 @pytest.mark.parametrize("has_tab", [True, False])
-def test_a_refusal_says_how_to_unlock_while_the_accounts_are_switched_off(
+def test_a_refusal_says_to_enable_the_accounts_tab_only_when_it_is_disabled(
     app: Application, clock: FixedClock, has_tab: bool
 ) -> None:
     members = prepare_with_dues(app)
     campaign = app.history()[0].id
-    lock(app, clock)
+    lock_2027(app, clock)
     app.association.set_feature_enabled("accounts_tab", has_tab)
+
     for action in (lambda: pay(app, members["Brume"], "600"), lambda: app.undo(campaign)):
-        assert ("activez d’abord la fonctionnalité" in str(refused(app, action))) != has_tab
+        assert ("activez d’abord la fonctionnalité" in str(assert_refused_by_lock(app, action))) != has_tab
 
 
-def test_the_lock_wins_over_undo(app: Application, clock: FixedClock) -> None:
+def test_undo_is_refused_if_it_would_change_a_locked_period(app: Application, clock: FixedClock) -> None:
     members = prepare_with_dues(app)
     campaign = app.history()[0].id
-    lock(app, clock)
-    assert "2027" in str(refused(app, lambda: app.undo(campaign)))
+    lock_2027(app, clock)
+    assert "2027" in str(assert_refused_by_lock(app, lambda: app.undo(campaign)))
+
     app.closing.unlock(UnlockAccounts(first_on=date(2027, 1, 1), reason="Un chèque oublié"))
     payment = pay(app, members["Caillou"], "300")
     entry = app.history()[0].id
     app.closing.lock(YEAR_END)
-    assert refused(app, lambda: app.undo(entry)).payment_id == payment
+    assert assert_refused_by_lock(app, lambda: app.undo(entry)).payment_id == payment
 
 
-def test_the_lock_wins_over_the_redo_of_another_seat(app: Application, clock: FixedClock, target: str) -> None:
-    members = prepare_with_dues(app)
-    other = Application(Store.open(target, clock=clock, actor="Yasmine", workstation="seat-2"))
-    pay(other, members["Caillou"], "300")
-    other.undo()
-    lock(app, clock)
-    refused(other, other.redo)
-    other.close_without_backup()
-
-
-@pytest.mark.parametrize("target", [pytest.param("postgresql", marks=pytest.mark.postgresql)], indirect=True)
-def test_on_a_server_what_was_under_way_when_another_seat_locked_is_refused(
+def test_redo_on_another_workstation_is_refused_if_it_would_change_a_locked_period(
     app: Application, clock: FixedClock, target: str
 ) -> None:
     members = prepare_with_dues(app)
     other = Application(Store.open(target, clock=clock, actor="Yasmine", workstation="seat-2"))
-    with other.store.write("Matching") as unit:  # as it holds the association; two such waits would never end
+    pay(other, members["Caillou"], "300")
+    other.undo()
+    lock_2027(app, clock)
+    assert_refused_by_lock(other, other.redo)
+    other.close_without_backup()
+
+
+@pytest.mark.parametrize("target", [pytest.param("postgresql", marks=pytest.mark.postgresql)], indirect=True)
+def test_a_write_in_progress_is_refused_when_another_workstation_locks_its_period(
+    app: Application, clock: FixedClock, target: str
+) -> None:
+    members = prepare_with_dues(app)
+    other = Application(Store.open(target, clock=clock, actor="Yasmine", workstation="seat-2"))
+    # A payment does not wait for a workstation that holds the association's row, as matching does.
+    with other.store.write("Matching") as unit:
         unit.session.execute(select(Association.id).with_for_update())
         pay(app, members["Caillou"], "300")
+
     with pytest.raises(PeriodLockedError), other.store.write("Under way") as unit:
         unit.add(
             ReceivableAdjustment(receivable_id=1, kind=AdjustmentKind.COMPLEMENT, amount=Decimal(1), noted_on=JUNE)
         )
-        lock(app, clock)
+        lock_2027(app, clock)
     other.close_without_backup()
 
 
-def test_what_is_recorded_in_bulk_is_looked_at_too(app: Application, clock: FixedClock) -> None:
+def test_bulk_payments_and_dues_requests_respect_the_lock(app: Application, clock: FixedClock) -> None:
     members = prepare_with_dues(app)
-    lock(app, clock)
+    lock_2027(app, clock)
+
     days = dict(zip(members.values(), (TODAY, YEAR_END), strict=False))
     commands = [RecordPayment(party_id=id_, paid_on=day, amount=Decimal(10)) for id_, day in days.items()]
-    refused(app, lambda: app.dues.record_payments(commands))
-    refused(app, lambda: app.dues.call_dues(build_dues_call(1, year=2028, called_on=YEAR_END)))
+    assert_refused_by_lock(app, lambda: app.dues.record_payments(commands))
+    assert_refused_by_lock(app, lambda: app.dues.call_dues(build_dues_call(1, year=2028, called_on=YEAR_END)))
+
     app.dues.call_dues(build_dues_call(1, year=2028, called_on=TODAY))
     app.undo()
     app.redo()
 
 
-def test_no_key_takes_a_lock_back_and_unlocking_keeps_its_reason(app: Application, clock: FixedClock) -> None:
+def test_a_lock_cannot_be_undone_and_unlocking_records_its_reason(app: Application, clock: FixedClock) -> None:
     members = prepare_with_dues(app)
-    lock(app, clock)
+    lock_2027(app, clock)
+
     with pytest.raises(NothingToUndoError):
         app.undo()
+
     with pytest.raises(ValidationError):
         UnlockAccounts(first_on=JUNE, reason=" ")
+
     app.closing.unlock(UnlockAccounts(first_on=JUNE, reason="Un chèque oublié"))
     assert app.history()[0].label == _(
         "Accounts unlocked from {date} on: {reason}", date="01/06/2027", reason="Un chèque oublié"
     )
     assert app.closing.locked_until() == date(2027, 5, 31), "what is before stays locked"
+
     pay(app, members["Caillou"], "300")
     app.closing.unlock(UnlockAccounts(first_on=date(2027, 1, 1), reason="Tout reprendre"))
     assert app.closing.locked_until() is None, "nothing was before"
 
 
-def test_today_is_not_locked_nor_a_day_twice_and_an_open_day_is_not_unlocked(
-    app: Application, clock: FixedClock
-) -> None:
+def test_locking_today_locking_twice_and_unlocking_an_open_day_are_refused(app: Application, clock: FixedClock) -> None:
     prepare_with_dues(app)
-    lock(app, clock)
+    lock_2027(app, clock)
+
     for action in (
         lambda: app.closing.lock(TODAY),
         lambda: app.closing.lock(YEAR_END),
@@ -218,13 +233,13 @@ def test_today_is_not_locked_nor_a_day_twice_and_an_open_day_is_not_unlocked(
             action()
 
 
-def test_every_table_with_an_amount_is_held_by_the_lock_or_is_in_no_account() -> None:
+def test_every_table_with_an_amount_is_covered_by_the_lock_or_is_outside_the_accounts() -> None:
     with_money = {
         kind.__tablename__
         for kind in Record.__subclasses__()
         if any(isinstance(column.type, Cents) for column in kind.__table__.columns)
     }
-    assert with_money - {kind.__tablename__ for kind in LOCKED_TABLES} <= NO_FIGURES
+    assert with_money - {kind.__tablename__ for kind in LOCKED_TABLES} <= TABLES_OUTSIDE_THE_ACCOUNTS
 
 
 def find_category(app: Application, key: CategoryKey) -> int:
@@ -244,18 +259,21 @@ def save_opening(app: Application, amount: int, on: date) -> int:
     return app.ledger.save_account(command)
 
 
-FREE = {
+UNLOCKED_COLUMNS = {
     "campaign": {"ends_on", "due_on", "closed_on", "sent_on"},
     "invoice": {"due_on"},
     "payment": {"reserved_on", "paid_on", "cancelled_on", "deposit_from"},
     "due": {"renewed_on", "ends_on", "promised_on", "debited_on", "full_amount", "former_rules_until"},
 }
-"""Days and amounts from which no figure follows."""
+"""Dates and amounts on which no figure of the accounts depends."""
 
 
-def test_no_amount_and_no_day_of_any_table_moves_and_no_row_goes(app: Application, clock: FixedClock) -> None:
+def test_no_amount_or_date_of_a_locked_row_can_change_and_no_locked_row_can_be_deleted(
+    app: Application, clock: FixedClock
+) -> None:
     pay(app, prepare_with_dues(app)["Caillou"], "300")
     save_opening(app, 100, JUNE)
+
     with app.store.write("All") as unit:
         one = Decimal(1)
         dates = {"issued_on": JUNE, "due_on": JUNE}
@@ -265,16 +283,21 @@ def test_no_amount_and_no_day_of_any_table_moves_and_no_row_goes(app: Applicatio
         for number in ("FAC-1", "FAC-2"):
             unit.add(Invoice(number=number, party_id=1, particulars={}, **dates, **amounts))
         unit.add(InvoiceItem(invoice_id=2, receivable_id=1, net=one, tax=one))
-    lock(app, clock)
-    walked = 0
+
+    lock_2027(app, clock)
+
+    checked_count = 0
     for kind in LOCKED_TABLES:
         for column in kind.__table__.columns:
-            if isinstance(column.type, (Cents, Date)) and column.name not in FREE.get(kind.__tablename__, ()):
-                walked += 1
+            if isinstance(column.type, (Cents, Date)) and column.name not in UNLOCKED_COLUMNS.get(
+                kind.__tablename__, ()
+            ):
+                checked_count += 1
                 value = Decimal(7) if isinstance(column.type, Cents) else date(2027, 7, 14)
                 with pytest.raises(PeriodLockedError), app.store.write("Changed") as unit:
                     setattr(unit.session.scalar(select(kind).order_by(kind.id)), column.name, value)
-    assert walked > 20
+    assert checked_count > 20
+
     for kind in (ReceivableAdjustment, Instalment, Invoice, InvoiceItem, Split):
         with pytest.raises(PeriodLockedError), app.store.write("Removed") as unit:
             unit.delete(unit.get(kind, 1))
@@ -285,24 +308,34 @@ def test_a_locked_expense_keeps_its_figures_but_takes_a_label_a_tick_and_a_recei
 ) -> None:
     prepare_with_dues(app)
     id_ = app.ledger.save_transaction(build_expense(app))
-    lock(app, clock)
-    assert set(refused(app, lambda: app.ledger.save_transaction(build_expense(app))).errors) == {"paid_on"}
+    lock_2027(app, clock)
+
+    assert set(assert_refused_by_lock(app, lambda: app.ledger.save_transaction(build_expense(app))).errors) == {
+        "paid_on"
+    }
     insurance = SplitDraft(Decimal(-600), category_id=find_category(app, CategoryKey.INSURANCE))
     for changes in ({"splits": (insurance,)}, {"paid_on": TODAY}, {"method": PaymentMethod.CASH}):
-        refused(app, partial(app.ledger.save_transaction, build_expense(app, id=id_, **changes)))
-    refused(app, lambda: app.ledger.delete_transactions([id_]))
+        assert_refused_by_lock(app, partial(app.ledger.save_transaction, build_expense(app, id=id_, **changes)))
+    assert_refused_by_lock(app, lambda: app.ledger.delete_transactions([id_]))
+
+    # What changes no figure is still accepted.
     app.ledger.save_transaction(build_expense(app, id=id_, description="Salle", note="Vu"))
     app.ledger.set_cleared([id_], True)
     app.ledger.attach_receipt(id_, ReceiptFile(name="facture.pdf", content=b"%PDF"))
 
 
-def test_a_category_used_in_a_locked_year_is_renamed_but_keeps_its_side(app: Application, clock: FixedClock) -> None:
+def test_a_category_used_in_a_locked_year_can_be_renamed_but_not_change_kind(
+    app: Application, clock: FixedClock
+) -> None:
     prepare_with_dues(app)
     id_ = app.ledger.save_category(SaveFinanceCategory(name="Buvette", kind=CategoryKind.EXPENSE))
     app.ledger.save_transaction(build_expense(app, splits=(SplitDraft(Decimal(-5), category_id=id_),)))
-    lock(app, clock)
+    lock_2027(app, clock)
+
     app.ledger.save_category(SaveFinanceCategory(id=id_, name="Bar", kind=CategoryKind.EXPENSE))
-    refused(app, lambda: app.ledger.save_category(SaveFinanceCategory(id=id_, name="Bar", kind=CategoryKind.INCOME)))
+    assert_refused_by_lock(
+        app, lambda: app.ledger.save_category(SaveFinanceCategory(id=id_, name="Bar", kind=CategoryKind.INCOME))
+    )
 
 
 def test_a_sale_paid_in_a_locked_year_and_dated_after_it_keeps_its_category(
@@ -315,8 +348,9 @@ def test_a_sale_paid_in_a_locked_year_and_dated_after_it_keeps_its_category(
     sale = SaveReceivable(called_on=TODAY, amount=Decimal(50), category_id=sales, description="Stage", counterparty="X")
     id_ = app.ledger.save_receivable(sale)
     app.ledger.save_transaction(SaveTransaction(paid_on=JUNE, splits=(SplitDraft(Decimal(20), id_),)))
-    lock(app, clock)
-    refused(app, lambda: app.ledger.save_receivable(replace(sale, id=id_, category_id=services)))
+    lock_2027(app, clock)
+
+    assert_refused_by_lock(app, lambda: app.ledger.save_receivable(replace(sale, id=id_, category_id=services)))
     app.ledger.save_receivable(replace(sale, id=id_, amount=Decimal(60)))
 
 
@@ -328,30 +362,34 @@ def test_an_opening_balance_dated_after_the_lock_does_not_move_the_locked_year(
     app.ledger.save_transaction(build_expense(app))
     app.ledger.save_transaction(build_expense(app, paid_on=date(2028, 1, 5)))
     save_opening(app, 1000, date(2028, 1, 15))
-    lock(app, clock)
+    lock_2027(app, clock)
+
     app.ledger.save_transaction(build_expense(app, paid_on=date(2028, 1, 6)))
     assert app.closing.accounts(YEAR).net_amount("512") == 1600
-    assert "solde de départ" in str(refused(app, lambda: save_opening(app, 900, date(2028, 1, 1))))
+    assert "solde de départ" in str(assert_refused_by_lock(app, lambda: save_opening(app, 900, date(2028, 1, 1))))
 
 
 def test_an_opening_balance_entered_after_the_lock_counts_in_that_year_once_it_is_unlocked(
     app: Application, clock: FixedClock
 ) -> None:
     prepare_with_dues(app)
-    lock(app, clock)
+    lock_2027(app, clock)
     for amount in (900, 1000):
         save_opening(app, amount, YEAR.first_on)
+
     assert [app.closing.accounts(span).net_amount("512") for span in (YEAR, NEXT_YEAR)] == [0, 1000]
+
     app.closing.unlock(UnlockAccounts(first_on=YEAR.first_on, reason="Le solde de départ"))
     assert app.closing.accounts(YEAR).net_amount("512") == 1000
 
 
-def test_a_locked_year_keeps_its_basis_in_the_file(app: Application, clock: FixedClock) -> None:
+def test_a_locked_year_keeps_its_accounting_basis(app: Application, clock: FixedClock) -> None:
     prepare_with_dues(app)
     app.ledger.set_basis(AccountingBasis.ACCRUAL)
-    lock(app, clock)
+    lock_2027(app, clock)
     before = app.closing.accounts(YEAR).entries
     income = app.ledger.report(2027).income
+
     app.ledger.set_basis(AccountingBasis.CASH)
     assert app.ledger.report(2027).income == income > 0
     assert sum(row.previous for row in app.ledger.report(2028).categories) == income
@@ -364,7 +402,8 @@ def test_a_cheque_of_a_locked_year_goes_to_the_bank_and_bounces_in_the_next(
     app: Application, clock: FixedClock, has_slip: bool
 ) -> None:
     cheque = pay(app, prepare_with_dues(app)["Caillou"], "300", method=PaymentMethod.CHEQUE)
-    lock(app, clock)
+    lock_2027(app, clock)
+
     with pytest.raises(ValidationError) as error:
         app.dues.mark_cheque_deposited(RecordChequeDeposit(id=cheque, version=1, banked_on=YEAR_END))
     assert set(error.value.errors) == {"banked_on"}
@@ -372,8 +411,12 @@ def test_a_cheque_of_a_locked_year_goes_to_the_bank_and_bounces_in_the_next(
     def read_balances(span: AccountingPeriod) -> list[Decimal]:
         return [app.closing.accounts(span).net_amount(number) for number in ("5112", "512")]
 
-    (app.dues.create_deposit_slip if has_slip else app.dues.mark_cheques_deposited)([cheque])
+    if has_slip:
+        app.dues.create_deposit_slip([cheque])
+    else:
+        app.dues.mark_cheques_deposited([cheque])
     assert (read_balances(YEAR), read_balances(NEXT_YEAR)) == ([300, 0], [0, 300])
+
     version = app.dues.payments()[0].version
     app.dues.cancel_payment(CancelPayment(id=cheque, version=version, reason="Impayé", ending=PaymentReversal.BOUNCED))
     assert (read_balances(YEAR), read_balances(NEXT_YEAR)) == ([300, 0], [0, 0])
@@ -390,7 +433,8 @@ def test_a_new_label_leaves_a_locked_cheque_at_the_bank_and_a_transfer_ticked(
     cheque_id, transfer_id = map(app.ledger.save_transaction, (cheque, transfer))
     app.dues.mark_cheques_deposited([cheque_id])
     app.ledger.set_cleared([cheque_id, transfer_id], True, bank)
-    lock(app, clock)
+    lock_2027(app, clock)
+
     for id_, command in ((cheque_id, cheque), (transfer_id, transfer)):
         app.ledger.save_transaction(replace(command, id=id_, description="Vu"))
     rows = app.ledger.transactions(TransactionFilter(account_id=bank))

@@ -32,18 +32,18 @@ SEPTEMBER = date(2026, 9, 14)
 YEAR_END = date(2027, 8, 31)
 OCTOBER = date(2027, 10, 10)
 NAMES = ("Anne Petit", "Bea Noel", "Cyril Ozan", "Dora Roux", "Eva Simon", "Fred Tardy")
-LIST = (
+MEMBERS_LIST = (
     "Nom;Prénom;Tarif;Activités;Montant payé;Date de paiement\n"
     "Roux;Dora;Enfant;Jazz;280;14/09/2026\nSimon;Eva;Adulte;;;\n"
 ).encode()
 
 
-def go_to(app: Application, day: date) -> None:
+def set_today(app: Application, day: date) -> None:
     app.store.clock = FixedClock(datetime(day.year, day.month, day.day, 10, tzinfo=UTC))
 
 
 def create_file(app: Application, day: date = OCTOBER, adult: int = 130, jazz: int = 210) -> dict[str, int]:
-    go_to(app, day)
+    set_today(app, day)
     rates = (
         Rate(name="Adulte", amount=Decimal(adult)),
         Rate(name="Enfant", amount=Decimal(80)),
@@ -77,6 +77,7 @@ def test_a_season_that_is_caught_up_has_the_figures_of_one_entered_on_time(app: 
     else:
         create_file(app)
         price_past_season(app)
+
     if way == "members first":
         ids = [add_person(app, name, joined_on=OCTOBER) for name in (*NAMES, "Gil Nouveau")]
         assert read_season(app, 2026) == {}
@@ -91,9 +92,9 @@ def test_a_season_that_is_caught_up_has_the_figures_of_one_entered_on_time(app: 
     order = SampleOrder(1, SEPTEMBER, "Cyril Ozan", [OrderedMember("Cyril Ozan", "Enfant", 80)])
     import_members_list(app, build_members_list(order))
     app.service(BankService).import_file(build_payments_list(order))
-    import_members_list(app, LIST, year=2026)
+    import_members_list(app, MEMBERS_LIST, year=2026)
 
-    go_to(app, OCTOBER)
+    set_today(app, OCTOBER)
     assert read_season(app, 2026) == {
         "Anne Petit": ("Adulte", 120, 100),
         "Bea Noel": ("Adulte", 120, 120),
@@ -119,14 +120,14 @@ def test_adding_a_past_season_changes_nothing_else_and_is_undone(app: Applicatio
     assert (app.dues.current_season(), read_season(app, 2026)) == (running, {})
 
 
-def test_a_past_list_is_asked_its_season_and_leaves_the_choices_for_the_next(app: Application) -> None:
+def test_importing_a_past_list_asks_for_its_season_and_keeps_the_choices_for_the_next_season(app: Application) -> None:
     create_file(app)
     dora = add_person(app, "Dora Roux", joined_on=OCTOBER)
     price_past_season(app)
-    source = app.imports.read_source(LIST)
+    source = app.imports.read_source(MEMBERS_LIST)
     assert list(app.imports.preview(source).season.choices) == [2026, 2027]
 
-    import_members_list(app, LIST, year=2026)
+    import_members_list(app, MEMBERS_LIST, year=2026)
 
     assert app.dues.preview_enrolment([dora], 2028).by_party[dora].owed == 130
     assert app.members.member(dora).memberships[0].joined_on == date(2026, 9, 1)
@@ -142,7 +143,7 @@ def test_a_summer_payment_of_a_newcomer_is_for_the_running_season(app: Applicati
     assert (read_season(app, 2026), read_season(app, 2027)) == ({}, {"Anne Petit": ("Adulte", 130, 130)})
 
 
-def test_a_households_past_payment_leaves_out_its_dated_newcomer(app: Application) -> None:
+def test_a_households_past_payment_does_not_enrol_a_member_known_to_have_joined_later(app: Application) -> None:
     rate_id = create_file(app)["Foyer"]
     anne = add_person(app, "Anne Petit", joined_on=SEPTEMBER, category_id=rate_id)
     add_person(app, "Paul Petit", joined_on=OCTOBER, category_id=rate_id, housemate_id=anne)
@@ -158,13 +159,13 @@ def test_a_households_past_payment_leaves_out_its_dated_newcomer(app: Applicatio
     ("is_locked", "applies", "asked", "owed"),
     [(False, False, 245, 125), (False, True, 250, 130), (True, True, 250, 120)],
 )
-def test_dues_follow_a_past_price_and_the_season_that_inherited_it_does_not(
+def test_changing_a_past_price_reprices_its_dues_but_not_the_following_season(
     app: Application, is_locked: bool, applies: bool, asked: int, owed: int
 ) -> None:
     create_file(app, SEPTEMBER, 120, 200)
     pay(app, add_person(app, "Anne Petit"), 120)
     add_person(app, "Bea Noel")
-    go_to(app, OCTOBER)
+    set_today(app, OCTOBER)
     app.dues.enrol()
     if is_locked:
         app.closing.lock(YEAR_END)

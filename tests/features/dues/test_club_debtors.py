@@ -44,9 +44,12 @@ def list_todos(app: Application) -> list[TodoItem]:
     return list(iter_debt_todos(app.dues.debts_detail(app.today)))
 
 
-def test_a_member_reminded_on_the_day_of_joining_is_not_offered_again(app: Application, rates: dict[str, int]) -> None:
+def test_a_member_reminded_on_the_day_of_joining_is_not_proposed_for_another_reminder(
+    app: Application, rates: dict[str, int]
+) -> None:
     karim = add_person(app, "Karim Amar", category_id=rates["Normal"], joined_on=app.today)
     record_sent_letter(app, karim, TODAY)
+
     debts = app.dues.debts_detail(app.today)
     assert not debts.list_debtors_to_remind(is_notice=False)
     assert debts.rows[0].dues[0].reminded_on == app.today
@@ -57,21 +60,26 @@ def test_an_adult_takes_over_the_due_of_a_child_with_its_reminders(app: Applicat
     lina = add_person(app, "Lina Amar", category_id=rates["Couple"], joined_on=LONG_AGO, born_on=date(2018, 3, 1))
     app.members.group_into_household([karim, lina])
     record_sent_letter(app, lina, TODAY)
+
     app.members.bulk_change(BulkChange(party_ids=(karim,), category_id=rates["Couple"]))
+
     assert [due.party_ids for due in app.dues.debts()] == [(karim, lina)]
     assert not app.dues.debts_detail(app.today).list_debtors_to_remind(is_notice=False)
 
 
-def test_home_counts_persons_and_newcomers_are_not_urgent(app: Application, rates: dict[str, int]) -> None:
+def test_the_home_page_counts_late_persons_as_urgent_and_unpaid_newcomers_as_not_urgent(
+    app: Application, rates: dict[str, int]
+) -> None:
     add_couple(app, rates)
     karim = add_person(app, "Karim Amar", category_id=rates["Normal"], joined_on=app.today - timedelta(days=13))
+
     late, new = list_todos(app)
     assert (late.urgency, flat(late.title)) == (Urgency.URGENT, "2 adhérents en retard à relancer")
     assert (new.urgency, flat(new.title)) == (Urgency.WEEK, "1 nouvel adhérent n’a pas encore payé")
     assert new.route.party_ids == (karim,)
 
 
-def test_home_names_the_credit_that_the_season_counts(
+def test_the_home_page_shows_the_credit_beside_the_dues_received(
     app: Application, rates: dict[str, int], clock: FixedClock
 ) -> None:
     anne = add_person(app, "Anne Petit", category_id=rates["Normal"])
@@ -81,7 +89,7 @@ def test_home_names_the_credit_that_the_season_counts(
     assert flat(load_dues_figure(app).sentence) == flat("40,00 € reçus sur 40,00 € (+ 10,00 € d’avance)")
 
 
-def test_the_list_says_that_an_amount_is_the_households(
+def test_the_member_list_marks_a_households_debt_and_counts_it_once(
     app: Application, rates: dict[str, int], capsys: pytest.CaptureFixture[str]
 ) -> None:
     add_couple(app, rates)
@@ -97,16 +105,19 @@ def test_a_transfer_from_either_spouse_proposes_the_due_once(
 ) -> None:
     add_couple(app, rates)
     (due,) = app.dues.debts()
+
     with app.store.read() as unit:
         context = load_matching_context(unit.session, app.today, app.today)
     proposals = propose_matches([BankMovement(1, app.today, Decimal(65), f"VIR SEPA RECU {payer}")], context)[1]
+
     assert [share.receivable_id for proposal in proposals for share in proposal.shares] == [due.id]
     assert proposals[0].score > 50
     assert "'year': '2026-2027'" in repr(proposals[0].clues)
 
 
-def test_a_club_reads_season_and_no_headcount(app: Application, rates: dict[str, int]) -> None:
+def test_a_clubs_texts_say_season_and_do_not_mention_headcounts(app: Application, rates: dict[str, int]) -> None:
     body = app.association.template("dues_call")
     assert (flat(load_association_summary(app).year), "effectif" in body) == ("Saison 2026-2027", False)
+
     app.association.set_template(SetTemplate(name="dues_call", body=body))
     assert not app.association.customised_template_names()

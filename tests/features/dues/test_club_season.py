@@ -28,7 +28,9 @@ def load_voter_ids(app: Application, held_on: date) -> set[int]:
     return {entry.party_id for entry in app.meetings.roll(app.meetings.save_meeting(meeting)).entries if entry.votes}
 
 
-def test_next_season_with_new_rates_leavers_a_new_family_and_a_new_adult(app: Application, clock: FixedClock) -> None:
+def test_a_club_renews_its_season_with_new_rates_departures_a_new_family_and_a_child_who_turns_18(
+    app: Application, clock: FixedClock
+) -> None:
     rates = create_club(app)
     minors = {"minors": {"age": (18,), "who": (False,)}}
     app.statutes.record_answer(AnswerQuestion(question="voters", effective_on=date(2020, 1, 1), lines=minors))
@@ -65,11 +67,13 @@ def test_next_season_with_new_rates_leavers_a_new_family_and_a_new_adult(app: Ap
         (lea,): 30,
     }
     assert addressee(app.dues_letters.prepare_reminders(), lea).email == "sophie@example.org"
+
     rates = {category.name: category.id for category in app.members.categories()}
     tom = add("Tom Garnier", "Famille", born_on=date(2018, 2, 1), joined_on=app.today)
     eva, luc = (add(name, "Famille", joined_on=app.today) for name in ("Éva Garnier", "Luc Garnier"))
     app.members.group_into_household([tom, eva, luc])
     assert [(due.party_id, due.balance) for due in app.dues.member_dues(tom)] == [(eva, 90)]
+
     assert app.dues.mark_paid([anne, annie, luc], PaymentMethod.CASH, app.today) == 3
     assert {due.party_id for due in app.dues.debts()} == {marc, lea}
 
@@ -90,13 +94,16 @@ def test_letters_and_totals_name_a_household_once(app: Application) -> None:
     michel, annie = (add_person(app, name, category_id=rates["Couple"]) for name in ("Michel Duval", "Annie Duval"))
     app.members.group_into_household([michel, annie])
     dues = "la cotisation 2026-2027 de Michel Duval et Annie Duval"
+
     assert app.overview.totals_calculator()(frozenset((michel, annie))).owed == 65
     for letters in (app.dues_letters.prepare_reminders([annie]), app.dues_letters.prepare_calls(2026)):
         assert [(row.party_id, row.exclusion_reason) for row in letters.addressees] == [(michel, None)]
         assert all(dues in text for text in read_letter_texts(letters, michel))
+
     app.dues.mark_paid([annie], PaymentMethod.CHEQUE, app.today)
     receipts = app.dues_letters.prepare_receipts([payment.id for payment in app.dues.payments_for(michel)])
     assert dues in read_letter_texts(receipts, annie)[0]
+
     certificates = app.dues_letters.prepare_certificates(2026, [annie])
     assert [row.party_id for row in certificates.addressees] == [annie]
     assert flat("65,00 € pour le foyer") in read_letter_texts(certificates, annie)[0]

@@ -63,7 +63,7 @@ def adjust(app: Application, party_id: int, amount: int, **fields: Any) -> None:
     app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(amount), reason="Accord", **fields))
 
 
-def identify(app: Application, payment_id: int) -> dict[str, Any]:
+def get_id_and_version(app: Application, payment_id: int) -> dict[str, Any]:
     return {"id": payment_id, "version": app.dues.payments(ids=[payment_id])[0].version}
 
 
@@ -73,7 +73,7 @@ def read_year(app: Application, year: int = 2026) -> tuple[Decimal, Decimal, Dec
     return report.income, report.owed, report.credits
 
 
-def test_a_due_that_was_too_low_is_paid_by_the_advance_in_its_own_year(app: Application, anne: int) -> None:
+def test_raising_a_due_that_was_too_low_uses_the_advance_in_the_dues_own_year(app: Application, anne: int) -> None:
     pay(app, anne, 270)
     app.dues.enrol([anne], 2027)
 
@@ -90,12 +90,12 @@ def test_an_overpayment_to_refund_pays_no_other_due_and_is_refunded_on_its_day(a
     app.dues.enrol([anne], 2027)
 
     adjust(app, anne, 100, is_to_refund=True)
-    app.dues.refund_credit(RefundCredit(**identify(app, payment_id), amount=Decimal(50), refunded_on=APRIL))
+    app.dues.refund_credit(RefundCredit(**get_id_and_version(app, payment_id), amount=Decimal(50), refunded_on=APRIL))
 
     assert (read_year(app), read_year(app, 2027)) == ((100, 150, 0), (0, 300, 0))
 
 
-def test_a_duplicate_member_never_owed_anything(app: Application, anne: int) -> None:
+def test_merging_a_duplicate_member_removes_her_due_from_its_year(app: Application, anne: int) -> None:
     pay(app, anne + 1, 200)
 
     merge_id = app.merge.merge(MergeRecords(kept_id=anne, absorbed_id=anne + 1))
@@ -104,7 +104,7 @@ def test_a_duplicate_member_never_owed_anything(app: Application, anne: int) -> 
     assert read_year(app) == (150, 150, 50)
 
 
-def test_records_are_separated_after_the_corrected_year_was_locked(app: Application, anne: int) -> None:
+def test_a_merge_can_be_reversed_after_the_corrected_year_was_locked(app: Application, anne: int) -> None:
     merge_id = app.merge.merge(MergeRecords(kept_id=anne, absorbed_id=anne + 1))
     app.closing.lock(YEAR_END)
 
@@ -129,7 +129,9 @@ def test_cancelling_last_years_dues_asks_once_if_it_is_a_mistake(
     assert (len(asked), read_year(app), read_year(app, 2027)) == (1, (0, owed, 0), (0, 0, 0))
 
 
-def test_a_new_fact_counts_from_its_date_which_is_neither_too_early_nor_to_come(app: Application, anne: int) -> None:
+def test_a_dated_change_counts_from_its_date_which_cannot_be_too_early_or_in_the_future(
+    app: Application, anne: int
+) -> None:
     for impossible in (date(2026, 1, 1), date(2028, 1, 1)):
         with pytest.raises(ValidationError) as refused:
             adjust(app, anne, 100, changed_on=impossible)
@@ -159,7 +161,10 @@ def test_the_transfer_that_replaces_a_cheque_pays_once_the_cheque_has_bounced(ap
 
     app.dues.cancel_payment(
         CancelPayment(
-            **identify(app, cheque_id), reason="Impayé", ending=PaymentReversal.BOUNCED, ended_on=date(2027, 4, 1)
+            **get_id_and_version(app, cheque_id),
+            reason="Impayé",
+            ending=PaymentReversal.BOUNCED,
+            ended_on=date(2027, 4, 1),
         )
     )
 
@@ -168,7 +173,7 @@ def test_the_transfer_that_replaces_a_cheque_pays_once_the_cheque_has_bounced(ap
     assert anne not in {debtor.id for debtor in app.dues.debts_detail().rows}
 
 
-def test_an_advance_leaves_a_due_that_a_held_cheque_covers(app: Application, anne: int) -> None:
+def test_an_advance_does_not_pay_a_due_that_a_held_cheque_covers(app: Application, anne: int) -> None:
     cheque_id = pay(app, anne, 150, method=PaymentMethod.CHEQUE, deposit_from=date(2027, 10, 25), on=APRIL)
     app.dues.record_payment(
         RecordPayment(party_id=anne, paid_on=YEAR_END, amount=Decimal(40), allocation={}, keep_credit=True)
@@ -185,7 +190,7 @@ def test_an_advance_kept_for_a_season_waits_for_it_and_stops_reminders(app: Appl
     )
     assert read_year(app) == (150, 150, 0)
 
-    app.dues.reserve_credit(ReserveCredit(**identify(app, payment_id), year=2027))
+    app.dues.reserve_credit(ReserveCredit(**get_id_and_version(app, payment_id), year=2027))
     assert read_year(app) == (0, 300, 150)
     (hold,) = (debtor.held for debtor in app.dues.debts_detail().rows if debtor.id == anne)
     assert hold is not None

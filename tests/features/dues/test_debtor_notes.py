@@ -1,4 +1,4 @@
-"""What was said with a member who owes."""
+"""Test the notes about exchanges with a member who owes money."""
 
 from __future__ import annotations
 
@@ -18,19 +18,21 @@ TODAY = date(2027, 6, 1)
 PROMISED = date(2027, 6, 15)
 
 
-def test_exchanges_add_up_keep_a_promise_and_outlive_the_debt(app: Application) -> None:
+def test_debtor_notes_accumulate_record_a_promise_and_remain_once_the_debt_is_paid(app: Application) -> None:
     member = prepare_with_dues(app)["Caillou"]
     app.dues.record_debtor_note(RecordDebtorNote(party_id=member, text=" Paiera\n le 15 ", promised_on=PROMISED))
     assert_undoable(app, lambda: app.dues.record_debtor_note(RecordDebtorNote(party_id=member, text="A rappelé")))
     assert member not in find_parties_to_remind(app)
+
     app.dues.record_payment(RecordPayment(party_id=member, amount=Decimal(300), paid_on=TODAY))
     notes = [(note.at.date(), note.text, note.promised_on) for note in app.notes.notes_of(member)]
     assert notes == [(TODAY, "A rappelé", None), (TODAY, "Paiera le 15", PROMISED)]
+
     with pytest.raises(DuePaidError):
         app.dues.record_debtor_note(RecordDebtorNote(party_id=member, text="Merci"))
 
 
-def test_an_exchange_has_words_and_no_promise_for_a_past_day(app: Application) -> None:
+def test_a_debtor_note_needs_a_text_and_cannot_promise_a_past_date(app: Application) -> None:
     member = prepare_with_dues(app)["Caillou"]
     with pytest.raises(ValidationError):
         RecordDebtorNote(party_id=member, text=" ")

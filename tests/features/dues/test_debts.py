@@ -1,4 +1,4 @@
-"""Who owes what over all years, and who is written to about it."""
+"""Test the list of debts over all years, and the recipients and history of reminders."""
 
 from __future__ import annotations
 
@@ -43,16 +43,16 @@ def pay(app: Application, party_id: int, amount: str) -> None:
     app.dues.record_payment(RecordPayment(party_id=party_id, paid_on=TODAY, amount=Decimal(amount)))
 
 
-def written(app: Application, party_id: int, kind: str = REMINDER, **changes: Any) -> None:
+def add_sent_letter(app: Application, party_id: int, kind: str = REMINDER, **changes: Any) -> None:
     values: dict[str, Any] = {"state": MessageState.ACCEPTED, "sent_on": date(2027, 4, 2)}
     now = datetime(2027, 4, 1, 23, 30, tzinfo=UTC)  # the 2nd in Paris
     with app.store.write("Sample") as unit:
         mailing = unit.add(Mailing(kind=kind, title="Relance", created_at=now))
-        given = {"mailing_id": mailing.id, "party_id": party_id, "name": "", "channel": Channel.EMAIL, "state_at": now}
-        unit.add(Message(**(given | values | changes)))
+        base = {"mailing_id": mailing.id, "party_id": party_id, "name": "", "channel": Channel.EMAIL, "state_at": now}
+        unit.add(Message(**(base | values | changes)))
 
 
-def test_debts_are_those_of_every_year_the_oldest_first(app: Application, members: dict[str, int]) -> None:
+def test_debts_list_every_year_with_the_oldest_first(app: Application, members: dict[str, int]) -> None:
     pay(app, members["Caillou"], "300")
     pay(app, members["Nacelle"], "2400")
     assert [(row.name, row.year, row.balance) for row in app.dues.debts()] == [
@@ -62,7 +62,7 @@ def test_debts_are_those_of_every_year_the_oldest_first(app: Application, member
     ]
 
 
-def test_what_is_paid_later_was_owed_on_the_day_asked_for(app: Application, members: dict[str, int]) -> None:
+def test_debts_on_a_past_date_ignore_later_payments_and_dues(app: Application, members: dict[str, int]) -> None:
     pay(app, members["Nacelle"], "2400")
     assert [row.year for row in app.dues.debts(date(2027, 5, 31)) if row.name == "Nacelle"] == [2026, 2027]
     assert [row.year for row in app.dues.debts(date(2027, 1, 3)) if row.name == "Nacelle"] == [2026]
@@ -84,6 +84,7 @@ def test_dues_are_asked_from_the_contact_for_invoicing_at_the_billing_address(
     with app.store.write("Sample") as unit:
         for kind, city in ((AddressKind.POSTAL, "Poitiers"), (AddressKind.BILLING, "Niort")):
             unit.add(PartyAddress(party_id=company, kind=kind, street="3 rue Basse", postcode="79000", city=city))
+
     reader = load_debtor(app, company).reader
     assert (reader.email, reader.representative) == ("nadia@brume.fr", "Nadia Aubert")
     assert reader.address_lines == ("Atelier Brume", "Nadia AUBERT", "3 RUE BASSE", "79000 NIORT")
@@ -96,14 +97,17 @@ def test_without_a_contact_the_company_itself_is_written_to(app: Application, me
     assert reader.address_problem is not None
 
 
-def test_letters_about_it_are_known_from_the_outbox(app: Application, members: dict[str, int]) -> None:
+def test_the_reminder_history_holds_the_reminders_and_notices_that_were_not_lost(
+    app: Application, members: dict[str, int]
+) -> None:
     company = members["Brume"]
-    written(app, company)
-    written(app, company, NOTICE, state=MessageState.PRINTED, sent_on=None)
-    for lost in (MessageState.WITHDRAWN, MessageState.REFUSED, MessageState.RETURNED):
-        written(app, company, state=lost)
-    written(app, company, "invitation")
-    written(app, members["Nacelle"])
+    add_sent_letter(app, company)
+    add_sent_letter(app, company, NOTICE, state=MessageState.PRINTED, sent_on=None)
+    for lost_state in (MessageState.WITHDRAWN, MessageState.REFUSED, MessageState.RETURNED):
+        add_sent_letter(app, company, state=lost_state)
+    add_sent_letter(app, company, "invitation")
+    add_sent_letter(app, members["Nacelle"])
+
     day = date(2027, 4, 2)
     assert load_debtor(app, company).reminder_history == (
         PastReminder(created_on=day, sent_on=day),
@@ -111,10 +115,11 @@ def test_letters_about_it_are_known_from_the_outbox(app: Application, members: d
     )
 
 
-def test_a_due_tells_when_it_was_last_reminded(app: Application, members: dict[str, int]) -> None:
-    written(app, members["Brume"])
-    written(app, members["Brume"], sent_on=date(2027, 5, 3))
-    written(app, members["Nacelle"], sent_on=date(2027, 1, 15))  # of the year before
+def test_a_due_has_the_date_of_its_last_reminder(app: Application, members: dict[str, int]) -> None:
+    add_sent_letter(app, members["Brume"])
+    add_sent_letter(app, members["Brume"], sent_on=date(2027, 5, 3))
+    add_sent_letter(app, members["Nacelle"], sent_on=date(2027, 1, 15))  # of the year before
+
     reminder_dates = {(row.name, row.year): row.reminded_on for row in app.dues.debts()}
     assert reminder_dates["Atelier Brume", 2027] == date(2027, 5, 3)
     assert reminder_dates["Nacelle", 2026] == date(2027, 1, 15)
@@ -122,7 +127,7 @@ def test_a_due_tells_when_it_was_last_reminded(app: Application, members: dict[s
     assert reminder_dates["Caillou & Fils", 2027] is None
 
 
-def test_who_left_is_known(app: Application, members: dict[str, int]) -> None:
+def test_a_debtor_who_resigned_has_a_departure_date(app: Application, members: dict[str, int]) -> None:
     company = members["Brume"]
     assert load_debtor(app, company).left_on is None
     app.members.change_state(ChangeState(party_id=company, state=State.RESIGNED, since=date(2027, 5, 31)))

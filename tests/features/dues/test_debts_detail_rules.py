@@ -1,4 +1,4 @@
-"""The arithmetic of « À encaisser »."""
+"""Test the arithmetic of « À encaisser »: instalments and totals."""
 
 from __future__ import annotations
 
@@ -20,7 +20,9 @@ DAY = date(2027, 1, 31)
 
 
 @given(st.integers(1, 10**7), st.integers(2, 99), st.sampled_from([EUR, XPF]))
-def test_instalments_add_up_can_be_paid_and_follow_each_other(units: int, count: int, currency: Currency) -> None:
+def test_instalments_add_up_to_the_balance_are_valid_amounts_and_have_increasing_dates(
+    units: int, count: int, currency: Currency
+) -> None:
     balance = Decimal(units).scaleb(-currency.decimals)
     parts = build_monthly_instalments(balance, count, DAY, currency)
     assert sum(part.amount for part in parts) == balance
@@ -29,10 +31,12 @@ def test_instalments_add_up_can_be_paid_and_follow_each_other(units: int, count:
 
 
 @given(st.lists(st.tuples(st.integers(0, 5_000), st.integers(1, 5_000), st.booleans())))
-def test_the_three_figures_add_up_to_all_that_is_owed_and_all_who_owe(debts: list[tuple[int, int, bool]]) -> None:
+def test_the_collection_totals_add_up_to_the_amount_owed_and_the_number_of_debtors(
+    debts: list[tuple[int, int, bool]],
+) -> None:
     rows = tuple(
         DebtRow(
-            id=at,
+            id=index,
             number="",
             name="",
             sort_key="",
@@ -47,8 +51,10 @@ def test_the_three_figures_add_up_to_all_that_is_owed_and_all_who_owe(debts: lis
             reminded=(),
             held=ReminderHold(ReminderHoldReason.DISPUTED) if is_held else None,
         )
-        for at, (late, coming, is_held) in enumerate(debts)
+        for index, (late, coming, is_held) in enumerate(debts)
     )
-    figures = list(map(DebtsDetail(rows=rows, label="", currency="EUR", on=DAY).compute_total, CollectionStatus))
+
+    detail = DebtsDetail(rows=rows, label="", currency="EUR", on=DAY)
+    figures = [detail.compute_total(status) for status in CollectionStatus]
     assert sum(figure.amount for figure in figures) == sum(row.owed for row in rows)
     assert sum(figure.count for figure in figures) == len(rows)

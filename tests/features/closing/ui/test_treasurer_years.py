@@ -1,4 +1,4 @@
-"""A treasurer's two years in the main window, at the speed of people. Every figure here was worked out by hand.
+"""Test a treasurer's two years in the main window, at a user's pace. Every figure here was worked out by hand.
 
 Amounts are euros, shares are rounded down; in brackets stand the counts beside an amount. Members are listed by name:
 
@@ -35,14 +35,15 @@ from tests.helpers.ui.windows import preview_shown
 EMPLOYEES = {"Alizé": 4, "Brume": 12, "Caillou": 9, "Dolmen": 30, "Estive": 15, "Fougère": 3, "Granit": 25}
 # 4 050 + 3 680 called; 1 000 + 1 500 + 150 + 620 received, Fougère's cheque among them: it came back in January.
 SUM_OF_2026 = "0 + 7730 (15) − 3270 (8) + 0 = 4460 (7)"
-WHOLE = "Vos comptes correspondent au relevé."
+BALANCES_AGREE = "Vos comptes correspondent au relevé."
 
 
 @pytest.fixture
-def she(window: MainWindow, user: SimulatedUser, home: Path) -> Treasurer:
+def treasurer(window: MainWindow, user: SimulatedUser, home: Path) -> Treasurer:
     file = home / "years.secretariat"
     clock = FixedClock(morning(date(2026, 1, 5)))
     app = Application(Store.create(file, clock=clock))
+
     with app.store.write("Sample") as unit:
         unit.add(
             Association(
@@ -55,6 +56,7 @@ def she(window: MainWindow, user: SimulatedUser, home: Path) -> Treasurer:
         )
         for id_, name in ((COMPANIES, "Entreprises"), (HONORARY, "Honneur"), (SCHOOLS, "Écoles")):
             unit.add(Category(id=id_, name=name, position=id_, is_honorary=id_ == HONORARY))
+
     for name, count in EMPLOYEES.items():
         add_member(app, name, headcount=count)
     add_member(app, "Lycée", category_id=SCHOOLS)
@@ -62,6 +64,7 @@ def she(window: MainWindow, user: SimulatedUser, home: Path) -> Treasurer:
     with app.store.write("Sample") as unit:
         for party in unit.session.scalars(select(Party)):
             party.email = f"{party.folded_name}@example.org"
+
     app.close()
     window.opening.open_with = lambda target, _settings, **_how: Application(
         Store.open(target, clock=clock, workstation="s")
@@ -71,55 +74,56 @@ def she(window: MainWindow, user: SimulatedUser, home: Path) -> Treasurer:
     return Treasurer(window, user, clock, home)
 
 
-def silent(count: int, year: int) -> str:
+def format_headcount_todo(count: int, year: int) -> str:
     title = f"{count} adhérents n’ont pas confirmé leur nombre de salariés"
     return f"{title} · Les cotisations {year} sont calculées avec l’ancien nombre de salariés"
 
 
-def call(she: Treasurer) -> str:
-    """Go through with the call that is open; what it announced."""
+def confirm_dues_request(treasurer: Treasurer) -> str:
+    """Confirm the open dues request dialog, and return the summary that it showed."""
     dialog = QApplication.activeModalWidget()
     assert isinstance(dialog, RequestDuesDialog)
     summary = texts(dialog.figure, dialog.sentence)
-    she.click(dialog.call_button)
+    treasurer.click(dialog.call_button)
     return summary
 
 
-def deposit_slip(she: Treasurer, total: int, *cheques: tuple[str, str, str]) -> None:
+def enter_deposit_slip(treasurer: Treasurer, total: int, *cheques: tuple[str, str, str]) -> None:
     """Enter a control total and (name, amount, number) cheques, then print; an empty amount keeps the default."""
-    she.home()
-    she.click("Saisir un paiement")
-    batch = she.window.current_page().batch  # type: ignore[attr-defined]
-    she.click(batch.total.control_total_edit)
-    she.enter(str(total))
+    treasurer.home()
+    treasurer.click("Saisir un paiement")
+    batch = treasurer.window.current_page().batch  # type: ignore[attr-defined]
+    treasurer.click(batch.total.control_total_edit)
+    treasurer.enter(str(total))
     for name, amount, number in cheques:
-        she.enter(name)
+        treasurer.enter(name)
         if amount:
-            she.press("Shift+Tab")
-            she.enter(amount)
-        she.enter(number)
+            treasurer.press("Shift+Tab")
+            treasurer.enter(amount)
+        treasurer.enter(number)
     assert batch.total.field.message == "Le total est exact"
     summary = texts(batch.total.entered_label, batch.total.to_bank, batch.total.count)
     assert summary.startswith(f"{total} · {total} · {len(cheques)} chèque")
-    she.press("Ctrl+P")
+    treasurer.press("Ctrl+P")
     assert preview_shown().preview.page_count
-    she.press("Esc")
+    treasurer.press("Esc")
 
 
-def create_scale_and_call_2026(she: Treasurer) -> None:
-    scale = she.dues("Tarifs").scale
-    she.click(scale.cards[0].rows[0].amount)
+def create_scale_and_call_2026(treasurer: Treasurer) -> None:
+    scale = treasurer.dues("Tarifs").scale
+    treasurer.click(scale.cards[0].rows[0].amount)
     for amount in ("300", "600"):
-        she.user.type(amount)
-        she.click("Ajouter une tranche", scale.cards[0])
-    she.user.type("900")
-    she.user.type("150", into=scale.cards[-1].rows[0].amount)
-    she.press("Ctrl+Return")
+        treasurer.user.type(amount)
+        treasurer.click("Ajouter une tranche", scale.cards[0])
+    treasurer.user.type("900")
+    treasurer.user.type("150", into=scale.cards[-1].rows[0].amount)
+    treasurer.press("Ctrl+Return")
     assert " 4050 " in texts(scale.frame.total)  # 3 × 300 + 2 × 600 + 2 × 900 + 150
-    she.home()
-    she.click("Préparer")
-    assert call(she) == "4050 · 8 cotisations à demander · 1 adhérent n’a rien à payer"
-    she.assert_screens(
+
+    treasurer.home()
+    treasurer.click("Préparer")
+    assert confirm_dues_request(treasurer) == "4050 · 8 cotisations à demander · 1 adhérent n’a rien à payer"
+    treasurer.assert_screens(
         home=["Cotisations 2026 · 0 % · 0 reçus sur 4050 · 4050 à recevoir"],
         members=[
             "Cotisation 2026: 300 à recevoir | 600 à recevoir | 300 à recevoir | 900 à recevoir | 600 à recevoir"
@@ -143,10 +147,10 @@ def create_scale_and_call_2026(she: Treasurer) -> None:
     )
 
 
-def three_cheques_go_to_the_bank(she: Treasurer) -> None:
-    she.advance_to(2026, 2, 10)
-    deposit_slip(she, 1000, ("ali", "", "1001"), ("cai", "", "1002"), ("dol", "400", "1003"))
-    she.assert_screens(
+def three_cheques_go_to_the_bank(treasurer: Treasurer) -> None:
+    treasurer.advance_to(2026, 2, 10)
+    enter_deposit_slip(treasurer, 1000, ("ali", "", "1001"), ("cai", "", "1002"), ("dol", "400", "1003"))
+    treasurer.assert_screens(
         home=["Cotisations 2026 · 24 % · 1000 reçus sur 4050 · 3050 à recevoir"],
         members=[
             "Cotisation 2026: 300 | 600 à recevoir | 300 | reste 500 | 600 à recevoir | 300 à recevoir | 900 à recevoir"
@@ -177,24 +181,24 @@ def three_cheques_go_to_the_bank(she: Treasurer) -> None:
     )
 
 
-def the_first_statement_is_matched(she: Treasurer) -> None:
+def the_first_statement_is_matched(treasurer: Treasurer) -> None:
     """Match the first statement; check that the deposit counts once and no reminder is due yet."""
-    she.advance_to(2026, 3, 2)
-    she.import_statement(
+    treasurer.advance_to(2026, 3, 2)
+    treasurer.import_statement(
         2000,
         ("05/01/2026", "FRAIS TENUE DE COMPTE", -12),
         ("12/02/2026", "REMISE CHEQUES REM-2026-001", 1000),
         ("16/02/2026", "VIR SEPA RECU BRUME COT-2026-0002", 600),
         ("27/02/2026", "VIR SEPA GRANIT COT-2026-0007", 900),
     )
-    she.press("Return", "Return")
-    she.assert_screens(
-        bank=[WHOLE, "Solde du relevé au 27 février · 4488 · Solde dans vos comptes au 27 février · 4488"],
+    treasurer.press("Return", "Return")
+    treasurer.assert_screens(
+        bank=[BALANCES_AGREE, "Solde du relevé au 27 février · 4488 · Solde dans vos comptes au 27 février · 4488"],
         home=[
             "Cotisations 2026 · 61 % · 2500 reçus sur 4050 · 1550 en retard",
             "4 adhérents en retard de paiement, pas de relance aujourd’hui · 1550 en retard"
             " · Prochaine relance à partir du 15 mars",
-            silent(7, 2026),
+            format_headcount_todo(7, 2026),
         ],
         members=[
             "Cotisation 2026: 300 | 600 | 300 | reste 500 | reste 600 | reste 300 | 900 | reste 150 | rien à payer",
@@ -218,21 +222,22 @@ def the_first_statement_is_matched(she: Treasurer) -> None:
     )
 
 
-def two_headcounts_correct_their_calls(she: Treasurer) -> None:
-    """Caillou owes 300 more, in thirty days; Granit paid 300 too much, which stay its own."""
-    she.advance_to(2026, 3, 20)
-    page = she.dues("Cotisations")
-    she.click("Effectifs")
-    she.enter("cai", "14", "gra", "18")
+def two_headcounts_correct_their_calls(treasurer: Treasurer) -> None:
+    """Enter two headcounts: Caillou owes 300 more, in thirty days, and Granit keeps its excess of 300 as credit."""
+    treasurer.advance_to(2026, 3, 20)
+
+    page = treasurer.dues("Cotisations")
+    treasurer.click("Effectifs")
+    treasurer.enter("cai", "14", "gra", "18")
     panel = page.headcounts.panel
     assert texts(panel.before, panel.after, panel.correct) == "4050 · 4050 · Corriger les 2 cotisations"
-    she.click(panel.with_letter)
-    she.click(panel.correct)
-    she.assert_screens(
+    treasurer.click(panel.with_letter)
+    treasurer.click(panel.correct)
+    treasurer.assert_screens(
         home=[
             "Cotisations 2026 · 54 % · 2200 reçus sur 4050 · 1550 en retard",
             "4 adhérents en retard à relancer · 1550 en retard · 2026",
-            silent(5, 2026),
+            format_headcount_todo(5, 2026),
         ],
         members=[
             "Cotisation 2026: 300 | 600 | reste 300 | reste 500 | reste 600 | reste 300 | 600 | reste 150"
@@ -257,17 +262,17 @@ def two_headcounts_correct_their_calls(she: Treasurer) -> None:
     )
 
 
-def estive_leaves_and_still_owes(she: Treasurer) -> None:
-    """Its 600 are no longer reminded, but stay in every total; Caillou's 300 are late by now."""
-    she.advance_to(2026, 6, 30)
-    she.member_menu("Estive", "Changer l’état")
-    she.user.type("D")
-    she.press("Ctrl+Return")
-    she.assert_screens(
+def estive_leaves_and_still_owes(treasurer: Treasurer) -> None:
+    """Record Estive's resignation: its 600 stay in every total without reminders. Caillou's 300 are now late."""
+    treasurer.advance_to(2026, 6, 30)
+    treasurer.member_menu("Estive", "Changer l’état")
+    treasurer.user.type("D")
+    treasurer.press("Ctrl+Return")
+    treasurer.assert_screens(
         home=[
             "Cotisations 2026 · 54 % · 2200 reçus sur 4050 · 1850 en retard",
             "4 adhérents en retard à relancer · 1250 en retard · 2026",
-            silent(4, 2026),
+            format_headcount_todo(4, 2026),
         ],
         members=[
             "Cotisation 2026: 300 | 600 | reste 300 | reste 500 | reste 300 | 600 | reste 150 | rien à payer",
@@ -289,19 +294,20 @@ def estive_leaves_and_still_owes(she: Treasurer) -> None:
     )
 
 
-def next_year_is_called_in_december(she: Treasurer) -> None:
-    """2 × 320 + 3 × 640 + 960 + 160, less Granit's 300. What is owed for 2026 stays in sight, and apart."""
-    she.advance_to(2026, 12, 10)
-    scale = she.dues("Tarifs").scale
-    she.press("Ctrl+N")
-    she.enter("320", "640", "960", then="Tab")
-    she.user.type("160")
-    she.press("Ctrl+Return")
+def next_year_is_called_in_december(treasurer: Treasurer) -> None:
+    """Call 2027 (2 × 320 + 3 × 640 + 960 + 160, less Granit's 300); the debts of 2026 stay listed separately."""
+    treasurer.advance_to(2026, 12, 10)
+    scale = treasurer.dues("Tarifs").scale
+    treasurer.press("Ctrl+N")
+    treasurer.enter("320", "640", "960", then="Tab")
+    treasurer.user.type("160")
+    treasurer.press("Ctrl+Return")
     assert " 3680 " in texts(scale.frame.total)
-    she.home()
-    she.click("Préparer")
-    assert call(she) == "3680 · 7 cotisations à demander · 1 adhérent n’a rien à payer"
-    she.assert_screens(
+
+    treasurer.home()
+    treasurer.click("Préparer")
+    assert confirm_dues_request(treasurer) == "3680 · 7 cotisations à demander · 1 adhérent n’a rien à payer"
+    treasurer.assert_screens(
         home=[
             "Cotisations 2027 · 8 % · 300 reçus sur 3680 · 3380 à recevoir",
             "4 adhérents en retard à relancer · 1250 en retard · 2026",
@@ -334,11 +340,11 @@ def next_year_is_called_in_december(she: Treasurer) -> None:
     )
 
 
-def two_cheques_come_before_christmas(she: Treasurer) -> None:
-    """Fougère pays 2026 at last, Alizé pays 2027 already."""
-    she.advance_to(2026, 12, 21)
-    deposit_slip(she, 620, ("fou", "300", "2001"), ("ali", "", "2002"))
-    she.assert_screens(
+def two_cheques_come_before_christmas(treasurer: Treasurer) -> None:
+    """Deposit two cheques: Fougère pays 2026 late, and Alizé pays 2027 in advance."""
+    treasurer.advance_to(2026, 12, 21)
+    enter_deposit_slip(treasurer, 620, ("fou", "300", "2001"), ("ali", "", "2002"))
+    treasurer.assert_screens(
         home=[
             "Cotisations 2027 · 16 % · 620 reçus sur 3680 · 3060 à recevoir",
             "3 adhérents en retard à relancer · 950 en retard · 2026",
@@ -362,22 +368,22 @@ def two_cheques_come_before_christmas(she: Treasurer) -> None:
         },
         payments="7 paiements · reçu 3120",
     )
-    she.click(she.home().figures["dues"])  # she last looked at 2026
-    assert she.dues("Cotisations").season.card.title.text() == "Cotisations 2027"
+    treasurer.click(treasurer.home().figures["dues"])  # she last looked at 2026
+    assert treasurer.dues("Cotisations").season.card.title.text() == "Cotisations 2027"
 
 
-def the_year_is_given_to_the_accountant_and_locked(she: Treasurer) -> None:
+def the_year_is_given_to_the_accountant_and_locked(treasurer: Treasurer) -> None:
     """Match the statement with the school's September payment, then hand over and lock the year."""
-    she.advance_to(2027, 1, 5)
-    she.import_statement(
+    treasurer.advance_to(2027, 1, 5)
+    treasurer.import_statement(
         4488,
         ("15/09/2026", "VIR SEPA RECU LYCEE COT-2026-0008", 150),
         ("23/12/2026", "REMISE CHEQUES", 620),
         ("31/12/2026", "FRAIS TENUE DE COMPTE", -12),
     )
-    she.press("Return", "Return", "Return")
-    she.assert_screens(
-        bank=[WHOLE, "Solde du relevé au 31 décembre · 5246 · Solde dans vos comptes au 31 décembre · 5246"],
+    treasurer.press("Return", "Return", "Return")
+    treasurer.assert_screens(
+        bank=[BALANCES_AGREE, "Solde du relevé au 31 décembre · 5246 · Solde dans vos comptes au 31 décembre · 5246"],
         home=[
             "Cotisations 2027 · 16 % · 620 reçus sur 3680 · 3060 à recevoir",
             "2 adhérents en retard à relancer · 800 en retard · 2026",
@@ -397,16 +403,24 @@ def the_year_is_given_to_the_accountant_and_locked(she: Treasurer) -> None:
         accounts={2026: [SUM_OF_2026, "1 cotisation due par un ancien adhérent: 600"]},
     )
     # Members owe 4 460; the bank has 2 000 + 3 270 − 24; 2026 earned 4 050, and 3 680 are for the year after.
-    assert balances(she, "2026.zip") == {"110": -2000, "411": 4460, "512": 5246, "627": 24, "756": -4050, "487": -3680}
-    assert "ne seront plus modifiables" in she.click_and_agree("Verrouiller jusqu", "Verrouiller")
+    assert export_fec_balances(treasurer, "2026.zip") == {
+        "110": -2000,
+        "411": 4460,
+        "512": 5246,
+        "627": 24,
+        "756": -4050,
+        "487": -3680,
+    }
+    assert "ne seront plus modifiables" in treasurer.click_and_agree("Verrouiller jusqu", "Verrouiller")
 
 
-def balances(she: Treasurer, name: str) -> dict[str, Decimal]:
-    """Make the file of the year that is shown; the accounts of its FEC that are not at zero."""
-    she.window.context.ask_save = lambda *_args: she.folder / name
-    she.press("Ctrl+E")
-    with zipfile.ZipFile(she.folder / name) as archive:
+def export_fec_balances(treasurer: Treasurer, name: str) -> dict[str, Decimal]:
+    """Export the archive of the year shown, and return the non-zero balances of its FEC by account prefix."""
+    treasurer.window.context.ask_save = lambda *_args: treasurer.folder / name
+    treasurer.press("Ctrl+E")
+    with zipfile.ZipFile(treasurer.folder / name) as archive:
         (fec,) = (archive.read(entry).decode("latin-1") for entry in archive.namelist() if "FEC" in entry)
+
     head, *lines = (line.split("\t" if "\t" in line else "|") for line in fec.splitlines())
     sums = Counter[str]()
     for line in (dict(zip(head, values, strict=True)) for values in lines):
@@ -415,16 +429,16 @@ def balances(she: Treasurer, name: str) -> dict[str, Decimal]:
     return {number: Decimal(amount) for number, amount in sums.items() if amount}
 
 
-def a_cheque_of_december_comes_back_in_january(she: Treasurer) -> None:
-    """Fougère owes 2026 again, from that day on: the locked year does not move."""
-    she.advance_to(2027, 1, 18)
-    she.import_statement(5246, ("14/01/2027", "CHEQUE IMPAYE N 2001", -300))
-    assert cells(she.accounts("Banque").account_pane.model, "amount", "state")[0] == "−300 Impayé"
-    assert she.reads_home()[2].startswith("1 ligne de relevé à rapprocher")  # she was called away
-    she.click("Rapprocher")
-    she.press("Return")
-    she.assert_screens(
-        bank=[WHOLE, "Solde du relevé au 14 janvier · 4946 · Solde dans vos comptes au 14 janvier · 4946"],
+def a_december_cheque_bounces_in_january(treasurer: Treasurer) -> None:
+    """Match a bounce: Fougère owes 2026 again from that day on, and the locked year does not change."""
+    treasurer.advance_to(2027, 1, 18)
+    treasurer.import_statement(5246, ("14/01/2027", "CHEQUE IMPAYE N 2001", -300))
+    assert cells(treasurer.accounts("Banque").account_pane.model, "amount", "state")[0] == "−300 Impayé"
+    assert treasurer.reads_home()[2].startswith("1 ligne de relevé à rapprocher")
+    treasurer.click("Rapprocher")
+    treasurer.press("Return")
+    treasurer.assert_screens(
+        bank=[BALANCES_AGREE, "Solde du relevé au 14 janvier · 4946 · Solde dans vos comptes au 14 janvier · 4946"],
         home=[
             "Cotisations 2027 · 16 % · 620 reçus sur 3680 · 3060 à recevoir",
             "3 adhérents en retard à relancer · 1100 en retard · 2026",
@@ -455,18 +469,18 @@ def a_cheque_of_december_comes_back_in_january(she: Treasurer) -> None:
     )
 
 
-def estive_comes_back(she: Treasurer) -> None:
+def estive_is_readmitted(treasurer: Treasurer) -> None:
     """Readmit Estive, which enrols it for 2027 since that year is called, and check the outstanding amounts."""
-    she.advance_to(2027, 4, 1)
-    she.click("Anciens", she.members())
-    she.member_menu("Estive", "Réadmettre")
-    she.press("Ctrl+Return")
-    she.click("Tous", she.members())
-    she.assert_screens(
+    treasurer.advance_to(2027, 4, 1)
+    treasurer.click("Anciens", treasurer.members())
+    treasurer.member_menu("Estive", "Réadmettre")
+    treasurer.press("Ctrl+Return")
+    treasurer.click("Tous", treasurer.members())
+    treasurer.assert_screens(
         home=[
             "Cotisations 2027 · 14 % · 620 reçus sur 4320 · 3060 en retard",
             "7 adhérents en retard à relancer · 4760 en retard · 2026, 2027",
-            silent(7, 2027),
+            format_headcount_todo(7, 2027),
             "1 appel de cotisation à envoyer · 2027",
         ],
         members=[
@@ -490,12 +504,13 @@ def estive_comes_back(she: Treasurer) -> None:
     )
 
 
-def most_pay_in_spring(she: Treasurer) -> None:
-    """Estive pays two years with one cheque, Caillou with one transfer."""
-    she.advance_to(2027, 4, 20)
-    deposit_slip(she, 1240, ("est", "1240", "3001"))
-    she.advance_to(2027, 5, 3)
-    she.import_statement(
+def most_pay_in_spring(treasurer: Treasurer) -> None:
+    """Record the spring's payments: Estive pays two years with one cheque, Caillou with one transfer."""
+    treasurer.advance_to(2027, 4, 20)
+    enter_deposit_slip(treasurer, 1240, ("est", "1240", "3001"))
+
+    treasurer.advance_to(2027, 5, 3)
+    treasurer.import_statement(
         4946,
         ("15/04/2027", "VIR SEPA RECU BRUME COT-2027-0002", 640),
         ("16/04/2027", "VIR SEPA CAILLOU", 940),
@@ -503,13 +518,13 @@ def most_pay_in_spring(she: Treasurer) -> None:
         ("22/04/2027", "REMISE CHEQUES REM-2027-001", 1240),
         ("30/04/2027", "VIR SEPA RECU LYCEE COT-2027-0007", 160),
     )
-    she.press("Return", "Return")
-    she.assert_screens(
-        bank=[WHOLE, "Solde du relevé au 30 avril · 8266 · Solde dans vos comptes au 30 avril · 8266"],
+    treasurer.press("Return", "Return")
+    treasurer.assert_screens(
+        bank=[BALANCES_AGREE, "Solde du relevé au 30 avril · 8266 · Solde dans vos comptes au 30 avril · 8266"],
         home=[
             "Cotisations 2027 · 70 % · 3040 reçus sur 4320 · 1280 en retard",
             "2 adhérents en retard à relancer · 2080 en retard · 2026, 2027",
-            silent(7, 2027),
+            format_headcount_todo(7, 2027),
         ],
         members=[
             "Cotisation 2027: 320 | 640 | 640 | 1460 au total | 640 | 620 au total | 640 | 160 | rien à payer",
@@ -533,18 +548,19 @@ def most_pay_in_spring(she: Treasurer) -> None:
     )
 
 
-def two_members_are_late_for_three_years(she: Treasurer) -> None:
-    """Dolmen owes 500 + 960 + 960, Fougère 300 + 320 + 320; nobody has paid 2028."""
-    she.advance_to(2027, 12, 9)
-    she.home()
-    she.click("Préparer")
-    assert call(she).startswith("4320 · 8 cotisations à demander")
-    she.advance_to(2028, 3, 20)
-    she.assert_screens(
+def two_members_are_late_for_three_years(treasurer: Treasurer) -> None:
+    """Call 2028, which nobody pays: Dolmen then owes 500 + 960 + 960, and Fougère 300 + 320 + 320."""
+    treasurer.advance_to(2027, 12, 9)
+    treasurer.home()
+    treasurer.click("Préparer")
+    assert confirm_dues_request(treasurer).startswith("4320 · 8 cotisations à demander")
+
+    treasurer.advance_to(2028, 3, 20)
+    treasurer.assert_screens(
         home=[
             "Cotisations 2028 · 0 % · 0 reçus sur 4320 · 4320 en retard",
             "8 adhérents en retard à relancer · 6400 en retard · 2026, 2027, 2028",
-            silent(7, 2028),
+            format_headcount_todo(7, 2028),
         ],
         members=[
             "Cotisation 2028: reste 320 | reste 640 | reste 640 | 2420 au total | reste 640 | 940 au total"
@@ -571,22 +587,29 @@ def two_members_are_late_for_three_years(she: Treasurer) -> None:
         },
     )
     # Brought forward: 2 000 at the start, and the 4 050 − 24 of 2026; the bank has 5 246 + 3 020.
-    assert balances(she, "2027.zip") == {"411": 6400, "512": 8266, "756": -4320, "487": -4320, "110": -6026}
-    she.reads_accounts(2026)
-    balances(she, "again.zip")
-    assert (she.folder / "again.zip").read_bytes() == (she.folder / "2026.zip").read_bytes()
+    assert export_fec_balances(treasurer, "2027.zip") == {
+        "411": 6400,
+        "512": 8266,
+        "756": -4320,
+        "487": -4320,
+        "110": -6026,
+    }
+
+    treasurer.reads_accounts(2026)
+    export_fec_balances(treasurer, "again.zip")
+    assert (treasurer.folder / "again.zip").read_bytes() == (treasurer.folder / "2026.zip").read_bytes()
 
 
-def test_two_years_of_a_treasurer_add_up_on_every_screen(she: Treasurer) -> None:
-    create_scale_and_call_2026(she)
-    three_cheques_go_to_the_bank(she)
-    the_first_statement_is_matched(she)
-    two_headcounts_correct_their_calls(she)
-    estive_leaves_and_still_owes(she)
-    next_year_is_called_in_december(she)
-    two_cheques_come_before_christmas(she)
-    the_year_is_given_to_the_accountant_and_locked(she)
-    a_cheque_of_december_comes_back_in_january(she)
-    estive_comes_back(she)
-    most_pay_in_spring(she)
-    two_members_are_late_for_three_years(she)
+def test_two_years_of_a_treasurer_add_up_on_every_screen(treasurer: Treasurer) -> None:
+    create_scale_and_call_2026(treasurer)
+    three_cheques_go_to_the_bank(treasurer)
+    the_first_statement_is_matched(treasurer)
+    two_headcounts_correct_their_calls(treasurer)
+    estive_leaves_and_still_owes(treasurer)
+    next_year_is_called_in_december(treasurer)
+    two_cheques_come_before_christmas(treasurer)
+    the_year_is_given_to_the_accountant_and_locked(treasurer)
+    a_december_cheque_bounces_in_january(treasurer)
+    estive_is_readmitted(treasurer)
+    most_pay_in_spring(treasurer)
+    two_members_are_late_for_three_years(treasurer)
