@@ -1,4 +1,4 @@
-"""Finding a voter among five thousand in a few keys, without a window."""
+"""Test the index that finds a voter among five thousand in a few keystrokes."""
 
 from __future__ import annotations
 
@@ -55,11 +55,11 @@ def elector(party_id: int, name: str, number: str = "", representative: str = ""
 
 @pytest.fixture(scope="module")
 def people() -> tuple[Elector, ...]:
-    draw = random.Random(5000)
-    surnames = [draw.choice(_ONSET) + draw.choice(_VOWEL) + draw.choice(_END) for _ in range(5000)]
-    names = [f"{draw.choice(_FIRST)} {surname}" for surname in surnames]
+    generator = random.Random(5000)
+    surnames = [generator.choice(_ONSET) + generator.choice(_VOWEL) + generator.choice(_END) for _ in range(5000)]
+    names = [f"{generator.choice(_FIRST)} {surname}" for surname in surnames]
     names[4900:] = names[:100]  # namesakes
-    return tuple(elector(at, name, f"{at:04d}") for at, name in enumerate(names, start=1))
+    return tuple(elector(party_id, name, f"{party_id:04d}") for party_id, name in enumerate(names, start=1))
 
 
 @pytest.fixture(scope="module")
@@ -67,41 +67,43 @@ def finder(people: tuple[Elector, ...]) -> VoterSearchIndex:
     return VoterSearchIndex(people)
 
 
-def keys_by_name(finder: VoterSearchIndex, wanted: Elector, gone: frozenset[int]) -> int | None:
-    """How many keys of the name, and of the choice, check somebody in; the user reads the list after each key."""
+def count_keystrokes(finder: VoterSearchIndex, wanted: Elector, checked_in: frozenset[int]) -> int | None:
+    """Return the fewest keystrokes that check a voter in by name, if the user reads the list after each one."""
     first, last = (normalize(part) for part in wanted.name.rsplit(" ", 1))
     initials = "".join(word[0] for word in first.split("-"))
+
     best: int | None = None
     for typed in (last, last[:3] + first, last[:2] + first, first[:2] + last, initials + last, last + " " + first):
         for length in range(1, 8):
-            answers = [voter.party_id for voter in finder.find(typed[:length], last=gone)[:MAX_NUMBERED_RESULTS]]
+            answers = [voter.party_id for voter in finder.find(typed[:length], last=checked_in)[:MAX_NUMBERED_RESULTS]]
             if wanted.party_id in answers:
                 best = min(best or 99, length + 1)  # then Enter, or the digit beside the name
                 break
     return best
 
 
-def test_two_hundred_of_five_thousand_are_found_in_five_keys(
+def test_each_of_200_voters_among_5000_is_found_in_five_keystrokes_or_eight_for_a_namesake(
     people: tuple[Elector, ...], finder: VoterSearchIndex
 ) -> None:
     names: dict[str, int] = {}
     for voter in people:
         names[voter.name] = names.get(voter.name, 0) + 1
-    gone: set[int] = set()
+
+    checked_in: set[int] = set()
     for wanted in (*random.Random(200).sample(people, 180), *people[4900:4920]):
         is_namesake = names[wanted.name] > 1
-        keys = keys_by_name(finder, wanted, frozenset(gone))
+        keys = count_keystrokes(finder, wanted, frozenset(checked_in))
         assert keys is not None, wanted.name
         assert keys <= (8 if is_namesake else 5), (wanted.name, keys)
         assert finder.find(wanted.number)[0] is wanted  # four digits, then Enter
-        gone.add(wanted.party_id)
+        checked_in.add(wanted.party_id)
 
 
 def test_a_name_is_found_with_its_ampersand() -> None:
     assert VoterSearchIndex([elector(1, "Abeille & Fils")]).find("Abeille & Fils")
 
 
-def test_words_in_any_order_cut_short_without_accents() -> None:
+def test_name_is_found_by_prefixes_in_any_order_without_accents() -> None:
     finder = VoterSearchIndex([elector(1, "Léa Guérin"), elector(2, "Léa Tebo"), elector(3, "Hugo Delmas")])
     for text in ("guerin", "lea gue", "gué lé", "lgue", "guel", "LG"):
         assert [voter.party_id for voter in finder.find(text)][:1] == [1], text
@@ -124,7 +126,7 @@ def test_the_exact_number_comes_before_everything() -> None:
     assert not finder.is_number_prefix("gue1")
 
 
-def test_who_is_there_already_comes_after_the_others() -> None:
+def test_members_already_present_are_listed_last_or_filtered_out() -> None:
     finder = VoterSearchIndex([elector(1, "Anne Martin"), elector(2, "Zoé Martin")])
     assert [voter.party_id for voter in finder.find("martin")] == [1, 2]
     assert [voter.party_id for voter in finder.find("martin", last={1})] == [2, 1]
@@ -155,7 +157,7 @@ def test_only_a_genuine_code_names_its_member(code: str, expected: list[int]) ->
     ("typed", "is_shared"),
     [("le goff", True), ("dup", True), ("durand", True), ("dur", False), ("alpha", False), ("7", False)],
 )
-def test_a_name_that_two_answers_bear_is_told(typed: str, is_shared: bool) -> None:
+def test_search_is_ambiguous_when_two_results_share_the_name(typed: str, is_shared: bool) -> None:
     finder = VoterSearchIndex(
         [
             elector(1, "Yann Le Goff", "7"),

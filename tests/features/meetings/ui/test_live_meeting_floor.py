@@ -1,4 +1,6 @@
-"""What the floor brings in a sitting: an amendment, a tie that age breaks, somebody who voted on some points."""
+"""Test events during a live meeting: an amendment, a tie broken by age, and advance votes on some items."""
+
+# ruff: noqa: F811  (imported fixtures are also parameters)
 
 from __future__ import annotations
 
@@ -22,19 +24,20 @@ from tests.helpers.ui.live_meeting_election import count, plain
 from tests.helpers.ui.signing_steps import dialog
 
 
-def submit(held: Held, **values: object) -> None:  # noqa: F811
-    asked = dialog(FactDialog)
-    asked.form.set_values(values)
-    asked.submit()
+def submit(held: Held, **values: object) -> None:
+    fact_dialog = dialog(FactDialog)
+    fact_dialog.form.set_values(values)
+    fact_dialog.submit()
     held.settle()
 
 
-def test_a_text_is_amended_without_leaving_the_sitting_until_its_vote_opens(held: Held) -> None:  # noqa: F811
+def test_resolution_can_be_amended_in_the_window_until_its_vote_opens(held: Held) -> None:
     open_sitting(held)
     first = held.app.voting.resolutions(held.meeting)[0]
     voting = held.app.voting
     voting.amend(first.id, "Le salon reçoit 10 000 €.")
     held.settle()
+
     held.page.vote.card.amend.click()
     submit(held, text="Le salon reçoit 12 000 €.", amended_by="Mme Renard")
     assert held.page.vote.card.text.text() == "Le salon reçoit 12 000 €."
@@ -45,8 +48,10 @@ def test_a_text_is_amended_without_leaving_the_sitting_until_its_vote_opens(held
         if resolution.id == first.id
     )
     assert (fact.presented_text, fact.amended_by) == (first.text or "Le salon reçoit 10 000 €.", "Mme Renard")
+
     with pytest.raises(VoteStateError):
         voting.amend(first.id, " ")
+
     voting.open_vote(first.id)
     held.settle()
     assert held.page.vote.card.amend.isHidden()
@@ -54,7 +59,7 @@ def test_a_text_is_amended_without_leaving_the_sitting_until_its_vote_opens(held
         voting.amend(first.id, "Rien.")
 
 
-def test_where_the_statutes_elect_the_eldest_a_tie_asks_for_ages_and_not_for_a_lot(held: Held) -> None:  # noqa: F811
+def test_tie_asks_for_birth_dates_when_the_statutes_elect_the_oldest(held: Held) -> None:
     voting = held.app.voting
     view = held.page.election
     body = held.app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU, seats=1))
@@ -73,18 +78,21 @@ def test_where_the_statutes_elect_the_eldest_a_tie_asks_for_ages_and_not_for_a_l
         voting.save_candidate(SaveCandidate(election_id=election, person_id=held.people[name]))
         for name in ("Basile", "Clémence")
     )
+
     open_sitting(held)
     held.page.choose_point(f"election:{election}")
     round_ = voting.open_round(election)
     held.settle()
     with pytest.raises(VoteStateError):
         voting.record_birth_dates(round_, {elder: date(1960, 1, 1)})
+
     count(held, (16, 0, 0, 8, 8))
     view.flush_autosave()
     held.settle()
     assert "le plus âgé est élu" in plain(view.strip.text.text())
     with pytest.raises(InvalidVoteTimeError):
         voting.record_birth_dates(round_, {elder: date(2960, 1, 1)})
+
     view.lot.click()
     submit(held, **{str(younger): date(1980, 5, 2), str(elder): date(1961, 3, 4)})
     view.act()
@@ -93,7 +101,7 @@ def test_where_the_statutes_elect_the_eldest_a_tie_asks_for_ages_and_not_for_a_l
     assert "âgé" in view.expressed.text()
 
 
-def test_the_door_says_on_which_points_somebody_has_voted(held: Held) -> None:  # noqa: F811
+def test_arrival_warning_names_the_items_voted_in_advance(held: Held) -> None:
     open_sitting(held)
     live = held.page.live
     votes = [point for point in held.page.points if point.poll]
@@ -106,24 +114,25 @@ def test_the_door_says_on_which_points_somebody_has_voted(held: Held) -> None:  
     assert format_arrival_advance_warning(live, 2, votes) == "a déjà voté à l’avance"
 
 
-def test_an_officer_without_a_capital_is_pointed_at() -> None:
+def test_officer_name_without_capitals_is_flagged_as_incomplete() -> None:
     assert find_incomplete_names("celine jar, Luc de La Roche") == ["celine jar"]
 
 
-def test_the_screen_of_the_room_fits_the_only_screen(held: Held) -> None:  # noqa: F811
+def test_projector_window_fits_a_single_screen(held: Held) -> None:
     held.page.show_screen()
     (shown,) = (window for window in QGuiApplication.topLevelWindows() if window.title() == "Écran de projection")
     assert shown.width() <= shown.screen().availableSize().width()
     shown.close()
 
 
-def test_a_long_agenda_shows_the_point_in_hand(held: Held) -> None:  # noqa: F811
-    for at in range(12):
-        last = held.app.voting.save_resolution(SaveResolution(meeting_id=held.meeting, title=f"Motion {at}"))
+def test_long_agenda_scrolls_to_the_current_item(held: Held) -> None:
+    for number in range(12):
+        last = held.app.voting.save_resolution(SaveResolution(meeting_id=held.meeting, title=f"Motion {number}"))
     held.page.resize(1366, 600)
     open_sitting(held)
     held.page.choose_point(f"resolution:{last}")
     held.settle()
+
     (line,) = (
         button
         for button in held.page.agenda.findChildren(QAbstractButton)

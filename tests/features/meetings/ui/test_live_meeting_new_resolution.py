@@ -1,4 +1,6 @@
-"""A resolution that comes up in the sitting: written in its window, said to be off the agenda, undone."""
+"""Test adding a resolution during a live meeting: its editor, its mark as off the agenda, and undo."""
+
+# ruff: noqa: F811  (imported fixtures are also parameters)
 
 from __future__ import annotations
 
@@ -17,20 +19,20 @@ from tests.helpers.ui.live_assembly import assembly, check_in_members, set_assem
 from tests.helpers.ui.live_meeting import Held, held, notice_texts, open_sitting  # noqa: F401  (fixtures)
 
 
-def write(held: Held, title: str, why: str) -> None:  # noqa: F811
-    """F7, the title, its reason, then Ctrl+Enter."""
+def add_resolution_by_keyboard(held: Held, title: str, reason: str) -> None:
+    """Press F7, type the title and the reason if there is one, then press Ctrl+Enter."""
     held.page.setFocus()
     held.key(Qt.Key.Key_F7)
     editor = held.page.centre.resolution_editor
     assert editor.isVisible()
     held.type(title)
-    if why:
+    if reason:
         editor.form.focus("explanation")
-        held.type(why)
+        held.type(reason)
     held.key(Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
 
 
-def in_session(held: Held) -> None:  # noqa: F811
+def open_with_three_members(held: Held) -> None:
     check_in_members(held, "Abeille", "Perdue", "Tramontane")
     held.page.setFocus()
     held.key(Qt.Key.Key_Return)
@@ -39,11 +41,14 @@ def in_session(held: Held) -> None:  # noqa: F811
 
 
 @pytest.mark.parametrize("width", [911, 1366])
-def test_a_resolution_of_the_sitting_is_voted_and_said_to_be_off_the_agenda(assembly: Held, width: int) -> None:  # noqa: F811
+def test_resolution_added_during_the_meeting_is_voted_and_reported_as_off_the_agenda(
+    assembly: Held, width: int
+) -> None:
     assembly.page.resize(width, 720)
     set_assembly_rules(assembly, majority="2/3", majority_is_strict=False)
     assembly.app.meetings.convene(assembly.meeting)
-    in_session(assembly)
+    open_with_three_members(assembly)
+
     assembly.page.setFocus()
     assembly.key(Qt.Key.Key_F7)
     editor = assembly.page.centre.resolution_editor
@@ -54,7 +59,8 @@ def test_a_resolution_of_the_sitting_is_voted_and_said_to_be_off_the_agenda(asse
     assert_no_cut_text(assembly.page, allow_elided=True)
     assembly.page.on_escape()
     assert not assembly.page.centre.is_editing
-    write(assembly, "Revocation du tresorier", "Incident de seance")
+
+    add_resolution_by_keyboard(assembly, "Revocation du tresorier", "Incident de seance")
     row = assembly.app.voting.resolutions(assembly.meeting)[-1]
     assert (row.title, row.is_late, row.rule.fraction, row.rule.base) == (
         "Revocation du tresorier",
@@ -62,6 +68,7 @@ def test_a_resolution_of_the_sitting_is_voted_and_said_to_be_off_the_agenda(asse
         Fraction(2, 3),
         MajorityBase.EXPRESSED,
     )
+
     vote = assembly.page.vote
     assert vote.isVisible()
     assert vote.card.title.text() == "Revocation du tresorier"
@@ -70,15 +77,18 @@ def test_a_resolution_of_the_sitting_is_voted_and_said_to_be_off_the_agenda(asse
     assert_no_cut_text(assembly.page, allow_elided=True)
     names = [button.accessibleName() for button in assembly.page.agenda.findChildren(QAbstractButton)]
     assert any("Revocation" in name and "hors convocation" in name for name in names)
+
     assembly.page.setFocus()
     for key in (Qt.Key.Key_Return, Qt.Key.Key_R, Qt.Key.Key_Return):
         assembly.key(key)
     assert assembly.app.voting.resolutions(assembly.meeting)[-1].state is ResolutionState.ADOPTED
+
     assembly.page.context.ask = lambda *_args, **_more: True
     assembly.page.header.end.click()
     assembly.settle()
     minutes = generate_minutes(assembly.app, assembly.meeting)
     assert "ajoutée à l’ordre du jour après l’envoi des convocations. Incident de seance." in minutes
+
     with assembly.app.store.write("Sample") as unit:
         unit.load(Meeting, assembly.meeting).convened_on = None
     minutes = generate_minutes(assembly.app, assembly.meeting)
@@ -86,19 +96,20 @@ def test_a_resolution_of_the_sitting_is_voted_and_said_to_be_off_the_agenda(asse
     assert minutes.count("Incident de seance") == 1
 
 
-def test_an_assembly_asks_why_it_votes_what_was_not_announced(assembly: Held) -> None:  # noqa: F811
-    in_session(assembly)
+def test_unannounced_resolution_of_an_assembly_needs_a_reason(assembly: Held) -> None:
+    open_with_three_members(assembly)
     count = len(assembly.states())
-    write(assembly, "Un voyage", "")
+    add_resolution_by_keyboard(assembly, "Un voyage", "")
     editor = assembly.page.centre.resolution_editor
     assert editor.isVisible()
     assert editor.form.invalid_keys() == ("explanation",)
     assert len(assembly.states()) == count
 
 
-def test_what_is_written_outlives_an_arrival_and_is_undone_whole(held: Held) -> None:  # noqa: F811
+def test_resolution_being_typed_survives_an_arrival_and_is_undone_in_one_step(held: Held) -> None:
     open_sitting(held, 12)
     before = [row.title for row in held.app.voting.resolutions(held.meeting)]
+
     held.page.setFocus()
     held.key(Qt.Key.Key_F7)
     held.type("Un don")
@@ -106,35 +117,38 @@ def test_what_is_written_outlives_an_arrival_and_is_undone_whole(held: Held) -> 
     editor = held.page.centre.resolution_editor
     assert editor.isVisible()
     assert not editor.form.fields["explanation"].isVisibleTo(editor)  # nothing was announced to a board by letter
+
     held.key(Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
     assert [row.title for row in held.app.voting.resolutions(held.meeting)] == [*before, "Un don"]
     assert held.page.vote.card.late.text == ""
+
     held.app.undo()
     held.settle()
     assert [row.title for row in held.app.voting.resolutions(held.meeting)] == before
     assert held.page.vote.card.title.text() == before[0]
 
 
-def test_a_running_vote_stays_in_front_when_a_resolution_is_added(held: Held) -> None:  # noqa: F811
+def test_a_running_vote_stays_in_front_when_a_resolution_is_added(held: Held) -> None:
     open_sitting(held)
     held.key(Qt.Key.Key_P)
     held.type("12")
-    write(held, "Un don", "")
+    add_resolution_by_keyboard(held, "Un don", "")
     assert held.page.vote.card.title.text() == "Approbation du procès-verbal"
     assert next(iter(held.page.vote.boxes.values())).value == 12
     assert held.states()[0] is ResolutionState.OPEN
     assert held.states()[-1] is ResolutionState.PENDING
 
 
-def test_a_second_vote_on_an_item_is_told_with_it_and_not_as_added_late(assembly: Held) -> None:  # noqa: F811
+def test_second_resolution_on_an_item_belongs_to_it_and_is_not_late(assembly: Held) -> None:
     assembly.app.meetings.convene(assembly.meeting)
-    in_session(assembly)
+    open_with_three_members(assembly)
     for key in (Qt.Key.Key_Return, Qt.Key.Key_R, Qt.Key.Key_Return):
         assembly.key(key)
     assembly.page.choose_point(assembly.page.points[0].key)
     assembly.settle()
     assert assembly.page.points[0].is_done
-    write(assembly, "Un don", "")
+
+    add_resolution_by_keyboard(assembly, "Un don", "")
     row = next(
         resolution for resolution in assembly.app.voting.resolutions(assembly.meeting) if resolution.title == "Un don"
     )

@@ -1,4 +1,4 @@
-"""No dead end in a sitting: the key that is announced acts, and what is refused can be mended from there."""
+"""Test that a live meeting has no dead end: announced keys work, and a refused entry can be corrected in place."""
 
 # ruff: noqa: F811
 from __future__ import annotations
@@ -29,11 +29,11 @@ from tests.helpers.ui.voting_steps import choose_voting_method, count_boxes, rea
 SMALL = (911, 485)
 
 
-def is_visible(widget: QWidget) -> bool:
+def is_fully_visible(widget: QWidget) -> bool:
     return widget.visibleRegion().boundingRect() == widget.rect()
 
 
-def list_of_three(held: Held, user: SimulatedUser, seats: str = "") -> ElectionSetupDialog:
+def enter_three_candidates(held: Held, user: SimulatedUser, seats: str = "") -> ElectionSetupDialog:
     """Open the candidates dialog for a new bureau, add two names and type a third without adding it."""
     sit(held, user, size=SMALL)
     choose_voting_method(user, 3)
@@ -47,8 +47,10 @@ def list_of_three(held: Held, user: SimulatedUser, seats: str = "") -> ElectionS
     return asked
 
 
-def test_seats_that_nobody_gave_follow_the_list_and_the_term_can_be_said_last(held: Held, user: SimulatedUser) -> None:
-    asked = list_of_three(held, user)
+def test_seats_default_to_the_number_of_candidates_and_the_term_can_be_entered_last(
+    held: Held, user: SimulatedUser
+) -> None:
+    asked = enter_three_candidates(held, user)
     assert asked.form.fields["term_months"].isVisible()
     asked.form.restore_draft({"term_months": 24})
     user.press("Ctrl+Return")
@@ -59,26 +61,30 @@ def test_seats_that_nobody_gave_follow_the_list_and_the_term_can_be_said_last(he
 
 
 @pytest.mark.parametrize("is_by_keys", [False, True])
-def test_a_list_that_is_too_long_leads_back_to_its_seats(held: Held, user: SimulatedUser, is_by_keys: bool) -> None:
-    list_of_three(held, user, seats="2")
+def test_list_longer_than_the_seats_leads_back_to_the_seats_field(
+    held: Held, user: SimulatedUser, is_by_keys: bool
+) -> None:
+    enter_three_candidates(held, user, seats="2")
     user.press("Ctrl+Return")
     held.page.activateWindow()
     user.wait()
-    assert is_visible(held.page.vote.card.candidates_button)
+    assert is_fully_visible(held.page.vote.card.candidates_button)
     app_theme(held)
+
     if is_by_keys:
         choose_voting_method(user, 3)
     else:
         user.click(held.page.vote.card.candidates_button)
     form = dialog(ElectionSetupDialog).form
     assert (form.value("seats"), form.fields["seats"].state) == ("2", "warning")
+
     form.restore_draft({"seats": "3"})
     user.press("Ctrl+Return")
     user.wait()
     assert held.app.voting.elections(held.meeting)[0].seats == 3
 
 
-def tie(held: Held, user: SimulatedUser) -> int:
+def count_tied_round(held: Held, user: SimulatedUser) -> int:
     election = elect(held, user, 2, "Basile", "Clémence", "Damien")
     choose_voting_method(user, 2)
     user.press("Return")
@@ -92,7 +98,8 @@ def test_where_the_statutes_are_silent_a_tie_may_go_to_the_next_round(held: Held
             meeting_kind=MeetingKind.BOARD, name="tie_break", value=None, effective_on=date(2021, 1, 1), is_silent=True
         )
     )
-    election = tie(held, user)
+    election = count_tied_round(held, user)
+
     view = held.page.election
     held.page.resize(*SMALL)
     user.wait()
@@ -102,8 +109,10 @@ def test_where_the_statutes_are_silent_a_tie_may_go_to_the_next_round(held: Held
         True,
     )
     app_theme(held)
+
     user.click(view.main)
     assert [line.state.text for line in view.candidates.lines.values()] == ["Élu", "Égalité", "Égalité"]
+
     user.press("Return")
     count_boxes(user, 17, 0, 0, 9, 8, 9, 8)
     assert not view.main.isEnabled()
@@ -111,6 +120,7 @@ def test_where_the_statutes_are_silent_a_tie_may_go_to_the_next_round(held: Held
     user.click(view.main)
     ended = held.app.voting.election(election)
     assert sorted(candidate.elected_in or 0 for candidate in ended.candidates) == [0, 1, 2]
+
     held.app.live_meeting.close_meeting(held.meeting)
     first = ended.round_rows[0]
     held.app.minutes.correct_round(copy_fields(RecordRound, first, round_id=first.id, against={}))
@@ -118,38 +128,42 @@ def test_where_the_statutes_are_silent_a_tie_may_go_to_the_next_round(held: Held
 
 def test_statutes_that_draw_lots_give_a_tie_no_further_round(held: Held, user: SimulatedUser) -> None:
     set_rule(held.app, "tie_break", TieBreak.LOT.value)
-    (round_,) = held.app.voting.election(tie(held, user)).round_rows
+    (round_,) = held.app.voting.election(count_tied_round(held, user)).round_rows
     assert not held.page.election.main.isEnabled()
     with pytest.raises(LotRequiredError):
         held.app.voting.close_round(round_.id, leaves_tie=True)
 
 
-def test_enter_in_the_empty_box_of_arrivals_opens_the_sitting_unless_struck_twice(
+def test_enter_in_the_empty_arrival_field_opens_the_meeting_unless_pressed_twice_in_a_row(
     held: Held, user: SimulatedUser
 ) -> None:
     page = held.page
     page.resize(*SMALL)
     page.activateWindow()
     check_in_people(held)
-    assert is_visible(page.opening.open)
+    assert is_fully_visible(page.opening.open)
     page.presence.check_in._repeat_guard.setInterval(60_000)  # however slow the computer
+
     user.type("gue")
     user.press("Return", "Return")
     assert held.app.live_meeting.detail(held.meeting).opened_at is None
+
     page.presence.check_in._repeat_guard.stop()
     user.press("Return")
     assert held.app.live_meeting.detail(held.meeting).opened_at is not None
 
 
-def test_the_last_point_leads_to_the_closing_after_a_question(held: Held, user: SimulatedUser) -> None:
+def test_last_item_offers_to_close_the_meeting_after_confirmation(held: Held, user: SimulatedUser) -> None:
     held.app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=held.meeting, title="Divers", ballot=Ballot.NONE))
     sit(held, user)
     for row in held.app.voting.resolutions(held.meeting):
         held.app.voting.mark_not_put_to_vote(row.id, "Retirée par son auteur")
     user.wait()
+
     held.page.choose_point(next(point.key for point in held.page.points if point.title == "Divers"))
     user.wait()
     assert (held.focus(), held.page.discussion.next.text()) == (held.page.discussion.next, "Lever la séance")
+
     asked = answer(held)
     user.press("Return")
     assert [title for title, _text in asked] == ["Lever la séance ?"]
@@ -165,18 +179,21 @@ def test_on_a_small_window_the_quorum_comes_back_after_a_note(held: Held, user: 
     assert (held.page.presence.isVisible(), held.page.agenda.isVisible()) == (True, False)
 
 
-def test_an_amendment_takes_one_key_and_its_author_three_letters(held: Held, user: SimulatedUser) -> None:
+def test_amendment_opens_with_one_key_and_its_author_is_completed(held: Held, user: SimulatedUser) -> None:
     first = sit(held, user)
     held.app.voting.amend(first, "Tout.")
+
     user.type("t")
     user.wait(1000)
     asked = dialog(FactDialog)
     asked.form.restore_draft({"text": "Rien.", "amended_by": "xyz"})
     asked.submit()
     assert asked.form.invalid_keys() == ("amended_by",)
+
     user.type("gue")
     user.press("Return")
     assert asked.form.value("amended_by") == "Léa Guérin"
+
     user.press("Ctrl+Return")
     items = held.app.minutes.page(held.meeting).facts.all_items
     assert [resolution.amended_by for item in items for resolution in item.resolutions if resolution.id == first] == [

@@ -1,4 +1,6 @@
-"""A secret ballot asked for in the window of the sitting."""
+"""Test requesting a secret ballot in the live meeting window."""
+
+# ruff: noqa: F811  (imported fixtures are also parameters)
 
 from __future__ import annotations
 
@@ -13,21 +15,24 @@ from tests.helpers.ui.live_meeting import Held, held, notice_texts, open_sitting
 
 
 @pytest.mark.parametrize("width", [911, 1366])
-def test_voters_who_are_enough_get_a_secret_ballot_from_the_keyboard(held: Held, width: int) -> None:  # noqa: F811
+def test_secret_ballot_is_granted_from_the_keyboard_once_enough_voters_ask(held: Held, width: int) -> None:
     held.page.resize(width, 720)
     set_rule(held.app, "secret_if_asked_by", 3)
     open_sitting(held)
+
     held.page.setFocus()
     held.key(Qt.Key.Key_S)
     panel = held.page.centre.secrecy
     assert panel.isVisible()
     assert panel.rule.text() == "Le scrutin secret est obligatoire si 3 votants sur 17 le demandent (art. 9)."
+
     held.type("2")
     held.key(Qt.Key.Key_Return)
     assert panel.isVisible()
     assert "au moins 3 votants" in panel.error_label.text()
     assert_accessible(held.page)
     assert_no_cut_text(held.page, allow_elided=True)
+
     panel.count.selectAll()
     held.type("4")
     held.key(Qt.Key.Key_Return)
@@ -36,19 +41,20 @@ def test_voters_who_are_enough_get_a_secret_ballot_from_the_keyboard(held: Held,
     assert "4 votants demandent le scrutin secret" in held.page.agenda.notes.text.text()
 
 
-def test_the_menu_of_ways_of_voting_says_who_may_impose_secrecy(held: Held) -> None:  # noqa: F811
+def test_voting_method_menu_says_how_many_voters_can_impose_a_secret_ballot(held: Held) -> None:
     open_sitting(held, 9)
     detail = held.app.voting.vote_detail(held.app.voting.resolutions(held.meeting)[0].id)
     menu = build_vote_method_menu(held.page, detail, lambda _method: None, held.page.vote.request_secret_ballot)
     last = menu.actions()[-1]
     assert last.text() == "Le scrutin secret est obligatoire si 1 votant sur 9 le demande…"
+
     last.trigger()
     assert held.page.centre.secrecy.isVisible()
     held.page.on_escape()
     assert held.page.centre.secrecy.isHidden()
 
 
-def test_the_menu_offers_nothing_where_nobody_may_impose_it(held: Held) -> None:  # noqa: F811
+def test_secret_ballot_request_is_disabled_when_nobody_may_impose_one(held: Held) -> None:
     set_rule(held.app, "secret_if_asked_by", None)
     open_sitting(held, 9)
     detail = held.app.voting.vote_detail(held.app.voting.resolutions(held.meeting)[0].id)

@@ -1,4 +1,4 @@
-"""Other ways to vote than for or against, in the window of a sitting, by the keys."""
+"""Test approval and list elections, and the counting of votes, by keyboard in the live meeting window."""
 
 # ruff: noqa: F811
 from __future__ import annotations
@@ -36,15 +36,19 @@ def show_room_screen(held: Held, user: SimulatedUser) -> ProjectorWindow:
     return held.page.screen_window
 
 
-def test_m_and_a_digit_choose_the_way_and_counted_votes_are_asked_about(held: Held, user: SimulatedUser) -> None:
+def test_voting_method_is_chosen_with_m_and_a_digit_and_asks_before_discarding_a_count(
+    held: Held, user: SimulatedUser
+) -> None:
     election = elect(held, user, 2, "Basile", "Clémence")
     page = held.page
+
     user.type("m")
     user.wait(1000)
     assert page.method_actions.popup.isVisible()
     app_theme(held)
     user.press("Esc")
     assert not page.method_actions.popup.isVisible()
+
     choose_voting_method(user, 3)
     count_keys(user, "p9 cr")
     asked = answer(held)
@@ -53,7 +57,7 @@ def test_m_and_a_digit_choose_the_way_and_counted_votes_are_asked_about(held: He
     assert held.app.voting.election(election).kind is ElectionKind.SEVERAL
 
 
-def test_each_candidate_is_approved_sorted_and_proclaimed(held: Held, user: SimulatedUser) -> None:
+def test_approval_election_sorts_its_candidates_by_result_and_is_proclaimed(held: Held, user: SimulatedUser) -> None:
     election = elect(held, user, 2, "Basile", "Clémence", "Damien", "Léa")
     page = held.page
     choose_voting_method(user, 2)
@@ -61,8 +65,10 @@ def test_each_candidate_is_approved_sorted_and_proclaimed(held: Held, user: Simu
     user.wait()
     card = page.election.candidates
     ballot = list(card.order)
+
     count_boxes(user, "r", 1, 0, 6, "r", 9, 5, 12, 3, 15)
     assert card.order == ballot
+
     user.press("Tab")
     count_boxes(user, 0)
     assert card.order == ballot[::-1]
@@ -75,11 +81,13 @@ def test_each_candidate_is_approved_sorted_and_proclaimed(held: Held, user: Simu
         False,
     ]
     assert read_result_strip(page)[::2] == ("2 élus pour 3 ans", "Proclamer l’élection")
+
     for size in ((1366, 720), (911, 485)):
         page.resize(*size)
         user.wait()
         app_theme(held)
         assert all(bar.isVisible() and bar.width() >= 48 for line in card.lines.values() for bar in line.bars)
+
     user.press("Return")
     user.wait()
     assert held.app.voting.election(election).is_closed
@@ -95,40 +103,44 @@ def test_a_seat_for_which_nobody_is_approved_is_left_vacant(held: Held, user: Si
     user.wait()
     assert read_result_strip(held.page)[::2] == ("1 élu, 1 poste vacant", "Nouveau tour")
     assert held.page.election.end.text() == "Laisser vacant"
+
     held.page.election.end.click()
     user.wait()
     assert held.app.voting.election(election).is_closed
 
 
-def test_a_whole_list_takes_one_vote_unless_a_member_asks(held: Held, user: SimulatedUser) -> None:
+def test_whole_list_is_elected_by_one_vote_and_can_be_split_on_request(held: Held, user: SimulatedUser) -> None:
     election = elect(held, user, 3, "Basile", "Clémence", "Damien")
     page = held.page
     assert page.election.slate_button.isVisible()
     choose_voting_method(user, 3)
     assert [point.key for point in page.points].count(f"election:{election}") == 1
+
     user.click(page.vote.card.split_button)
     assert page.election.voting_method_button.text() == "Oui ou non par candidat"
+
     choose_voting_method(user, 3)
     count_keys(user, "p14 c1 ar")
     text, detail, verb = read_result_strip(page)
     assert (text, verb) == ("Les 3 candidats sont élus", "Proclamer l’élection")
     assert detail.startswith("14 pour, 1 contre, 2 abstentions. Mandats jusqu’au ")
     app_theme(held)
+
     user.press("Return")
     user.wait()
     assert all(candidate.mandate_id for candidate in held.app.voting.election(election).candidates)
 
 
 @pytest.mark.parametrize("is_by_enter", [False, True])
-def test_the_first_election_of_an_association_makes_its_body(
+def test_first_election_creates_its_committee_and_is_secret_like_its_item(
     assembly: Held, user: SimulatedUser, is_by_enter: bool
 ) -> None:
-    """An item under a secret ballot gives a secret election."""
     app = assembly.app
     page = assembly.page
     title = "Élection du conseil"
     assert not [committee for committee in app.committees.committees() if committee.kind is CommitteeKind.BOARD]
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=assembly.meeting, title=title, ballot=Ballot.SECRET))
+
     check_in_members(assembly, "Abeille", "Tramontane", "Perdue", "Doyenne")
     page.opening.act()
     page.activateWindow()
@@ -141,11 +153,13 @@ def test_the_first_election_of_an_association_makes_its_body(
     assert page.centre.no_candidates.enter.isVisible()
     assert not page.vote.enter_key.isVisible()
     app_theme(assembly)
+
     if is_by_enter:
         user.press("Return")
         user.wait()
     else:
         choose_voting_method(user, 2)
+
     shown = (widget for widget in QApplication.topLevelWidgets() if widget.isVisible())
     dialog = next(widget for widget in shown if isinstance(widget, ElectionSetupDialog))
     dialog.form.restore_draft({"term_months": 24})
@@ -155,30 +169,32 @@ def test_the_first_election_of_an_association_makes_its_body(
         user.wait()
     dialog.save()
     user.wait()
+
     (election,) = app.voting.elections(assembly.meeting)
     assert (election.body, election.term_months, len(election.candidates)) == ("Conseil d’administration", 24, 2)
     kind = ElectionKind.SEVERAL if is_by_enter else ElectionKind.APPROVAL
     assert (election.kind, election.is_secret, page.current) == (kind, True, f"election:{election.id}")
 
 
-def test_an_answer_older_than_what_is_being_recorded_takes_no_figure_away(held: Held, user: SimulatedUser) -> None:
-    """On a slow computer figures were lost, and others proclaimed than those shown."""
+def test_stale_load_does_not_erase_figures_being_saved(held: Held, user: SimulatedUser) -> None:
+    """Regression: on a slow computer, figures were lost, and those proclaimed differed from those shown."""
     page = held.page
     election = elect(held, user, 1, "Basile", "Clémence")
 
-    def overtake(keep: Callable[[], None]) -> None:
+    def save_then_show_stale_data(save: Callable[[], None]) -> None:
         with ThreadPoolExecutor(1) as executor:
-            old = executor.submit(load_live_meeting_data, held.app, held.meeting, page.current).result()
-        keep()
+            stale = executor.submit(load_live_meeting_data, held.app, held.meeting, page.current).result()
+        save()
         page.setFocus()
-        page.show_data(old)
+        page.show_data(stale)
 
     page.election.act()
     user.wait()
     QTest.keyClicks(page.election.ballots, "17")
-    overtake(page.election.flush_autosave)
+    save_then_show_stale_data(page.election.flush_autosave)
     assert page.election.ballots.text() == "17"
     user.wait()
+
     held.app.voting.set_election_kind(election, ElectionKind.APPROVAL, starts_again=True)
     resolution = held.app.voting.resolutions(held.meeting)[0].id
     held.app.voting.open_vote(resolution)
@@ -186,7 +202,7 @@ def test_an_answer_older_than_what_is_being_recorded_takes_no_figure_away(held: 
     user.wait()
     page.vote.take_focus()
     QTest.keyClicks(held.focus(), "9")
-    overtake(page.vote.flush_autosave)
+    save_then_show_stale_data(page.vote.flush_autosave)
     assert page.vote.entry is not None
     assert [count.tally for count in page.vote.entry.typed_counts()] == [VoteTally(for_count=9)]
     user.wait()
@@ -201,8 +217,7 @@ def test_a_running_round_says_its_own_majority(held: Held, user: SimulatedUser, 
     assert majority in held.page.election.expressed.text()
 
 
-def test_the_agenda_is_not_said_to_be_done_while_a_vote_waits(held: Held, user: SimulatedUser) -> None:
-    """The vote comes back once the end was reached."""
+def test_undoing_a_skipped_vote_after_the_last_item_shows_that_vote_again(held: Held, user: SimulatedUser) -> None:
     sit(held, user)
     for row in held.app.voting.resolutions(held.meeting):
         held.app.voting.mark_not_put_to_vote(row.id, "Retirée par son auteur")
@@ -210,6 +225,7 @@ def test_the_agenda_is_not_said_to_be_done_while_a_vote_waits(held: Held, user: 
     held.page.go_next()
     user.wait()
     assert held.page.current_point() is None
+
     held.app.undo()
     user.wait()
     assert held.page.centre.is_showing(held.page.vote)
@@ -223,23 +239,23 @@ def test_digits_typed_beside_votes_cast_in_advance_are_those_of_the_room(held: H
     assert held.page.vote.boxes[BallotChoice.FOR].value == 17
 
 
-def test_counts_typed_stay_when_an_older_reading_arrives_while_they_are_recorded(
-    held: Held, user: SimulatedUser
-) -> None:
-    """A secretary's trial on a slow computer: three of fourteen figures were lost, and 12 proclaimed for 13 shown."""
+def test_approval_counts_being_saved_survive_a_stale_load(held: Held, user: SimulatedUser) -> None:
+    """Regression: on a slow computer, three of fourteen figures were lost."""
     election = elect(held, user, 1, "Basile", "Clémence")
     page = held.page
     choose_voting_method(user, 2)
     user.press("Return")
     user.wait()
     count_boxes(user, 17, 0, 0, 9, 5)
-    with ThreadPoolExecutor() as beside:
-        older = beside.submit(load_live_meeting_data, held.app, held.meeting, page.current).result()
+
+    with ThreadPoolExecutor() as executor:
+        older = executor.submit(load_live_meeting_data, held.app, held.meeting, page.current).result()
     with user.slow_computer():
         user.press("Tab")
         count_boxes(user, 12, 3)
         page.show_data(older)
         assert [box.text() for box in page.election.candidates.boxes] == ["9", "5", "12", "3"]
+
     user.wait(1000)
     page.election.act()
     user.wait()
@@ -247,18 +263,19 @@ def test_counts_typed_stay_when_an_older_reading_arrives_while_they_are_recorded
     assert (sorted(counted.votes.values()), sorted(counted.against.values())) == ([9, 12], [3, 5])
 
 
-def test_the_result_stays_in_sight_in_a_low_window(held: Held, user: SimulatedUser) -> None:
+def test_proclaim_button_stays_visible_in_a_low_window(held: Held, user: SimulatedUser) -> None:
     sit(held, user, (911, 485))
     count_keys(user, "a5 c3 pr")
     proclaim = held.page.vote.proclaim
     assert proclaim.visibleRegion().boundingRect() == proclaim.rect()
 
 
-def test_on_a_low_screen_the_bar_is_in_sight_below_a_text_of_two_lines(held: Held, user: SimulatedUser) -> None:
+def test_count_bar_stays_visible_below_a_two_line_text_in_a_low_window(held: Held, user: SimulatedUser) -> None:
     sit(held, user, (911, 472))
     count_keys(user, "a5 c3 pr")
     held.page.resize(911, 472)  # which it can once it is compact
     user.wait()
+
     vote = held.page.vote
     vote.card.text.setText("L’assemblée décide d’affecter le résultat\ncomme il lui est proposé.")
     vote.card.text.show()
@@ -266,12 +283,13 @@ def test_on_a_low_screen_the_bar_is_in_sight_below_a_text_of_two_lines(held: Hel
     assert vote.counts.bar.visibleRegion().boundingRect() == vote.counts.bar.rect()
 
 
-def test_a_count_that_is_shown_anew_keeps_the_zero_of_who_has_every_yes(held: Held, user: SimulatedUser) -> None:
+def test_reloaded_approval_count_keeps_a_typed_zero(held: Held, user: SimulatedUser) -> None:
     elect(held, user, 2, "Basile", "Clémence")
     choose_voting_method(user, 2)
     user.press("Return")
     count_boxes(user, "r", 0, 0, 17, 0, 9, 5)
     user.wait(2_000)
+
     card = held.page.election.candidates
     card._layout_key = ()  # as after a new start
     held.page.refresh()
@@ -279,7 +297,7 @@ def test_a_count_that_is_shown_anew_keeps_the_zero_of_who_has_every_yes(held: He
     assert [box.text() for box in card.boxes] == ["17", "0", "9", "5"]
 
 
-def test_where_all_are_in_the_room_its_line_shows_what_was_counted(held: Held, user: SimulatedUser) -> None:
+def test_room_row_shows_the_counts_as_placeholders_when_nobody_is_remote(held: Held, user: SimulatedUser) -> None:
     sit(held, user)
     count_keys(user, "p12 cr")
     cells = held.page.vote.table._cells.values()

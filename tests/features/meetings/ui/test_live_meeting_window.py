@@ -1,4 +1,4 @@
-"""A sitting inside the main window: its own frame, its keys, and the way back."""
+"""Test a live meeting inside the main window: its own frame, its keys, and the way back."""
 
 from __future__ import annotations
 
@@ -27,10 +27,13 @@ from tests.helpers.ui.live_assembly import PARIS, evening
 from tests.helpers.ui.windows import settle
 
 
-def test_the_sitting_has_a_frame_of_its_own_and_escape_leaves_it_open(demo_window: MainWindow, qtbot: QtBot) -> None:
+def test_live_meeting_hides_the_main_header_takes_its_shortcuts_and_is_left_with_escape(
+    demo_window: MainWindow, qtbot: QtBot
+) -> None:
     app = demo_window.context.app
     assert app is not None
     row = next(meeting for meeting in app.meetings.meetings() if not meeting.is_past)
+
     demo_window.go_to(LiveMeetingRoute(row.id))
     settle(demo_window)
     demo_window.activateWindow()
@@ -40,13 +43,16 @@ def test_the_sitting_has_a_frame_of_its_own_and_escape_leaves_it_open(demo_windo
     assert demo_window.header.isHidden()
     assert page.live is not None
     assert page.opening.isVisible()
+
     QTest.keyClick(page.presence.check_in.arrival.field, Qt.Key.Key_F3)
     assert page.presence.check_in.is_departing
     QTest.keyClick(page.presence.check_in.leaver.field, Qt.Key.Key_F2)
     assert not page.presence.check_in.is_departing
     assert demo_window.focusWidget() is page.presence.check_in.arrival.field
+
     QTest.keyClick(page.presence.check_in.arrival.field, Qt.Key.Key_N, Qt.KeyboardModifier.ControlModifier)
     assert demo_window.focusWidget() is page.agenda.notes.field
+
     QTest.keyClick(page.agenda.notes.field, Qt.Key.Key_Escape)
     QTest.keyClick(page.presence.check_in.arrival.field, Qt.Key.Key_Escape)
     settle(demo_window)
@@ -54,9 +60,7 @@ def test_the_sitting_has_a_frame_of_its_own_and_escape_leaves_it_open(demo_windo
     assert demo_window.current_page() is demo_window.page("meetings")
 
 
-def test_a_sitting_without_a_quorum_leads_to_a_second_convocation_with_the_same_agenda(
-    window: MainWindow, home: Path
-) -> None:
+def test_quorum_failure_leads_to_a_second_meeting_with_the_same_agenda(window: MainWindow, home: Path) -> None:
     clock = FixedClock(datetime(2027, 6, 1, 12, 0, tzinfo=PARIS))
     file = home / "assembly.secretariat"
     application = Application(Store.create(file, clock=clock, actor="Camille Morel", workstation="other"))
@@ -68,6 +72,7 @@ def test_a_sitting_without_a_quorum_leads_to_a_second_convocation_with_the_same_
     clock.instant = evening(18, 30)
     application.live_meeting.check_in(MeetingCheckIn(meeting_id=sample.meeting_id, party_id=sample.members["Abeille"]))
     application.store.close()
+
     window.context.ask = lambda *_args, **_more: True
     window.opening.open_with = lambda target, settings, **more: bootstrap.open_association(
         target, settings, **{**more, "clock": clock}
@@ -76,6 +81,7 @@ def test_a_sitting_without_a_quorum_leads_to_a_second_convocation_with_the_same_
     settle(window)
     app = window.context.app
     assert app is not None
+
     window.go_to(LiveMeetingRoute(sample.meeting_id))
     settle(window)
     page = window.current_page()
@@ -84,6 +90,7 @@ def test_a_sitting_without_a_quorum_leads_to_a_second_convocation_with_the_same_
     page.opening.failed.click()
     settle(window)
     assert app.meetings.detail(sample.meeting_id).state is MeetingState.QUORUM_FAILED
+
     page.closed.second.click()
     settle(window)
     dialog = next(
@@ -94,6 +101,7 @@ def test_a_sitting_without_a_quorum_leads_to_a_second_convocation_with_the_same_
     assert dialog.form.value("held_on") == date(2027, 7, 3)  # 15 clear days of notice outlast the gap of 10
     dialog.call.click()
     settle(window)
+
     second = next(row for row in app.meetings.meetings() if row.id != sample.meeting_id)
     detail = app.meetings.detail(second.id)
     first = app.meetings.detail(sample.meeting_id)
