@@ -1,14 +1,13 @@
-"""What was owed on a day stays what it was, whatever happens later: every event of money has its day."""
+"""Test that later events never change what was owed on a past day."""
 
 from __future__ import annotations
 
 import shutil
-from collections.abc import Callable
 from contextlib import closing, suppress
 from datetime import date, datetime, timedelta
 from decimal import Decimal
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 from zoneinfo import ZoneInfo
 
 import pytest
@@ -50,29 +49,30 @@ def pay(app: Application, party_id: int, amount: str, paid_on: date = PAID_ON, *
     return app.dues.record_payment(RecordPayment(party_id=party_id, paid_on=paid_on, amount=Decimal(amount), **more))
 
 
-def owed(app: Application, on: date) -> dict[str, Decimal]:
+def get_balances_by_name(app: Application, on: date) -> dict[str, Decimal]:
     return {row.name: row.balance for row in app.dues.debts(on)}
 
 
-def test_a_cheque_that_comes_back_in_january_was_received_at_the_end_of_the_year(
+def test_a_cheque_that_bounces_in_january_still_counts_as_received_at_the_year_end(
     app: Application, clock: FixedClock
 ) -> None:
-    """The accountant's figures went from 300 to 0 € after he had them."""
     members = prepare_with_dues(app)
     payment = pay(app, members["Caillou"], "300")
+
     clock.instant = JANUARY
     command = CancelPayment(id=payment, version=1, reason="Chèque impayé", ended_on=RETURNED_ON)
     assert_undoable(app, lambda: app.dues.cancel_payment(command))
-    assert "Caillou & Fils" not in owed(app, YEAR_END)
+
+    assert "Caillou & Fils" not in get_balances_by_name(app, YEAR_END)
     assert app.dues.dues_status(members["Caillou"], YEAR_END).standing is DuesStatus.UP_TO_DATE
-    assert owed(app, RETURNED_ON)["Caillou & Fils"] == 300
-    assert "Caillou & Fils" not in owed(app, RETURNED_ON - timedelta(days=1))
+    assert get_balances_by_name(app, RETURNED_ON)["Caillou & Fils"] == 300
+    assert "Caillou & Fils" not in get_balances_by_name(app, RETURNED_ON - timedelta(days=1))
     assert app.dues.campaign_detail(2027, YEAR_END).figures.collected.amount == 300
     assert app.dues.campaign_detail(2027).figures.collected.amount == 0
 
 
 @pytest.mark.parametrize("ended_on", [PAID_ON - timedelta(days=1), PAID_ON + timedelta(days=1)])
-def test_a_cheque_does_not_come_back_before_it_was_received_nor_tomorrow(app: Application, ended_on: date) -> None:
+def test_a_payment_cannot_be_cancelled_before_its_date_or_in_the_future(app: Application, ended_on: date) -> None:
     payment = pay(app, prepare_with_dues(app)["Caillou"], "300")
     with pytest.raises(ValidationError) as refused:
         app.dues.cancel_payment(CancelPayment(id=payment, version=1, reason="Impayé", ended_on=ended_on))
@@ -85,26 +85,31 @@ def test_a_company_left_out_of_a_backdated_call_has_missed_no_deadline(app: Appl
     app.dues.call_dues(build_dues_call(save_scale(app)))
     assert app.dues.dues_status(newcomer).called == 0
     assert app.dues.dues_status(newcomer).is_up_to_date
+
     clock.instant = JANUARY
     assert app.dues.dues_status(newcomer, YEAR_END).is_up_to_date
 
 
-def test_a_payment_that_is_undone_was_never_there(app: Application, clock: FixedClock) -> None:
+def test_an_undone_payment_counts_on_no_day(app: Application, clock: FixedClock) -> None:
     members = prepare_with_dues(app)
-    before = owed(app, YEAR_END)
+    before = get_balances_by_name(app, YEAR_END)
     clock.instant = JANUARY
+
     pay(app, members["Caillou"], "300")
-    assert owed(app, YEAR_END) != before
+    assert get_balances_by_name(app, YEAR_END) != before
+
     app.undo()
-    assert owed(app, YEAR_END) == before
+    assert get_balances_by_name(app, YEAR_END) == before
+
     app.redo()
-    assert "Caillou & Fils" not in owed(app, YEAR_END)
+    assert "Caillou & Fils" not in get_balances_by_name(app, YEAR_END)
 
 
-def test_a_reduction_and_a_cancellation_begin_on_their_day(app: Application, clock: FixedClock) -> None:
+def test_a_reduction_and_a_cancellation_count_only_from_their_date(app: Application, clock: FixedClock) -> None:
     members = prepare_with_dues(app)
-    before = owed(app, YEAR_END)
+    before = get_balances_by_name(app, YEAR_END)
     clock.instant = JANUARY
+
     (brume,) = app.dues.member_dues(members["Brume"])
     (nacelle,) = app.dues.member_dues(members["Nacelle"])
     for amount, reason in ((450, "Jeune entreprise"), (500, "Effectif")):
@@ -114,8 +119,9 @@ def test_a_reduction_and_a_cancellation_begin_on_their_day(app: Application, clo
     app.dues.cancel_dues(
         [CancelDue(id=nacelle.id, version=nacelle.version, reason="Liquidation", changed_on=app.today)]
     )
-    assert owed(app, YEAR_END) == before
-    assert owed(app, JANUARY.date()) == {"Atelier Brume": 500, "Caillou & Fils": 300}
+
+    assert get_balances_by_name(app, YEAR_END) == before
+    assert get_balances_by_name(app, JANUARY.date()) == {"Atelier Brume": 500, "Caillou & Fils": 300}
     (row,) = app.dues.member_dues(members["Brume"])
     assert (row.called, row.full_amount, row.reason) == (500, 600, "Effectif")
     assert [(line.kind, line.amount, line.noted_on) for line in row.lines] == [
@@ -124,7 +130,7 @@ def test_a_reduction_and_a_cancellation_begin_on_their_day(app: Application, clo
     ]
 
 
-def test_the_reason_of_a_change_can_be_corrected_by_itself(app: Application) -> None:
+def test_correcting_only_the_reason_of_an_adjustment_adds_no_line(app: Application) -> None:
     members = prepare_with_dues(app)
     for reason in ("Jeune entrprise", "Jeune entreprise"):
         (row,) = app.dues.member_dues(members["Brume"])
@@ -133,14 +139,14 @@ def test_the_reason_of_a_change_can_be_corrected_by_itself(app: Application) -> 
     assert (row.reason, len(row.lines)) == ("Jeune entreprise", 1)
 
 
-def test_what_was_paid_in_advance_goes_to_the_next_dues_on_the_day_of_their_call(
-    app: Application, clock: FixedClock
-) -> None:
+def test_a_credit_pays_the_next_dues_on_the_day_that_they_are_called(app: Application, clock: FixedClock) -> None:
     members = prepare_with_dues(app)
     pay(app, members["Caillou"], "350", keep_credit=True)
+
     clock.instant = JANUARY
     app.dues.call_dues(build_dues_call(1, year=2028, called_on=date(2028, 1, 4)))
     assert app.dues.payment_draft(members["Caillou"]).credit == 0
+
     with app.store.read() as unit:
         query = select_splits(Credit.id.is_not(None), Split.amount, Transaction.booked_on)
         splits = unit.session.execute(
@@ -152,11 +158,10 @@ def test_what_was_paid_in_advance_goes_to_the_next_dues_on_the_day_of_their_call
         (True, -50, date(2028, 1, 4)),
         (False, 50, date(2028, 1, 4)),
     ]
-    assert owed(app, JANUARY.date())["Caillou & Fils"] == 250
+    assert get_balances_by_name(app, JANUARY.date())["Caillou & Fils"] == 250
 
 
-def test_who_comes_back_in_the_same_year_owes_it_once(app: Application) -> None:
-    """75 € more were called for the year that was paid."""
+def test_a_member_who_rejoins_in_the_same_year_is_not_called_twice(app: Application) -> None:
     members = prepare_with_dues(app)
     pay(app, members["Caillou"], "300")
     app.members.change_state(ChangeState(party_id=members["Caillou"], state=State.RESIGNED, since=PAID_ON))
@@ -164,6 +169,7 @@ def test_who_comes_back_in_the_same_year_owes_it_once(app: Application) -> None:
         unit.add(
             Membership(party_id=members["Caillou"], number="0099", category_id=1, joined_on=PAID_ON, state=State.ACTIVE)
         )
+
     campaign = app.dues.campaign_detail().campaign
     assert campaign is not None
     assert app.dues.campaign_detail().uncalled_count == 0
@@ -171,19 +177,28 @@ def test_who_comes_back_in_the_same_year_owes_it_once(app: Application) -> None:
     assert app.dues.preview_missing_dues(missing).count == 0
 
 
-def test_who_left_is_not_among_those_to_remind(app: Application) -> None:
-    """The one who left stayed « à relancer »."""
+def test_a_member_who_resigned_is_not_reminded_but_still_owes(app: Application) -> None:
     members = prepare_with_dues(app)
     assert len(find_parties_to_remind(app)) == 3
+
     app.members.change_state(ChangeState(party_id=members["Caillou"], state=State.RESIGNED, since=date(2027, 1, 2)))
     detail = app.dues.campaign_detail()
     assert len(find_parties_to_remind(app)) == 2
     assert detail.figures.late.count == 3, "it is owed all the same"
 
 
-KINDS = ["pay", "keep", "cancel", "adjust", "drop", "credit", "call", "undo"]
+class RandomEvent(NamedTuple):
+    """Hold one generated action, and the number of days that pass after it."""
+
+    action: str
+    member_index: int
+    amount: int
+    days: int
+
+
+ACTIONS = ["pay", "keep", "cancel", "adjust", "drop", "credit", "call", "undo"]
 EVENTS = st.lists(
-    st.tuples(st.sampled_from(KINDS), st.integers(0, 2), st.integers(1, 900), st.integers(1, 40)),
+    st.builds(RandomEvent, st.sampled_from(ACTIONS), st.integers(0, 2), st.integers(1, 900), st.integers(1, 40)),
     min_size=4,
     max_size=8,
 )
@@ -191,65 +206,70 @@ EVENTS = st.lists(
 
 @settings(max_examples=3, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(events=EVENTS)
-@example(events=[("undo", 0, 1, 1), ("pay", 0, 1, 1), ("call", 0, 1, 1)])
-@example(events=[("pay", 2, 113, 13), ("cancel", 2, 1, 6)])
-def test_whatever_is_done_no_past_day_moves_and_money_is_always_somewhere(
-    empty_file: Path, tmp_path: Path, events: list[tuple[str, int, int, int]]
+@example(events=[RandomEvent("undo", 0, 1, 1), RandomEvent("pay", 0, 1, 1), RandomEvent("call", 0, 1, 1)])
+@example(events=[RandomEvent("pay", 2, 113, 13), RandomEvent("cancel", 2, 1, 6)])
+def test_random_actions_never_change_a_past_day_and_splits_always_add_up(
+    empty_file: Path, tmp_path: Path, events: list[RandomEvent]
 ) -> None:
     file = tmp_path / "story.secretariat"
     shutil.copy(empty_file, file)
     clock = FixedClock(datetime(2027, 6, 1, 12, tzinfo=ZoneInfo("Europe/Paris")))
-    with closing(
-        Application(Store.open(str(file), clock=clock, workstation="seat-1"))
-    ) as app:  # the next story needs it
-        _live(app, clock, events)
+
+    # Each example closes the file, since the next one reuses its path.
+    with closing(Application(Store.open(str(file), clock=clock, workstation="seat-1"))) as app:
+        _play_events(app, clock, events)
 
 
-def _live(app: Application, clock: FixedClock, events: list[tuple[str, int, int, int]]) -> None:
+def _play_events(app: Application, clock: FixedClock, events: list[RandomEvent]) -> None:
+    """Perform the events, and check after each that the figures of the earlier days are unchanged."""
     members = list(prepare_with_dues(app).values())
     seen: dict[date, object] = {}
-    for name, who, amount, days in events:
+    for event in events:
         with suppress(UserError):
-            _do(app, name, members[who], Decimal(amount))
-        if name == "undo":  # what is taken back was never there
+            _perform(app, event.action, members[event.member_index], Decimal(event.amount))
+        if event.action == "undo":  # an undone action no longer counts on any day
             seen.clear()
-        assert {day: _figures(app, day) for day in seen} == seen
-        seen[clock.today()] = _figures(app, clock.today())
-        clock.instant += timedelta(days=days)
+
+        assert {day: _read_figures(app, day) for day in seen} == seen
+        seen[clock.today()] = _read_figures(app, clock.today())
+        clock.instant += timedelta(days=event.days)
 
 
-def _figures(app: Application, day: date) -> object:
-    """All that is said of a day; on each, the money of a payment is in one place or was given back."""
+def _read_figures(app: Application, day: date) -> object:
+    """Return the debts, statuses and payments of a day, after checking that each transaction equals its splits."""
     with app.store.read() as unit:
         columns = (original_payment_id(), Transaction.id, Transaction.amount, Split.amount)
         splits = unit.session.execute(select_splits(*columns).where(is_booked(day))).all()
-        stood = load_dues_statuses(unit.session, day)
+        statuses = load_dues_statuses(unit.session, day)
+
     sums: dict[tuple[int, int], Decimal] = {}
     for payment_id, transaction_id, _whole, part in splits:
         sums[payment_id, transaction_id] = sums.get((payment_id, transaction_id), Decimal(0)) + part
     assert sums == {(payment_id, transaction_id): whole for payment_id, transaction_id, whole, _part in splits}
-    return [(row.reference, row.called, row.paid, row.balance) for row in app.dues.debts(day)], stood, sums
+    return [(row.reference, row.called, row.paid, row.balance) for row in app.dues.debts(day)], statuses, sums
 
 
-def _do(app: Application, name: str, party_id: int, amount: Decimal) -> None:
+def _perform(app: Application, action: str, party_id: int, amount: Decimal) -> None:
     today = app.today
     dues = [row for row in app.dues.member_dues(party_id) if not row.is_cancelled]
     payments = [row for row in app.dues.payments() if row.party_id == party_id and row.cancelled_on is None]
-    actions: dict[str, Callable[[], object]] = {
-        "pay": lambda: pay(app, party_id, str(amount), today, is_another=True),
-        "keep": lambda: pay(app, party_id, str(amount), today, is_another=True, keep_credit=True),
-        "credit": lambda: app.dues.use_credit(party_id),
-        "undo": app.undo,
-        "call": lambda: app.dues.call_dues(build_dues_call(1, year=2028, called_on=today)),
-    }
-    if name == "cancel" and payments:
+
+    if action == "pay":
+        pay(app, party_id, str(amount), today, is_another=True)
+    elif action == "keep":
+        pay(app, party_id, str(amount), today, is_another=True, keep_credit=True)
+    elif action == "credit":
+        app.dues.use_credit(party_id)
+    elif action == "undo":
+        app.undo()
+    elif action == "call":
+        app.dues.call_dues(build_dues_call(1, year=2028, called_on=today))
+    elif action == "cancel" and payments:
         row = payments[0]
         app.dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason="Impayé", ended_on=today))
-    elif name == "adjust" and dues:
+    elif action == "adjust" and dues:
         app.dues.adjust_due(
             AdjustDue(id=dues[0].id, version=dues[0].version, amount=amount, reason="Accord", changed_on=today)
         )
-    elif name == "drop" and dues:
+    elif action == "drop" and dues:
         app.dues.cancel_dues([CancelDue(id=dues[0].id, version=dues[0].version, reason="Départ", changed_on=today)])
-    elif name in actions:
-        actions[name]()

@@ -81,7 +81,7 @@ def test_a_member_readmitted_in_the_same_season_can_owe_it_again(app: Applicatio
     assert club.balances(club.paul) == {2026: 40}
 
 
-def test_taking_back_a_planned_departure_can_restore_the_debt(app: Application, club: RenewingClub) -> None:
+def test_cancelling_a_planned_departure_can_restore_the_debt(app: Application, club: RenewingClub) -> None:
     record_departure(app, club.paul, writes_off=True, on=JULY)
     with answering(lambda question: question.highlights_alternative):
         app.members.change_state(ChangeState(party_id=club.paul, state=State.ACTIVE, since=app.today))

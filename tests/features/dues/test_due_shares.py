@@ -47,7 +47,7 @@ def test_an_activitys_total_counts_each_pupil_after_discounts(app: Application) 
     )
 
 
-def test_late_joining_leaves_whole_what_is_never_reduced(app: Application) -> None:
+def test_late_joining_does_not_reduce_prices_marked_as_never_reduced(app: Application) -> None:
     club = LicenceClub(app)
     rates = tuple(replace(rate, is_never_reduced=True) for rate in app.dues.rates())
     app.dues.start_season(
@@ -61,7 +61,7 @@ def test_late_joining_leaves_whole_what_is_never_reduced(app: Application) -> No
     ]
 
 
-def test_marking_a_price_changes_only_the_unpaid_dues_of_its_season(app: Application) -> None:
+def test_marking_a_price_as_never_reduced_changes_only_the_unpaid_dues_of_its_season(app: Application) -> None:
     club = LicenceClub(app)
     paid, unpaid = (club.add(name, "Jazz", discount=Discount(percent=50)) for name in ("Bea Noel", "Luc Morel"))
     club.pay(paid, 160)
@@ -132,7 +132,7 @@ def test_an_imported_amount_that_no_discount_gives_is_an_adjustment(
     st.dates(date(2027, 1, 1), date(2027, 12, 31)),
     st.sampled_from(["EUR", "XPF"]),
 )
-def test_rounded_lines_add_up_without_touching_a_whole_price(
+def test_rounded_lines_add_up_and_leave_a_never_reduced_price_unchanged(
     prices: list[int], sum_off: int, joined_on: date, code: str
 ) -> None:
     formula = PriceFormula(

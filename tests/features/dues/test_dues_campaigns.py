@@ -1,4 +1,4 @@
-"""Campaigns: who is called, for how much, in one step, and who is told apart instead of being dropped."""
+"""Test dues campaigns: who is called, for how much, and who is reported as left out."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ from datetime import date, timedelta
 from decimal import Decimal
 
 import pytest
+from sqlalchemy import event
 
 from secretariat.application import Application
 from secretariat.core.errors import OperationCancelledError, StaleRecordError, UserError, ValidationError
@@ -25,6 +26,7 @@ from secretariat.features.dues.commands import (
     SaveScale,
     SetDueFollowUp,
 )
+from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.dues.rules.settlement import DuesStatus, Prorata
 from secretariat.features.dues.service.campaigns import NobodyToCallError, YearAlreadyCalledError, YearClosedError
 from secretariat.features.dues.service.collection import DuePaidError
@@ -54,6 +56,7 @@ def test_a_campaign_calls_every_active_member_once_and_is_one_undoable_step(app:
     prepare(app)
     scale = save_scale(app)
     assert_undoable(app, lambda: app.dues.call_dues(build_dues_call(scale)))
+
     detail = app.dues.campaign_detail()
     assert [(row.name, row.reference, row.bracket, row.called) for row in detail.rows] == [
         ("Atelier Brume", "COT-2027-0001", "10-25", Decimal("600.00")),
@@ -75,12 +78,10 @@ def test_honorary_members_are_not_called_and_never_late(app: Application) -> Non
 def test_a_category_at_zero_in_the_scale_is_exempt_like_an_honorary_one(app: Application) -> None:
     prepare(app)
     school = add_member(app, "École des mines", category_id=SCHOOLS)
-    from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
-    from tests.helpers.services.dues_sample import build_brackets
-
     free = ScaleLineRow(category_id=SCHOOLS, category="Écoles", amount=Decimal(0))
     scale = save_scale(app, (*build_brackets(), free))
     assert app.dues.preview_campaign(build_dues_call(scale)).exempt_count == 2
+
     app.dues.call_dues(build_dues_call(scale))
     assert app.dues.dues_status(school, TODAY).standing is DuesStatus.EXEMPT
     assert app.dues.campaign_detail().uncalled_count == 0
@@ -92,6 +93,7 @@ def test_the_preview_counts_without_writing_and_lists_who_cannot_be_called(app: 
     add_member(app, "École des mines", category_id=SCHOOLS)
     scale = save_scale(app)
     before = dump_tables(app.store)
+
     preview = app.dues.preview_campaign(build_dues_call(scale))
     assert dump_tables(app.store) == before
     assert (preview.count, preview.total, preview.exempt_count) == (3, Decimal("2100.00"), 1)
@@ -104,42 +106,47 @@ def test_the_preview_counts_without_writing_and_lists_who_cannot_be_called(app: 
     ]
 
 
-def test_members_left_out_are_called_once_they_can_be(app: Application) -> None:
+def test_a_member_left_out_is_called_once_her_headcount_is_known(app: Application) -> None:
     prepare(app)
     forgotten = add_member(app, "Sans Effectif")
     app.dues.call_dues(build_dues_call(save_scale(app)))
     detail = app.dues.campaign_detail()
     assert detail.uncalled_count == 1
     assert detail.campaign is not None
+
     missing = CallMissingDues(campaign_id=detail.campaign.id, called_on=TODAY, due_on=date(2027, 6, 30))
     with pytest.raises(NobodyToCallError):
         app.dues.call_missing_dues(missing)
+
     with app.store.write("Headcount") as unit:
         unit.add(Headcount(party_id=forgotten, counted_on=TODAY, count=3))
     assert assert_undoable(app, lambda: app.dues.call_missing_dues(missing)) == 1
     assert [row.reference for row in app.dues.campaign_detail().rows if row.party_id == forgotten] == ["COT-2027-0004"]
 
 
-def test_undoing_brings_back_no_due_of_who_was_called_again_since(app: Application) -> None:
+def test_cancelling_a_due_cannot_be_undone_once_the_member_was_called_again(app: Application) -> None:
     member = prepare_with_dues(app)["Caillou"]
     (due,) = app.dues.member_dues(member)
     app.dues.cancel_dues([CancelDue(id=due.id, version=due.version, reason="Parti")])
     cancelling = app.undo_log.next_undo()
+
     with app.store.write("Left") as unit:
         left = unit.session.query(Membership).filter_by(party_id=member).one()
         left.state = State.RESIGNED
         left.left_on = date(2027, 1, 31)
     app.members.readmit(Readmit(party_id=member, category_id=left.category_id, joined_on=TODAY))
     assert [row.is_cancelled for row in app.dues.member_dues(member)] == [False, True]
+
     with pytest.raises(UserError, match="a déjà une autre cotisation"):
         app.undo_log.undo(cancelling)
 
 
-def test_the_headcount_of_the_day_of_the_call_counts(app: Application) -> None:
+def test_the_bracket_uses_the_headcount_known_on_the_day_of_the_call(app: Application) -> None:
     members = prepare(app)
     with app.store.write("Headcounts") as unit:
         unit.add(Headcount(party_id=members["Caillou"], counted_on=date(2026, 12, 1), count=10))
         unit.add(Headcount(party_id=members["Caillou"], counted_on=date(2027, 5, 1), count=60))
+
     app.dues.call_dues(build_dues_call(save_scale(app)))
     assert app.dues.member_dues(members["Caillou"])[0].bracket == "10-25"
 
@@ -149,6 +156,7 @@ def test_in_rolling_years_each_member_has_its_own_twelve_months(app: Application
     with app.store.write("Rolling") as unit:
         unit.load(Association, 1).year_kind = MembershipYearKind.ROLLING
     app.dues.call_dues(build_dues_call(save_scale(app), prorata=Prorata.MONTH))
+
     with app.store.read() as unit:
         statuses = queries.load_dues_statuses(unit.session, date(2028, 2, 29), [members["Brume"]])
     (row,) = app.dues.member_dues(members["Brume"])
@@ -162,34 +170,35 @@ def test_a_year_is_called_once(app: Application) -> None:
         app.dues.call_dues(build_dues_call(1))
 
 
-def test_francs_are_called_whole(app: Application) -> None:
+def test_dues_in_francs_are_rounded_to_whole_francs(app: Application) -> None:
     prepare(app, currency="XPF")
-    from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
-
     line = ScaleLineRow(category_id=1, category="Entreprises", amount=Decimal(50000))
     newcomer = add_member(app, "Nouvelle", joined_on=date(2027, 2, 10))
     scale = save_scale(app, (line,))
+
     app.dues.call_dues(build_dues_call(scale, prorata=Prorata.MONTH, called_on=date(2027, 3, 1)))
     assert app.dues.member_dues(newcomer)[0].called == Decimal("45833.00")
 
 
-def test_a_campaign_is_no_longer_undone_once_its_calls_are_sent(app: Application) -> None:
+def test_a_campaign_cannot_be_undone_once_its_calls_are_sent(app: Application) -> None:
     prepare_with_dues(app)
     entry = app.undo_log.next_undo()
     campaign = app.dues.campaign_detail().campaign
     assert campaign is not None
+
     assert_undoable(
         app,
         lambda: app.dues.mark_calls_sent(
-            MarkCallsSent(id=campaign.id, version=_version(app), sent_on=date(2027, 1, 5))
+            MarkCallsSent(id=campaign.id, version=_get_campaign_version(app), sent_on=date(2027, 1, 5))
         ),
     )
+
     with pytest.raises(UndoConflictError):
         app.undo(entry)
     assert app.dues.campaign_detail().rows[0].last_sent_on == date(2027, 1, 5)
 
 
-def test_a_campaign_with_a_payment_is_no_longer_undone(app: Application) -> None:
+def test_a_campaign_with_a_payment_cannot_be_undone(app: Application) -> None:
     members = prepare_with_dues(app)
     entry = app.undo_log.next_undo()
     app.dues.record_payment(RecordPayment(party_id=members["Caillou"], paid_on=TODAY, amount=Decimal(300)))
@@ -197,12 +206,13 @@ def test_a_campaign_with_a_payment_is_no_longer_undone(app: Application) -> None
         app.undo(entry)
 
 
-def test_a_cancelled_campaign_leaves_nothing(app: Application) -> None:
+def test_interrupting_a_call_for_dues_writes_nothing(app: Application) -> None:
     prepare(app)
     scale = save_scale(app)
     before = dump_tables(app.store)
     progress = Progress()
     progress.cancel()
+
     with pytest.raises(OperationCancelledError):
         app.dues.call_dues(build_dues_call(scale), progress)
     assert dump_tables(app.store) == before
@@ -212,22 +222,27 @@ def test_a_closed_year_calls_nobody_but_stays_owed(app: Application) -> None:
     members = prepare_with_dues(app)
     campaign = app.dues.campaign_detail().campaign
     assert campaign is not None
-    assert_undoable(app, lambda: app.dues.close_campaign(CloseCampaign(id=campaign.id, version=_version(app))))
+    assert_undoable(
+        app, lambda: app.dues.close_campaign(CloseCampaign(id=campaign.id, version=_get_campaign_version(app)))
+    )
+
     with pytest.raises(YearClosedError):
         app.dues.call_missing_dues(CallMissingDues(campaign_id=campaign.id, called_on=TODAY, due_on=TODAY))
     with pytest.raises(YearClosedError):
-        app.dues.close_campaign(CloseCampaign(id=campaign.id, version=_version(app)))
+        app.dues.close_campaign(CloseCampaign(id=campaign.id, version=_get_campaign_version(app)))
+
     assert app.dues.dues_status(members["Caillou"]).standing is DuesStatus.LATE
     app.dues.record_payment(RecordPayment(party_id=members["Caillou"], paid_on=TODAY, amount=Decimal(300)))
     assert app.dues.dues_status(members["Caillou"]).standing is DuesStatus.UP_TO_DATE
 
 
-def test_the_next_year_starts_from_the_last_one(app: Application) -> None:
+def test_the_campaign_draft_moves_to_the_next_year_once_a_year_is_called(app: Application) -> None:
     prepare(app)
     scale = save_scale(app)
     draft = app.dues.campaign_draft()
     assert (draft.year, draft.starts_on, draft.due_on) == (2027, date(2027, 1, 1), date(2027, 7, 1))
     assert draft.scale_id == scale
+
     app.dues.call_dues(build_dues_call(scale))
     draft = app.dues.campaign_draft()
     assert (draft.year, draft.label, draft.starts_on, draft.ends_on, draft.due_on) == (
@@ -239,8 +254,7 @@ def test_the_next_year_starts_from_the_last_one(app: Application) -> None:
     )
 
 
-def test_nothing_is_called_after_a_year_that_is_still_to_come(app: Application) -> None:
-    """« Appeler l’année suivante » of 2026 offered 2028 to whoever had forgotten that 2027 was called."""
+def test_no_campaign_is_drafted_when_next_year_is_already_called(app: Application) -> None:
     prepare_with_dues(app)
     draft = app.dues.campaign_draft()
     app.dues.call_dues(build_dues_call(draft.scale_id or 0, year=2028))
@@ -270,32 +284,33 @@ def test_the_draft_of_a_chosen_year_follows_the_fixed_year_of_the_association(ap
     assert (draft.label, draft.starts_on, draft.ends_on) == ("2028-2029", date(2028, 9, 1), date(2029, 8, 31))
 
 
-def test_without_a_scale_the_draft_has_none(app: Application) -> None:
+def test_the_draft_has_no_scale_when_none_exists(app: Application) -> None:
     prepare(app)
     assert app.dues.campaign_draft().scale_id is None
 
 
-def test_what_a_member_owes_is_adjusted_with_a_reason(app: Application) -> None:
+def test_a_due_is_adjusted_with_a_reason_but_not_below_what_was_paid(app: Application) -> None:
     members = prepare_with_dues(app)
     (row,) = app.dues.member_dues(members["Brume"])
     assert_undoable(
         app,
         lambda: app.dues.adjust_due(
-            AdjustDue(id=row.id, version=_due_version(app, row.id), amount=Decimal(450), reason="Jeune entreprise")
+            AdjustDue(id=row.id, version=_get_due_version(app, row.id), amount=Decimal(450), reason="Jeune entreprise")
         ),
     )
     (row,) = app.dues.member_dues(members["Brume"])
     assert (row.called, row.full_amount, row.reason) == (Decimal("450.00"), Decimal("600.00"), "Jeune entreprise")
+
     app.dues.record_payment(RecordPayment(party_id=members["Brume"], paid_on=TODAY, amount=Decimal(400)))
     (row,) = app.dues.member_dues(members["Brume"])
     with pytest.raises(DuePaidError):
         app.dues.adjust_due(AdjustDue(id=row.id, version=row.version, amount=Decimal(399), reason="Trop bas"))
+
     app.dues.adjust_due(AdjustDue(id=row.id, version=row.version, amount=Decimal(400), reason="Solde abandonné"))
     assert app.dues.dues_status(members["Brume"]).standing is DuesStatus.UP_TO_DATE
 
 
 def test_a_due_that_already_has_the_amount_is_not_adjusted(app: Application) -> None:
-    """The new amount was typed as the reason."""
     (row,) = app.dues.member_dues(prepare_with_dues(app)["Brume"])
     with pytest.raises(ValidationError) as refused:
         app.dues.adjust_due(AdjustDue(id=row.id, version=row.version, amount=row.called, reason="450"))
@@ -307,15 +322,18 @@ def test_a_due_is_cancelled_with_its_reason_and_keeps_its_reference(app: Applica
     (row,) = app.dues.member_dues(members["Caillou"])
     assert_undoable(
         app,
-        lambda: app.dues.cancel_dues([CancelDue(id=row.id, version=_due_version(app, row.id), reason="Liquidation")]),
+        lambda: app.dues.cancel_dues(
+            [CancelDue(id=row.id, version=_get_due_version(app, row.id), reason="Liquidation")]
+        ),
     )
+
     (row,) = app.dues.member_dues(members["Caillou"])
     assert (row.is_cancelled, row.reference, row.balance) == (True, "COT-2027-0002", Decimal(0))
     assert app.dues.dues_status(members["Caillou"]).standing is DuesStatus.NOT_CALLED
     assert app.dues.campaign_detail().figures.called.count == 2
 
 
-def test_a_due_with_money_is_not_cancelled(app: Application) -> None:
+def test_a_partly_paid_due_cannot_be_cancelled(app: Application) -> None:
     members = prepare_with_dues(app)
     app.dues.record_payment(RecordPayment(party_id=members["Caillou"], paid_on=TODAY, amount=Decimal(1)))
     (row,) = app.dues.member_dues(members["Caillou"])
@@ -330,6 +348,7 @@ def test_a_dispute_and_a_promise_are_noted(app: Application) -> None:
     assert_undoable(app, lambda: app.dues.set_due_follow_up(command))
     (row,) = app.dues.member_dues(members["Caillou"])
     assert (row.is_disputed, row.promised_on) == (True, date(2027, 6, 30))
+
     with other_workstation(app) as other, pytest.raises(StaleRecordError):
         other.dues.set_due_follow_up(command)
 
@@ -345,9 +364,10 @@ def test_nobody_is_reminded_before_the_day_promised_nor_during_a_dispute(
     app.dues.set_due_follow_up(
         SetDueFollowUp(id=row.id, version=row.version, promised_on=promised_on, is_disputed=is_disputed)
     )
+
     detail = app.dues.campaign_detail()
     assert len(find_parties_to_remind(app)) == count
-    assert detail.figures.late.count == 3, "late it is all the same"
+    assert detail.figures.late.count == 3, "the due is still late"
 
 
 @pytest.mark.parametrize(
@@ -361,37 +381,38 @@ def test_impossible_days_of_a_campaign_are_refused(field: str, wrong: dict[str, 
     assert set(refused.value.errors) == {field}
 
 
-def test_the_reads_take_a_fixed_number_of_statements(app: Application) -> None:
-    from sqlalchemy import event
-
+def test_campaign_reads_take_a_fixed_number_of_sql_statements(app: Application) -> None:
     prepare_with_dues(app)
     count = 0
 
-    def tick(*_args: object) -> None:
+    def count_statement(*_args: object) -> None:
         nonlocal count
         count += 1
 
-    event.listen(app.store.engine, "before_cursor_execute", tick)
+    event.listen(app.store.engine, "before_cursor_execute", count_statement)
     app.dues.campaign_detail()
-    few = count
+    count_with_few_members = count
+
     count = 0
     for number in range(20):
         add_member(app, f"Autre {number}", headcount=number)
     assert len(app.dues.campaign_detail().rows) == 23
+
     count = 0
     app.dues.campaign_detail()
-    assert count == few <= 10
+    assert count == count_with_few_members <= 10
+
     count = 0
     with app.store.read() as unit:
         queries.load_dues_statuses(unit.session, TODAY)
     assert count <= 21, "the dues, the season of those who have none, then who is to renew"
 
 
-def _version(app: Application) -> int:
+def _get_campaign_version(app: Application) -> int:
     campaign = app.dues.campaign_detail().campaign
     assert campaign is not None
     return campaign.version
 
 
-def _due_version(app: Application, due_id: int) -> int:
+def _get_due_version(app: Application, due_id: int) -> int:
     return next(row.version for row in app.dues.campaign_detail().rows if row.id == due_id)

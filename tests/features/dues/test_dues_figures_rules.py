@@ -1,4 +1,4 @@
-"""What is said of a campaign in one figure."""
+"""Test the collected share of a campaign."""
 
 from __future__ import annotations
 
@@ -13,8 +13,7 @@ pytestmark = pytest.mark.quick
 
 
 @pytest.mark.parametrize(("collected", "hundredths"), [("0", 0), ("889.90", 88), ("999.99", 99), ("1000", 100)])
-def test_the_part_that_came_in_is_one_figure_and_whole_only_at_the_end(collected: str, hundredths: int) -> None:
-    """The first page and the campaign say the same."""
+def test_the_collected_share_is_rounded_down_and_is_full_only_when_all_is_paid(collected: str, hundredths: int) -> None:
     nothing = DuesTotal(amount=Decimal(0), count=0)
     figures = CampaignFigures(
         called=DuesTotal(amount=Decimal(1000), count=9),

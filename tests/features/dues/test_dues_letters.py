@@ -1,4 +1,4 @@
-"""Every delivered text about dues, read on paper and as an e-mail, for members of every kind."""
+"""Test the default dues letters, on paper and by e-mail, for every kind of member."""
 
 from __future__ import annotations
 
@@ -39,12 +39,15 @@ def members(app: Application) -> dict[str, int]:
     return create_debtors(app)
 
 
-def aside(letters: Correspondence, party_id: int) -> str:
+def read_exclusion(letters: Correspondence, party_id: int) -> str:
+    """Return why a member is left out of a mailing, or an empty string if she is included."""
     reason = addressee(letters, party_id).exclusion_reason
     return flat(reason_text(reason)) if reason else ""
 
 
-def test_a_call_says_how_much_for_what_by_when_and_how_to_pay(app: Application, members: dict[str, int]) -> None:
+def test_a_call_states_the_amount_the_period_the_deadline_and_how_to_pay(
+    app: Application, members: dict[str, int]
+) -> None:
     for text in read_letter_texts(app.dues_letters.prepare_calls(2027), members["Écume"]):
         assert "Appel de cotisation 2027" in text
         assert (
@@ -76,11 +79,14 @@ def test_a_person_is_asked_for_her_own_dues_and_for_no_headcount(app: Applicatio
         assert "ffectif" not in text
 
 
-def test_who_is_not_called_is_left_out_with_the_reason(app: Application, members: dict[str, int]) -> None:
+def test_a_member_left_out_of_the_calls_has_a_reason(app: Application, members: dict[str, int]) -> None:
     pay(app, members["Yann"], "120")
     letters = app.dues_letters.prepare_calls(2027)
-    assert aside(letters, members["Yann"]) == "il ne reste rien à payer"
-    assert aside(letters, members["Nuage"]) == "en retard depuis le 28 février 2027 : envoyez plutôt une relance"
+    assert read_exclusion(letters, members["Yann"]) == "il ne reste rien à payer"
+    assert (
+        read_exclusion(letters, members["Nuage"]) == "en retard depuis le 28 février 2027 : envoyez plutôt une relance"
+    )
+
     record_sent_letter(app, members["Awa"], kind="dues_call", about_table="campaign", about_id=letters.about_id)
     record_sent_letter(
         app,
@@ -91,14 +97,16 @@ def test_who_is_not_called_is_left_out_with_the_reason(app: Application, members
         state=MessageState.PRINTED,
         sent_on=None,
     )
+
     letters = app.dues_letters.prepare_calls(2027)
-    assert aside(letters, members["Awa"]) == "appel envoyé le 2 avril 2027"
-    assert aside(letters, members["Écume"]) == "son appel de cotisation est en attente d’envoi"
+    assert read_exclusion(letters, members["Awa"]) == "appel envoyé le 2 avril 2027"
+    assert read_exclusion(letters, members["Écume"]) == "son appel de cotisation est en attente d’envoi"
+
     with pytest.raises(NotFoundError):
         app.dues_letters.prepare_calls(2031)
 
 
-def test_a_campaign_was_sent_once_everybody_who_owes_has_his_call(app: Application, members: dict[str, int]) -> None:
+def test_a_campaign_counts_as_sent_once_every_debtor_was_sent_a_call(app: Application, members: dict[str, int]) -> None:
     def send(*party_ids: int) -> None:
         letters = app.dues_letters.prepare_calls(2027)
         chosen = {
@@ -111,18 +119,23 @@ def test_a_campaign_was_sent_once_everybody_who_owes_has_his_call(app: Applicati
 
     everybody = [addressee.party_id for addressee in app.dues_letters.prepare_calls(2027).addressees]
     send(members["Awa"], members["Horizon"])
-    calling = next(row for row in app.history() if row.message == "Dues {year} requested")
+
+    call_entry = next(row for row in app.history() if row.message == "Dues {year} requested")
     with pytest.raises(UserError):
-        app.undo(calling.id)
+        app.undo(call_entry.id)
     assert app.dues.campaign_detail(2027).campaign.sent_on is None  # type: ignore[union-attr]
+
     send(*(party_id for party_id in everybody if party_id not in (members["Awa"], members["Horizon"])))
     assert app.dues.campaign_detail(2027).campaign.sent_on == date(2027, 6, 1)  # type: ignore[union-attr]
-    assert aside(app.dues_letters.prepare_calls(2027), members["Awa"]) == "appel envoyé le 1er juin 2027"
+    assert read_exclusion(app.dues_letters.prepare_calls(2027), members["Awa"]) == "appel envoyé le 1er juin 2027"
 
 
-def test_the_first_reminder_is_courteous(app: Application, members: dict[str, int]) -> None:
+def test_the_first_reminder_states_the_balance_without_mentioning_a_formal_notice(
+    app: Application, members: dict[str, int]
+) -> None:
     pay(app, members["Écume"], "200")
     letters = app.dues_letters.prepare_reminders()
+
     for text in read_letter_texts(letters, members["Écume"]):
         assert "Cotisation 2027 : il reste 400,00 €" in text
         assert (
@@ -138,6 +151,7 @@ def test_the_first_reminder_is_courteous(app: Application, members: dict[str, in
 def test_the_second_reminder_quotes_the_first_one(app: Application, members: dict[str, int]) -> None:
     record_sent_letter(app, members["Yann"])
     letters = app.dues_letters.prepare_reminders()
+
     for text in read_letter_texts(letters, members["Yann"]):
         assert "Cotisations 2026 et 2027 : il reste 120,00 €" in text
         assert (
@@ -148,10 +162,11 @@ def test_the_second_reminder_quotes_the_first_one(app: Application, members: dic
     assert letters.format_variant_name(addressee(letters, members["Yann"])) == "Deuxième relance"
 
 
-def test_the_last_reminder_says_what_comes_next(app: Application, members: dict[str, int]) -> None:
+def test_the_last_reminder_announces_the_formal_notice(app: Application, members: dict[str, int]) -> None:
     for day in (date(2027, 3, 3), date(2027, 4, 2)):
         record_sent_letter(app, members["Horizon"], day)
     letters = app.dues_letters.prepare_reminders()
+
     for text in read_letter_texts(letters, members["Horizon"]):
         assert (
             "Malgré nos rappels du 3 mars 2027 et du 2 avril 2027, nous n’avons toujours pas reçu le paiement des "
@@ -169,25 +184,29 @@ def test_the_last_reminder_says_what_comes_next(app: Application, members: dict[
     )
 
 
-def test_a_reminder_names_the_cheque_that_came_back_and_waits_for_no_debit_that_was_rejected(
+def test_a_reminder_names_a_bounced_cheque_and_no_longer_waits_for_the_debit(
     app: Application, members: dict[str, int]
 ) -> None:
     due = next(debt for debt in app.dues.debts() if debt.party_id == members["Écume"])
     app.dues.set_due_follow_up(SetDueFollowUp(id=due.id, version=due.version, debited_on=app.today))
-    assert "prélèvement" in aside(app.dues_letters.prepare_reminders(), members["Écume"])
+    assert "prélèvement" in read_exclusion(app.dues_letters.prepare_reminders(), members["Écume"])
+
     pay(app, members["Écume"], "600", method=PaymentMethod.CHEQUE, cheque_number="n° 44 0004")
     row = next(payment for payment in app.dues.payments() if payment.cheque_number == "440004")
     app.dues.cancel_payment(
         CancelPayment(id=row.id, version=row.version, reason="Rejet", ending=PaymentReversal.BOUNCED)
     )
+
     letters = app.dues_letters.prepare_reminders()
-    assert aside(letters, members["Écume"]) == ""
+    assert read_exclusion(letters, members["Écume"]) == ""
     for text in read_letter_texts(letters, members["Écume"]):
         assert "Notre banque nous signale que le chèque n° 440004 de 600,00 € a été rejeté." in text
     assert "impayé" not in read_letter_texts(letters, members["Horizon"])[0]
 
 
-def test_the_last_reminder_is_the_one_that_the_association_chose(app: Application, members: dict[str, int]) -> None:
+def test_the_associations_reminder_count_and_interval_decide_the_next_letter(
+    app: Application, members: dict[str, int]
+) -> None:
     detail = app.association.detail()
     app.association.update_association(
         UpdateAssociation(version=detail.version, territory=detail.territory, reminder_count=2, reminder_every_days=45)
@@ -199,24 +218,27 @@ def test_the_last_reminder_is_the_one_that_the_association_chose(app: Applicatio
     ):
         for day in days:
             record_sent_letter(app, members[name], day)
+
     letters = app.dues_letters.prepare_reminders()
-    assert aside(letters, members["Horizon"]) == ""
+    assert read_exclusion(letters, members["Horizon"]) == ""
     assert "Ce courrier est notre dernier rappel." in read_letter_texts(letters, members["Horizon"])[0]
-    assert aside(letters, members["Nuage"]) == "prochaine lettre à partir du 2 juin 2027"
-    assert aside(letters, members["Awa"]).endswith("la mise en demeure)")
+    assert read_exclusion(letters, members["Nuage"]) == "prochaine lettre à partir du 2 juin 2027"
+    assert read_exclusion(letters, members["Awa"]).endswith("la mise en demeure)")
 
 
-def test_the_formal_notice_follows_and_never_says_that_a_striking_off_is_valid(
+def test_the_formal_notice_follows_the_reminders_and_cites_the_statutes_on_striking_off(
     app: Application, members: dict[str, int]
 ) -> None:
     for day in (date(2027, 3, 3), date(2027, 4, 2), date(2027, 5, 2)):
         record_sent_letter(app, members["Horizon"], day)
         record_sent_letter(app, members["Awa"], day)
-    assert aside(app.dues_letters.prepare_reminders(), members["Horizon"]).endswith("la mise en demeure)")
+    assert read_exclusion(app.dues_letters.prepare_reminders(), members["Horizon"]).endswith("la mise en demeure)")
+
     letters = app.dues_letters.prepare_formal_notices()
-    assert aside(letters, members["Nuage"]) == "n’a pas encore reçu toutes les relances"
+    assert read_exclusion(letters, members["Nuage"]) == "n’a pas encore reçu toutes les relances"
     company = addressee(letters, members["Horizon"])
     assert (company.exclusion_reason, company.channel, company.email) == (None, Channel.REGISTERED, "")
+
     text, _email = read_letter_texts(letters, members["Horizon"])
     assert "Mise en demeure de payer Lettre recommandée avec avis de réception" in text
     assert (
@@ -225,6 +247,7 @@ def test_the_formal_notice_follows_and_never_says_that_a_striking_off_is_valid(
         "d’Horizon & Fils, dans les conditions prévues par les statuts, après vous avoir invité à présenter vos "
         "observations."
     ) in text
+
     command = SetStatute(
         meeting_kind=MeetingKind.BOARD, name="days_to_pay", value=15, effective_on=date(2020, 1, 1), article="8"
     )
@@ -234,39 +257,42 @@ def test_the_formal_notice_follows_and_never_says_that_a_striking_off_is_valid(
     assert "votre radiation, conformément aux statuts (art. 8), après vous avoir invitée à présenter" in text
 
 
-def test_two_seats_never_remind_the_same_members_at_once(app: Application, members: dict[str, int]) -> None:
-    mine = app.dues_letters.prepare_reminders()
-    theirs = app.dues_letters.prepare_reminders()
+def test_two_workstations_cannot_queue_reminders_to_the_same_member(app: Application, members: dict[str, int]) -> None:
+    stale_letters = app.dues_letters.prepare_reminders()
+    other_letters = app.dues_letters.prepare_reminders()
     chosen = {members["Awa"]: (Channel.EMAIL,)}
-    app.outbox.withdraw(queue_mailing(app, theirs, chosen, enclosures=()))
-    queue_mailing(app, theirs, chosen, enclosures=())
+    app.outbox.withdraw(queue_mailing(app, other_letters, chosen, enclosures=()))
+    queue_mailing(app, other_letters, chosen, enclosures=())
+
     with pytest.raises(ConcurrentRemindersError):
-        queue_mailing(app, mine, chosen, enclosures=())
+        queue_mailing(app, stale_letters, chosen, enclosures=())
     assert (
-        aside(app.dues_letters.prepare_reminders(), members["Awa"])
+        read_exclusion(app.dues_letters.prepare_reminders(), members["Awa"])
         == "la lettre du 1er juin 2027 n’est pas encore envoyée"
     )
 
 
-def test_who_left_the_association_is_reminded_by_hand_only(app: Application, members: dict[str, int]) -> None:
+def test_a_former_member_is_reminded_only_if_included_by_hand(app: Application, members: dict[str, int]) -> None:
     app.members.change_state(ChangeState(party_id=members["Yann"], state=State.RESIGNED, since=date(2027, 5, 31)))
     letters = app.dues_letters.prepare_reminders([members["Yann"]])
     assert [addressee.party_id for addressee in letters.addressees] == [members["Yann"]]
-    assert aside(letters, members["Yann"]) == "a quitté l’association le 31 mai 2027"
+    assert read_exclusion(letters, members["Yann"]) == "a quitté l’association le 31 mai 2027"
     assert addressee(letters, members["Yann"]).may_be_included
 
 
-def test_a_receipt_tells_what_was_paid_how_and_when(app: Application, members: dict[str, int]) -> None:
+def test_a_receipt_states_what_was_paid_how_and_when(app: Application, members: dict[str, int]) -> None:
     pay(app, members["Awa"], "60", method=PaymentMethod.CHEQUE, cheque_number="0042", year=2026)
     pay(app, members["Awa"], "100", keep_credit=True)
     pay(app, members["Écume"], "200", method=PaymentMethod.CASH)
     letters = app.dues_letters.prepare_receipts([row.id for row in app.dues.payments()])
+
     for text in read_letter_texts(letters, members["Awa"]):
         assert "vos paiements, 160,00 € en tout, pour vos cotisations 2026 et 2027, et vous en remercions." in text
         assert "PAI-2027-0001 03/03/2027 par chèque n° 0042 COT-2026-0003 60,00 €" in text
         assert "Vous avez versé 40,00 € d’avance : cette somme sera déduite de votre prochaine cotisation." in text
         assert "Il reste" not in text
         assert "Il n’est pas un reçu fiscal" in text
+
     for text in read_letter_texts(letters, members["Écume"]):
         assert "Nous avons bien reçu votre paiement de 200,00 € pour la cotisation 2027 d’Écume" in text
         assert "en espèces" in text
@@ -282,7 +308,7 @@ def test_a_receipt_printed_again_has_the_same_number(app: Application, members: 
 
 
 @pytest.mark.parametrize("with_others", [False, True])
-def test_who_was_sent_a_receipt_is_left_out_until_he_pays_again(
+def test_a_member_whose_receipt_is_queued_is_left_out_until_she_pays_again(
     app: Application, members: dict[str, int], with_others: bool
 ) -> None:
     awa = members["Awa"]
@@ -290,22 +316,30 @@ def test_who_was_sent_a_receipt_is_left_out_until_he_pays_again(
     (first,) = (row.id for row in app.dues.payments())
     pay(app, members["Écume"], "200")
 
-    def of_all() -> Correspondence:
+    def prepare_all_receipts() -> Correspondence:
         return app.dues_letters.prepare_receipts([row.id for row in app.dues.payments()])
 
-    assert aside(of_all(), awa) == ""
-    sent = of_all() if with_others else app.dues_letters.prepare_receipts([first])
+    assert read_exclusion(prepare_all_receipts(), awa) == ""
+
+    sent = prepare_all_receipts() if with_others else app.dues_letters.prepare_receipts([first])
     queue_mailing(app, sent, {awa: [Channel.EMAIL]}, enclosures=())
-    for letters in (of_all(), app.dues_letters.prepare_receipts([first])):
-        assert aside(letters, awa) == "le même courrier est en attente d’envoi"
+    for letters in (prepare_all_receipts(), app.dues_letters.prepare_receipts([first])):
+        assert read_exclusion(letters, awa) == "le même courrier est en attente d’envoi"
         assert addressee(letters, awa).may_be_included
-    assert aside(app.dues_letters.prepare_receipts([first], again=True), awa) == aside(of_all(), members["Écume"]) == ""
+    assert (
+        read_exclusion(app.dues_letters.prepare_receipts([first], again=True), awa)
+        == read_exclusion(prepare_all_receipts(), members["Écume"])
+        == ""
+    )
+
     pay(app, awa, "60")
-    assert aside(of_all(), awa) == ""
-    assert aside(app.dues_letters.prepare_receipts([first]), awa) != ""
+    assert read_exclusion(prepare_all_receipts(), awa) == ""
+    assert read_exclusion(app.dues_letters.prepare_receipts([first]), awa) != ""
 
 
-def test_a_certificate_is_given_to_who_has_paid_all_of_the_year(app: Application, members: dict[str, int]) -> None:
+def test_a_certificate_is_given_only_to_members_who_paid_the_whole_year(
+    app: Application, members: dict[str, int]
+) -> None:
     pay(app, members["Awa"], "120", method=PaymentMethod.CARD)
     pay(app, members["Écume"], "200")
     letters = app.dues_letters.prepare_certificates(2027)
@@ -315,15 +349,17 @@ def test_a_certificate_is_given_to_who_has_paid_all_of_the_year(app: Application
         "Cette cotisation de 60,00 € a été réglée "
         "le 3 mars 2027 par carte bancaire."
     )
+
     printed, email = read_letter_texts(letters, members["Awa"])
     assert expected in printed
     assert "chère adhérente" not in printed
     assert f"Madame, chère adhérente, {expected}" in email
-    assert aside(letters, members["Écume"]) == "la cotisation 2027 n’est pas entièrement payée"
+
+    assert read_exclusion(letters, members["Écume"]) == "la cotisation 2027 n’est pas entièrement payée"
     assert len(letters.addressees) == 2
 
 
-def test_in_francs_there_is_no_code_to_scan(app: Application) -> None:
+def test_a_reminder_in_francs_has_no_payment_code_to_scan(app: Application) -> None:
     members = create_debtors(app, currency="XPF")
     letters = app.dues_letters.prepare_reminders()
     for text in read_letter_texts(letters, members["Écume"]):
@@ -333,7 +369,7 @@ def test_in_francs_there_is_no_code_to_scan(app: Application) -> None:
 
 
 @pytest.mark.parametrize("kind", BILLING_TEMPLATES, ids=lambda kind: kind.name)
-def test_the_editor_says_when_each_passage_appears_and_gives_the_text_back(kind: TemplateType) -> None:
+def test_templates_survive_parsing_unchanged_and_each_condition_has_a_description(kind: TemplateType) -> None:
     text = resource_path("templates", f"{kind.name}.txt").read_text(encoding="utf-8")
     parsed = parse_paragraphs(text)
     assert "".join(unparse_paragraph(paragraph) for paragraph in parsed) == text
