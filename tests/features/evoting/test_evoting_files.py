@@ -1,4 +1,4 @@
-"""What the files of voting tools mean: the totals that a person counts, and nothing that was not understood."""
+"""Test reading the files of voting tools: correct totals, and a question for whatever is not understood."""
 
 from __future__ import annotations
 
@@ -45,7 +45,8 @@ from tests.helpers.services.voting_sample import add_resolution
 pytestmark = pytest.mark.release  # imports of whole files
 
 RECORDS = "belenios-emargement.txt"
-# The files, the tool, what one choice is needed for, and the totals of the resolutions that they are about.
+# The files, the tool, the one choice that the import needs, and the totals (for, against, abstention) by resolution.
+# The choice is the meaning of unknown "words", "who" an unknown voter is, or to set that voter "aside".
 TOOLS: list[tuple[tuple[str, ...], str, str, list[tuple[int, ...]]]] = [
     (("limesurvey.csv",), "LimeSurvey", "", [(4, 1, 1), (3, 2, 1)]),
     (("limesurvey-codes.csv",), "LimeSurvey", "words", [(3, 1, 1), (2, 3, 0)]),
@@ -74,43 +75,47 @@ def target(tmp_path: Path, empty_file: Path) -> str:
 
 
 @pytest.fixture
-def held(app: Application, clock: FixedClock) -> EvotingSample:
+def sample(app: Application, clock: FixedClock) -> EvotingSample:
     return prepare_evoting(app, clock)
 
 
-def proposed(reading: VoteImportPreview) -> dict[str, Any]:
-    return {ask.key: ask.proposal for ask in reading.prompts}
+def get_proposals(preview: VoteImportPreview) -> dict[str, Any]:
+    return {prompt.key: prompt.proposal for prompt in preview.prompts}
 
 
-def ballot_statuses(reading: VoteImportPreview) -> list[BallotStatus]:
-    return [line.status for line in reading.lines]
+def ballot_statuses(preview: VoteImportPreview) -> list[BallotStatus]:
+    return [line.status for line in preview.lines]
 
 
 @pytest.mark.parametrize(("names", "tool", "choice", "totals"), TOOLS, ids=[tool_case[0][-1] for tool_case in TOOLS])
-def test_each_file_enters_by_one_choice_at_most(
-    held: EvotingSample, names: tuple[str, ...], tool: str, choice: str, totals: list[tuple[int, ...]]
+def test_each_sample_file_is_imported_with_at_most_one_choice(
+    sample: EvotingSample, names: tuple[str, ...], tool: str, choice: str, totals: list[tuple[int, ...]]
 ) -> None:
     if "ag-vote-votes.csv" in names:
-        held.give_proxy(7, 3)
+        sample.give_proxy(7, 3)
     files = [load_sample_votes(name) for name in names]
-    first = held.examine(*files)
+    first = sample.examine(*files)
     assert files[-1].tool == tool
+
     unknown = [line for line in first.unresolved_lines if line.status is not BallotStatus.UNCLEAR]
     assert (bool(first.prompts), len(unknown)) == (choice == "words", int(choice in ("who", "aside")))
-    people = {line.id: held.members[5] if choice == "who" else SET_ASIDE for line in unknown}
-    assert choice != "who" or first.unresolved_lines[0].likely_party_id == held.members[5]
-    assert counts(held.import_votes(*files, meanings=proposed(first), people=people)) == totals
-    kept = [
-        poll.counted
-        for poll in held.app.service(EvotingService).load_import_context(held.meeting).polls
-        if poll.counted
-    ]
-    assert [(one.tally.for_count, one.tally.against_count, one.tally.abstention_count) for (one,) in kept] == totals
+
+    people = {line.id: sample.members[5] if choice == "who" else SET_ASIDE for line in unknown}
+    assert choice != "who" or first.unresolved_lines[0].likely_party_id == sample.members[5]
+    assert counts(sample.import_votes(*files, meanings=get_proposals(first), people=people)) == totals
+
+    polls = sample.app.service(EvotingService).load_import_context(sample.meeting).polls
+    stored_counts = [poll.counted for poll in polls if poll.counted]
+    tallies = [count.tally for (count,) in stored_counts]
+    assert [(tally.for_count, tally.against_count, tally.abstention_count) for tally in tallies] == totals
 
 
-def test_no_sample_is_left_out_and_the_process_apart_reads_the_same() -> None:
+def test_every_sample_file_is_tested() -> None:
     tried = {name for names, *_rest in TOOLS for name in names}
     assert {path.name for path in FILES.iterdir()} - tried == {"README.md", "membres.csv"}
+
+
+def test_the_separate_process_reads_a_file_like_the_direct_parser() -> None:
     for name in ("zoom-sondage.csv", "belenios-election.json"):
         assert open_votes(FILES / name) == load_sample_votes(name)
 
@@ -118,9 +123,11 @@ def test_no_sample_is_left_out_and_the_process_apart_reads_the_same() -> None:
 @pytest.mark.parametrize(
     "header", ["A voté", "Voté", "Voted", "A participé", "Émargement", "Participation", "A voté résolution 1"]
 )
-def test_a_list_of_who_voted_never_becomes_a_vote(held: EvotingSample, header: str) -> None:
-    reading = held.examine(build_vote_file(f"Numéro;Nom;{header}", "0001;Lucie;Oui", "0002;Hugo;Non", "0003;Inès;Oui"))
-    assert (reading.needs_totals, reading.voter_count, counts(reading)) == (True, 2, [])
+def test_a_list_of_who_voted_never_becomes_a_vote(sample: EvotingSample, header: str) -> None:
+    preview = sample.examine(
+        build_vote_file(f"Numéro;Nom;{header}", "0001;Lucie;Oui", "0002;Hugo;Non", "0003;Inès;Oui")
+    )
+    assert (preview.needs_totals, preview.voter_count, counts(preview)) == (True, 2, [])
 
 
 @pytest.mark.parametrize(
@@ -133,20 +140,24 @@ def test_a_list_of_who_voted_never_becomes_a_vote(held: EvotingSample, header: s
         "A voté en ligne sur la résolution 1",
     ],
 )
-def test_a_column_that_names_a_vote_and_may_tell_who_took_part_is_asked(held: EvotingSample, header: str) -> None:
-    reading = held.examine(build_vote_file(f"Numéro;{header}", "0001;Oui", "0002;Non"))
-    assert (reading.blocker, proposed(reading), counts(reading)) == (VoteImportBlocker.ASKS, {"column|1": None}, [])
-    assert counts(held.examine(build_vote_file(f"Numéro;{header}", "0001;Pour", "0002;Contre"))) == [(1, 1, 0)]
+def test_a_column_that_may_be_either_a_vote_or_participation_is_asked_about(sample: EvotingSample, header: str) -> None:
+    preview = sample.examine(build_vote_file(f"Numéro;{header}", "0001;Oui", "0002;Non"))
+    assert (preview.blocker, get_proposals(preview), counts(preview)) == (
+        VoteImportBlocker.ASKS,
+        {"column|1": None},
+        [],
+    )
+    assert counts(sample.examine(build_vote_file(f"Numéro;{header}", "0001;Pour", "0002;Contre"))) == [(1, 1, 0)]
 
 
 @pytest.mark.parametrize("header", ["Votant", "Présent", "Présence"])
-def test_a_column_that_may_tell_who_can_vote_or_came_is_asked(held: EvotingSample, header: str) -> None:
-    reading = held.examine(build_vote_file(f"Numéro;{header}", "0001;Oui", "0002;Non"))
-    assert (reading.blocker, proposed(reading)) == (VoteImportBlocker.ASKS, {"column|1": None})
+def test_a_column_that_may_be_eligibility_or_presence_is_asked_about(sample: EvotingSample, header: str) -> None:
+    preview = sample.examine(build_vote_file(f"Numéro;{header}", "0001;Oui", "0002;Non"))
+    assert (preview.blocker, get_proposals(preview)) == (VoteImportBlocker.ASKS, {"column|1": None})
 
 
-def test_a_file_of_separators_alone_names_nobody(held: EvotingSample) -> None:
-    assert held.examine(parse_vote_file(b",\n,\n")).blocker is VoteImportBlocker.COLUMNS
+def test_a_file_of_separators_alone_is_blocked_for_lack_of_columns(sample: EvotingSample) -> None:
+    assert sample.examine(parse_vote_file(b",\n,\n")).blocker is VoteImportBlocker.COLUMNS
 
 
 @pytest.mark.parametrize(
@@ -158,16 +169,16 @@ def test_a_file_of_separators_alone_names_nobody(held: EvotingSample) -> None:
         ('"2026-05-12 10:03:10.000" "0001"', '"2026-05-12 11:03:10.000" "0002"'),
     ],
 )
-def test_other_lists_say_who_voted_and_not_how(held: EvotingSample, lines: tuple[str, ...]) -> None:
-    reading = held.examine(build_vote_file(*lines))
-    assert (reading.needs_totals, reading.voter_count, counts(reading), reading.blocker) == (True, 2, [], None)
+def test_a_list_of_voters_without_choices_needs_totals(sample: EvotingSample, lines: tuple[str, ...]) -> None:
+    preview = sample.examine(build_vote_file(*lines))
+    assert (preview.needs_totals, preview.voter_count, counts(preview), preview.blocker) == (True, 2, [], None)
 
 
-def test_each_resolution_has_its_own_column(held: EvotingSample) -> None:
+def test_each_resolution_has_its_own_column(sample: EvotingSample) -> None:
     file = build_vote_file("Numéro;Vote résolution 2;Vote résolution 1", "0001;Contre;Pour", "2;Contre;Approuve")
-    assert counts(held.examine(file)) == [(2, 0, 0), (0, 2, 0)]
+    assert counts(sample.examine(file)) == [(2, 0, 0), (0, 2, 0)]
     signs = build_vote_file("Text option,Rapport moral,Comptes 2025", "Lucie Vannier,✔,❌", "Brasserie du Gué,✔,✔")
-    assert counts(held.examine(signs)) == [(2, 0, 0), (1, 1, 0)]
+    assert counts(sample.examine(signs)) == [(2, 0, 0), (1, 1, 0)]
 
 
 @pytest.mark.parametrize(
@@ -180,97 +191,101 @@ def test_each_resolution_has_its_own_column(held: EvotingSample) -> None:
         ("Voulez-vous la lettre ?", "Oui"),
     ],
 )
-def test_a_column_that_names_no_vote_for_sure_is_asked(held: EvotingSample, header: str, cell: str) -> None:
+def test_a_column_that_does_not_clearly_name_a_resolution_is_asked_about(
+    sample: EvotingSample, header: str, cell: str
+) -> None:
     file = build_vote_file(f"Numéro;{header}", f"0001;{cell}")
-    reading = held.examine(file)
-    assert (reading.blocker, [ask.text for ask in reading.prompts], counts(reading)) == (
+    preview = sample.examine(file)
+    assert (preview.blocker, [prompt.text for prompt in preview.prompts], counts(preview)) == (
         VoteImportBlocker.ASKS,
         [header],
         [],
     )
-    assert counts(held.examine(file, meanings={"column|1": f"r{held.second}"})) == [(1, 0, 0)]
+    assert counts(sample.examine(file, meanings={"column|1": f"r{sample.second}"})) == [(1, 0, 0)]
 
 
-def test_a_plain_choice_is_on_the_vote_in_hand_and_a_day_is_no_choice(held: EvotingSample) -> None:
+def test_a_generic_choice_column_goes_to_the_current_vote_and_a_date_column_is_the_time(sample: EvotingSample) -> None:
     file = build_vote_file("Numéro;Date du vote;Choix", "1;12/05/2026;Pour", "2;12/05/2026;Je m'abstiens")
-    reading = held.examine(file, current_poll_key=f"r{held.second}")
-    assert reading.columns.meanings == (VoteColumnRole.NUMBER, VoteColumnRole.TIME, f"r{held.second}")
-    assert counts(reading) == [(1, 0, 1)]
+    preview = sample.examine(file, current_poll_key=f"r{sample.second}")
+    assert preview.columns.meanings == (VoteColumnRole.NUMBER, VoteColumnRole.TIME, f"r{sample.second}")
+    assert counts(preview) == [(1, 0, 1)]
 
 
-def test_the_rank_of_an_answer_is_no_member_number(held: EvotingSample) -> None:
+def test_a_response_id_is_not_read_as_a_member_number(sample: EvotingSample) -> None:
     file = build_vote_file(
         "ID,Start time,Email,Rapport moral", *(f"{rank},5/12/26 10:00,anonymous,Pour" for rank in (1, 2))
     )
-    reading = held.examine(file)
-    assert (reading.voter_count, counts(reading)) == (0, [(2, 0, 0)])
-    assert reading.blocker is VoteImportBlocker.FILE
+    preview = sample.examine(file)
+    assert (preview.voter_count, counts(preview)) == (0, [(2, 0, 0)])
+    assert preview.blocker is VoteImportBlocker.FILE
 
 
-def test_ballots_without_names_are_totals_whose_times_are_not_kept(held: EvotingSample) -> None:
-    held.app.voting.set_method(held.first, VoteProcedure.SECRET)
+def test_anonymous_ballots_are_imported_as_totals_and_their_file_is_not_stored(sample: EvotingSample) -> None:
+    sample.app.voting.set_method(sample.first, VoteProcedure.SECRET)
     choices = enumerate(("Pour;Pour", "Pour;Contre", "Contre;Pour", "Pour;Abstention"), start=1)
     file = build_vote_file(
         "Réponse n°;Envoyée le;Rapport moral;Comptes 2025",
         *(f"a{rank};2026-05-12 09:0{rank};{choice}" for rank, choice in choices),
     )
-    context = held.app.service(EvotingService).load_import_context(held.meeting)
-    assert not may_store_original_file(held.examine(file), context)
-    reading = held.import_votes(file, build_vote_file("Numéro", "0001", "0002", "0003", "0004"))
-    assert (reading.voter_count, counts(reading)) == (4, [(3, 1, 0), (2, 1, 1)])
+
+    context = sample.app.service(EvotingService).load_import_context(sample.meeting)
+    assert not may_store_original_file(sample.examine(file), context)
+    preview = sample.import_votes(file, build_vote_file("Numéro", "0001", "0002", "0003", "0004"))
+    assert (preview.voter_count, counts(preview)) == (4, [(3, 1, 0), (2, 1, 1)])
 
 
 @pytest.mark.parametrize("title", ["Text option", "Sondage"])
-def test_titles_above_the_headers_are_skipped(held: EvotingSample, title: str) -> None:
+def test_titles_above_the_headers_are_skipped(sample: EvotingSample, title: str) -> None:
     lines = (",Rapport moral,Comptes 2025", "0001,Oui,Oui", "0002,Oui,Non", "0003,Non,Oui")
-    reading = held.examine(build_vote_file(f"{title},,", "Assemblée de décembre,,", *lines))
-    assert (reading.blocker, counts(reading)) == (None, [(2, 1, 0), (2, 1, 0)])
+    preview = sample.examine(build_vote_file(f"{title},,", "Assemblée de décembre,,", *lines))
+    assert (preview.blocker, counts(preview)) == (None, [(2, 1, 0), (2, 1, 0)])
 
 
-def test_a_word_that_is_not_understood_is_asked_once_and_remembered(held: EvotingSample) -> None:
+def test_a_word_that_is_not_understood_is_asked_once_and_remembered(sample: EvotingSample) -> None:
     file = build_vote_file("Numéro;Rapport moral", "0001;Pour", "0002;Si nécessaire", "0003;Contre")
-    reading = held.examine(file)
-    assert (counts(reading), proposed(reading)) == ([(1, 1, 0)], {"word||Si nécessaire": None})
-    held.import_votes(file, meanings={"word||Si nécessaire": "abstention_count"})
-    assert counts(held.examine(file, replaces=True)) == [(1, 1, 1)]
-    assert held.examine(file, replaces=True, forgets=True).prompts
+    preview = sample.examine(file)
+    assert (counts(preview), get_proposals(preview)) == ([(1, 1, 0)], {"word||Si nécessaire": None})
+    sample.import_votes(file, meanings={"word||Si nécessaire": "abstention_count"})
+
+    assert counts(sample.examine(file, replaces=True)) == [(1, 1, 1)]
+    assert sample.examine(file, replaces=True, forgets=True).prompts
 
 
-def test_the_last_hour_counts_wherever_its_line_stands(held: EvotingSample) -> None:
+def test_a_members_latest_ballot_counts_whatever_the_order_of_lines(sample: EvotingSample) -> None:
     file = build_vote_file("Heure;Numéro;Rapport moral", "13/05/2026 09:00;1;Contre", "12/05/2026 21:00;0001;Pour")
-    assert ballot_statuses(held.examine(file)) == [BallotStatus.COUNTED, BallotStatus.REPLACED]
-    assert counts(held.examine(file, people={2: SET_ASIDE})) == [(1, 0, 0)]
-    assert counts(held.examine(build_vote_file("Numéro;Rapport moral", "1;Contre", "1;Pour"))) == [(1, 0, 0)]
+    assert ballot_statuses(sample.examine(file)) == [BallotStatus.COUNTED, BallotStatus.REPLACED]
+    assert counts(sample.examine(file, people={2: SET_ASIDE})) == [(1, 0, 0)]
+    assert counts(sample.examine(build_vote_file("Numéro;Rapport moral", "1;Contre", "1;Pour"))) == [(1, 0, 0)]
 
 
-def test_a_number_and_an_address_of_two_people_or_another_weight_are_asked(held: EvotingSample) -> None:
+def test_a_line_that_mixes_two_members_or_has_the_wrong_weight_is_asked_about(sample: EvotingSample) -> None:
     file = build_vote_file("Numéro;Courriel;Voix;Rapport moral", "1;hugo.pelletan@exemple.example;1;Pour", "3;;5;Pour")
-    assert ballot_statuses(held.examine(file)) == [BallotStatus.UNKNOWN, BallotStatus.WEIGHT]
-    assert counts(held.examine(file, people={3: held.members[3]})) == [(1, 0, 0)]
+    assert ballot_statuses(sample.examine(file)) == [BallotStatus.UNKNOWN, BallotStatus.WEIGHT]
+    assert counts(sample.examine(file, people={3: sample.members[3]})) == [(1, 0, 0)]
 
 
-def test_a_number_beside_the_name_and_the_address_of_a_stranger_is_asked(held: EvotingSample) -> None:
+def test_a_number_beside_the_name_and_the_address_of_a_stranger_is_asked(sample: EvotingSample) -> None:
     lines = ("1;Zoé Kerbrat;zk@ailleurs.example;Pour", "2;M. Pelletan;h@chez.example;Pour")
     file = build_vote_file("Numéro;Nom;Courriel;Rapport moral", *lines)
-    assert ballot_statuses(held.examine(file)) == [BallotStatus.UNKNOWN, BallotStatus.COUNTED]
+    assert ballot_statuses(sample.examine(file)) == [BallotStatus.UNKNOWN, BallotStatus.COUNTED]
 
 
-def test_lines_that_wait_are_left_out_only_if_they_change_nothing(held: EvotingSample) -> None:
-    for resolution in (held.first, held.second):
-        held.app.voting.set_method(resolution, VoteProcedure.ELECTRONIC)
+def test_unresolved_lines_block_the_import_only_if_they_could_change_a_result(sample: EvotingSample) -> None:
+    for resolution in (sample.first, sample.second):
+        sample.app.voting.set_method(resolution, VoteProcedure.ELECTRONIC)
     lines = ("Nom;Rapport moral;Comptes 2025", "Lucie Vannier;Pour;Pour", "Hugo Pelletan;Pour;Pour", "X;Pour;Pour")
-    assert (held.examine(build_vote_file(*lines)).blocker, held.examine(build_vote_file(*lines)).aside_count) == (
-        None,
-        1,
-    )
-    reading = held.examine(build_vote_file(*lines, "Omar Sablier;Pour;Contre"))
-    assert (reading.blocker, [poll.number for poll in reading.uncertain_polls]) == (VoteImportBlocker.LINES, [2])
+
+    preview = sample.examine(build_vote_file(*lines))
+    assert (preview.blocker, preview.aside_count) == (None, 1)
+
+    preview = sample.examine(build_vote_file(*lines, "Omar Sablier;Pour;Contre"))
+    assert (preview.blocker, [poll.number for poll in preview.uncertain_polls]) == (VoteImportBlocker.LINES, [2])
 
 
-def test_the_list_of_another_assembly_is_taken_on_the_users_word_only(held: EvotingSample) -> None:
+def test_a_file_dated_from_another_assembly_needs_confirmation(sample: EvotingSample) -> None:
     file = build_vote_file("2025-05-12T10:03:10 0001", "2025-05-12T11:03:10 0002")
-    assert held.examine(file).blocker is VoteImportBlocker.ELSEWHERE
-    assert held.examine(file, is_confirmed=True).blocker is None
+    assert sample.examine(file).blocker is VoteImportBlocker.ELSEWHERE
+    assert sample.examine(file, is_confirmed=True).blocker is None
 
 
 @pytest.mark.parametrize(
@@ -284,49 +299,53 @@ def test_the_list_of_another_assembly_is_taken_on_the_users_word_only(held: Evot
         ("12/5/26 10:00", date(2026, 12, 10), date(2026, 12, 9), date(2026, 12, 5)),
     ],
 )
-def test_day_and_month_of_a_vote_change_places_only_on_a_sign(
+def test_the_day_and_month_of_a_timestamp_are_swapped_only_when_the_context_suggests_it(
     cell: str, held_on: date, today: date, meant: date
 ) -> None:
     assert [instant and instant.date() for instant in parse_vote_timestamps((cell,), held_on, today, UTC)] == [meant]
 
 
-def test_a_list_of_members_passes_for_those_who_voted_on_the_users_word_only(held: EvotingSample) -> None:
+def test_a_list_of_members_is_accepted_as_the_voters_only_after_confirmation(sample: EvotingSample) -> None:
     members = load_sample_votes("membres.csv")
-    assert (held.examine(members).blocker, held.examine(members, is_confirmed=True).blocker) == (
-        VoteImportBlocker.ROLL,
-        None,
-    )
+    assert sample.examine(members).blocker == VoteImportBlocker.ROLL
+    assert sample.examine(members, is_confirmed=True).blocker is None
 
 
 @pytest.mark.parametrize("tool", VotingTool)
-def test_the_list_that_was_given_to_a_tool_does_not_come_back_as_those_who_voted(
-    held: EvotingSample, tool: VotingTool
-) -> None:
-    given = format_voter_list(
-        tool, build_invited_voters(held.app.service(EvotingService).load_import_context(held.meeting))
+def test_the_exported_voter_list_is_not_accepted_as_those_who_voted(sample: EvotingSample, tool: VotingTool) -> None:
+    exported = format_voter_list(
+        tool, build_invited_voters(sample.app.service(EvotingService).load_import_context(sample.meeting))
     )
-    assert held.examine(parse_vote_file(given.encode())).blocker is not None
+    assert sample.examine(parse_vote_file(exported.encode())).blocker is not None
 
 
-def test_a_result_without_its_questions_is_not_guessed(held: EvotingSample) -> None:
-    reading = held.examine(load_sample_votes(RECORDS), load_sample_votes("belenios-resultat.json"))
-    assert (reading.blocker, len(reading.prompts), counts(reading)) == (VoteImportBlocker.ASKS, 6, [])
+def test_a_result_without_its_questions_is_not_guessed(sample: EvotingSample) -> None:
+    preview = sample.examine(load_sample_votes(RECORDS), load_sample_votes("belenios-resultat.json"))
+    assert (preview.blocker, len(preview.prompts), counts(preview)) == (VoteImportBlocker.ASKS, 6, [])
+
+
+def test_a_result_that_does_not_fit_its_election_file_is_blocked(sample: EvotingSample) -> None:
     other = parse_vote_file(b'{"result": [[1, 2, 2]]}')
     assert (
-        held.examine(load_sample_votes(RECORDS), other, load_sample_votes("belenios-election.json")).blocker
+        sample.examine(load_sample_votes(RECORDS), other, load_sample_votes("belenios-election.json")).blocker
         is VoteImportBlocker.FILE
     )
+
+
+def test_a_result_with_a_negative_count_is_unreadable() -> None:
     with pytest.raises(UnreadableFileError):
         parse_vote_file(b'{"result": [[1, -2]]}')
 
 
-def test_titles_that_a_comma_cut_beyond_mending_are_asked(held: EvotingSample) -> None:
-    reading = held.examine(build_vote_file(",Rapport moral, Comptes 2025,Divers,", '"Lucie Vannier","Oui","Non",'))
-    assert (len(reading.prompts), counts(reading)) == (2, [])
+def test_headers_split_by_an_unquoted_comma_are_asked_about(sample: EvotingSample) -> None:
+    preview = sample.examine(build_vote_file(",Rapport moral, Comptes 2025,Divers,", '"Lucie Vannier","Oui","Non",'))
+    assert (len(preview.prompts), counts(preview)) == (2, [])
 
 
-def test_names_come_in_one_cell_or_in_a_column_each_and_too_many_void_a_ballot(held: EvotingSample) -> None:
-    _election, (lucie, hugo, omar) = held.add_election("Lucie Vannier", "Hugo Pelletan", "Omar Sablier")
+def test_candidates_are_read_from_one_cell_or_a_column_each_and_too_many_spoil_the_ballot(
+    sample: EvotingSample,
+) -> None:
+    _election, (lucie, hugo, omar) = sample.add_election("Lucie Vannier", "Hugo Pelletan", "Omar Sablier")
     together = build_vote_file(
         "Numéro,Élection du conseil",
         "1,Lucie Vannier;Hugo Pelletan",
@@ -338,22 +357,20 @@ def test_names_come_in_one_cell_or_in_a_column_each_and_too_many_void_a_ballot(h
         "Numéro;Lucie Vannier;Hugo Pelletan;Omar Sablier", "1;X;X;", "2;;X;X", "3;Non;Non;Non", "4;1;1;1"
     )
     wanted = {str(lucie): 1, str(hugo): 2, str(omar): 1, "blank_count": 1, "null_count": 1, "ballot_count": 4}
-    assert [held.examine(file).boxes[0].total_counts for file in (together, column_per_candidate)] == [wanted, wanted]
+    assert [sample.examine(file).boxes[0].total_counts for file in (together, column_per_candidate)] == [wanted, wanted]
 
 
-def test_the_questions_that_leave_are_known_when_they_come_back(held: EvotingSample) -> None:
-    voting = held.app.voting
-    voting.save_resolution(SaveResolution(meeting_id=held.meeting, title="Budget (2026)"))
-    _election, (lucie, hugo) = held.add_election("Lucie Vannier", "Hugo Pelletan", kind=ElectionKind.APPROVAL)
-    blocks = [
-        block.splitlines()
-        for block in format_poll_questions(
-            held.app.service(EvotingService).load_import_context(held.meeting).polls
-        ).split("\n\n")
-    ]
+def test_exported_questions_are_recognised_as_column_headers(sample: EvotingSample) -> None:
+    voting = sample.app.voting
+    voting.save_resolution(SaveResolution(meeting_id=sample.meeting, title="Budget (2026)"))
+    _election, (lucie, hugo) = sample.add_election("Lucie Vannier", "Hugo Pelletan", kind=ElectionKind.APPROVAL)
+
+    polls = sample.app.service(EvotingService).load_import_context(sample.meeting).polls
+    blocks = [block.splitlines() for block in format_poll_questions(polls).split("\n\n")]
+
     columns = [["Numéro", "1", "2"], *(block[:3] for block in blocks)]
-    reading = held.examine(build_vote_file(*("\t".join(line) for line in zip(*columns, strict=True))))
-    assert [dict(box.total_counts) for box in reading.boxes] == [
+    preview = sample.examine(build_vote_file(*("\t".join(line) for line in zip(*columns, strict=True))))
+    assert [dict(box.total_counts) for box in preview.boxes] == [
         {"for_count": 1, "against_count": 1},
         {"for_count": 1, "against_count": 1},
         {"for_count": 1, "against_count": 1},
@@ -365,16 +382,18 @@ def test_a_graded_question_of_belenios_has_no_totals() -> None:
     assert parse_vote_file(b'{"result": [[[1, 2], [2, 2]], [3, 1]]}').results == [[], [3, 1]]
 
 
-def test_the_voters_file_carries_the_pouvoirs_and_comes_back_recognised(held: EvotingSample) -> None:
-    held.give_proxy(7, 3)
-    rows = build_invited_voters(held.app.service(EvotingService).load_import_context(held.meeting))
+def test_the_voter_list_includes_proxy_weights_and_its_tokens_are_recognised_on_import(sample: EvotingSample) -> None:
+    sample.give_proxy(7, 3)
+    rows = build_invited_voters(sample.app.service(EvotingService).load_import_context(sample.meeting))
     lines = format_voter_list(VotingTool.BELENIOS, rows).splitlines()
     assert len(lines) == 7
     assert lines[:2] == ["ines.dortignac@exemple.example,0003,2", "lucie.vannier@exemple.example,0001,1"]
+
     header, first, *others = (line.split(",") for line in format_voter_list(VotingTool.LIMESURVEY, rows).splitlines())
     assert header == ["firstname", "lastname", "email", "token", "attribute_1"]
     assert (first[:2], first[4], len({first[3], *(row[3] for row in others)})) == (["Inès", "Dortignac"], "2", 7)
-    assert counts(held.examine(build_vote_file("token;Rapport moral", f"{first[3]};Pour"))) == [(2, 0, 0)]
+    assert counts(sample.examine(build_vote_file("token;Rapport moral", f"{first[3]};Pour"))) == [(2, 0, 0)]
+
     assert (
         format_voter_list(VotingTool.FORM, rows).count("@")
         == len(format_voter_list(VotingTool.BALOTILO, rows).splitlines()) - 1
@@ -392,37 +411,44 @@ def test_the_voters_file_carries_the_pouvoirs_and_comes_back_recognised(held: Ev
         ("Question,Pour,Contre", "1,3,2", "2,1,4"),
     ],
 )
-def test_the_rank_of_a_question_in_a_tool_names_no_resolution(held: EvotingSample, lines: tuple[str, ...]) -> None:
-    add_resolution(held.app, held.meeting)
-    reading = held.examine(load_sample_votes(RECORDS), build_vote_file(*lines))
-    assert ([ask.proposal for ask in reading.prompts], counts(reading)) == ([None, None], [])
-    assert {dict(ask.options)[f"r{held.second}"][-12:] for ask in reading.prompts} == {"Comptes 2025"}
+def test_a_tools_question_number_is_not_taken_for_a_resolution_number(
+    sample: EvotingSample, lines: tuple[str, ...]
+) -> None:
+    add_resolution(sample.app, sample.meeting)
+    preview = sample.examine(load_sample_votes(RECORDS), build_vote_file(*lines))
+    assert ([prompt.proposal for prompt in preview.prompts], counts(preview)) == ([None, None], [])
+    assert {dict(prompt.options)[f"r{sample.second}"][-12:] for prompt in preview.prompts} == {"Comptes 2025"}
 
 
-def test_unnamed_totals_go_where_the_user_says_and_the_next_ones_are_asked_again(held: EvotingSample) -> None:
-    third = add_resolution(held.app, held.meeting)
+def test_unnamed_totals_follow_the_users_mapping_and_the_next_file_is_asked_about_again(sample: EvotingSample) -> None:
+    third = add_resolution(sample.app, sample.meeting)
     files = load_sample_votes(RECORDS), load_sample_votes("belenios-resultat.json")
-    mapping = dict(zip(proposed(held.examine(*files)), (f"r{third}", f"r{held.first}"), strict=True))
-    taken = held.import_votes(*files, meanings=mapping | proposed(held.examine(*files, meanings=mapping)))
-    assert {box.poll.id: box.total_counts["for_count"] for box in taken.boxes_to_record} == {third: 3, held.first: 1}
-    assert proposed(held.examine(load_sample_votes(RECORDS), parse_vote_file(b'{"result": [[5, 0, 0]]}'))) == {
+
+    mapping = dict(zip(get_proposals(sample.examine(*files)), (f"r{third}", f"r{sample.first}"), strict=True))
+    imported = sample.import_votes(*files, meanings=mapping | get_proposals(sample.examine(*files, meanings=mapping)))
+    assert {box.poll.id: box.total_counts["for_count"] for box in imported.boxes_to_record} == {
+        third: 3,
+        sample.first: 1,
+    }
+
+    assert get_proposals(sample.examine(load_sample_votes(RECORDS), parse_vote_file(b'{"result": [[5, 0, 0]]}'))) == {
         "topic|Question 1": None
     }
 
 
-def test_as_many_unnamed_questions_as_votes_are_confirmed_at_once_by_their_titles(held: EvotingSample) -> None:
+def test_unnamed_questions_are_proposed_in_order_when_there_are_as_many_as_votes(sample: EvotingSample) -> None:
     files = load_sample_votes(RECORDS), load_sample_votes("belenios-resultat.json")
-    first = held.examine(*files)
-    assert [ask.text.split(" · ")[-1] for ask in first.prompts] == ["Rapport moral"] * 3 + ["Comptes 2025"] * 3
-    assert held.examine(*files, meanings=proposed(first)).blocker is None
-    assert list(proposed(held.examine(*files, forgets=True))) == ["topic|Question 1", "topic|Question 2"]
+    first = sample.examine(*files)
+    assert [prompt.text.split(" · ")[-1] for prompt in first.prompts] == ["Rapport moral"] * 3 + ["Comptes 2025"] * 3
+    assert sample.examine(*files, meanings=get_proposals(first)).blocker is None
+    assert list(get_proposals(sample.examine(*files, forgets=True))) == ["topic|Question 1", "topic|Question 2"]
 
 
 @pytest.mark.parametrize(("text", "count"), [("", 2), ("L’assemblée élit Lucie Vannier.", 3)])
 def test_an_election_without_candidate_or_text_is_not_voted_for_or_against(
-    held: EvotingSample, text: str, count: int
+    sample: EvotingSample, text: str, count: int
 ) -> None:
-    item = SaveAgendaItem(meeting_id=held.meeting, title="Élection d’administrateurs", details=text)
-    held.app.meetings.save_agenda_item(item)
-    held.app.voting.create_resolutions_from_agenda(held.meeting)
-    assert len(held.examine(load_sample_votes(RECORDS)).boxes) == count
+    item = SaveAgendaItem(meeting_id=sample.meeting, title="Élection d’administrateurs", details=text)
+    sample.app.meetings.save_agenda_item(item)
+    sample.app.voting.create_resolutions_from_agenda(sample.meeting)
+    assert len(sample.examine(load_sample_votes(RECORDS)).boxes) == count

@@ -1,4 +1,4 @@
-"""The commands on online votes."""
+"""Test the ``votes_command`` commands."""
 
 from __future__ import annotations
 
@@ -14,7 +14,8 @@ from tests.helpers.services.evoting_sample import EVENING, FILES, prepare_evotin
 
 
 @pytest.fixture
-def votes(tmp_path: Path) -> tuple[object, ...]:
+def votes_command(tmp_path: Path) -> tuple[object, ...]:
+    """Create a file with a meeting, and return the arguments that start a ``votes_command`` command on it."""
     clock = FixedClock(EVENING)
     file = tmp_path / "a.secretariat"
     app = Application(Store.create(file, clock=clock, actor="Camille Morel", workstation="s"))
@@ -23,22 +24,29 @@ def votes(tmp_path: Path) -> tuple[object, ...]:
     return "--db", file, "votes", reference
 
 
-def test_the_voters_and_the_questions_leave(run: Run, votes: tuple[object, ...], tmp_path: Path) -> None:
-    assert run(*votes, "voters", "--tool", "belenios", tmp_path / "voters.txt").code == 0
+def test_the_voters_and_the_questions_are_exported(run: Run, votes_command: tuple[object, ...], tmp_path: Path) -> None:
+    assert run(*votes_command, "voters", "--tool", "belenios", tmp_path / "voters.txt").code == 0
     assert (tmp_path / "voters.txt").read_text("utf-8").startswith("lucie.vannier@exemple.example,0001,1\n")
-    assert "Comptes 2025\nPour\nContre\nAbstention" in run(*votes, "questions").out
+    assert "Comptes 2025\nPour\nContre\nAbstention" in run(*votes_command, "questions").out
 
 
-def test_a_file_is_taken_once_and_unknown_words_only_when_told(run: Run, votes: tuple[object, ...]) -> None:
-    taking = (*votes, "import", FILES / "limesurvey-codes.csv")
-    refused = run(*taking)
+def test_unknown_words_need_as_proposed_and_a_second_import_needs_replace(
+    run: Run, votes_command: tuple[object, ...]
+) -> None:
+    import_command = (*votes_command, "import", FILES / "limesurvey-codes.csv")
+    refused = run(*import_command)
     assert (refused.code, "AO01" in refused.err) == (1, True)
-    assert "AO01 = Pour" in run(*taking, "--as-proposed", "--dry-run").out
-    assert "5 votants" in run(*taking, "--as-proposed").out
-    assert "a déjà voté" in run(*taking).err
-    assert run(*taking, "--replace").code == 0
+
+    assert "AO01 = Pour" in run(*import_command, "--as-proposed", "--dry-run").out
+    assert "5 votants" in run(*import_command, "--as-proposed").out
+
+    assert "a déjà voté" in run(*import_command).err
+    assert run(*import_command, "--replace").code == 0
 
 
-def test_a_doubtful_file_is_taken_once_confirmed(run: Run, votes: tuple[object, ...], tmp_path: Path) -> None:
-    (file := tmp_path / "old.txt").write_text("2025-05-12T10:03:10 0001\n2025-05-12T11:03:10 0002\n", "utf-8")
-    assert [run(*votes, "import", file, *options).code for options in ((), ("--confirm",))] == [1, 0]
+def test_a_doubtful_file_is_imported_only_with_confirm(
+    run: Run, votes_command: tuple[object, ...], tmp_path: Path
+) -> None:
+    file = tmp_path / "old.txt"
+    file.write_text("2025-05-12T10:03:10 0001\n2025-05-12T11:03:10 0002\n", "utf-8")
+    assert [run(*votes_command, "import", file, *options).code for options in ((), ("--confirm",))] == [1, 0]

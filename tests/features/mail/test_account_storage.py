@@ -1,4 +1,4 @@
-"""Sending accounts belong to the association; each computer confirms them before it uses a password."""
+"""Test that sending accounts belong to the association, and that each computer confirms them before use."""
 
 from __future__ import annotations
 
@@ -20,17 +20,17 @@ from secretariat.features.mail.accounts import MailAccount
 from secretariat.features.mail.models import Mailing
 
 CHOIR = MailAccount(address="bureau@chorale.example", name="Chorale", server="smtp.chorale.example")
-Open = Callable[..., Application]
+OpenFile = Callable[..., Application]
 
 
 @pytest.fixture(autouse=True)
-def _workstation(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+def _isolate_workstation(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     monkeypatch.setenv("SECRETARIAT_HOME", str(tmp_path))
     monkeypatch.setattr(credentials, "_session_passwords", {})
 
 
 @pytest.fixture
-def open_file(tmp_path: Path) -> Iterator[Open]:
+def open_file(tmp_path: Path) -> Iterator[OpenFile]:
     """Yield a function that closes the association in use and opens another, creating it if needed."""
     with ExitStack() as in_use:
 
@@ -51,18 +51,22 @@ def add_mailing(app: Application, sender: str) -> None:
 
 
 def test_the_password_is_kept_by_the_keyring_and_never_written(
-    open_file: Open, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    open_file: OpenFile, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    kept: dict[tuple[str, str], str] = {}
-    monkeypatch.setattr(keyring, "set_password", lambda service, user, secret: kept.update({(service, user): secret}))
+    passwords: dict[tuple[str, str], str] = {}
+    monkeypatch.setattr(
+        keyring, "set_password", lambda service, user, secret: passwords.update({(service, user): secret})
+    )
+
     assert save_mail_account(open_file("choir", Settings()).mail_accounts, CHOIR, "open-sesame")
-    assert kept == {("secretariat:smtp.chorale.example/", CHOIR.address): "open-sesame"}
+    assert passwords == {("secretariat:smtp.chorale.example/", CHOIR.address): "open-sesame"}
+
     assert open_file("choir", load_settings()).accounts() == (CHOIR,)
     open_file("cluster", Settings())
     assert not any(b"open-sesame" in file.read_bytes() for file in tmp_path.rglob("*.*") if file.is_file())
 
 
-def test_a_second_association_has_neither_the_account_nor_the_choice_of_drafts(open_file: Open) -> None:
+def test_a_second_association_has_neither_the_account_nor_the_choice_of_drafts(open_file: OpenFile) -> None:
     settings = Settings()
     open_file("choir", settings).mail_accounts.save(CHOIR)
     open_file("club", settings).mail_accounts.choose_sender(DRAFTS)
@@ -71,7 +75,7 @@ def test_a_second_association_has_neither_the_account_nor_the_choice_of_drafts(o
     assert open_file("choir", settings).mail_accounts.chosen_sender == CHOIR.address
 
 
-def test_a_successor_is_offered_the_account_and_confirms_it_without_changing_the_file(open_file: Open) -> None:
+def test_a_successor_is_offered_the_account_and_confirms_it_without_changing_the_file(open_file: OpenFile) -> None:
     open_file("choir", Settings()).mail_accounts.save(CHOIR)
     app = open_file("choir", Settings())
     assert (app.accounts(), app.mail_accounts.find_account_to_set_up()) == ((), CHOIR)
@@ -91,7 +95,7 @@ def test_a_successor_is_offered_the_account_and_confirms_it_without_changing_the
     ],
 )
 def test_a_change_by_somebody_else_sends_no_password_elsewhere(
-    open_file: Open, change: dict[str, object], usable: tuple[MailAccount, ...]
+    open_file: OpenFile, change: dict[str, object], usable: tuple[MailAccount, ...]
 ) -> None:
     settings = Settings()
     open_file("choir", settings).mail_accounts.save(CHOIR)
@@ -99,10 +103,11 @@ def test_a_change_by_somebody_else_sends_no_password_elsewhere(
     assert open_file("choir", settings).accounts() == usable
 
 
-def test_a_foreign_file_cannot_use_or_erase_the_password_of_another_association(open_file: Open) -> None:
+def test_a_foreign_file_cannot_use_or_erase_the_password_of_another_association(open_file: OpenFile) -> None:
     settings = Settings()
     save_mail_account(open_file("choir", settings).mail_accounts, CHOIR, "secret")
     open_file("foreign", Settings()).mail_accounts.save(CHOIR)
+
     app = open_file("foreign", settings)
     assert app.accounts() == ()
     remove_mail_account(app.mail_accounts, CHOIR)
@@ -113,56 +118,65 @@ def test_saving_and_removing_an_account_are_undone(app: Application) -> None:
     app.mail_accounts.load_and_watch(Settings())
     app.mail_accounts.save(CHOIR)
     app.mail_accounts.save(replace(CHOIR, server="mail.chorale.example"))
+
     app.undo()
     assert app.accounts() == (CHOIR,)
+
     app.mail_accounts.remove(CHOIR.address)
     assert app.accounts() == ()
     app.undo()
     assert app.accounts() == (CHOIR,)
 
 
-def test_an_older_versions_account_goes_once_to_the_association_that_used_it(open_file: Open) -> None:
+def test_an_account_from_older_settings_moves_once_to_the_association_that_used_it(open_file: OpenFile) -> None:
     settings = Settings(recent_files=["choir", "cluster"])
     add_mailing(open_file("choir", settings), CHOIR.address)
     add_mailing(open_file("cluster", Settings()), CHOIR.address)  # from another computer
     settings.accounts = [asdict(CHOIR), {"server": "half"}]
+
     assert open_file("cluster", settings).mail_accounts.list_all() == ()
     reader = open_file("choir", settings, read_only=True)
     with pytest.raises(ReadOnlyError):
         reader.mail_accounts.save(CHOIR)
+
     assert open_file("choir", settings).accounts() == (CHOIR,)
+
     colleague = open_file("choir", Settings())
     assert colleague.mail_accounts.list_all() == (CHOIR,)
     colleague.mail_accounts.remove(CHOIR.address)
     assert open_file("choir", settings).accounts() == ()
 
 
-def test_an_older_versions_unused_account_goes_to_the_only_association_of_the_computer(open_file: Open) -> None:
+def test_an_unused_account_from_older_settings_moves_to_the_only_association(open_file: OpenFile) -> None:
     settings = Settings(accounts=[asdict(CHOIR)])
     assert open_file("choir", settings).accounts() == (CHOIR,)
     assert open_file("cluster", settings).accounts() == ()
 
 
 @pytest.mark.parametrize("damage", [{"reply_to": "bureau"}, {"name": 5}, {"port": "x"}, {"port": 70_000}])
-def test_an_invalid_stored_field_is_left_out(open_file: Open, damage: dict[str, object]) -> None:
+def test_an_invalid_stored_field_is_left_out(open_file: OpenFile, damage: dict[str, object]) -> None:
     storage = open_file("choir", Settings()).mail_accounts
     storage.save(replace(CHOIR, **{"name": ""} | damage))
     assert storage.list_all() == (replace(CHOIR, name=""),)
 
 
 @pytest.mark.parametrize("other_file", ["choir", "cluster"])
-def test_a_password_is_kept_until_the_last_account_with_its_login_is_removed(open_file: Open, other_file: str) -> None:
+def test_a_password_is_kept_until_the_last_account_with_its_login_is_removed(
+    open_file: OpenFile, other_file: str
+) -> None:
     settings = Settings()
     first, second = (replace(CHOIR, address=f"{name}@chorale.example", username="login") for name in "ab")
     save_mail_account(open_file("choir", settings).mail_accounts, first, "key")
     save_mail_account(open_file(other_file, settings).mail_accounts, second, "key")
+
     remove_mail_account(open_file("choir", settings).mail_accounts, first)
     assert credentials.get_password(second.keyring_key)
+
     remove_mail_account(open_file(other_file, settings).mail_accounts, second)
     assert not credentials.get_password(second.keyring_key)
 
 
-def test_an_older_versions_account_of_no_known_association_is_offered_until_one_takes_it(open_file: Open) -> None:
+def test_an_unclaimed_account_from_older_settings_is_offered_until_an_association_saves_it(open_file: OpenFile) -> None:
     settings = Settings(accounts=[asdict(CHOIR)], recent_files=["choir", "cluster"])
     app = open_file("choir", settings)
     assert (app.accounts(), app.mail_accounts.find_account_to_set_up()) == ((), CHOIR)

@@ -19,11 +19,11 @@ from secretariat.db.store import Store
 from secretariat.features.events.rules.events import EventKind, EventState, EventStatus, RegistrationState
 from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.ui.theme import Theme
-from tests.helpers.simulated_user import SimulatedUser
 from tests.helpers.ui.events_page import PARIS, Screen, collect_menu_actions, event, show
 from tests.helpers.ui.events_page import app as app
 from tests.helpers.ui.events_page import clock as clock
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import preview_shown
 
 
@@ -116,12 +116,12 @@ def test_keys_move_through_the_month_and_space_cycles_through_the_events_of_a_da
     assert chosen == ["Formation RGPD", "Afterwork d’été"]
 
 
-def test_another_year_is_read_when_the_month_leaves_this_one(screen: Screen, qtbot: QtBot) -> None:
+def test_another_year_is_read_when_the_month_leaves_this_one(screen: Screen, user: SimulatedUser) -> None:
     screen.page.month.set_day(date(2028, 1, 3))
     screen.settle()
     assert screen.page.bar.year.text() == "0 terminé sur 0 en 2028"
 
-    screen.page._go_to_today()
+    user.click(screen.page.bar.today)
     screen.settle()
     assert screen.page.bar.year.text() == "1 terminé sur 6 en 2027"
 

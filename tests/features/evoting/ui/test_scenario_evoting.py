@@ -1,4 +1,4 @@
-"""A cluster renews its board by a week of online vote; its assembly amends a text and chooses among three versions."""
+"""Test a whole assembly that elects its board by a week of online voting, and amends a resolution in the room."""
 
 from __future__ import annotations
 
@@ -107,22 +107,24 @@ MINUTES = (
 
 @pytest.fixture
 def office(home: Path, qtbot: QtBot, user: SimulatedUser) -> Iterator[AssemblyDriver]:
-    named = CreateAssociation(name="Mécapôle Alpes", street="12, quai Perrière", postcode="38000", city="Grenoble")
-    yield from open_assembly_driver(named, home, qtbot, user)
+    association = CreateAssociation(
+        name="Mécapôle Alpes", street="12, quai Perrière", postcode="38000", city="Grenoble"
+    )
+    yield from open_assembly_driver(association, home, qtbot, user)
 
 
-def exported(folder: Path) -> Path:
-    """As a tool of forms gives it."""
+def write_form_export(folder: Path) -> Path:
+    """Write ``ANSWERS`` as an online form exports them."""
     lines = [
-        f'{day:02}/06/2027 {9 + at}:15:00,membre{member}@example.org,"{", ".join(ballot)}"'
-        for at, (day, member, ballot) in enumerate(ANSWERS)
+        f'{day:02}/06/2027 {9 + index}:15:00,membre{member}@example.org,"{", ".join(ballot)}"'
+        for index, (day, member, ballot) in enumerate(ANSWERS)
     ]
     file = folder / "réponses.csv"
     file.write_text("\n".join(("Horodateur,Adresse e-mail,Élection du conseil", *lines, "")), encoding="utf-8")
     return file
 
 
-def test_a_board_is_renewed_online_and_the_room_amends_and_chooses(
+def test_an_assembly_elects_its_board_online_and_votes_its_resolutions_in_the_room(
     office: AssemblyDriver, user: SimulatedUser, home: Path
 ) -> None:
     office.admit(*MEMBERS)
@@ -140,7 +142,7 @@ def test_a_board_is_renewed_online_and_the_room_amends_and_chooses(
     # 14 answers, of which member 6 replaced his first: 13 voters, one of them blank.
     office.advance_to(9, 0, date(2027, 6, 10))
     office.go(MeetingStep.PREPARE)
-    evoting_dialog = drop(office.page.view, user.wait, exported(home))
+    evoting_dialog = drop(office.page.view, user.wait, write_form_export(home))
     assert "13 votants, 13 voix Résultat masqué jusqu’au vote en séance." in visible_text(evoting_dialog)
     user.press("Ctrl+Return")
     assert find_evoting_dialog() is None
@@ -151,11 +153,13 @@ def test_a_board_is_renewed_online_and_the_room_amends_and_chooses(
     office.arrive(range(1, 10))
     office.advance_to(18, 35)
     office.open_sitting("Aubert", "Prat", "Gillet, Tanguy")
+
     # The room alone votes on texts: 9 - 2 against - 1 abstention = 6 for, of 8 cast.
     office.advance_to(18, 55)
     office.vote("c2 a1 pr")
     office.advance_to(19, 15)
     office.vote("c3 p5 ar")
+
     # Online: Morin 5, Aubert 11, Haddad 7, Lenoir 9. Members 8 and 9 had not voted; their two papers name Aubert twice
     # and each other once: 13 + 2 = 15 ballots; Morin 6, Aubert 13, Haddad 8, Lenoir 10.
     office.advance_to(19, 30)
@@ -168,12 +172,14 @@ def test_a_board_is_renewed_online_and_the_room_amends_and_chooses(
     assert "Serait" not in shown
     assert not office.live_meeting.election.main.isEnabled()
     assert not any(box.text() for box in office.live_meeting.election.candidates.boxes)
+
     count_boxes(user, 2, 0, 0, 2, 1, 1, 1)  # by family name: Aubert, Haddad, Lenoir, Morin
     assert read_result_strip(office.live_meeting)[0] == "Le décompte des voix est cohérent"
     user.press("Return", "Return")
     assert read_result_strip(office.live_meeting)[2] == "Proclamer les élus"
     user.wait(1000)
     user.press("Return")
+
     office.advance_to(19, 45)
     user.press("F9")
 
@@ -186,11 +192,11 @@ def test_a_board_is_renewed_online_and_the_room_amends_and_chooses(
     office.click(amendment.submit_button)
     office.finish(optional="Profession, domicile et nationalité des élus, pour la préfecture")
 
-    held = office.meeting
+    held_meeting_id = office.meeting
     office.advance_to(9, 0, date(2028, 5, 10))
     office.make_meeting(is_usual=True, held_on="08/06/2028")
     office.advance_to(9, 0, date(2028, 6, 9))
-    office.meeting = held
+    office.meeting = held_meeting_id
     office.note_approval()
     assert find_missing_facts(office.read_archive(), *MINUTES) == []
-    assert office.app.minute_book.approval(held).approved_on == date(2028, 6, 8)
+    assert office.app.minute_book.approval(held_meeting_id).approved_on == date(2028, 6, 8)
