@@ -1,4 +1,4 @@
-"""The Réunions & PV tab, with its real services on a real file."""
+"""Test the « Réunions & PV » tab, with its real services on a real file."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ from tests.helpers.ui.meetings import settle as settle
 from tests.helpers.ui.page_setup import Settle
 
 
-def test_the_tab_shows_the_meeting_and_cuts_no_word(page: MeetingsPage, settle: Settle) -> None:
+def test_tab_shows_the_meeting_and_cuts_no_text_at_any_step(page: MeetingsPage, settle: Settle) -> None:
     assert [row.reference for row in page.list.shown_rows()] == ["2027-AGO-01"]
     assert page.view.header.title.text() == "Assemblée générale ordinaire 2027"
     assert_accessible(page)
@@ -64,14 +64,14 @@ def test_the_tab_shows_the_meeting_and_cuts_no_word(page: MeetingsPage, settle: 
 def test_a_meeting_of_another_year_is_listed_with_its_year(page: MeetingsPage) -> None:
     painted: list[str] = []
 
-    class Heard(QPainter):
+    class RecordingPainter(QPainter):
         def drawText(self, *given: object) -> None:
             painted.append(str(given[-1]))
             super().drawText(*given)
 
     def paint_at(today: date) -> str:
         painted.clear()
-        painter = Heard(picture)
+        painter = RecordingPainter(picture)
         MeetingDelegate.paint_date(painter, date(2027, 6, 17), today, QRect(0, 0, 300, 49), False)
         painter.end()
         model = page.list.view.model()
@@ -85,18 +85,19 @@ def test_a_meeting_of_another_year_is_listed_with_its_year(page: MeetingsPage) -
     assert painted == ["17", "juin", "2027"]
 
 
-def test_the_rail_says_the_last_day_of_sending_itself(app: Application, sample: MeetingSample) -> None:
+def test_convene_step_shows_the_sending_deadline(app: Application, sample: MeetingSample) -> None:
     detail = app.meetings.detail(sample.meeting_id)
     later = replace(detail, sending=replace(detail.sending, last_on=date(2027, 6, 8), days_left=7))
     assert [step.detail for step in build_meeting_steps(later) if step.key == "convene"] == ["jusqu’au 8\u00a0juin"]
 
 
-def test_a_step_that_was_jumped_over_is_not_done(page: MeetingsPage, app: Application, sample: MeetingSample) -> None:
+def test_skipped_step_is_not_shown_as_done(page: MeetingsPage, app: Application, sample: MeetingSample) -> None:
     detail = replace(app.meetings.detail(sample.meeting_id), state=MeetingState.OPEN)
     steps = {step.key: step for step in build_meeting_steps(detail)}
     assert (steps["convene"].state, steps["convene"].detail) == ("later", "non enregistrée")
     assert steps["proxies"].state == "later"
     assert steps["attend"].state == "current"
+
     page.view.rules.show_detail(detail)
     QCoreApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)  # the rows that were shown before
     rules_text = " ".join(label.text() for label in page.view.rules.findChildren(QLabel))
@@ -116,14 +117,15 @@ def test_the_sending_limit_and_the_quorum_are_explained(page: MeetingsPage) -> N
     assert not page.view.rules.steps.isHidden()
 
 
-def test_a_meeting_is_created_from_the_keyboard(page: MeetingsPage, app: Application, settle: Settle) -> None:
-    """After « Créer » the meeting of before stayed on screen."""
+def test_new_meeting_is_created_and_shown(page: MeetingsPage, app: Application, settle: Settle) -> None:
+    """Regression: after « Créer », the previous meeting stayed on screen."""
     page.new_record()
     settle()
     form = page.editor.form
     form.set_values({"kind": "board", "held_on": date(2027, 9, 14), "starts": time(12, 0), "room": "Siège"})
     page.editor.submit()
     settle()
+
     rows = app.meetings.meetings()
     assert [row.reference for row in rows if row.kind == "board"] == ["2027-CA-01"]
     assert page.right.currentWidget() is page.view
@@ -131,8 +133,7 @@ def test_a_meeting_is_created_from_the_keyboard(page: MeetingsPage, app: Applica
     assert page.view.detail.reference == "2027-CA-01"
 
 
-def test_the_list_stays_in_shape_when_a_search_finds_nothing(page: MeetingsPage, settle: Settle) -> None:
-    """The left column fell apart."""
+def test_list_keeps_its_layout_when_a_search_finds_nothing(page: MeetingsPage, settle: Settle) -> None:
     before = page.list.chips.mapTo(page.list, QPoint())
     page.list.search.setText("xyzzy")
     page.list._apply_filters()
@@ -142,7 +143,7 @@ def test_the_list_stays_in_shape_when_a_search_finds_nothing(page: MeetingsPage,
 
 
 def test_a_meeting_that_was_held_is_past_the_same_day(app: Application, sample: MeetingSample) -> None:
-    """It stayed under « À venir »."""
+    """Regression: it stayed under « À venir »."""
     app.store.clock = FixedClock(datetime(2027, 6, 17, 19, tzinfo=NOON.tzinfo))
     app.meetings.end_meeting(sample.meeting_id, MeetingState.CLOSED)
     assert next(row for row in app.meetings.meetings() if row.id == sample.meeting_id).is_past
@@ -151,22 +152,24 @@ def test_a_meeting_that_was_held_is_past_the_same_day(app: Application, sample: 
 def test_a_held_assembly_shows_the_quorum_of_its_opening(
     page: MeetingsPage, app: Application, clock: FixedClock, sample: MeetingSample, settle: Settle
 ) -> None:
-    """It added those who came after others had left: a quorum that never was."""
+    """Regression: members who arrived after others had left were added to the quorum."""
     meeting = sample.meeting_id
     evening = datetime(2027, 6, 17, 18, tzinfo=NOON.tzinfo)
     clock.instant = evening
     for name in ("Abeille", "Tramontane"):
         app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=sample.members[name]))
     app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=meeting))
+
     clock.instant = evening + timedelta(minutes=30)
     app.live_meeting.check_out(MeetingCheckOut(meeting_id=meeting, party_id=sample.members["Abeille"]))
     app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=sample.members["Perdue"]))
     app.live_meeting.close_meeting(meeting)
+
     settle()
     assert page.view.quorum.gauge.accessibleName().startswith("Quorum\u00a0: 2 ")
 
 
-def test_a_refused_meeting_keeps_its_form_with_the_field_at_fault(page: MeetingsPage, settle: Settle) -> None:
+def test_invalid_meeting_keeps_its_form_open_with_the_field_in_error(page: MeetingsPage, settle: Settle) -> None:
     page.edit_record()
     settle()
     page.editor.form.set_values({"proxies_due_on": date(2027, 6, 30)})
@@ -196,6 +199,7 @@ def test_items_are_moved_added_and_removed(page: MeetingsPage, app: Application,
     settle()
     meeting_id = page.view.detail.id if page.view.detail else 0
     assert [item.title for item in app.meetings.detail(meeting_id).agenda][1].startswith("Élection")
+
     page.editing.edit_item(None)
     title = page.item_editor.form.fields["title"].control
     assert isinstance(title, QLineEdit)
@@ -203,6 +207,7 @@ def test_items_are_moved_added_and_removed(page: MeetingsPage, app: Application,
     page.item_editor.submit()
     settle()
     assert app.meetings.detail(meeting_id).agenda[-1].title == "Questions diverses"
+
     items.setCurrentRow(0)
     QTest.keyClick(items, Qt.Key.Key_Delete)
     settle()
@@ -219,10 +224,10 @@ def test_a_dropped_file_is_attached(page: MeetingsPage, app: Application, settle
     assert (document.title, document.file_name) == ("Comptes 2026", "Comptes 2026.pdf")
 
 
-def test_a_file_that_holds_nothing_is_not_attached(
+def test_empty_file_is_not_attached(
     page: MeetingsPage, app: Application, settle: Settle, notice_texts: list[str], tmp_path: Path
 ) -> None:
-    """A scan under way was « joint », and the members received an empty page."""
+    """Regression: a scan still being written was attached, and the members received an empty page."""
     file = tmp_path / "Rapport moral.pdf"
     file.write_bytes(b"")
     page.view.documents.dropped.emit(file)
@@ -239,6 +244,7 @@ def test_the_roll_says_why_a_member_does_not_vote_and_freezes(
     page.roll.chips.choose("voteless")
     shown = [line.entry.name for line in page.roll.model.shown_rows()]
     assert shown == ["Atelier Brume", "L’Amie du numérique"] or set(shown) == {"Atelier Brume", "L’Amie du numérique"}
+
     page.roll.freeze.click()
     settle()
     assert page.roll.pill.text == "Validée"
@@ -264,9 +270,11 @@ def test_a_guest_added_by_mistake_is_removed_from_the_attendance(page: MeetingsP
     settle()
     view = page.attendance
     expected = [line.id for line in view.model.rows]
+
     view.guest.setText("Zoé Quelconque")
     QTest.keyClick(view.guest, Qt.Key.Key_Return)
     settle()
+
     (guest,) = (line for line in view.model.rows if line.id not in expected)
     view.table.select_id(guest.id)
     view.clear_button.click()
@@ -289,23 +297,26 @@ def test_minutes_are_kept_as_typed_and_leaving_loses_nothing(
     settle()
     page.minutes.begin.click()
     settle()
+
     page.minutes.text.go_to_fact("opening", to_write=True)
     page.minutes.text.insertPlainText("La séance est ouverte.")
     page.show_meeting()
     settle()
+
     assert page.view.detail is not None
-    kept = app.meetings.minutes(page.view.detail.id)
-    assert kept.body.startswith("{{opening}}\n\nLa séance est ouverte.\n\n")
+    saved = app.meetings.minutes(page.view.detail.id)
+    assert saved.body.startswith("{{opening}}\n\nLa séance est ouverte.\n\n")
     assert app.meetings.detail(page.view.detail.id).minutes_state is MinutesState.DRAFT
 
 
-def test_minutes_offer_what_markdown_keeps(
+def test_editing_minutes_keeps_their_markdown_formatting(
     page: MeetingsPage, app: Application, settle: Settle, sample: MeetingSample
 ) -> None:
     body = "# Titre\n\nUn **mot** et un *autre*.\n\n- un\n- deux\n\n|A|B|\n|---|---|\n|1|2|\n"
     app.minutes.save_text(sample.meeting_id, "", body)
     page.go_to_step("minutes")
     settle()
+
     text = page.minutes.text
     body_start = text.toPlainText().index("Titre")
     for word in ("Titre", "et un", "deux", "B"):
@@ -322,78 +333,91 @@ def test_unsaved_minutes_come_back_from_their_draft(
     page.go_to_step("minutes")
     settle()
     assert "Perdu sinon." in page.minutes.text.toPlainText()
+
     page.minutes.save_now()
     settle()
     assert context.drafts.get(f"minutes:{sample.meeting_id}") is None
 
 
-def test_a_meeting_whose_e_mails_are_leaving_says_so_and_leads_to_them(
+def test_meeting_whose_emails_are_being_sent_says_so_and_links_to_the_mailing(
     page: MeetingsPage, app: Application, settle: Settle, sample: MeetingSample
 ) -> None:
     text = app.meetings.convocation_letters(sample.meeting_id, with_candidates=False)
     chosen = {party_id: (channel,) for party_id, channel in load_default_channels(app, sample.meeting_id).items()}
     mailing = queue_mailing(app, text, chosen, enclosures=(), sender="bureau@asso.example")
     settle()
+
     assert (page.view.pill.text, page.view.main.text()) == ("Envoi en cours", "Suivre l’envoi")
     (listed,) = [row for row in app.meetings.meetings() if row.is_sending]
     assert listed.id == sample.meeting_id
-    gone_to: list[object] = []
-    page.context.go_to = gone_to.append
+
+    routes: list[object] = []
+    page.context.go_to = routes.append
     page.view.main.click()
-    assert gone_to == [MailingRoute(mailing)]
+    assert routes == [MailingRoute(mailing)]
+
     app.outbox.pause(mailing)
     settle()
     assert page.view.pill.text == "À envoyer à 5 adhérents"
 
 
-def test_the_meeting_is_convened_once_the_sending_is_noted(
+def test_meeting_is_convened_once_its_mailing_is_marked_as_sent(
     page: MeetingsPage, app: Application, settle: Settle, sample: MeetingSample
 ) -> None:
     channels = load_default_channels(app, sample.meeting_id)
     convoke(app, sample.meeting_id, party_ids=channels, channels=channels)
     settle()
+
     assert page.view.pill.text == "À envoyer à 5 adhérents"
     rules = " ".join(label.text() for label in page.view.rules.findChildren(QLabel))
     assert "0 adhérent sur 4 convoqué par e-mail, 1 adhérent à convoquer par courrier" in rules
     assert "Il reste des convocations à envoyer." in rules
+
     routes: list[object] = []
     page.context.go_to = routes.append
     page.view.main.click()
     (mailing,) = app.outbox.mailings()
     assert routes == [MailingRoute(mailing.id)]
+
     app.outbox.mark_sent(mailing.id)
     settle()
     assert app.meetings.detail(sample.meeting_id).state is MeetingState.CONVENED
+
     menu = page.record_actions.build_menu()
     (submenu,) = (child for child in menu.findChildren(QMenu) if child.title() == "Convocations envoyées")
     submenu.actions()[0].trigger()
     assert routes == [MailingRoute(mailing.id)] * 2
 
 
-def test_a_member_who_came_after_the_convocations_is_convened_alone(
+def test_member_admitted_after_the_convocations_is_offered_a_convocation(
     page: MeetingsPage, app: Application, clock: FixedClock, settle: Settle, sample: MeetingSample
 ) -> None:
     convoke(app, sample.meeting_id)
     mark_convocations_sent(app, sample.meeting_id)
     settle()
     assert (page.view.pill.text, page.view.detail and page.view.detail.unconvened) == ("Convoquée", ())
+
     app.members.change_state(ChangeState(party_id=sample.members["Bocage"], state=State.ACTIVE, since=date(2027, 6, 1)))
     settle()
     assert page.view.pill.text == "1 membre à convoquer"
     assert "Bocage Logiciel" in " ".join(label.text() for label in page.view.rules.findChildren(QLabel))
     row = next(meeting for meeting in app.meetings.meetings() if meeting.id == sample.meeting_id)
-    assert (pill := build_list_pill(row, NOON.date())) is not None
+    pill = build_list_pill(row, NOON.date())
+    assert pill is not None
     assert pill.text == "À convoquer"
     assert page.view.main.text() == "Convoquer 1 membre"
-    gone_to: list[Route] = []
-    page.context.go_to = gone_to.append
+
+    routes: list[Route] = []
+    page.context.go_to = routes.append
     page.view.main.click()
-    assert gone_to == [SendConvocationRoute(sample.meeting_id)]
+    assert routes == [SendConvocationRoute(sample.meeting_id)]
+
     app.meetings.end_meeting(sample.meeting_id, MeetingState.CANCELLED)
     settle()
     assert page.view.main.text() == "Prévenir les personnes convoquées"
     page.view.main.click()
-    assert gone_to == [SendConvocationRoute(sample.meeting_id)] * 2
+    assert routes == [SendConvocationRoute(sample.meeting_id)] * 2
+
     app.undo()
     settle()
     clock.instant += timedelta(days=3)  # too late for a newcomer, not for those who were convened
@@ -404,7 +428,7 @@ def test_a_member_who_came_after_the_convocations_is_convened_alone(
     assert "Si vous envoyez la convocation aujourd’hui" not in rules_text
 
 
-def test_after_a_convening_by_hand_only_who_joined_since_is_to_be_convened(
+def test_after_a_manual_convocation_only_later_members_remain_to_be_convened(
     app: Application, sample: MeetingSample
 ) -> None:
     app.meetings.convene(sample.meeting_id)
@@ -425,7 +449,7 @@ def test_the_search_finds_a_meeting_by_its_resolutions(page: MeetingsPage, settl
     settle()
 
 
-def test_a_document_that_is_expected_is_shown_so(
+def test_documents_button_counts_an_expected_document(
     page: MeetingsPage, app: Application, settle: Settle, sample: MeetingSample
 ) -> None:
     app.meetings.save_document(SaveDocument(meeting_id=sample.meeting_id, title="Rapport du commissaire"))
@@ -433,12 +457,13 @@ def test_a_document_that_is_expected_is_shown_so(
     assert page.view.documents_button.text().endswith("1")
 
 
-def test_no_dialog_stays_after_escape(page: MeetingsPage, settle: Settle) -> None:
+def test_escape_closes_and_deletes_the_related_voters_dialog(page: MeetingsPage, settle: Settle) -> None:
     page.go_to(RelatedVotersRoute())
     settle()
     (dialog,) = page.window().findChildren(QDialog)
     assert dialog.isVisible()
     assert dialog.isModal(), "the page cannot be left while its dialog is open"
+
     QTest.keyClick(dialog, Qt.Key.Key_Escape)
     settle()
     QApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)
@@ -451,10 +476,12 @@ def test_no_word_is_cut_at_any_size(page: MeetingsPage, settle: Settle, size: tu
     settle()
     assert page.width() == size[0]
     assert_no_cut_text(page, allow_elided=True)
+
     for step in ("roll", "attend", "minutes"):
         page.go_to_step(step)
         settle()
         assert_no_cut_text(page, allow_elided=True)
+
     page.edit_record()
     settle()
     assert_no_cut_text(page, allow_elided=True)
@@ -467,9 +494,11 @@ def test_a_bounced_convocation_is_recorded_in_the_list_of_recipients(
     channels = {sample.members["Abeille"]: Channel.EMAIL}
     convoke(app, sample.meeting_id, party_ids=channels, channels=channels)
     mark_convocations_sent(app, sample.meeting_id)
+
     dialog = open_mailing_recipients(page, page.context, app.outbox.mailings()[0])
     settle()
     assert_no_cut_text(dialog, allow_elided=True)
+
     dialog.table.select_id(dialog.model.rows[0].id)
     dialog.returned.click()
     settle()

@@ -1,4 +1,4 @@
-"""Plan a club's meetings: a short form, no ceremony for the bureau, and statutes that hold since always."""
+"""Test planning a club's meetings: a short form, no formalities for the bureau, and undated first statutes."""
 
 from __future__ import annotations
 
@@ -65,13 +65,14 @@ def visible_keys(form: FormWidget) -> list[str]:
     return [key for key, field in form.fields.items() if not field.isHidden()]
 
 
-def test_a_bureau_without_rules_has_no_ceremony_until_the_statutes_set_one(club: MainWindow) -> None:
+def test_bureau_meeting_shows_no_quorum_or_proxies_until_the_statutes_set_a_rule(club: MainWindow) -> None:
     page = show_new_meeting(club, BUREAU, 2, starts=time(20), room="Chez Anne")
     app = club.context.opened
     assert [step.key for step in build_meeting_steps(page.view.detail)] == ["prepare", "convene", "minutes"]
     assert not [word for word in ("quorum", "pouvoir", "envoi", "statuts") if word in visible_text(page)]
     assert page.view.detail.gaps == ()
     assert list(load_meeting_todos(app, app.today)) == []
+
     app.association.set_statute(SetStatute(meeting_kind=BUREAU, name="quorum", value="1/2"))
     settle(club)
     assert page.view.quorum.isVisible()
@@ -86,17 +87,21 @@ def test_a_convocation_needs_the_hour(club: MainWindow) -> None:
 def test_the_form_is_short_and_proposes_the_last_place_of_the_same_body(club: MainWindow) -> None:
     show_new_meeting(club, AGO, 60)
     page = show_new_meeting(club, BUREAU, -30, starts=time(20), room="Chez Anne", city="Niort")
+
     page.new_record()
     settle(club)
     form = page.editor.form
     assert visible_keys(form) == ["kind", "held_on", "starts", "room"]
     assert (form.value("held_on"), form.value("starts")) == (None, None)
+
     form.kind.set_value(BUREAU)
     assert [form.value(key) for key in ("starts", "room", "city")] == [time(20), "Chez Anne", "Niort"]
     assert "city" in visible_keys(form)
+
     form.fields["starts"].control.setText("19h")
     form.kind.set_value(AGO)
     assert [form.value(key) for key in ("starts", "room", "city")] == [time(19), "", ""]
+
     form.more.click()
     assert "roll_on" in visible_keys(form)
 
@@ -106,6 +111,7 @@ def test_the_assembly_of_a_club_has_a_plain_agenda_and_election(club: MainWindow
     agenda = page.view.detail.agenda
     assert [item.subject for item in agenda] == ["activity", "accounts", "budget", "dues", "election", "questions"]
     assert not any(item.presenter for item in agenda)
+
     dialog = ElectionSetupDialog(club.context, page, page.view.detail, agenda[4])
     settle(club)
     assert visible_keys(dialog.form) == ["seats"]
@@ -115,16 +121,18 @@ def test_the_assembly_of_a_club_has_a_plain_agenda_and_election(club: MainWindow
     dialog.done(0)
 
 
-def test_first_statutes_hold_since_always_and_a_change_asks_its_date(club: MainWindow) -> None:
+def test_first_statutes_need_no_date_and_a_later_change_asks_for_one(club: MainWindow) -> None:
     dialog = open_statutes(club)
     app = club.context.opened
     assert not dialog.since.isVisible()
     effects = " ".join(label.text() for label in dialog.effects.findChildren(QLabel) if label.isVisible())
     assert re.findall(r"question\s(\d+)", effects)[-3:] == ["5", "9", "11"]
+
     dialog.select_question("quorum")
     dialog.save_and_continue()
     settle(club)
     assert app.association.statutes(AGO, date(1990, 1, 1)).sets_quorum
+
     dialog.is_asking = False
     dialog.select_question("quorum")
     assert dialog.change.day.value() is None
@@ -136,6 +144,7 @@ def test_a_club_without_a_board_is_asked_about_its_bureau(club: MainWindow) -> N
     dialog = open_statutes(club)
     dialog.select_question("board_meeting")
     assert list(dialog.card.sentences) == ["bureau_quorum"]
+
     dialog.card.silent.setChecked(False)
     dialog.change.correct.click()
     dialog.save_and_continue()
@@ -154,10 +163,12 @@ def test_statutes_that_begin_after_a_meeting_are_applied_in_one_click(club: Main
         settle(club)
     assert page.view.later_statutes.isVisible()
     assert not [words for words in ("trop tard", "à compléter", "aucune convocation") if words in visible_text(page)]
+
     page.view.earlier_statutes_requested.emit()
     settle(club)
     assert page.view.detail.statutes.sets_quorum
     assert not page.view.later_statutes.isVisible()
+
     app.undo()
     assert not app.meetings.detail(page.view.detail.id).statutes.sets_quorum
 
@@ -170,6 +181,7 @@ def test_statutes_entered_after_the_convocation_are_offered(club: MainWindow) ->
     settle(club)
     assert not page.view.detail.statutes.sets_quorum
     assert "convoquée avant leur saisie" in visible_text(page)
+
     page.view.earlier_statutes_requested.emit()
     settle(club)
     assert page.view.detail.statutes.sets_quorum
@@ -182,9 +194,11 @@ def test_those_who_have_not_renewed_are_named_before_convening(club: MainWindow)
     app.store.clock = FixedClock(app.clock.now() + timedelta(days=366))
     page = show_new_meeting(club, AGO, 400)
     assert "anne petit recevra la convocation" in visible_text(page)
+
     page.view.departures_button.click()
     settle(club)
     assert isinstance(club.current_page(), DuesPage)
+
     app.dues.enrol([anne])
     club.go_to(MeetingRoute(page.view.detail.id))
     settle(club)
@@ -199,9 +213,11 @@ def test_an_assembly_offers_three_documents_and_the_minute_book_among_the_others
     assert [action.text() for action in usual] == ["Convocations…", "Feuille de présence…", "Procès-verbal en PDF…"]
     assert others.text() == "Autres documents"
     assert not {"Décisions", "Registre"} & {tab.text() for tab in club.subtabs.buttons}
+
     next(action for action in others.menu().actions() if action.text().startswith("Registre")).trigger()
     settle(club)
     assert club.page_key == "minute_book"
+
     club.subtabs.buttons[0].click()
     assert club.page_key == "meetings"
 
@@ -210,23 +226,27 @@ def test_an_assembly_folds_its_quorum_unless_the_statutes_require_one(club: Main
     page = show_new_meeting(club, AGO, 30)
     assert not page.view.quorum.isVisible()
     assert page.view.detail.reference.lower() not in visible_text(page)
+
     club.context.opened.association.set_statute(SetStatute(meeting_kind=AGO, name="quorum", value="1/2"))
     settle(club)
     assert page.view.quorum.isVisible()
     assert not page.view.planning.isVisible()
+
     page.view.unfold_button.click()
     assert page.view.planning.isVisible()
 
 
-def test_the_main_button_begins_the_minutes_which_keep_rare_additions_aside(club: MainWindow) -> None:
+def test_main_button_starts_the_minutes_and_rare_additions_are_in_a_second_list(club: MainWindow) -> None:
     page = show_new_meeting(club, AGO, -3)
     page.record_actions.end_meeting(MeetingState.CLOSED)
     settle(club)
+
     page.view.main.click()
     settle(club)
     assert page.minutes.text.isVisible()
     *usual, others = page.minutes.missing.additions.suggestions
     assert [addition.text for addition in usual] == ["Nouveau point", "Vote", "Élection", "Décision", "Annexe"]
+
     others.take()
     choices = page.minutes.actions_.suggestions.list
     assert choices.isVisible()

@@ -1,4 +1,4 @@
-"""What a secretary met while she prepared a meeting: each test is one of her findings."""
+"""Test regressions in preparing a meeting: the roll, agenda items and documents."""
 
 # ruff: noqa: F811  (fixtures are taken by name from the module beside)
 from __future__ import annotations
@@ -30,26 +30,27 @@ def test_the_roll_on_screen_follows_a_category_and_its_undoing(
     page: MeetingsPage, app: Application, settle: Settle
 ) -> None:
 
-    def voters() -> int:
+    def count_voters() -> int:
         settle()
         return sum(row.entry.may_vote for row in page.get_exportable_list().rows)
 
     page.go_to_step(MeetingStep.ROLL)
-    before = voters()
+    before = count_voters()
     with app.store.write("Category") as unit:
         unit.get(Category, HONORARY).is_voting = False
-    assert voters() == before - 1
+    assert count_voters() == before - 1
     app.undo()
-    assert voters() == before
+    assert count_voters() == before
 
 
-def test_a_letter_to_who_joined_since_is_judged_by_its_own_day(
+def test_convocation_of_a_later_member_is_judged_late_by_its_own_sending_date(
     app: Application, sample: MeetingSample, clock: FixedClock, tmp_path: Path
 ) -> None:
-    """Two days before the assembly it was « dans les délais », because the others had been."""
+    """Regression: two days before the assembly, the letter was « dans les délais » because the others had been."""
     convoke(app, sample.meeting_id, tmp_path / "letters.pdf")
     mark_convocations_sent(app, sample.meeting_id)
     assert app.meetings.detail(sample.meeting_id).state is MeetingState.CONVENED
+
     clock.instant = clock.instant.replace(day=15)
     add_company(app, "Tardive", ("Madame", "Ève", "Tard"))
     assert app.meetings.convocation_letters(sample.meeting_id).format_status(()) == (
@@ -59,8 +60,7 @@ def test_a_letter_to_who_joined_since_is_judged_by_its_own_day(
 
 
 @pytest.mark.parametrize("part", ["roll", "attendance", "proxies"])
-def test_no_part_of_a_meeting_exports_the_list_of_meetings(page: MeetingsPage, settle: Settle, part: str) -> None:
-    """Also while the part has nothing to show."""
+def test_each_step_exports_its_own_list_even_when_empty(page: MeetingsPage, settle: Settle, part: str) -> None:
     meetings = page.get_exportable_list().title
     steps = {
         "roll": MeetingStep.ROLL,
@@ -82,6 +82,7 @@ def test_the_subject_of_a_new_item_follows_its_title_and_brings_its_text(
     editor.item_fields.standard_text_button.click()
     editor.submit()
     settle()
+
     item = app.meetings.detail(sample.meeting_id).agenda[-1]
     assert item.subject is AgendaSubject.ACCOUNTS
     assert item.details.startswith("L’assemblée générale approuve les comptes de l’exercice écoulé")
@@ -95,7 +96,7 @@ def test_any_other_business_is_proposed_without_a_vote(page: MeetingsPage) -> No
 
 
 def test_a_column_of_wrapped_text_scrolls_to_its_last_line_and_no_further(app_theme: Theme, qtbot: QtBot) -> None:
-    """The page of the bodies scrolled into emptiness, like every wide column that wraps its words."""
+    """Regression: wide columns of wrapped text, as on the committees page, scrolled into empty space."""
     content = Panel("window", margins=(0,))
     lines = [label("Camille Marchand — Libellule Santé, depuis le 12 juin 2025", wrap=True) for _line in range(40)]
     content.add(*lines, None)
@@ -104,14 +105,15 @@ def test_a_column_of_wrapped_text_scrolls_to_its_last_line_and_no_further(app_th
     column.resize(900, 300)
     column.show()
     QApplication.processEvents()
+
     assert {widget.height() for widget in lines} == {lines[0].heightForWidth(content.width())}
     assert lines[-1].geometry().bottom() == content.height() - 1
 
 
-def test_a_refusal_has_the_width_of_the_editor_of_an_item(
+def test_error_message_takes_the_width_of_the_item_editor(
     page: MeetingsPage, app: Application, sample: MeetingSample, settle: Settle
 ) -> None:
-    """It was squeezed into 95 pixels."""
+    """Regression: the message was squeezed into 95 pixels."""
     page.editing.edit_item(page.view.detail.agenda[0])
     app.meetings.end_meeting(sample.meeting_id, MeetingState.CANCELLED)
     page.item_editor.submit()
@@ -120,17 +122,18 @@ def test_a_refusal_has_the_width_of_the_editor_of_an_item(
     assert widest > page.item_editor.width() * 2 // 3
 
 
-def test_adding_a_document_asks_for_its_file(
+def test_added_file_fills_the_expected_document_of_the_same_name_or_creates_one(
     page: MeetingsPage, app: Application, sample: MeetingSample, settle: Settle, tmp_path: Path
 ) -> None:
-    """A file of the name of an expected document is that document."""
     app.meetings.save_document(SaveDocument(meeting_id=sample.meeting_id, title="Rapport d’activité"))
     settle()
+
     for name in ("rapport_d'activite.pdf", "Budget.pdf"):
         (tmp_path / name).write_bytes(b"%PDF " + name.encode())
         page.context.ask_open = lambda *_args, name=name: tmp_path / name
         page.view.documents.add_requested.emit()
         settle()
+
     documents = app.meetings.detail(sample.meeting_id).documents
     assert [(document.title, bool(document.digest)) for document in documents] == [
         ("Rapport d’activité", True),

@@ -1,4 +1,4 @@
-"""The register of minutes on screen: its lines, its check, its papers."""
+"""Test the minute book view: its rows, its verification and its PDFs."""
 
 # ruff: noqa: F811  (fixtures are taken by name from the module beside)
 from __future__ import annotations
@@ -32,7 +32,7 @@ from tests.helpers.ui.closed_board_meeting import (  # noqa: F401
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 
 
-def sealed(app: Application, meeting: int) -> None:
+def finish_minutes(app: Application, meeting: int) -> None:
     save_complete_minutes(app, meeting)
     seal_minutes(app, meeting)
 
@@ -46,13 +46,13 @@ def view(context: UiContext, meeting: int, qtbot: QtBot) -> MinuteBookView:
     return view
 
 
-def preview() -> PrintPreview:
+def find_preview() -> PrintPreview:
     return next(
         widget for widget in QApplication.topLevelWidgets() if isinstance(widget, PrintPreview) and widget.isVisible()
     )
 
 
-def test_an_empty_register_says_how_it_fills(view: MinuteBookView, settle: Settle) -> None:
+def test_empty_minute_book_cannot_be_printed(view: MinuteBookView, settle: Settle) -> None:
     settle()
     assert view.isVisible()
     assert not view.print_button.isEnabled()
@@ -60,13 +60,14 @@ def test_an_empty_register_says_how_it_fills(view: MinuteBookView, settle: Settl
     assert_no_cut_text(view, allow_elided=True)
 
 
-def test_the_register_lists_what_is_sealed_and_says_no_more_than_it_knows(
+def test_minute_book_lists_its_entries_and_verification_states_its_limits(
     view: MinuteBookView, app: Application, meeting: int, settle: Settle
 ) -> None:
-    sealed(app, meeting)
+    finish_minutes(app, meeting)
     finish_again(app, meeting)
     settle()
     assert [line.number for line in view.model.shown_rows()] == [1, 2]
+
     view.verify()
     settle()
     assert view.result.text.text() == "Aucune anomalie dans le registre : 2 documents vérifiés."
@@ -75,12 +76,13 @@ def test_the_register_lists_what_is_sealed_and_says_no_more_than_it_knows(
     assert_no_cut_text(view, allow_elided=True)
 
 
-def test_a_changed_text_is_said_in_one_sentence_and_its_line_is_chosen(
+def test_verification_reports_a_changed_text_and_selects_its_row(
     view: MinuteBookView, app: Application, meeting: int, settle: Settle
 ) -> None:
-    sealed(app, meeting)
+    finish_minutes(app, meeting)
     change(app, "UPDATE minutes SET body = body || ' Ajout.' WHERE meeting_id = :meeting", meeting=meeting)
     settle()
+
     view.verify()
     settle()
     result_text = view.result.text.text()
@@ -91,48 +93,56 @@ def test_a_changed_text_is_said_in_one_sentence_and_its_line_is_chosen(
     assert line.number == 1
 
 
-def test_a_paper_or_a_typed_fingerprint_is_compared_and_a_seat_forgets_on_request(
+def test_pdf_or_typed_fingerprint_is_compared_and_the_workstation_forgets_on_request(
     view: MinuteBookView, app: Application, meeting: int, settle: Settle, tmp_path: Path
 ) -> None:
-    sealed(app, meeting)
+    finish_minutes(app, meeting)
     app.minute_book.print_minutes(meeting, pdf_path := tmp_path / "PV.pdf")
     view.context.ask_open = lambda *_args: pdf_path
     settle()
 
-    def answer(ask: Callable[[], object]) -> str:
-        ask()
+    def read_result_after(action: Callable[[], object]) -> str:
+        action()
         settle()
         return view.result.text.text()
 
-    assert "correspond au registre" in answer(view.compare.click)
+    assert "correspond au registre" in read_result_after(view.compare.click)
+
     view.fingerprint_field.setText("abc")
-    assert "16 premiers caractères" in answer(lambda: QTest.keyClick(view.fingerprint_field, Qt.Key.Key_Return))
+    assert "16 premiers caractères" in read_result_after(
+        lambda: QTest.keyClick(view.fingerprint_field, Qt.Key.Key_Return)
+    )
     view.fingerprint_field.setText(app.minute_book.entries()[0].fingerprint[:16])
-    assert "correspond au registre" in answer(lambda: QTest.keyClick(view.fingerprint_field, Qt.Key.Key_Return))
+    assert "correspond au registre" in read_result_after(
+        lambda: QTest.keyClick(view.fingerprint_field, Qt.Key.Key_Return)
+    )
+
     forge_minute_book(app, meeting)
     settle()
-    assert "ne correspond à aucun document du registre" in answer(view.compare.click)
-    assert "depuis que cet ordinateur l’a vu dans le registre" in answer(view.check.click)
+    assert "ne correspond à aucun document du registre" in read_result_after(view.compare.click)
+    assert "depuis que cet ordinateur l’a vu dans le registre" in read_result_after(view.check.click)
     assert_no_cut_text(view, allow_elided=True)
-    assert "Aucune anomalie" in answer(view.forget.click)
+
+    assert "Aucune anomalie" in read_result_after(view.forget.click)
     assert not view.forget.isVisible()
 
 
-def test_the_archived_pdf_and_the_printed_register_open_in_the_program(
+def test_archived_pdf_and_printed_minute_book_open_in_the_preview(
     view: MinuteBookView, app: Application, meeting: int, settle: Settle, qtbot: QtBot
 ) -> None:
-    sealed(app, meeting)
+    finish_minutes(app, meeting)
     settle()
     table = view.table
     table.setFocus()
     table.select_id(view.model.shown_rows()[0].id)
     QTest.keyClick(table, Qt.Key.Key_Return)
     settle()
-    shown = preview()
+    shown = find_preview()
     qtbot.waitUntil(lambda: shown.preview.page_count > 0)
     shown.close()
+
     view.print_button.click()
     settle()
-    shown = preview()
+    shown = find_preview()
     qtbot.waitUntil(lambda: shown.preview.page_count == 1)
     shown.close()

@@ -1,4 +1,4 @@
-"""The papers that are asked for from a meeting that was held: an extract, ballots."""
+"""Test printing an extract and ballot papers from a meeting that was held."""
 
 # ruff: noqa: F811  (fixtures are taken by name from the module beside)
 from __future__ import annotations
@@ -25,18 +25,20 @@ from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.signing_steps import dialog
 
 
-def test_an_extract_takes_the_resolutions_that_are_ticked_and_who_certifies(
+def test_extract_dialog_takes_the_ticked_resolutions_and_proposes_who_certifies(
     page: MeetingsPage, app: Application, meeting: int, settle: Settle, qtbot: QtBot
 ) -> None:
     save_complete_minutes(app, meeting)
     settle()
     detail = page.view.detail
     assert detail is not None
+
     page.record_actions.print_actions.open_extract_dialog(detail)
     settle()
     extract = dialog(ExtractDialog)
     assert (extract.name.text(), extract.quality.text()) == ("Inès Carlier", "Secrétaire de séance")
     assert not extract.submit_button.isEnabled()
+
     extract.boxes[2].setChecked(True)
     extract.boxes[4].setChecked(True)
     assert extract.selected_numbers() == (2, 4)
@@ -44,6 +46,7 @@ def test_an_extract_takes_the_resolutions_that_are_ticked_and_who_certifies(
     settle()
     assert_accessible(extract)
     assert_no_cut_text(extract)
+
     extract.submit()
     settle()
     preview = dialog(PrintPreview)
@@ -51,7 +54,7 @@ def test_an_extract_takes_the_resolutions_that_are_ticked_and_who_certifies(
     preview.close()
 
 
-def test_a_meeting_without_election_says_so_instead_of_ballots(
+def test_printing_ballots_without_an_election_shows_a_notice(
     page: MeetingsPage, settle: Settle, notice_texts: list[str]
 ) -> None:
     detail = page.view.detail

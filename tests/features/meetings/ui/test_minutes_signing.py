@@ -1,4 +1,4 @@
-"""Finishing and correcting minutes on screen, and what follows them."""
+"""Test finishing and correcting minutes on screen, and the tasks that follow."""
 
 # ruff: noqa: F811  (fixtures are taken by name from the module beside)
 from __future__ import annotations
@@ -48,7 +48,7 @@ from tests.helpers.ui.page_setup import meetings_page
 from tests.helpers.ui.signing_steps import dialog, header_of, panel_of, visible_text
 
 
-def shown(page: MeetingsPage, settle: Settle, meeting: int) -> tuple[MinutesHeader, FinishedMinutesPanel]:
+def show_minutes(page: MeetingsPage, settle: Settle, meeting: int) -> tuple[MinutesHeader, FinishedMinutesPanel]:
     page.resize(1366, 720)
     page.show_new(meeting)
     settle()
@@ -71,36 +71,43 @@ def test_minutes_are_finished_then_approved_if_the_statutes_ask(
     september = board(app, date(2027, 9, 14))
     october = board(app, date(2027, 10, 12))
     clock.instant = at(18, 0).replace(month=9, day=22)
-    header, panel = shown(page, settle, meeting)
+
+    header, panel = show_minutes(page, settle, meeting)
     assert (header.finish.isVisible(), header.correct.isVisible(), panel.isVisible()) == (True, False, False)
+
     header.finish.click()
     settle()
-    sign = dialog(FinishDialog)
-    assert sign.submit_button.text() == "Terminer"
-    assert_accessible(sign)
-    assert_no_cut_text(sign)
-    sign.on.setText("quand ?")
-    sign.submit()
-    assert sign.form.fields["on"].state == "error"
-    sign.on.set_value(date(2027, 6, 24))
-    sign.submit()
-    sign.submit()
+    finish_dialog = dialog(FinishDialog)
+    assert finish_dialog.submit_button.text() == "Terminer"
+    assert_accessible(finish_dialog)
+    assert_no_cut_text(finish_dialog)
+
+    finish_dialog.on.setText("quand ?")
+    finish_dialog.submit()
+    assert finish_dialog.form.fields["on"].state == "error"
+    finish_dialog.on.set_value(date(2027, 6, 24))
+    finish_dialog.submit()
+    finish_dialog.submit()
     settle()
+
     assert len(app.minute_book.approval(meeting).documents) == 1
     assert (header.finish.isVisible(), header.correct.isVisible()) == (False, True)
     assert "l’approbation sera proposée à l’ordre du jour de la réunion du 14 sept." in visible_text(panel)
     assert_accessible(page.minutes)
     assert_no_cut_text(page.minutes, allow_elided=True)
+
     panel.buttons["approve"].click()
     settle()
     approve = dialog(ApproveDialog)
-    assert [approve.meeting.itemData(at) for at in range(approve.meeting.count())] == [september, october, None]
+    offered = [approve.meeting.itemData(index) for index in range(approve.meeting.count())]
+    assert offered == [september, october, None]
     assert (approve.meeting.value(), approve.on.value()) == (september, date(2027, 9, 14))
     approve.submit()
     settle()
     assert "Approuvé par la réunion du 14 sept." in visible_text(panel)
     assert "Procès-verbal ajouté au registre sous le n° 1" in notice_texts
     assert "N° 1 du registre" in visible_text(panel)
+
     header.pdf.click()
     settle()
     preview = dialog(PrintPreview)
@@ -114,23 +121,25 @@ def test_statutes_without_approval_show_no_such_step(
     set_rule(app, "minutes_approved", False)
     save_complete_minutes(app, meeting)
     app.minute_book.finish(meeting)
-    header, panel = shown(page, settle, meeting)
+    header, panel = show_minutes(page, settle, meeting)
     assert (header.correct.isVisible(), "Approbation" in visible_text(panel)) == (True, False)
 
 
-def test_without_what_all_minutes_state_nothing_is_offered_but_to_complete_it(
+def test_finish_dialog_only_offers_to_complete_minutes_that_lack_required_content(
     page: MeetingsPage, app: Application, settle: Settle, qtbot: QtBot
 ) -> None:
     meeting = board(app, date(2027, 5, 11))  # nobody is recorded as having chaired it
     app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte"))
-    header, _panel = shown(page, settle, meeting)
+    header, _panel = show_minutes(page, settle, meeting)
+
     header.finish.click()
     settle()
-    sign = dialog(FinishDialog)
-    assert not sign.submit_button.isVisible()
-    assert_no_cut_text(sign)
+    finish_dialog = dialog(FinishDialog)
+    assert not finish_dialog.submit_button.isVisible()
+    assert_no_cut_text(finish_dialog)
+
     with qtbot.waitSignal(header.missing_requested):
-        QTest.keyClick(sign.complete, Qt.Key.Key_Return)
+        QTest.keyClick(finish_dialog.complete, Qt.Key.Key_Return)
     assert app.meetings.detail(meeting).minutes_state is MinutesState.DRAFT
     current = page.minutes.guide._current
     assert not page.minutes.guide.missing[0].is_required
@@ -141,17 +150,21 @@ def test_without_what_all_minutes_state_nothing_is_offered_but_to_complete_it(
 def test_a_changed_article_leads_to_its_rule_and_the_new_statutes_join_the_pack(
     context: UiContext, app: Application, clock: FixedClock, settle: Settle, tmp_path: Path
 ) -> None:
-    gone: list[Route] = []
-    context.go_to = gone.append
-    app.minute_book.finish(assembly := held(app, clock))
-    app.minute_book.print_minutes(assembly, statutes := tmp_path / "statuts.pdf")
+    routes: list[Route] = []
+    context.go_to = routes.append
+    assembly = held(app, clock)
+    app.minute_book.finish(assembly)
+    statutes = tmp_path / "statuts.pdf"
+    app.minute_book.print_minutes(assembly, statutes)
     context.ask_open = lambda *_args: statutes
+
     for widget in meetings_page(context, settle):
-        _header, panel = shown(widget, settle, assembly)
+        _header, panel = show_minutes(widget, settle, assembly)
         assert (
             "L’article 12 des statuts a changé faut-il aussi modifier vos règles dans le programme ?"
             in visible_text(panel)
         )
+
         panel.buttons["article 12"].click()
         panel.buttons["pack"].click()
         settle()
@@ -159,21 +172,23 @@ def test_a_changed_article_leads_to_its_rule_and_the_new_statutes_join_the_pack(
         settle()
         assert "Statuts.pdf" in visible_text(dialog(PrefecturePackDialog))
         dialog(PrefecturePackDialog).reject()
-    assert gone == [StatutesRoute("12", assembly)]
+    assert routes == [StatutesRoute("12", assembly)]
 
 
-def test_signed_minutes_lead_to_all_that_follows_them(
+def test_finished_minutes_offer_the_filing_pack_the_declaration_the_mailing_and_an_extract(
     page: MeetingsPage, app: Application, meeting: int, settle: Settle, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    gone: list[Route] = []
-    page.context.go_to = gone.append
+    routes: list[Route] = []
+    page.context.go_to = routes.append
     monkeypatch.setattr(print_dialogs, "ask_folder", lambda *_args: tmp_path)
     ending_mandate = app.committees.mandates(app.meetings.detail(meeting).body_id)[-1]
     app.committees.end_mandate(EndMandate(mandate_id=ending_mandate.id, ended_on=date(2027, 6, 17)))
     save_complete_minutes(app, meeting)
     app.minute_book.finish(meeting)
-    _header, panel = shown(page, settle, meeting)
+
+    _header, panel = show_minutes(page, settle, meeting)
     assert "Déclarer le changement de dirigeants à la préfecture, avant le 17 septembre" in visible_text(panel)
+
     panel.buttons["pack"].click()
     settle()
     pack = dialog(PrefecturePackDialog)
@@ -182,12 +197,15 @@ def test_signed_minutes_lead_to_all_that_follows_them(
     pack.submit_button.click()
     settle()
     assert len(list(tmp_path.glob("Préfecture et banque 2027-CA-01/*.pdf"))) == 3
+
     panel.buttons["declared"].click()
     submit_fact_dialog(settle)
     settle()
     assert "Déclaré à la préfecture le 17 juin 2027" in visible_text(panel)
+
     panel.buttons["send"].click()
-    assert gone == [SendMinutesRoute(meeting)]
+    assert routes == [SendMinutesRoute(meeting)]
+
     panel.buttons["extract"].click()
     settle()
     dialog(ExtractDialog).reject()
@@ -197,7 +215,7 @@ def test_a_correction_is_discarded_or_becomes_the_next_version(
     page: MeetingsPage, app: Application, meeting: int, settle: Settle, asked: list[tuple[str, str]]
 ) -> None:
     app.minute_book.finish(meeting)
-    header, panel = shown(page, settle, meeting)
+    header, panel = show_minutes(page, settle, meeting)
     for button, is_locked in ((header.correct, False), (header.discard, True), (header.correct, False)):
         assert button.isVisible()
         button.click()
@@ -205,6 +223,7 @@ def test_a_correction_is_discarded_or_becomes_the_next_version(
         assert page.minutes.text.isReadOnly() is is_locked
     assert len(asked) == 1
     assert not page.minutes.detached_strip.isVisible()
+
     header.finish.click()
     settle()
     dialog(FinishDialog).submit()

@@ -1,4 +1,4 @@
-"""Type over the figures of typed-up minutes, and add items one after the other."""
+"""Test typing over the figures of typed-up minutes, and adding items one after the other."""
 
 from datetime import date
 from functools import partial

@@ -1,4 +1,4 @@
-"""Preparing meetings in the window: planning, offers, second convocation, alarms of the first page."""
+"""Test preparing meetings in the window: deadlines, suggestions, second meetings, elections and reminders."""
 
 # ruff: noqa: F811 (fixtures of the other tests of this page)
 
@@ -45,7 +45,7 @@ def load_preparation_todos(app: Application) -> tuple[TodoItem, ...]:
     return sort_todos(iter_preparation_todos(app.planning.plans()))
 
 
-def board(app: Application, on: date, state: MeetingState | None = None) -> int:
+def add_board_meeting(app: Application, on: date, state: MeetingState | None = None) -> int:
     meeting = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.BOARD, held_on=on, starts=time(12)))
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Projets"))
     if state is not None:
@@ -54,7 +54,7 @@ def board(app: Application, on: date, state: MeetingState | None = None) -> int:
     return meeting
 
 
-def test_the_page_shows_each_day_with_its_count(page: MeetingsPage, app: Application, settle: Settle) -> None:
+def test_planning_shows_each_deadline_with_its_rule(page: MeetingsPage, app: Application, settle: Settle) -> None:
     shown = planning_text(page)
     assert "Date limite de convocation" in shown
     assert "15 jours francs avant la réunion du 17 juin 2027" in shown
@@ -63,7 +63,7 @@ def test_the_page_shows_each_day_with_its_count(page: MeetingsPage, app: Applica
     assert_no_cut_text(page, allow_elided=True)
 
 
-def test_being_late_is_said_with_the_notice_and_the_article(
+def test_late_convocation_warning_gives_the_actual_and_required_notice(
     page: MeetingsPage, app: Application, sample: MeetingSample, settle: Settle
 ) -> None:
     assert isinstance(app.clock, FixedClock)
@@ -76,15 +76,16 @@ def test_being_late_is_said_with_the_notice_and_the_article(
     )
 
 
-def test_what_the_last_meeting_left_is_put_on_the_agenda_from_the_page(
+def test_suggestion_from_the_last_meeting_is_added_to_the_agenda_from_the_page(
     page: MeetingsPage, app: Application, settle: Settle
 ) -> None:
-    board(app, date(2027, 5, 4), MeetingState.CLOSED)
-    meeting = board(app, date(2027, 6, 29))
+    add_board_meeting(app, date(2027, 5, 4), MeetingState.CLOSED)
+    meeting = add_board_meeting(app, date(2027, 6, 29))
     settle()
     page.show_record(meeting)
     settle()
     assert page.view.agenda.suggestions_button.text() == "1\u00a0point à reprendre des réunions précédentes"
+
     menu = page.view.agenda.build_suggestions_menu()
     menu.actions()[0].trigger()
     settle()
@@ -101,18 +102,26 @@ def test_a_second_meeting_is_called_from_the_page(page: MeetingsPage, app: Appli
     app.meetings.end_meeting(meeting.id, MeetingState.QUORUM_FAILED)
     settle()
     assert page.view.main.text() == "Convoquer une seconde réunion"
+
     page.view.main.click()
     settle()
-    dialog = next(w for w in QApplication.topLevelWidgets() if isinstance(w, SecondMeetingDialog) and w.isVisible())
+    dialog = next(
+        widget
+        for widget in QApplication.topLevelWidgets()
+        if isinstance(widget, SecondMeetingDialog) and widget.isVisible()
+    )
     assert_accessible(dialog)
     assert dialog.form.value("held_on") == date(2027, 7, 3)
+
     dialog.form.set_values({"held_on": None})
     dialog.call.click()
     assert dialog.form.invalid_keys() == ("held_on",)
+
     dialog.form.set_values({"held_on": date(2027, 7, 1)})
     dialog.call.click()
     settle()
     assert "avant le samedi 3 juillet 2027" in dialog.problems.accessibleName()
+
     dialog.form.set_values({"held_on": date(2027, 7, 5)})
     dialog.call.click()
     settle()
@@ -120,7 +129,7 @@ def test_a_second_meeting_is_called_from_the_page(page: MeetingsPage, app: Appli
     assert (page.view.detail.rank, page.view.detail.first_meeting_id) == (2, meeting.id)
 
 
-def test_the_planning_goes_to_a_calendar(
+def test_planning_is_exported_to_a_calendar_file(
     page: MeetingsPage, settle: Settle, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     target = tmp_path / "ag.ics"
@@ -130,14 +139,14 @@ def test_the_planning_goes_to_a_calendar(
     assert b"BEGIN:VEVENT" in target.read_bytes()
 
 
-def test_the_first_page_shows_the_documents_due_today(app: Application, sample: MeetingSample) -> None:
+def test_dashboard_shows_the_documents_due_today(app: Application, sample: MeetingSample) -> None:
     app.meetings.save_document(SaveDocument(meeting_id=sample.meeting_id, title="Comptes"))
     lines = load_preparation_todos(app)
     documents = next(line for line in lines if line.key.startswith("documents"))
     assert (documents.urgency, documents.when) == (Urgency.TODAY, "aujourd’hui")
 
 
-def test_a_day_far_away_raises_no_alarm(app: Application, sample: MeetingSample) -> None:
+def test_distant_deadline_is_not_on_the_dashboard(app: Application, sample: MeetingSample) -> None:
     assert not [line for line in load_preparation_todos(app) if line.key.startswith("proxies")]
 
 
@@ -147,11 +156,13 @@ def test_a_resolution_gets_its_text_and_rule_from_the_agenda(
     detail = page.view.detail
     assert detail is not None
     item = next(agenda_item for agenda_item in detail.agenda if agenda_item.ballot is not Ballot.NONE)
+
     page.record_actions.edit_resolution(item)
     settle()
     editor = page.record_actions.resolution_editor
     assert editor.isVisible()
     assert_accessible(page)
+
     editor.form.set_values({"text": "L’assemblée approuve.", "fraction": "2/3", "base": MajorityBase.PRESENT})
     editor.submit()
     settle()
@@ -159,6 +170,7 @@ def test_a_resolution_gets_its_text_and_rule_from_the_agenda(
     assert (resolution.text, resolution.agenda_item_id) == ("L’assemblée approuve.", item.id)
     assert (str(resolution.rule.fraction), resolution.rule.base) == ("2/3", MajorityBase.PRESENT)
     assert not resolution.rule.is_strict
+
     page.record_actions.edit_resolution(item)
     settle()
     assert editor.form.value("fraction") == "2/3"
@@ -170,7 +182,7 @@ def test_a_resolution_gets_its_text_and_rule_from_the_agenda(
     ]
 
 
-def test_what_is_voted_and_not_ready_is_said_and_a_click_on_its_line_leads_there(
+def test_unprepared_votes_are_listed_and_the_item_menu_leads_to_the_election(
     page: MeetingsPage, app: Application, settle: Settle
 ) -> None:
     detail = page.view.detail
@@ -181,6 +193,7 @@ def test_what_is_voted_and_not_ready_is_said_and_a_click_on_its_line_leads_there
     assert "Postes et candidats à saisir" in rules_text
     assert "résolution à rédiger" in rules_text or "résolutions à rédiger" in rules_text
     assert "Ordre du jour complet" not in rules_text
+
     items = page.view.agenda.items
     line = items.visualRect(items.model().index(items.count() - 1, 0))
     QTest.mouseClick(items.viewport(), Qt.MouseButton.LeftButton, pos=line.center() + QPoint(line.width() // 2 - 20, 0))
@@ -197,34 +210,46 @@ def test_candidates_of_an_election_are_entered_from_the_agenda(
     assert detail is not None
     app.committees.save_committee(SaveCommittee(kind=CommitteeKind.BOARD, name="Conseil d’administration"))
     settle()
+
     page.record_actions.edit_election(detail.agenda[0])
     settle()
-    dialog = next(w for w in QApplication.topLevelWidgets() if isinstance(w, ElectionSetupDialog) and w.isVisible())
+    dialog = next(
+        widget
+        for widget in QApplication.topLevelWidgets()
+        if isinstance(widget, ElectionSetupDialog) and widget.isVisible()
+    )
     assert_accessible(dialog)
+
     dialog.form.set_values({"seats": ""})
     dialog.save()
     assert dialog.form.invalid_keys() == ("seats",)
+
     dialog.form.set_values({"seats": "3"})
     for name in ("Claire Aubert", "Quelqu’un d’autre"):
         dialog.person.setText(name)
         dialog.add_candidate()
         settle()
+
     dialog.person.setText("a")  # several members
     dialog.person.returnPressed.emit()
     settle()
     assert "Plusieurs personnes" in dialog.error_strip.text.text()
     dialog.person.clear()
+
     (election,) = app.voting.elections(detail.id)
     assert (election.seats, election.agenda_item_id) == (3, detail.agenda[0].id)
     assert sorted(candidate.name for candidate in election.candidates) == ["Claire Aubert", "Quelqu’un d’autre"]
     assert dialog.count.text().replace("\u00a0", " ") == "2 candidats"
+
     dialog.form.set_values({"seats": "4"})
     dialog.person.setText("Typed and not added")  # « Enregistrer » is meant for it too
     dialog.save()
     settle()
     (election,) = app.voting.elections(detail.id)
     assert (election.seats, len(election.candidates)) == (4, 3)
-    assert not any(isinstance(w, ElectionSetupDialog) and w.isVisible() for w in QApplication.topLevelWidgets())
+    assert not any(
+        isinstance(widget, ElectionSetupDialog) and widget.isVisible() for widget in QApplication.topLevelWidgets()
+    )
 
 
 def test_an_election_created_by_mistake_is_deleted_and_its_agenda_item_stays(
@@ -234,12 +259,18 @@ def test_an_election_created_by_mistake_is_deleted_and_its_agenda_item_stays(
     assert detail is not None
     page.record_actions.edit_election(detail.agenda[0])
     settle()
-    dialog = next(w for w in QApplication.topLevelWidgets() if isinstance(w, ElectionSetupDialog) and w.isVisible())
+    dialog = next(
+        widget
+        for widget in QApplication.topLevelWidgets()
+        if isinstance(widget, ElectionSetupDialog) and widget.isVisible()
+    )
     assert not dialog.delete_button.isVisible()
+
     dialog.person.setText("Claire Aubert")
     dialog.add_candidate()
     settle()
     assert dialog.delete_button.isVisible()
+
     dialog.delete_button.click()
     settle()
     assert not app.voting.elections(detail.id)
@@ -259,13 +290,19 @@ def test_a_candidate_without_the_seniority_is_refused_in_the_editor_where_the_st
         )
     app.committees.save_committee(SaveCommittee(kind=CommitteeKind.BOARD, name="Conseil d’administration"))
     settle()
+
     page.record_actions.edit_election(detail.agenda[0])
     settle()
-    dialog = next(w for w in QApplication.topLevelWidgets() if isinstance(w, ElectionSetupDialog) and w.isVisible())
+    dialog = next(
+        widget
+        for widget in QApplication.topLevelWidgets()
+        if isinstance(widget, ElectionSetupDialog) and widget.isVisible()
+    )
     for _twice in range(2):
         dialog.person.setText("abeille")
         dialog.add_candidate()
         settle()
+
     assert dialog.error_strip.isVisible()
     shown = " ".join(label.text() for label in dialog.error_strip.findChildren(QLabel))
     assert "ne peut pas se présenter" in shown
